@@ -1,3 +1,4 @@
+import { rules } from '../judge/traces/rules'
 import type { RuleName } from '../judge/traces/verdict'
 import type { Stage } from './protocol'
 
@@ -33,6 +34,18 @@ const causes: Partial<Record<RuleName, readonly Cause[]>> = {
   ],
   'commit-without-majority': [
     'The majority is too small, or a server is counted twice or without having the entry.',
+  ],
+  'match-unproven': [
+    'matchIndex is taken from the leader’s log or nextIndex, and not from what this reply vouches for. Or an old reply counts, or it is not reset after an election.',
+    [4, 'Or the follower acknowledges before it saves.'],
+  ],
+  'not-linearizable': [
+    rules['not-linearizable'].cause,
+    [4, 'Or a server does not apply its log again after a crash.'],
+  ],
+  'commits-unmatched': [
+    rules['commits-unmatched'].cause,
+    [4, 'Or it starts too high after a crash.'],
   ],
   'commits-too-early': ['onCommand appends the entry, but does not save the log.'],
   'forgets-entries': ['The log is not read from saved, or is saved while it is cut short.'],

@@ -33,7 +33,7 @@ export type WorkshopVerdict = { readonly title: string; readonly text: string } 
 )
 
 /** No run has these, whatever the code does. */
-const neverTried = ['a client sends a command twice']
+const neverTried = ['a client sends a command twice (the clients here never do)']
 
 /** The verdict that both the page and `simulate` show. */
 export function verdictOf(outcome: Outcome): WorkshopVerdict {

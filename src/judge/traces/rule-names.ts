@@ -41,6 +41,7 @@ export const simulatorRules = [
   'accepts-without-storing',
   'appends-without-leading',
   'applies-wrong-entry',
+  'applies-twice',
   'wrong-answer',
   'not-linearizable',
 ] as const

@@ -208,6 +208,13 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     cause: 'The index is off by one, or the loop goes on beyond commitIndex.',
     lesson: 'one-order',
   },
+  'applies-twice': {
+    statement: 'A command takes effect once, even if it is in the log twice.',
+    section: '§8',
+    cause:
+      'A forwarded command arrives twice, and neither the leader nor the state machine looks at its id.',
+    lesson: 'sessions',
+  },
   'wrong-answer': {
     headline: 'Wrong answer',
     statement:

@@ -1,6 +1,11 @@
 import { useLayoutEffect } from 'react'
 
-import { lineOf, type TraceRun, type TraceStep } from '../../judge/trace-run/trace-run'
+import {
+  lineOf,
+  type TraceMessage,
+  type TraceRun,
+  type TraceStep,
+} from '../../judge/trace-run/trace-run'
 import { clip, describeStep } from '../../judge/trace-run/trace-words'
 import type { JsonObject } from '../../judge/traces/trace'
 import { useSize } from '../parts/use-size'
@@ -19,6 +24,13 @@ export interface CodeLines {
 
 /** How many moves are listed to each side of the current one. */
 const reach = 100
+
+/** A trace has Maelstrom's names for these. */
+const clientReplies = new Map<unknown, string>([
+  ['write_ok', 'an answer'],
+  ['read_ok', 'an answer'],
+  ['error', 'a refusal'],
+])
 
 /** The moves of a run. The current move lists all that its server did. The others list only what it printed. */
 export function MoveList({
@@ -80,7 +92,11 @@ function isListed({ type, message }: TraceStep, moveStart: number): boolean {
 /** The verdict says what is wrong, and the variables show the server's state, though not its disk. */
 function isShownElsewhere({ event }: TraceStep, { run, details }: MoveCursor): boolean {
   const { ev, saved } = JSON.parse(run.lines[lineOf(event) - 1] ?? '{}') as JsonObject
-  return ev === 'finding' || (ev === 'state' && saved !== true && details !== undefined)
+  return (
+    ev === 'start' ||
+    ev === 'finding' ||
+    (ev === 'state' && saved !== true && details !== undefined)
+  )
 }
 
 function Step({
@@ -93,6 +109,7 @@ function Step({
   readonly lines: CodeLines
 }) {
   const { type, message, mark, note, codeLine } = step
+  const fieldsOf = ({ sent }: TraceMessage) => sentFields(run.lines[lineOf(sent) - 1] ?? '{}')
   if (type === 'console')
     return (
       <li>
@@ -102,9 +119,13 @@ function Step({
   return (
     <li data-mark={mark}>
       {message === null && describeStep(step)}
-      {type === 'send' && `${message?.from} sends ${message?.name} to ${message?.to}`}{' '}
+      {type === 'send' &&
+        `${message?.from} sends ${clientReplies.get(message?.name) ?? message?.name} to ${message?.to}`}{' '}
       {codeLine !== null && <CodeLine {...lines} line={codeLine} />}
-      {message !== null && <code>{sentFields(run.lines[lineOf(message.sent) - 1] ?? '{}')}</code>}
+      {message !== null && <code>{fieldsOf(message)}</code>}
+      {type === 'recv' && message?.request != null && (
+        <code>request: {`{ ${fieldsOf(message.request)} }`}</code>
+      )}
     </li>
   )
 }

@@ -84,7 +84,7 @@ const sections: Readonly<Record<string, Rows>> = {
 
 const unsupported = [
   'A reply to RequestVote or AppendEntries after its handler has returned.',
-  'Several commands in one entry, another shape of entry, or a compacted log.',
+  'Several commands in one entry, another shape of an entry or of what is saved, or a compacted log.',
   'A message from a server to itself, or another name for one of Figure 2’s, such as VoteReply.',
   'Reading a clock, async handlers, and waiting for a promise.',
   `More than ${grouped(limits.codeCharacters)} characters of code, ${grouped(limits.messageCharacters)} in a message, or ${grouped(limits.timers)} timers.`,
@@ -96,6 +96,7 @@ const toDos: Readonly<Record<Stage, readonly string[]>> = {
     'Keep `role`, `currentTerm` and `votedFor`. Set the election timer at the top level.',
     'In `onTimeout(name)`, start an election, or send heartbeats as the leader.',
     'In `onMessage(from, message)`, take on a higher term, answer RequestVote and AppendEntries, and count votes.',
+    'There is no log yet. Send 0 in the fields about logs, and `entries: []`.',
   ],
   2: [
     'You need `log = [{ term: 0 }]`, `nextIndex = {}` and `matchIndex = {}`. A new leader sets both for each peer.',

@@ -101,7 +101,7 @@ describe('a repair', () => {
     expect(rowsOf(headline, 'data-state')).toEqual(['failed'])
     expect(textsOf('[aria-label=Verdict]')).toMatchInlineSnapshot(`
       [
-        "Forbidden Move 4 : S2 votes for S3 in term 1, after voting for S1 in move 3. line 62 send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted }) line 57 const voteGranted = term === currentTerm && isFree && isUpToDate line 55 const isFree = votedFor === null || votedFor !== me line 56 const isUpToDate = true Later, in move 6 : Term 1 gets a second leader: first S3, and now S1. Why this is wrong A server votes for at most one candidate in a term. (§5.2) See the lesson on this rule",
+        "Forbidden Move 4 : S2 votes for S3 in term 1, after voting for S1 in move 3. line 62 send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted }) line 57 const voteGranted = term === currentTerm && isFree && isUpToDate line 55 const isFree = votedFor === null || votedFor !== me line 56 const isUpToDate = true Later, in move 6 : Term 1 gets a second leader: first S1, and now S3. Why this is wrong A server votes for at most one candidate in a term. (§5.2) See the lesson on this rule",
       ]
     `)
     expect(textsOf('[aria-label=Moves] > li')).toMatchInlineSnapshot(`
@@ -111,8 +111,8 @@ describe('a repair', () => {
         "2 S1's election timer fires",
         "3 S2 gets RequestVote from S1",
         "4 S2 gets RequestVote from S3 mistake term: 1, lastLogIndex: 0, lastLogTerm: 0, candidateId: "S3" S2 sends RequestVoteReply to S3 line 62 term: 1, voteGranted: true",
-        "5 S3 gets RequestVoteReply from S2",
-        "6 S1 gets RequestVoteReply from S2 harm",
+        "5 S1 gets RequestVoteReply from S2",
+        "6 S3 gets RequestVoteReply from S2 harm",
       ]
     `)
     expect(textsOf('[aria-label=Moves] > [data-mark=forbidden] > button b')).toEqual(['4', '6'])
@@ -126,13 +126,13 @@ describe('a repair', () => {
     await becomes(() => markedLines('next'), [55, 56, 57, 62])
     expect(markedLines('ran')).toEqual([26, 31, 32, 33, 41, 58, 59, 60])
     expect(textsOf('[aria-label=Variables] :is(h2, li)').slice(0, 4)).toMatchInlineSnapshot(`
-  [
-    "S2 in move 4",
-    "votedFor 'S1' → 'S3'",
-    "election timer in 155 ms → in 177 ms",
-    "majority 2",
-  ]
-`)
+      [
+        "S2 in move 4",
+        "votedFor 'S1' → 'S3'",
+        "election timer in 210 ms → in 156 ms",
+        "majority 2",
+      ]
+    `)
     expect(all('[aria-label=Logs]')).toEqual([])
     expect(doneIn(app)).toEqual([])
 
@@ -202,7 +202,7 @@ describe('a repair', () => {
       [
         "term: 2, prevLogIndex: 0, prevLogTerm: 0, entries: [term 2], leaderCommit: 1, leaderId: "S3"",
         "S1 applies 1",
-        "S1 sends write_ok to c1 line 160 in_reply_to: 93",
+        "S1 sends an answer to c1 line 160 id: 93",
         "S1 sends AppendEntriesReply to S3 line 112 term: 2, success: true",
       ]
     `)
@@ -343,7 +343,9 @@ it('a pass shows its notes, and what it never reached', async () => {
   expect(textsOf('[aria-label=Notes] li')).toEqual([
     expect.stringMatching(/refuses a vote.* line 73$/u),
   ])
-  expect(textsOf('[aria-label="Never reached"] li')).toContain('a client sends a command twice')
+  expect(textsOf('[aria-label="Never reached"] li')).toContain(
+    'a client sends a command twice (the clients here never do)',
+  )
 })
 
 it('an exception is said once, and without a rule of Raft', async () => {

@@ -121,8 +121,12 @@ function recordState(facts: Facts, step: Step): void {
   const { currentTerm: term, votedFor } = after
   server.log = (disk ?? after).log
   server.logs.set(term, server.log)
-  for (let index = before.log.length; index < after.log.length; index++)
-    server.appendedIn.set(index, step)
+  for (
+    let index = firstDifference(before.log, after.log);
+    !step.isBoot && index < after.log.length;
+    index++
+  )
+    server.storedIn.set(index, step)
   if (votedFor !== null && (votedFor !== before.votedFor || term !== before.currentTerm))
     server.backed.set(term, new Set(server.backed.get(term)).add(votedFor))
   const message = received?.message

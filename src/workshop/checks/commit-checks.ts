@@ -13,11 +13,10 @@ export function checkMatchIndex(facts: Facts, step: Step): Finding | null {
     if (id === step.move.server || index <= 0 || index === step.before.matchIndex[id]) continue
     const isNewLeader = step.before.role !== 'leader'
     if (facts.holders(log, index, currentTerm).includes(id)) continue
-    const theirs = facts.of(id).logs.get(currentTerm)
-    const truth =
-      theirs === undefined
-        ? `${id} has acknowledged nothing in term ${currentTerm}`
-        : `${id} has ${step.disk === null ? 'stored' : 'saved'} its entries only up to index ${firstDifference(log, theirs) - 1}`
+    // A committed entry stays, so knowledge of it from an earlier term holds.
+    const term = facts.committed[index]?.term
+    if (isNewLeader && term !== undefined && facts.of(id).log[index]?.term === term) continue
+    const truth = describeLack(facts, step, id)
     const act = isNewLeader
       ? `begins to lead with matchIndex ${index} for ${id}`
       : `sets matchIndex for ${id} to ${index}`
@@ -25,6 +24,24 @@ export function checkMatchIndex(facts: Facts, step: Step): Finding | null {
     return accuse(step, 'match-unproven', text, { variable: 'matchIndex', index })
   }
   return null
+}
+
+/** The first entry of a leader that a follower lacks. */
+function describeLack(facts: Facts, { after, disk }: Step, id: string): string {
+  const { logs, storedIn } = facts.of(id)
+  const theirs = logs.get(after.currentTerm)
+  if (theirs === undefined) return `${id} has acknowledged nothing in term ${after.currentTerm}`
+  const index = firstDifference(after.log, theirs)
+  if (index === after.log.length) return `its own log ends at index ${index - 1}`
+  const storing = storedIn.get(index)
+  if (
+    disk !== null &&
+    storing !== undefined &&
+    storing.after.log[index]?.term === after.log[index]?.term
+  )
+    return `${id} has not saved entry ${index}, which it took in move ${storing.number}`
+  if (index === theirs.length) return `${id}'s log ends at index ${index - 1}`
+  return `${id} has another entry at index ${index}: ${entryName(theirs[index])}`
 }
 
 function describeOldReply({ received, after }: Step): string {
@@ -65,7 +82,7 @@ export function checkCommit(facts: Facts, step: Step): Finding | null {
     return accuse(step, 'commit-of-older-term', text, clue)
   }
   if (holders.length + 1 === facts.majority && !holders.includes(step.move.server)) {
-    const appending = facts.of(step.move.server).appendedIn.get(index) ?? step
+    const appending = facts.of(step.move.server).storedIn.get(index) ?? step
     const text = `appends entry ${index} without saving it, and counts that copy when it commits the entry in move ${step.number}`
     return accuse(appending, 'commits-too-early', text, { variable: 'log', index })
   }
@@ -119,6 +136,11 @@ export function checkApply(facts: Facts, step: Step, effect: EffectOf<'apply'>):
     const text =
       index === last ? `applies index ${index} again` : `applies index ${index} after index ${last}`
     return accuse(step, 'applies-out-of-order', text, order)
+  }
+  if (command?.type === 'write' && !isFirstWrite(log, index)) {
+    const undone = log.slice(0, index).findLast((entry) => entry.command?.type === 'write')?.command
+    const text = `applies ${commandName(command)} a second time, at index ${index}. That undoes ${commandName(undone)}`
+    if (undone?.id !== command.id) return accuse(step, 'applies-twice', text, clue)
   }
   // A Raft may save a state machine of its own, and go on from there.
   if (last === null && server.hasRestarted) return null

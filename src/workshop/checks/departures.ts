@@ -34,6 +34,20 @@ export const departures: readonly Departure[] = [
       after.commitIndex < before.commitIndex ? { variable: 'commitIndex' } : null,
   },
   {
+    text: 'A leader lowers a matchIndex, as after a late reply. In Figure 2 it only rises. This costs messages, because entries are sent again.',
+    clueIn({ before, after }) {
+      if (before.matchIndex === after.matchIndex) return null
+      const falls = Object.entries(after.matchIndex).some(
+        ([id, index]) => index < (before.matchIndex[id] ?? index),
+      )
+      return falls ? { variable: 'matchIndex' } : null
+    },
+  },
+  {
+    text: 'A server is left without any timer, as when a leader steps down and does not set its election timer. It then never starts an election by itself, which can leave the cluster stuck.',
+    clueIn: ({ hasTimer }) => (hasTimer ? null : {}),
+  },
+  {
     text: 'A server ignores a higher term in a reply. Figure 2 takes it on, so that a replaced leader or a late candidate finds out sooner.',
     clueIn({ received, after }) {
       const reply = received?.message
@@ -50,9 +64,9 @@ export const departures: readonly Departure[] = [
   },
 ]
 
-/** A server that enters a new term may need its timer, for example because it has led until now. */
+/** A server that steps down may need its timer anew. */
 function timerRestart({ before, after, effects }: Step): Clue | null {
-  if (before.role === 'leader' || after.currentTerm > before.currentTerm) return null
+  if (before.role === 'leader' || after.role !== before.role) return null
   const effect = effects.find((each) => each.type === 'timer' && each.name === 'election')
   return effect === undefined ? null : { effect }
 }

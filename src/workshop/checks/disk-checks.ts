@@ -11,7 +11,7 @@ export function checkSave(facts: Facts, step: Step, effect: EffectOf<'persist'>)
     return accuse(step, 'term-falls', text, { effect })
   }
   if (losesVote(facts, step, old, saved)) {
-    const text = `saves votedFor null with term ${saved.currentTerm}, in which it has voted for ${old.votedFor === step.move.server ? 'itself' : old.votedFor}. After a crash at this point, it could vote again`
+    const text = `saves votedFor ${saved.votedFor} with term ${saved.currentTerm}, in which it has voted for ${old.votedFor === step.move.server ? 'itself' : old.votedFor}. After a crash at this point, it could vote again`
     return accuse(step, 'vote-changes', text, { effect })
   }
   const index = firstDifference(old.log, saved.log)
@@ -31,7 +31,7 @@ export function checkRestart(facts: Facts, step: Step, disk: Saved): Finding | n
     const text = `starts again with currentTerm ${after.currentTerm}, although it has saved ${disk.currentTerm}`
     return accuse(step, 'term-falls', text, { ...clue, variable: 'currentTerm' })
   }
-  if (losesVote(facts, step, disk, after)) {
+  if (after.votedFor === null && losesVote(facts, step, disk, after)) {
     const text = `starts again with votedFor null, although it has saved votedFor ${disk.votedFor} for term ${disk.currentTerm}`
     return accuse(step, 'vote-changes', text, { ...clue, variable: 'votedFor' })
   }
@@ -44,7 +44,9 @@ export function checkRestart(facts: Facts, step: Step, disk: Saved): Finding | n
 function losesVote(facts: Facts, step: Step, old: Saved, now: Saved): boolean {
   const vote = facts.of(step.move.server).votes.get(now.currentTerm)
   const wasSaved = old.currentTerm === now.currentTerm && old.votedFor !== null
-  return wasSaved && now.votedFor === null && vote !== undefined && vote.step !== step
+  // A vote for the term's leader, or for itself, lets it vote for nobody else.
+  const harmless = [old.votedFor, step.move.server, facts.leaders.get(now.currentTerm)?.id]
+  return wasSaved && !harmless.includes(now.votedFor) && vote !== undefined && vote.step !== step
 }
 
 /** A crash ends the candidacies that were not saved. The other checks have made sure that nothing rests on them. */

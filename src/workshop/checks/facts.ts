@@ -18,8 +18,8 @@ export class ServerFacts {
   readonly logs = new Map<number, Log>()
   /** The highest index that the leader's requests, or its own replies, have named. */
   readonly matched = new Map<number, number>()
-  /** By index: the last step in which its log grew to there. */
-  readonly appendedIn = new Map<number, Step>()
+  /** By index: the last step that put an entry there. */
+  readonly storedIn = new Map<number, Step>()
   /** The highest index that it has said yes to before the current step. */
   acknowledged = 0
   /** The log that would survive a crash. */
@@ -84,7 +84,7 @@ export class Facts {
     const unread = unreadFields(envelope)
     if (unread.length === 0) return finding
     const fields = `${unread.length === 1 ? 'field' : 'fields'} ${listed(unread)}`
-    const text = `${finding.text}. The workshop does not read your ${fields}`
+    const text = `${finding.text}. ${envelope.to} goes on to rely on that message. If your ${fields} should prevent that, the mistake is where it is handled`
     this.doubts.set(envelope, { ...finding, text })
     return null
   }

@@ -45,6 +45,6 @@ export function fieldClue(effect: Effect, field: string): Clue {
 /** `x=5 of term 2` */
 export function entryName(entry: Entry | undefined): string {
   if (entry === undefined) return 'nothing'
-  if (entry.command == null) return `an entry of term ${entry.term} without a command`
+  if (entry.command == null) return `an entry of term ${entry.term} with no command`
   return `${commandName(entry.command)} of term ${entry.term}`
 }

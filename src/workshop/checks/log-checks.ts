@@ -219,6 +219,9 @@ export function checkStored(facts: Facts, step: Step, effect: EffectOf<'send'>):
     index > 0 && (index >= each.length || each[index]?.term !== leaderLog[index]?.term)
   if (lacks(log, promised)) {
     const index = firstDifference(leaderLog, log)
+    // It has taken a part, and may have said so. Then it is up to the leader.
+    const isPartial = index > request.prevLogIndex + 1 && index === log.length
+    if (isPartial && envelope.unread.length > 0) return null
     const text = `${saysYes}, but has not stored entry ${index}: the request has ${entryName(leaderLog[index])} there, and its log has ${entryName(log[index])}`
     return facts.unlessExcused(
       envelope,

@@ -200,8 +200,18 @@ const becomesFollower: Duty = (step) => {
   return { step, text }
 }
 
-const keepsTimer: Duty = (step) => {
+const keepsTimer: Duty = (step, earlier) => {
   if (step.hasTimer) return 'done'
+  const usesElectionTimer = ({ move, effects }: Step) =>
+    (move.type === 'timeout' && move.timer === 'election') ||
+    effects.some(({ type }) => type === 'timer')
+  const last = [...earlier(), step].findLast(
+    (each) => each.before.role === 'leader' || usesElectionTimer(each),
+  )
+  if (last !== undefined && last.after.role !== 'leader' && !usesElectionTimer(last)) {
+    const text = 'steps down without setting its election timer, so it will never start an election'
+    return { step: last, text, clue: { variable: 'role' } }
+  }
   const text =
     step.after.role === 'leader'
       ? 'leads with no timer set, so it sends no more heartbeats'
@@ -372,7 +382,10 @@ const sendsEntries: Duty = (step, earlier, { run, missed }) => {
   const earlyEnough = requests.filter(({ prevLogIndex }) => prevLogIndex < needed)
   if (earlyEnough.some((request) => lastIndexOf(request) >= needed)) return 'done'
   if (earlyEnough.length > 0)
-    return { step, text: `does not send entry ${needed}, which ${follower} needs next` }
+    return {
+      step,
+      text: `does not send entry ${needed}, which ${follower} needs next. Its request has prevLogIndex ${earlyEnough[0]?.prevLogIndex}, and ends before that entry. Is nextIndex stuck, or are the entries cut short?`,
+    }
   const refusal = stepsInTerm(earlier(), step.after.currentTerm).findLast(
     (each) =>
       each.received?.from === follower &&
@@ -447,7 +460,7 @@ const clues = new Map<Duty, Clue>([
   [adoptsTerm, { pattern: /term\b.*\bcurrentTerm\b/ }],
   [becomesFollower, { pattern: /\b(role|currentTerm) ?=/ }],
   [asksForVotes, { variable: 'currentTerm' }],
-  [grantsVote, { pattern: /\b(votedFor|lastLogTerm|voteGranted =)/ }],
+  [grantsVote, { pattern: /\b(votedFor ?[!=]=|lastLogTerm|voteGranted =)|RequestVote\b/ }],
   [becomesLeader, { pattern: /votes|majority|quorum|candidate/i }],
   [leaderStays, { variable: 'role' }],
   [followerWaits, settingTimer],

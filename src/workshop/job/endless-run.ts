@@ -21,7 +21,13 @@ export function explainEndlessRun({ run, missedGoal, schedule }: Result): Findin
       : describeMissedGoal(missedGoal)
   const cause =
     findShortTimer(run) ?? (missedGoal === null ? findEcho(run) : findLapse(run, missedGoal))
-  if (cause !== null) return accuse(cause.step, rule, `${cause.text}. ${symptom}`, cause.clue ?? {})
+  if (cause !== null)
+    return accuse(
+      cause.step,
+      rule,
+      `${cause.text}${cause.text.endsWith('?') ? '' : '.'} ${symptom}`,
+      cause.clue ?? {},
+    )
   const faults = Math.min(run.ids.length + schedule.moves.length, shownSteps.maxOfFaults)
   const step = run.steps.slice(0, faults + shownSteps.afterFaults).at(-1)
   if (step === undefined) throw new Error('A run has no steps.')

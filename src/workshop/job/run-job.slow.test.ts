@@ -143,7 +143,7 @@ describe('mistakes in using the interface', () => {
     ],
     ["setTimer('heartbeat', 50)", 'setTimeout(sendHeartbeats, 50)', 'Use setTimer(name, ms)'],
     ["setTimer('heartbeat', 50)", "for (;;) setTimer('heartbeat', 50)", 'Is this an endless loop?'],
-    ["setTimer('heartbeat', 50)", "setTimer('heartBeat', 50)", "must be 'heartbeat'"],
+    ["setTimer('heartbeat', 50)", "setTimer('heartBeat', 50)", "waits for 'heartbeat'"],
     ["type: 'RequestVoteReply'", "type: 'RequestVoteResponse'", "must be 'RequestVoteReply'"],
     ["  role = 'leader'", "  role = 'Leader'", "role must be 'follower'"],
     ['votes.add(from)', '(async () => vote.add(from))()', 'ReferenceError: vote is not defined'],

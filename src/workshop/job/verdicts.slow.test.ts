@@ -26,12 +26,13 @@ describe('a slip is told at its move and its line', () => {
     [/prevLogTerm 1, but log\[0\] has term 0/, 2, 'prevLogTerm: log[prevLogIndex].term', 'prevLogTerm: currentTerm'],
     [/entries\[0\] must be log\[1\]/, 2, 'log.slice(prevLogIndex + 1,', 'log.slice(prevLogIndex,'],
     [/leaderCommit 1, but its commitIndex is 0/, 3, 'leaderCommit: commitIndex', 'leaderCommit: log.length - 1'],
-    [/stores an entry of term 1 without a command at index 1/, 2, 'log.push(entry)', 'log.push({ term: entry.term })'],
+    [/stores an entry of term 1 with no command at index 1/, 2, 'log.push(entry)', 'log.push({ term: entry.term })'],
     [/gives its new entry 1 the term 0/, 2, '{ term: currentTerm, command }', '{ term: 0, command }'],
     [/calls apply with index 0 and x=\d+, but log\[0\] has no command/, 3, 'apply(lastApplied,', 'apply(lastApplied - 1,'],
     [/grants S\d its vote in term 1, but its votedFor is null/, 1, 'votedFor = from\n', 'votedFor = votedFor\n'],
     [/replies with term 1, but its currentTerm is 2/, 1, 'term: currentTerm, success }', 'term: 1, success, hint: 0 }'],
     [/replies with term 3, but its currentTerm is 2/, 1, 'term: currentTerm, success }', 'term: currentTerm + !success, success }'],
+    [/saves votedFor S\d with term \d, in which it has voted for/, 4, '    currentTerm = message.term', '    votedFor = from; save(); currentTerm = message.term'],
     [/sets its election timer to 0\.\d+ ms/, 1, '150 + Math.random() * 150', '0.15 + Math.random() * 0.15'],
     [/leads, but does not append/, 2, "!== 'leader') return false", "!== 'Leader') return false"],
     [/saves a log without entry \d+, which it has acknowledged/, 4, 'if (entries.length > 0) save()', 'persist({ currentTerm, votedFor, log: log.slice(0, prevLogIndex + 1) }); save()'],
@@ -100,7 +101,9 @@ it('blames a yes with a field of the learner’s own only once the leader relies
     'log.push(entry)',
     'log.concat(entry)',
   ])
-  expect(failureOf(code, 2).text).toMatch(/has not stored entry 1.* does not read your field upTo/)
+  expect(failureOf(code, 2).text).toMatch(
+    /has not stored entry 1.* If your field upTo should prevent that/,
+  )
 })
 
 describe('a field of the learner’s own in a reply does not hide', () => {
@@ -147,11 +150,69 @@ it('aims at a new leader that reads before it has committed an entry', () => {
   )
 })
 
+it('aims at a replaced leader that still has a follower', () => {
+  const code = edited(readIndexRaft, ['size >= majority) send', 'size >= 2) send'])
+  expect(failureOf(code, 3).rule).toBe('not-linearizable')
+})
+
+it('blames the leader that takes a partial yes for a whole one', () => {
+  const code = edited(variation('a partial yes with a field of its own'), [
+    'reply.upTo',
+    'request.prevLogIndex + request.entries.length',
+  ])
+  expect(lineAt(code, failureOf(code, 2).codeLine)).toContain('matchIndex[from] =')
+})
+
+it('finds a forwarded write that is executed twice', () => {
+  const code = edited(
+    raftUpTo(3),
+    [
+      "!== 'leader') return false",
+      "!== 'leader') return send(peers[0], { type: 'Forward', command })",
+    ],
+    [
+      '  if (message.term > currentTerm)',
+      "  if (message.type === 'Forward' && role === 'leader') onCommand(message.command)\n  if (message.term > currentTerm)",
+    ],
+  )
+  expect(failureOf(code, 3).text).toMatch(/applies x=\d+ a second time/)
+})
+
+it('accepts a matchIndex that is kept from an earlier term, as far as it is committed', () => {
+  const kept =
+    "    if (role === 'leader') for (const peer of peers) matchIndex[peer] = Math.min(matchIndex[peer], commitIndex)\n"
+  const code = edited(
+    correctRaft,
+    ['    votedFor = null\n', `    votedFor = null\n${kept}`],
+    ['matchIndex[peer] = 0', 'matchIndex[peer] ??= 0'],
+  )
+  expect(verdictOf(runCode(code, 4, 200)).text).toMatch(/^They had/)
+})
+
+it('does not blame a Raft for a flood that repeated messages have caused', () => {
+  const code = edited(
+    correctRaft,
+    ['maxEntries = 3', 'maxEntries = 1'],
+    ['Math.max(matchIndex[from], request', 'Math.max(0, request'],
+    ['nextIndex[from] !== before && ', ''],
+  )
+  expect(runCode(code, 4, 0, { seeds: { from: 3468, to: 3468 } }).type).toBe('passed')
+})
+
+it('blames the move in which a leader steps down without its election timer', () => {
+  const code = edited(raftUpTo(2), [
+    "=== 'election') reset",
+    "=== 'election' && role !== 'leader') reset",
+  ])
+  expect(failureOf(code, 2).text).toMatch(/steps down without setting its election timer/)
+})
+
 describe('a pass', () => {
   // prettier-ignore
   it.each<[string, ...Edit]>([
     ['when it refuses a vote', '  if (voteGranted) {', '  resetElectionTimer(); if (voteGranted) {'],
     ['AppendEntries of an older term', '  if (term < currentTerm)', '  resetElectionTimer(); if (term < currentTerm)'],
+    ['lowers a matchIndex', 'Math.max(matchIndex[from], request', 'Math.max(0, request'],
     ['lowers its commitIndex', '  commitUpTo(Math.min(', '  commitIndex = 0; commitUpTo(Math.min('],
   ])('has the note “%s” with its line', (text, from, to) => {
     const code = edited(correctRaft, [from, to])
@@ -184,6 +245,7 @@ describe('a pass', () => {
 it.each<[string, ...Edit]>([
   ['which is the limit', 'candidateId: me,', "note: 'x'.repeat(2e5),"],
   ['one command as onCommand got it', 'term: currentTerm, command }', 'term: currentTerm, command: [command] }'],
+  ['reads what is saved only as', 'persist({ currentTerm, votedFor, log })', 'persist({ all: [currentTerm, votedFor, log] })'],
   ['no snapshots', 'waiting.delete(lastApplied)', 'log = log.slice(1)'],
   ['not to itself', "send(peer, { type: 'RequestVote'", "send(me, { type: 'RequestVote'"],
   ['no clock', 'votes.add(from)', 'votes.add(from, Date.now())'],

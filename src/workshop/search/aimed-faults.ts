@@ -42,7 +42,8 @@ const aim = {
 /** Aims at the moments in which Rafts go wrong: a leader is cut off and fed, another is elected, and old messages arrive. */
 export function playAimedFaults(run: Run, dice: Dice): void {
   const faults = new AimedFaults(run, dice)
-  for (let left = dice.pick(aim.rounds); left > 0 && !run.isOver; left--) faults.playRound()
+  for (let left = dice.pick(aim.rounds); left > 0 && !run.isOver && !run.isCongested; left--)
+    faults.playRound()
 }
 
 class AimedFaults implements Network {
@@ -93,6 +94,7 @@ class AimedFaults implements Network {
     const leader = this.elect()
     if (leader === undefined) return
     this.feed(leader)
+    if (dice.chance(this.rates.surprise)) this.haunt(leader)
     if (dice.chance(aim.shortReignPercent)) this.wait(dice.integer(0, aim.maxDelayMs))
     else {
       this.wait(dice.integer(aim.maxDelayMs, aim.maxReignMs) * this.timeScale)
@@ -100,8 +102,9 @@ class AimedFaults implements Network {
       for (const server of replaced) this.mislead(server)
       if (dice.chance(aim.healPercent)) this.heal(leader)
     }
+    const followers = run.ids.filter((id) => id !== leader.id)
     const takesSecond = run.ids.length === 5 && dice.chance(aim.isolateTwoPercent)
-    this.isolated = takesSecond ? [leader.id, dice.oneOf(run.ids) ?? ''] : [leader.id]
+    this.isolated = takesSecond ? [leader.id, dice.oneOf(followers) ?? ''] : [leader.id]
     this.feed(leader)
   }
 
@@ -126,6 +129,14 @@ class AimedFaults implements Network {
       this.scheduler.act(id, { type: 'command', operation: this.dice.pick(aim.operations) })
   }
 
+  /** A new leader gets replies from its earlier terms, and old messages of the learner's own types. */
+  private haunt({ id, state }: Server): void {
+    this.deliverLate(id, ({ message }) => {
+      const isOldReply = message.type === 'AppendEntriesReply' && message.term < state.currentTerm
+      return isOldReply || message.type === 'own'
+    })
+  }
+
   /** A leader that has been replaced gets a read, and then replies from the time when it had followers. */
   private mislead({ id, state }: Server): void {
     this.scheduler.act(id, { type: 'command', operation: 'read' })
@@ -136,6 +147,8 @@ class AimedFaults implements Network {
         message.term === state.currentTerm
       return (isYes || message.type === 'own') && !this.connects(from, id)
     })
+    // A follower on its side gets the time to confirm it.
+    if (this.isolated.length > 1) this.wait(aim.maxReignMs * this.timeScale)
   }
 
   private heal(leader: Server): void {
@@ -144,6 +157,20 @@ class AimedFaults implements Network {
     this.wait(dice.integer(aim.maxDelayMs, aim.maxHealMs) * this.timeScale)
     if (dice.chance(this.rates.heap)) this.deliverLate(leader.id, isRefusal)
     if (dice.chance(this.rates.surprise)) this.deliverLate(dice.oneOf(run.ids) ?? '', () => true)
+    if (dice.chance(this.rates.surprise)) this.askFollower(leader)
+  }
+
+  /** If a follower passes commands on, they reach the leader again after newer ones. */
+  private askFollower(leader: Server): void {
+    const { run, dice } = this
+    const sentBefore = run.sent.length
+    this.feed(dice.oneOf(run.servers.filter((each) => each !== leader)) ?? leader)
+    const forwarded = run.sent.slice(sentBefore).filter(({ message }) => message.type === 'own')
+    if (forwarded.length === 0) return
+    this.wait(aim.maxDelayMs)
+    this.feed(leader)
+    this.deliverLate(leader.id, (each) => forwarded.includes(each))
+    this.wait(aim.maxReignMs * this.timeScale)
   }
 
   private wait(ms: number): void {

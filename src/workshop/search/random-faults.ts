@@ -155,7 +155,7 @@ export function playRandomFaults(run: Run, dice: Dice): void {
   }
 
   const end = scheduler.now + dice.pick(faults.durationsMs) * timeScale
-  while (scheduler.now < end && !run.isOver) {
+  while (scheduler.now < end && !run.isOver && !run.isCongested) {
     scheduler.advance(dice.integer(1, faults.maxRoundMs) * timeScale, aimAtNewLeader)
     if (dice.chance(rates.command)) sendCommand(pickReceiver())
     if (dice.chance(rates.partition)) changePartition()

@@ -92,9 +92,12 @@ export class Run implements Host {
   }
 
   get isFlooded(): boolean {
-    if (this.sent.length > limits.messagesPerRun || this.characters > maxCharacters) return true
-    const firstOfBurst = this.sent.at(-1 - limits.messagesIn100Ms)
-    return firstOfBurst !== undefined && this.now - firstOfBurst.at < 100
+    return this.exceeds(1)
+  }
+
+  /** Repeated messages can multiply in a correct Raft. So the faults end before they flood it, and the calm decides. */
+  get isCongested(): boolean {
+    return this.exceeds(0.5)
   }
 
   /** The messages that look wrong, although nobody has relied on them. */
@@ -202,6 +205,14 @@ export class Run implements Host {
   random(): number {
     this.dice ??= createDice(this.seed + Math.imul(this.moveId, moveSeedFactor), 'move')
     return this.dice.fraction()
+  }
+
+  /** Whether the messages exceed this share of a limit. */
+  private exceeds(share: number): boolean {
+    if (this.sent.length > share * limits.messagesPerRun || this.characters > share * maxCharacters)
+      return true
+    const firstOfBurst = this.sent.at(-1 - share * limits.messagesIn100Ms)
+    return firstOfBurst !== undefined && this.now - firstOfBurst.at < 100
   }
 
   /** A schedule of a later stage may be replayed in an earlier one. */

@@ -4,7 +4,7 @@ import { type Definitions, definedNames, limits, type Stage } from '../protocol'
 
 /** The learner's code has used the interface wrongly. The message says how to do it right. */
 export class Misuse extends Error {
-  /** The variable whose value is wrong, if it is about one. */
+  /** The variable or field whose value is wrong, if it is about one. */
   readonly variable: string | undefined
 
   constructor(message: string, variable?: string) {
@@ -68,7 +68,7 @@ function expandCollections(_key: string, value: unknown): unknown {
 }
 
 export function misuse(what: string, expected: string, value: unknown): never {
-  const variable = /\b(role|currentTerm|votedFor|log|commitIndex)\b/.exec(what)?.[0]
+  const variable = /\b(role|currentTerm|votedFor|log|commitIndex|\w+(?= in ))\b/.exec(what)?.[0]
   throw new Misuse(`${what} must be ${expected}, but is ${show(value)}`, variable)
 }
 

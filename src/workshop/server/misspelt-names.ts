@@ -1,6 +1,6 @@
 import { meantField } from '../../core/lib/cannot-judge'
 import type { Program } from '../protocol'
-import { Limit, misuse } from './learner-values'
+import { Limit, Misuse, misuse } from './learner-values'
 
 /** Raft's message types and timers, each with other names that people give it. */
 const types = {
@@ -36,7 +36,7 @@ export function refuseMisspeltTimer(name: string, { lines }: Program): void {
     /(startsWith|includes)\(.(election|heartbeat)/.test(line),
   )
   if (meant !== null && !matchesByPart && isComparedIn(lines, meant) && !isComparedIn(lines, name))
-    misuse("The timer's name", `'${meant}'`, name)
+    throw new Misuse(`The timer is set as '${name}', but the code waits for '${meant}'`)
 }
 
 /** Whether the code has a name anywhere but where it sends a message or sets a timer. */

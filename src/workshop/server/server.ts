@@ -54,6 +54,18 @@ function noTimeout(): never {
   throw new Misuse('There is no setTimeout or setInterval here. Use setTimer(name, ms)')
 }
 
+function refuseOwnFormat(value: unknown): void {
+  const hasOtherFields =
+    isObject(value) && !['currentTerm', 'votedFor', 'log'].some((name) => name in value)
+  const hasOtherLog =
+    isObject(value) &&
+    (typeof value.log === 'string' || (Array.isArray(value.log) && value.log.length === 0))
+  if (typeof value === 'string' || hasOtherFields || hasOtherLog)
+    throw new Limit(
+      'The workshop reads what is saved only as { currentTerm, votedFor, log }, with the whole log from { term: 0 } on',
+    )
+}
+
 const maxShownTimers = 10
 
 /** One server of a run: the learner's code, and the timers, disk and state machine that it is given. */
@@ -225,12 +237,15 @@ export class Server {
       throw new Limit(
         `${name} can be sent only while onMessage handles its request. For a later answer, use a message type of your own`,
       )
+    const handled =
+      this.handling === null ? 'no message' : `${this.handling.name} from ${this.handling.from}`
     throw new Misuse(
-      `${name} must go to the sender of the ${requestName} that onMessage is handling`,
+      `${name} to ${to} must answer its ${requestName}, but this server is handling ${handled}`,
     )
   }
 
   private persist(value: unknown): void {
+    if (this.saved !== null) refuseOwnFormat(value)
     const json = toJson('The argument of persist', value)
     const values = value as JsonObject
     if (this.saved === null) return
