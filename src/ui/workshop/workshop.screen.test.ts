@@ -137,7 +137,7 @@ describe('a repair', () => {
     expect(doneIn(app)).toEqual([])
 
     await app.press('Later, in move 6')
-    await seesMove('6 S1 gets RequestVoteReply from S2 harm')
+    await seesMove('6 S3 gets RequestVoteReply from S2 harm')
     await becomes(() => markedLines('next'), [])
     await app.press('Move 4')
     await app.press('Previous move')
