@@ -140,7 +140,7 @@ function PassDetails({
     <>
       {notes.length > 0 && (
         <>
-          <h3>Harmless departures from Figure 2</h3>
+          <h3>Safe, but not as in Figure 2</h3>
           <ul className={styles.bullets} aria-label="Notes">
             {notes.map(({ text, codeLine }) => (
               <li key={text}>

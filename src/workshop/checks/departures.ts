@@ -10,7 +10,7 @@ export interface Departure {
 
 export const departures: readonly Departure[] = [
   {
-    text: 'A server restarts its election timer when it refuses a vote. Figure 2 does that only when it grants one, so that a candidate that cannot win does not hold the others back.',
+    text: 'A server restarts its election timer when it refuses a vote, or when that request raises its term. Figure 2 does that only when it grants one, so that a candidate that cannot win does not hold the others back.',
     clueIn(step) {
       if (step.received?.message.type !== 'RequestVote' || step.received.unread.length > 0)
         return null

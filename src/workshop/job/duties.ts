@@ -37,7 +37,7 @@ export function findOmission(run: Run, missed: MissedGoal): Omission | null {
       : null
   }
   if (missed.goal === 'read') return findUnansweredRead(run, missed)
-  const context = { run, missed }
+  const context = { run, missed, heeded: heededTypes(run) }
   for (const duty of duties[missed.goal]) {
     const omissions = histories.flatMap((steps) => lastingOmission(duty, steps, context) ?? [])
     const [first] = omissions.sort((a, b) => a.step.index - b.step.index)
@@ -61,9 +61,21 @@ function findUnansweredRead({ steps, answers }: Run, { command }: MissedGoal): O
   return { step: applied ?? asked, text, clue: { pattern: /\b(read|write)\b|\.client\b/ } }
 }
 
+/** The types of the pre-votes and the learner's own messages that have had an effect which can be seen. */
+export function heededTypes({ steps }: Run): ReadonlySet<string> {
+  const heeded = new Set<string>()
+  for (const { received, effects, before, after } of steps) {
+    if (received === null || 'term' in received.message || heeded.has(received.name)) continue
+    const acts = effects.some(({ type }) => type !== 'print')
+    if (acts || JSON.stringify(before) !== JSON.stringify(after)) heeded.add(received.name)
+  }
+  return heeded
+}
+
 interface Context {
   readonly run: Run
   readonly missed: MissedGoal
+  readonly heeded: ReadonlySet<string>
 }
 
 /**
@@ -95,7 +107,9 @@ function lastingOmission(duty: Duty, steps: readonly Step[], context: Context): 
   for (const [at, step] of steps.entries()) {
     const earlier = () => steps.slice(Math.max(0, at - maxEarlierSteps), at)
     // A message of the learner's own may do any duty.
-    const hasOwnWay = step.sent.some(({ message }) => !('term' in message))
+    const hasOwnWay = step.sent.some(
+      ({ name, message }) => !('term' in message) && context.heeded.has(name),
+    )
     const result = hasOwnWay && duty !== keepsTimer ? 'done' : duty(step, earlier, context)
     if (result === 'done') first = null
     else if (result !== null) {
@@ -313,7 +327,7 @@ const followerWaits: Duty = (step, earlier, { run, missed }) => {
       (each) =>
         each.index > lastContact.index &&
         each.move.type === 'timeout' &&
-        each.move.timer !== 'election',
+        /beat/i.test(each.move.timer),
     )
     const clue = { pattern: /heartbeat|peers/i }
     if (beat?.move.type === 'timeout') {

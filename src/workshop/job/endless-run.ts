@@ -5,7 +5,7 @@ import type { MissedGoal } from '../search/calm'
 import type { Run } from '../search/run'
 import type { Result } from '../search/schedule'
 import type { Step } from '../server/step'
-import { findOmission, type Omission } from './duties'
+import { findOmission, heededTypes, type Omission } from './duties'
 
 /** Without a known cause, a run is shown with its faults up to this step, and then for `afterFaults` more steps. */
 const shownSteps = { maxOfFaults: 500, afterFaults: 60 } as const
@@ -40,14 +40,12 @@ function findLapse(run: Run, missedGoal: MissedGoal): Omission | null {
 }
 
 /** A pre-vote or a message of the learner's own type, if none of its kind ever has an effect that can be seen. */
-function findIgnoredType({ steps }: Run): Omission | null {
-  const deliveries = steps.filter(
-    ({ received }) => received !== null && !('term' in received.message),
+function findIgnoredType(run: Run): Omission | null {
+  const heeded = heededTypes(run)
+  const step = run.steps.find(
+    ({ received }) =>
+      received !== null && !('term' in received.message) && !heeded.has(received.name),
   )
-  const hasEffect = ({ effects, before, after }: Step) =>
-    effects.some(({ type }) => type !== 'print') || JSON.stringify(before) !== JSON.stringify(after)
-  const heeded = new Set(deliveries.filter(hasEffect).map(({ received }) => received?.name))
-  const step = deliveries.find(({ received }) => !heeded.has(received?.name))
   if (step === undefined) return null
   const text = `gets ${step.received?.name}, but no such message ever makes a server send anything, set a timer or change a variable of Figure 2`
   return { step, text }

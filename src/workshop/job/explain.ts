@@ -35,7 +35,10 @@ export function explainFailure(
   const harm = harmIn(run) ?? consequence
   const explanation = {
     rule,
-    text,
+    text:
+      run.deferredAt === undefined
+        ? text
+        : `${text}. What line ${run.deferredAt} leaves to a promise never runs here`,
     move: step.number,
     codeLines,
     harm: harm === undefined ? null : { move: harm.step.number, text: harm.text },

@@ -53,9 +53,9 @@ function addNotes(notes: Map<Departure, Note>, setting: Setting, { run, schedule
 
 /** The outcome of a failed run that says nothing about the Raft, or null. */
 function refusalOf(setting: Setting, { run, schedule, missedGoal }: Result): Outcome | null {
-  const { thrown, servers, moves } = run
+  const { thrown, moves } = run
   if (thrown === null) {
-    const line = servers.map(({ inspector }) => inspector.deferredAt).find((each) => each !== null)
+    const line = run.deferredAt
     const message =
       'A handler must finish its work before it returns. What waits for a promise never runs here'
     return line === undefined || missedGoal === null ? null : { type: 'limit', message, line }

@@ -207,6 +207,21 @@ it('blames the move in which a leader steps down without its election timer', ()
   expect(failureOf(code, 2).text).toMatch(/steps down without setting its election timer/)
 })
 
+// prettier-ignore
+it.each<[string, RegExp, Stage, ...Edit[]]>([
+  ['a message', /does not send entry 1/, 2, ['maxEntries = 3', 'maxEntries = 0'], ['  const prevLogIndex', "  send(peer, { type: 'Stats' })\n  const prevLogIndex"]],
+  ['a timer', /no AppendEntries in the next/, 1, ["'heartbeat', 50)", "'heartbeat', 500); setTimer('stats', 20)"]],
+  ['a catch', /vote is not defined/, 1, ['votes.add(from)', '(async () => vote.add(from))()'], ['let role', 'const quiet = (p) => p.catch(() => {})\nlet role']],
+  ['a comment', /^They had/, 1, ["'heartbeat', 50)", "'heartbeats', 50) /* one heartbeat each */"], ["=== 'heartbeat'", "!== 'election'"]],
+])('%s that has nothing to do with it does not change the verdict', (_, text, stage, ...edits) => {
+  expect(verdictOf(runCode(edited(raftUpTo(stage), ...edits), stage, 10)).text).toMatch(text)
+})
+
+it('a log that is saved too short is a mistake, and no limit', () => {
+  const code = edited(correctRaft, ['votedFor, log })', 'votedFor, log: log.slice(0, -1) })'])
+  expect(runCode(code, 4, 10).type).toBe('failed')
+})
+
 describe('a pass', () => {
   // prettier-ignore
   it.each<[string, ...Edit]>([
@@ -246,6 +261,7 @@ it.each<[string, ...Edit]>([
   ['which is the limit', 'candidateId: me,', "note: 'x'.repeat(2e5),"],
   ['one command as onCommand got it', 'term: currentTerm, command }', 'term: currentTerm, command: [command] }'],
   ['reads what is saved only as', 'persist({ currentTerm, votedFor, log })', 'persist({ all: [currentTerm, votedFor, log] })'],
+  ['reads what is saved only as', 'persist({ currentTerm,', 'persist({ term: currentTerm,'],
   ['no snapshots', 'waiting.delete(lastApplied)', 'log = log.slice(1)'],
   ['not to itself', "send(peer, { type: 'RequestVote'", "send(me, { type: 'RequestVote'"],
   ['no clock', 'votes.add(from)', 'votes.add(from, Date.now())'],

@@ -54,11 +54,14 @@ function probesIn(tree: AnyNode): readonly Insertion[] {
   const insertions: Insertion[] = []
   const compound = new Set<AnyNode>()
   const deferring = new Set<AnyNode | undefined>()
-  const catches = handlesRejections(tree)
+  const handled = handledNames(tree)
   fullAncestor(tree, (node, _, path) => {
     if (defersWork(node)) deferring.add(path.findLast((each, i) => isStatement(each, path[i - 1])))
-    if (isFunction(node) && node.async && !catches) insertions.push(...catchRejection(node))
     const parent = path.at(-2)
+    if (isFunction(node) && node.async) {
+      const isHandled = handled.has(functionName(node, parent)) || handlesRejection(path)
+      if (!isHandled) insertions.push(...catchRejection(node))
+    }
     if (!isStatement(node, parent)) return
     const first = lineOf(node)
     const last = compound.has(node) ? first : node.loc?.end.line
@@ -77,14 +80,21 @@ function probesIn(tree: AnyNode): readonly Insertion[] {
   return insertions
 }
 
-function handlesRejections(tree: AnyNode): boolean {
-  let handles = false
+/** The names of the functions that are called where a rejection is handled. */
+function handledNames(tree: AnyNode): ReadonlySet<string> {
+  const names = new Set<string>()
   fullAncestor(tree, (node, _, path) => {
-    const awaitsInTry =
-      node.type === 'AwaitExpression' && path.some(({ type }) => type === 'TryStatement')
-    handles ||= awaitsInTry || calledName(node) === 'catch'
+    if (calledName(node) !== '' && handlesRejection(path)) names.add(calledName(node))
   })
-  return handles
+  return names
+}
+
+function handlesRejection(path: readonly AnyNode[]): boolean {
+  const isIn = (type: string) => path.some((node) => node.type === type)
+  return (
+    (isIn('TryStatement') && isIn('AwaitExpression')) ||
+    path.some((node) => calledName(node) === 'catch')
+  )
 }
 
 /** Without this, an error in an async function would only reject a promise that nobody waits for. */

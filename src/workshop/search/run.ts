@@ -115,6 +115,11 @@ export class Run implements Host {
     return newest
   }
 
+  /** The first line that has left work to a promise. That work is never done in a run. */
+  get deferredAt(): number | undefined {
+    return this.servers.map(({ inspector }) => inspector.deferredAt).find((line) => line !== null)
+  }
+
   get longestTimer(): number {
     return Math.max(...this.servers.map((each) => each.longestTimer))
   }

@@ -32,10 +32,8 @@ export function refuseMisspeltType(name: string, { lines }: Program): void {
 export function refuseMisspeltTimer(name: string, { lines }: Program): void {
   // A name such as heartbeatS2 is no slip.
   const meant = /\d/.test(name) ? null : meantField(name, timers)
-  const matchesByPart = lines.some((line) =>
-    /(startsWith|includes)\(.(election|heartbeat)/.test(line),
-  )
-  if (meant !== null && !matchesByPart && isComparedIn(lines, meant) && !isComparedIn(lines, name))
+  const waitsForIt = lines.some((line) => new RegExp(`(==|case) *['"]${meant}['"]`).test(line))
+  if (meant !== null && waitsForIt && !isComparedIn(lines, name))
     throw new Misuse(`The timer is set as '${name}', but the code waits for '${meant}'`)
 }
 

@@ -54,13 +54,22 @@ function noTimeout(): never {
   throw new Misuse('There is no setTimeout or setInterval here. Use setTimer(name, ms)')
 }
 
-function refuseOwnFormat(value: unknown): void {
-  const hasOtherFields =
-    isObject(value) && !['currentTerm', 'votedFor', 'log'].some((name) => name in value)
-  const hasOtherLog =
-    isObject(value) &&
-    (typeof value.log === 'string' || (Array.isArray(value.log) && value.log.length === 0))
-  if (typeof value === 'string' || hasOtherFields || hasOtherLog)
+const savedFields = ['currentTerm', 'votedFor', 'log']
+
+/** Tells a format of the learner's own from one in which something is forgotten. `log` is the code's variable. */
+function refuseOwnFormat(value: unknown, log: unknown): void {
+  const saved = isObject(value) ? value : {}
+  const hasOtherNames =
+    savedFields.some((name) => !(name in saved)) &&
+    Object.keys(saved).some((name) => !savedFields.includes(name))
+  const lacksPlaceholder =
+    Array.isArray(saved.log) && Array.isArray(log) && log.length > 1 && saved.log[0] === log[1]
+  if (
+    typeof value === 'string' ||
+    typeof saved.log === 'string' ||
+    hasOtherNames ||
+    lacksPlaceholder
+  )
     throw new Limit(
       'The workshop reads what is saved only as { currentTerm, votedFor, log }, with the whole log from { term: 0 } on',
     )
@@ -245,14 +254,21 @@ export class Server {
   }
 
   private persist(value: unknown): void {
-    if (this.saved !== null) refuseOwnFormat(value)
+    if (this.saved !== null) refuseOwnFormat(value, this.code?.log)
     const json = toJson('The argument of persist', value)
     const values = value as JsonObject
     if (this.saved === null) return
     if (!('currentTerm' in values && 'votedFor' in values && 'log' in values))
       misuse('The argument of persist', '{ currentTerm, votedFor, log }', value)
     refuseCompaction(values.log, this.state, this.code?.commitIndex)
-    const saved = readSaved(values, this.saved, this.host.ids, 'In persist, ')
+    // While the log is empty, it can't be told yet whether the placeholder or the last entry is left out.
+    const isEmpty = Array.isArray(values.log) && values.log.length === 0
+    const saved = readSaved(
+      isEmpty ? { ...values, log: blankState.log } : values,
+      this.saved,
+      this.host.ids,
+      'In persist, ',
+    )
     if (!this.host.takesEffect()) return
     this.disk = json
     this.host.record({ type: 'persist', old: this.saved, saved, stack: this.inspector.stack() })
