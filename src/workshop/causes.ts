@@ -49,7 +49,10 @@ const causes: Partial<Record<RuleName, readonly Cause[]>> = {
   ],
   'commits-too-early': ['onCommand appends the entry, but does not save the log.'],
   'forgets-entries': ['The log is not read from saved, or is saved while it is cut short.'],
-  'applies-out-of-order': ['lastApplied does not rise by one with each call of apply.'],
+  'applies-out-of-order': [
+    'lastApplied does not rise by one with each call of apply.',
+    [4, 'Or it does not start at 0 after a crash.'],
+  ],
 }
 
 /** Undefined for a rule whose general cause fits the workshop too. */

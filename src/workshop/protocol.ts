@@ -120,6 +120,8 @@ export interface Explanation {
   readonly rule: RuleName
   readonly text: string
   readonly move: number
+  /** False if the cause is not known, so that `move` is only one of the run. */
+  readonly isLocated: boolean
   /** The lines that did or decided what is wrong, the most telling first. */
   readonly codeLines: readonly number[]
   readonly harm: { readonly move: number; readonly text: string } | null

@@ -17,7 +17,7 @@ export type WorkshopVerdict = { readonly title: string; readonly text: string } 
       readonly notes: readonly Note[]
     }
   | { readonly result: 'error'; readonly codeLine: number | null }
-  | (Pick<Explanation, 'codeLines' | 'harm' | 'details'> & {
+  | (Pick<Explanation, 'isLocated' | 'codeLines' | 'harm' | 'details'> & {
       readonly result: 'failed'
       readonly rule: RuleName
       readonly run: TraceRun
@@ -64,7 +64,7 @@ function passOf({ coverage, notes }: Outcome & { type: 'passed' }): WorkshopVerd
 }
 
 function failureOf({ explanation, trace, stage }: Outcome & { type: 'failed' }): WorkshopVerdict {
-  const { rule, text, move, codeLines, harm, details } = explanation
+  const { rule, text, move, isLocated, codeLines, harm, details } = explanation
   const run = readWholeTrace(trace)
   const { statement, section, lesson, cause } = rules[rule]
   const why = { statement, section, lesson, cause: causeInStage(rule, stage) ?? cause }
@@ -78,6 +78,7 @@ function failureOf({ explanation, trace, stage }: Outcome & { type: 'failed' }):
     codeLine: codeLines[0] ?? null,
     codeLines,
     moves: move,
+    isLocated,
     why: rule === 'exception' ? null : why,
     harm: harm && { ...harm, text: sentence(harm.text) },
     details,
@@ -146,7 +147,7 @@ export function verdictLines(verdict: WorkshopVerdict): readonly string[] {
   const first = Math.max(1, guilty - maxListedMoves + 1)
   const moves = run.moves.slice(first, (harm?.move ?? guilty) + 1).map(({ text }, at) => {
     const number = first + at
-    return `${String(number).padStart(4)}  ${text}${number === guilty ? '  ← here' : ''}`
+    return `${String(number).padStart(4)}  ${text}${number === guilty && verdict.isLocated ? '  ← here' : ''}`
   })
   const others = codeLines.slice(1)
   return [

@@ -60,7 +60,8 @@ export function MoveList({
           ? current.filter((each) => isListed(each, first) && !isShownElsewhere(each, cursor))
           : printed.filter(({ move }) => move === from + i)
         const isHarm = from + i === failure.harm?.move
-        const tag = from + i === failure.moves ? 'mistake' : isHarm ? 'harm' : null
+        const tag =
+          from + i === failure.moves && failure.isLocated ? 'mistake' : isHarm ? 'harm' : null
         return (
           <li key={first} aria-current={isCurrent} data-mark={tag && 'forbidden'}>
             <button type="button" tabIndex={isCurrent ? 0 : -1} onClick={() => goTo(first)}>

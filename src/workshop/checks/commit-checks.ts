@@ -143,13 +143,15 @@ export function checkApply(facts: Facts, step: Step, effect: EffectOf<'apply'>):
     if (undone?.id !== command.id) return accuse(step, 'applies-twice', text, clue)
   }
   // A Raft may save a state machine of its own, and go on from there.
-  if (last === null && server.hasRestarted) return null
+  const isAfterRestart = last === null && server.hasRestarted
+  if (isAfterRestart && server.savesOwnFields) return null
+  const since = isAfterRestart ? ' since it started again with an empty state machine' : ''
   for (let skipped = (last ?? 0) + 1; skipped < index; skipped++)
     if (isFirstWrite(log, skipped))
       return accuse(
         step,
         'applies-out-of-order',
-        `applies index ${index}, but has skipped index ${skipped}`,
+        `applies index ${index}, but has skipped index ${skipped}${since}`,
         order,
       )
   return null

@@ -5,7 +5,8 @@ import { accuse, type Finding } from './finding'
 
 /** A crash may follow any save, so each one must keep what the server has promised. */
 export function checkSave(facts: Facts, step: Step, effect: EffectOf<'persist'>): Finding | null {
-  const { old, saved } = effect
+  const { old, saved, hasOwnFields } = effect
+  facts.of(step.move.server).savesOwnFields ||= hasOwnFields
   if (saved.currentTerm < old.currentTerm) {
     const text = `saves currentTerm ${saved.currentTerm} over ${old.currentTerm}`
     return accuse(step, 'term-falls', text, { effect })

@@ -27,6 +27,8 @@ export class ServerFacts {
   /** Null until it applies an entry after its last start. */
   lastApplied: number | null = null
   hasRestarted = false
+  /** It saves more than Figure 2 asks for. */
+  savesOwnFields = false
 }
 
 /** What is true in a run, from the servers' variables and disks. It holds for any protocol between them. */

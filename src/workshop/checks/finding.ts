@@ -13,6 +13,8 @@ export interface Incident {
 export interface Finding extends Incident {
   readonly rule: RuleName
   readonly clue: Clue
+  /** The step only stands for a run whose cause is not known. */
+  readonly isUnlocated?: true
   /** What has shown it to be a mistake, or has followed at once. */
   readonly consequence?: Incident
 }

@@ -106,11 +106,12 @@ function lastingOmission(duty: Duty, steps: readonly Step[], context: Context): 
   let lasts = false
   for (const [at, step] of steps.entries()) {
     const earlier = () => steps.slice(Math.max(0, at - maxEarlierSteps), at)
-    // A message of the learner's own may do any duty.
+    // A message of the learner's own may do any duty that is about messages.
     const hasOwnWay = step.sent.some(
       ({ name, message }) => !('term' in message) && context.heeded.has(name),
     )
-    const result = hasOwnWay && duty !== keepsTimer ? 'done' : duty(step, earlier, context)
+    const result =
+      hasOwnWay && ![keepsTimer, leaderStays].includes(duty) ? 'done' : duty(step, earlier, context)
     if (result === 'done') first = null
     else if (result !== null) {
       first ??= result
@@ -241,7 +242,7 @@ const startsElection: Duty = (step) => {
   if (step.move.type !== 'timeout') return null
   return {
     step,
-    text: `has no leader when its '${step.move.timer}' timer fires, but does not start an election in a new term`,
+    text: `has no leader when its '${step.move.timer}' timer fires, but does not start an election${step.sent.length > 0 ? ' in a new term' : ''}`,
   }
 }
 
@@ -297,7 +298,14 @@ const becomesLeader: Duty = (step, earlier, { run }) => {
   return null
 }
 
-const leaderStays: Duty = (step) => {
+const leaderStays: Duty = (step, _, { missed }) => {
+  const { move, before, after } = step
+  const resigns = before.role === 'leader' && after.role === 'follower' && move.at >= missed.from
+  if (resigns && move.type === 'timeout')
+    return {
+      step,
+      text: `steps down when its '${move.timer}' timer fires, although it can reach a majority`,
+    }
   if (step.before.role !== 'leader' || !isElectionStart(step)) return null
   return { step, text: 'starts an election, although it is the leader' }
 }
@@ -463,7 +471,7 @@ const applies: Duty = (step, _, { missed }) => {
   const text =
     missed.goal === 'applied'
       ? `has committed entry ${index}, but does not call apply with its command`
-      : `has committed entry ${index}, but does not send { id, result } to the command's client`
+      : `has committed entry ${index}, but does not send { id, result } with that command's id, ${missed.command}, to its client`
   return { step, text }
 }
 

@@ -31,12 +31,39 @@ export function explainEndlessRun({ run, missedGoal, schedule }: Result): Findin
   const faults = Math.min(run.ids.length + schedule.moves.length, shownSteps.maxOfFaults)
   const step = run.steps.slice(0, faults + shownSteps.afterFaults).at(-1)
   if (step === undefined) throw new Error('A run has no steps.')
-  return { step, rule, text: symptom, clue: {} }
+  return {
+    step,
+    rule,
+    text: `${symptom}. The workshop can't tell which move is to blame`,
+    clue: {},
+    isUnlocated: true,
+  }
 }
 
 function findLapse(run: Run, missedGoal: MissedGoal): Omission | null {
-  const omission = findOmission(run, missedGoal) ?? findIgnoredType(run)
+  const omission =
+    findOmission(run, missedGoal) ?? findRefusedPreVote(run, missedGoal) ?? findIgnoredType(run)
   return omission && { ...omission, clue: { ...omission.clue, isOmission: true } }
+}
+
+/** The first refusal of a pre-vote in a calm in which none is granted. */
+function findRefusedPreVote(
+  { steps }: Run,
+  { goal, from, connected }: MissedGoal,
+): Omission | null {
+  const replyIn = ({ effects }: Step, answer: boolean) =>
+    effects.find(
+      (each) =>
+        each.type === 'send' &&
+        !('term' in each.envelope.message) &&
+        each.envelope.json.includes(`"voteGranted":${answer}`),
+    )
+  const calm = steps.filter(({ move }) => move.at > from && connected.includes(move.server))
+  const step = calm.find((each) => replyIn(each, false))
+  if (goal !== 'leader' || step === undefined || calm.some((each) => replyIn(each, true)))
+    return null
+  const text = `refuses ${step.received?.from} a pre-vote, and no server grants one from here on`
+  return { step, text, clue: { effect: replyIn(step, false) } }
 }
 
 /** A pre-vote or a message of the learner's own type, if none of its kind ever has an effect that can be seen. */

@@ -40,6 +40,7 @@ export function explainFailure(
         ? text
         : `${text}. What line ${run.deferredAt} leaves to a promise never runs here`,
     move: step.number,
+    isLocated: finding.isUnlocated !== true,
     codeLines,
     harm: harm === undefined ? null : { move: harm.step.number, text: harm.text },
     details: detailsOf(steps, step),

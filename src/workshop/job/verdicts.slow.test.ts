@@ -33,6 +33,8 @@ describe('a slip is told at its move and its line', () => {
     [/replies with term 1, but its currentTerm is 2/, 1, 'term: currentTerm, success }', 'term: 1, success, hint: 0 }'],
     [/replies with term 3, but its currentTerm is 2/, 1, 'term: currentTerm, success }', 'term: currentTerm + !success, success }'],
     [/saves votedFor S\d with term \d, in which it has voted for/, 4, '    currentTerm = message.term', '    votedFor = from; save(); currentTerm = message.term'],
+    [/leaves commitIndex at 0/, 3, '  commitUpTo(Math.min(', '  if (entries.length > 0) commitUpTo(Math.min('],
+    [/steps down when its 'election' timer fires/, 1, "!== 'leader') startElection()", "!== 'leader') startElection(); else if (name === 'election') role = 'follower'"],
     [/sets its election timer to 0\.\d+ ms/, 1, '150 + Math.random() * 150', '0.15 + Math.random() * 0.15'],
     [/leads, but does not append/, 2, "!== 'leader') return false", "!== 'Leader') return false"],
     [/saves a log without entry \d+, which it has acknowledged/, 4, 'if (entries.length > 0) save()', 'persist({ currentTerm, votedFor, log: log.slice(0, prevLogIndex + 1) }); save()'],
@@ -220,6 +222,16 @@ it.each<[string, RegExp, Stage, ...Edit[]]>([
 it('a log that is saved too short is a mistake, and no limit', () => {
   const code = edited(correctRaft, ['votedFor, log })', 'votedFor, log: log.slice(0, -1) })'])
   expect(runCode(code, 4, 10).type).toBe('failed')
+})
+
+it('names the entries that a server skips after a restart', () => {
+  const code = edited(correctRaft, ['let lastApplied = 0', 'let lastApplied = log.length - 1'])
+  expect(failureOf(code, 4).text).toMatch(/has skipped index 1 since it started again/)
+})
+
+it('says that pre-votes are always refused', () => {
+  const code = edited(variation('Pre-Vote with preVote'), ['!heardLeader', 'heardLeader'])
+  expect(failureOf(code, 1).text).toMatch(/refuses S\d a pre-vote/)
 })
 
 describe('a pass', () => {

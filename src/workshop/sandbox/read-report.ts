@@ -65,6 +65,7 @@ const explanation = v.object({
   rule: v.picklist(ruleNames),
   text: sentence,
   move: count,
+  isLocated: v.boolean(),
   codeLines: shortList(count),
   harm: v.nullable(v.object({ move: count, text: sentence })),
   details: v.array(v.object({ move: count, ranLines: v.array(count), variables })),

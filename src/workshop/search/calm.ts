@@ -67,7 +67,7 @@ export function playCalm(run: Run, calm: 'all' | 'majority'): MissedGoal | null 
     if (leader === undefined || nonFollower !== undefined) leadership = null
     else if (leadership?.leader !== leader || leadership.term !== term)
       leadership = { leader, term, since: scheduler.now, command: null, read: null }
-    if (leadership !== null) sendCommands(run, scheduler, leadership)
+    if (leadership !== null) sendCommands(run, scheduler, leadership, servers)
     const command = leadership?.command ?? null
     const shortfall: Shortfall | null =
       leadership === null || scheduler.now - leadership.since < steadyMs(run)
@@ -84,13 +84,19 @@ function isFollowerIn({ state }: Server, term: number): boolean {
   return state.role === 'follower' && state.currentTerm === term
 }
 
-function sendCommands(run: Run, scheduler: Scheduler, leadership: Leadership): void {
+function sendCommands(
+  run: Run,
+  scheduler: Scheduler,
+  leadership: Leadership,
+  connected: readonly Server[],
+): void {
   const { leader, command, read } = leadership
   // A new leader may refuse commands until it is ready, so a refused command is sent again.
   const isDue = (id: number | null) => id === null || run.answers.get(id) === 'refused'
   if (run.stage >= firstStageWith.commands && isDue(command))
     leadership.command = scheduler.act(leader.id, { type: 'command', operation: 'write' })
-  else if (run.stage >= firstStageWith.commits && isAnswered(run, command) && isDue(read))
+  // The write must get through by itself. An earlier read would carry its commit along.
+  else if (isDue(read) && commandShortfall(run, leadership, connected)?.goal === 'read')
     leadership.read = scheduler.act(leader.id, { type: 'command', operation: 'read' })
 }
 

@@ -271,7 +271,14 @@ export class Server {
     )
     if (!this.host.takesEffect()) return
     this.disk = json
-    this.host.record({ type: 'persist', old: this.saved, saved, stack: this.inspector.stack() })
+    const hasOwnFields = Object.keys(values).length > savedFields.length
+    this.host.record({
+      type: 'persist',
+      old: this.saved,
+      saved,
+      hasOwnFields,
+      stack: this.inspector.stack(),
+    })
     this.saved = saved
   }
 

@@ -34,7 +34,12 @@ export type Stack = readonly number[]
 
 export type Effect = { readonly stack: Stack } & (
   | { readonly type: 'send'; readonly envelope: Envelope; readonly disk: Saved | null }
-  | { readonly type: 'persist'; readonly old: Saved; readonly saved: Saved }
+  | {
+      readonly type: 'persist'
+      readonly old: Saved
+      readonly saved: Saved
+      readonly hasOwnFields: boolean
+    }
   | { readonly type: 'apply'; readonly index: number; readonly command: Command }
   | { readonly type: 'answer'; readonly call: ClientCall; readonly result: unknown }
   | { readonly type: 'refusal'; readonly call: ClientCall }
