@@ -75,7 +75,7 @@ const parts: Readonly<Record<string, () => void>> = {
   mutants() {
     const counts = { mutants: 0, failed: 0, stuck: 0, explained: 0 }
     for (const { change, code } of mutants()) {
-      const { verdict } = timed(code, 4, 100)
+      const { verdict } = timed(code, 4, 200)
       const isStuck = verdict.result === 'failed' && verdict.rule === 'no-progress'
       counts.mutants++
       if (verdict.result !== 'passed') counts.failed++

@@ -4,7 +4,7 @@ import { limits } from '../protocol'
 import type { MissedGoal } from '../search/calm'
 import type { Run } from '../search/run'
 import type { Result } from '../search/schedule'
-import type { Step } from '../server/step'
+import type { Envelope, Step } from '../server/step'
 import { findOmission, heededTypes, type Omission } from './duties'
 
 /** Without a known cause, a run is shown with its faults up to this step, and then for `afterFaults` more steps. */
@@ -56,7 +56,7 @@ function findRefusedPreVote(
       (each) =>
         each.type === 'send' &&
         !('term' in each.envelope.message) &&
-        each.envelope.json.includes(`"voteGranted":${answer}`),
+        each.envelope.data.voteGranted === answer,
     )
   const calm = steps.filter(({ move }) => move.at > from && connected.includes(move.server))
   const step = calm.find((each) => replyIn(each, false))
@@ -106,16 +106,18 @@ function findEcho({ steps }: Run): Omission | null {
       (each) =>
         each.type === 'send' &&
         each.envelope.to === received?.from &&
-        each.envelope.json === received.request?.json,
+        isSame(each.envelope, received.request),
     )
   const last = steps.slice(-limits.messagesIn100Ms).filter(echoIn)
   if (last.length < limits.messagesIn100Ms / 10) return null
-  const step = steps.find(
-    (each) => each.received?.json === last.at(-1)?.received?.json && echoIn(each),
-  )
+  const step = steps.find((each) => isSame(each.received, last.at(-1)?.received) && echoIn(each))
   if (step === undefined) return null
   const text = `answers ${step.received?.from}'s reply with the very same ${step.received?.request?.name}, so the exchange never ends`
   return { step, text, clue: { effect: echoIn(step), variable: 'nextIndex' } }
+}
+
+function isSame(a: Envelope | null, b: Envelope | null | undefined): boolean {
+  return JSON.stringify(a?.data) === JSON.stringify(b?.data)
 }
 
 function describeMissedGoal({ goal, server, connected, from, to }: MissedGoal): string {

@@ -76,9 +76,9 @@ function effectLines(step: Step, effect: Effect): readonly JsonObject[] {
 }
 
 /** The learner's own fields go beside the body, so that no reader takes one of them for Raft's. */
-function sendLine({ id, from, to, name, message, json, request }: Envelope): JsonObject {
+function sendLine({ id, from, to, name, message, data, request }: Envelope): JsonObject {
   const body = { ...message, type: name, ...(message.type === 'preVote' && { preVote: true }) }
-  const own = Object.entries(JSON.parse(json) as JsonObject).filter(([field]) => !(field in body))
+  const own = Object.entries(data).filter(([field]) => !(field in body))
   const extra = own.length > 0 ? Object.fromEntries(own) : undefined
   return { ev: 'send', id, re: request?.id, src: from, dest: to, body, extra }
 }

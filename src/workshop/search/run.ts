@@ -12,7 +12,7 @@ import {
   type Stage,
 } from '../protocol'
 import { codeLinesOf } from '../server/code-line'
-import { blankState, Limit, Misuse, show } from '../server/learner-values'
+import { blankState, copyOf, Limit, Misuse, show } from '../server/learner-values'
 import type { Reading } from '../server/messages'
 import { type Host, Server } from '../server/server'
 import type { ClientCall, Effect, Envelope, Step } from '../server/step'
@@ -35,7 +35,7 @@ const handlers = {
   restart: 'the top-level code',
 } as const
 
-/** Of all messages of a run together. */
+/** Of all large messages of a run together. */
 const maxCharacters = 50_000_000
 const maxErrorLength = 300
 /** A large odd number, so that moves with neighbouring ids get seeds that are far apart. */
@@ -151,6 +151,10 @@ export class Run implements Host {
     return this.effectsLeft-- > 0
   }
 
+  countCharacters(length: number): void {
+    this.characters += length
+  }
+
   record(effect: Effect): void {
     this.steps.at(-1)?.effects.push(effect)
   }
@@ -159,7 +163,7 @@ export class Run implements Host {
     server: Server,
     to: string,
     { name, message, unread }: Reading,
-    json: string,
+    data: JsonObject,
     request: Envelope | null,
   ): void {
     const envelope = {
@@ -169,7 +173,7 @@ export class Run implements Host {
       name,
       message,
       unread,
-      json,
+      data,
       request,
       cause: this.moveId,
       nth: this.countSentInMove(to, name),
@@ -177,7 +181,6 @@ export class Run implements Host {
     }
     this.sent.push(envelope)
     this.steps.at(-1)?.sent.push(envelope)
-    this.characters += json.length
     this.record({ type: 'send', envelope, disk: server.saved, stack: server.inspector.stack() })
   }
 
@@ -305,8 +308,12 @@ export class Run implements Host {
     if (isBoot) server.boot()
     else if (received !== null) {
       const request: unknown =
-        received.request === null ? undefined : JSON.parse(received.request.json)
-      server.call('onMessage', [received.from, JSON.parse(received.json), request], received)
+        received.request === null ? undefined : copyOf('The request', received.request.data)
+      server.call(
+        'onMessage',
+        [received.from, copyOf('The message', received.data), request],
+        received,
+      )
     } else if (move.type === 'timeout') {
       server.timers.delete(move.timer)
       server.call('onTimeout', [move.timer])

@@ -1,6 +1,9 @@
 import { isObject, type JsonObject } from '../../judge/traces/trace'
 import { ellipsize } from '../../core/lib/printable'
 import { type Definitions, definedNames, limits, type Stage } from '../protocol'
+import { copyPlainData } from './copy-data'
+
+const smallLength = 15_000
 
 /** The learner's code has used the interface wrongly. The message says how to do it right. */
 export class Misuse extends Error {
@@ -72,8 +75,21 @@ export function misuse(what: string, expected: string, value: unknown): never {
   throw new Misuse(`${what} must be ${expected}, but is ${show(value)}`, variable)
 }
 
-export function toJson(what: string, value: unknown): string {
+/** An object as it would arrive through JSON. `onLarge` gets the length of that text, unless it is certainly small. */
+export function copyOf(
+  what: string,
+  value: unknown,
+  onLarge?: (length: number) => void,
+): JsonObject {
   if (!isObject(value)) misuse(what, 'an object', value)
+  const copy = copyPlainData(value, smallLength)
+  if (copy !== undefined) return copy as JsonObject
+  const json = toJson(what, value)
+  onLarge?.(json.length)
+  return JSON.parse(json) as JsonObject
+}
+
+function toJson(what: string, value: JsonObject): string {
   let json: string
   try {
     json = JSON.stringify(value)
@@ -136,7 +152,7 @@ export function readSaved(
   for (let index = from; index < log.length; index++) {
     const what = `${prefix}log[${index}]`
     refuseOtherShape(log[index])
-    copy.push(JSON.parse(toJson(what, entryOf(what, log[index]))) as Entry)
+    copy.push(entryOf(what, copyOf(what, entryOf(what, log[index]))))
   }
   return { currentTerm, votedFor: vote, log: copy }
 }
@@ -216,23 +232,39 @@ export function readState(
     missing.includes(name) ? blankState[name] : code[name]
   const { currentTerm, votedFor } = code
   const role = readRole(code.role)
-  refuseCompaction(read('log'), old, read('commitIndex'))
-  const saved = readSaved({ currentTerm, votedFor, log: read('log') }, old, servers)
-  const table = role === 'leader' ? read('matchIndex') : null
-  const matchIndex: Record<string, number> = {}
-  for (const id of servers) {
-    const index = lookUp(table, id)
-    if (Number.isSafeInteger(index)) matchIndex[id] = Number(index)
-  }
-  const isSame = servers.every((id) => matchIndex[id] === old.matchIndex[id])
+  const log = read('log')
+  const commitIndex = read('commitIndex')
+  refuseCompaction(log, old, commitIndex)
+  const saved = readSaved({ currentTerm, votedFor, log }, old, servers)
   return {
     role,
     currentTerm: saved.currentTerm,
     votedFor: saved.votedFor,
     log: saved.log,
-    commitIndex: wholeNumber('commitIndex', read('commitIndex')),
-    matchIndex: isSame ? old.matchIndex : matchIndex,
+    commitIndex: wholeNumber('commitIndex', commitIndex),
+    matchIndex:
+      role === 'leader'
+        ? readMatchIndex(read('matchIndex'), old.matchIndex, servers)
+        : blankState.matchIndex,
   }
+}
+
+function readMatchIndex(
+  table: unknown,
+  old: State['matchIndex'],
+  servers: readonly string[],
+): State['matchIndex'] {
+  const indexOf = (id: string) => {
+    const index = lookUp(table, id)
+    return Number.isSafeInteger(index) ? Number(index) : undefined
+  }
+  if (servers.every((id) => indexOf(id) === old[id])) return old
+  const matchIndex: Record<string, number> = {}
+  for (const id of servers) {
+    const index = indexOf(id)
+    if (index !== undefined) matchIndex[id] = index
+  }
+  return matchIndex
 }
 
 function readRole(role: unknown): State['role'] {

@@ -21,7 +21,7 @@ import {
   refuseCompaction,
   type Saved,
   type State,
-  toJson,
+  copyOf,
   wholeNumber,
 } from './learner-values'
 import { isName, type Reading, readMessage } from './messages'
@@ -37,8 +37,10 @@ export interface Host {
   readonly now: number
   /** Counts a call with an effect outside the server. False if the server has crashed before it. */
   takesEffect(): boolean
+  /** Counts a large message against the run's limit. */
+  countCharacters(length: number): void
   record(effect: Effect): void
-  send(from: Server, to: string, reading: Reading, json: string, request: Envelope | null): void
+  send(from: Server, to: string, reading: Reading, data: JsonObject, request: Envelope | null): void
   answer(from: Server, client: string, answer: JsonObject): void
   print(from: Server, text: () => string): void
   random(): number
@@ -92,8 +94,8 @@ export class Server {
   private code: Definitions | null = null
   /** The names that the file doesn't define, and need not in this stage. */
   private missing: readonly (keyof Definitions)[] = []
-  /** The last argument of `persist`, as JSON. */
-  private disk = 'null'
+  /** The last argument of `persist`. */
+  private disk: JsonObject | null = null
   /** The longest times of Raft's timers and of the learner's own. */
   private readonly longest = { raft: 0, own: 0 }
   private hasElectionTimer = false
@@ -180,7 +182,7 @@ export class Server {
     return {
       me: id,
       peers: host.ids.filter((other) => other !== id),
-      saved: JSON.parse(this.disk),
+      saved: this.disk && copyOf('saved', this.disk),
       send: counted((to, message) => this.send(to, message)),
       persist: counted((value) => this.persist(value)),
       apply: counted((index, command) => this.apply(index, command)),
@@ -196,22 +198,22 @@ export class Server {
 
   private send(to: unknown, value: unknown): void {
     const { id, host } = this
-    const isClient = typeof to === 'string' && /^c\d+$/.test(to)
     const isPeer = typeof to === 'string' && host.ids.includes(to)
+    const isClient = !isPeer && typeof to === 'string' && /^c\d+$/.test(to)
     if (to === id) throw new Limit('A server can send to its peers here, but not to itself')
     if (!isClient && !isPeer)
       misuse('The first argument of send', "one of peers, or a command's client", to)
-    const json = toJson('The message', value)
+    const data = copyOf('The message', value, (length) => host.countCharacters(length))
     const sent = value as JsonObject
     if (isClient) {
       if (!('id' in sent && 'result' in sent))
         misuse('An answer to a client', '{ id: command.id, result }', sent)
-      if (host.takesEffect()) host.answer(this, to, JSON.parse(json) as JsonObject)
+      if (host.takesEffect()) host.answer(this, to, data)
       return
     }
-    // Entries are copied through JSON, so that the commands in the trace don't change with the learner's log.
+    // Entries are taken from the copy, so that the commands in the trace don't change with the learner's log.
     const hasEntries = Array.isArray(sent.entries) && sent.entries.length > 0
-    const reading = readMessage(hasEntries ? (JSON.parse(json) as JsonObject) : sent, [id, to])
+    const reading = readMessage(hasEntries ? data : sent, [id, to])
     if (reading.message.type === 'own' && this.isNewName(reading.name))
       refuseMisspeltType(reading.name, host.program)
     const request = this.requestFor(reading, to)
@@ -221,7 +223,7 @@ export class Server {
         this,
         to,
         isPreVote ? { ...reading, message: request.message } : reading,
-        json,
+        data,
         request,
       )
   }
@@ -255,7 +257,7 @@ export class Server {
 
   private persist(value: unknown): void {
     if (this.saved !== null) refuseOwnFormat(value, this.code?.log)
-    const json = toJson('The argument of persist', value)
+    const data = copyOf('The argument of persist', value)
     const values = value as JsonObject
     if (this.saved === null) return
     if (!('currentTerm' in values && 'votedFor' in values && 'log' in values))
@@ -270,7 +272,7 @@ export class Server {
       'In persist, ',
     )
     if (!this.host.takesEffect()) return
-    this.disk = json
+    this.disk = data
     const hasOwnFields = Object.keys(values).length > savedFields.length
     this.host.record({
       type: 'persist',
@@ -286,9 +288,7 @@ export class Server {
     const index = wholeNumber('The first argument of apply', at)
     // A no-op may have any simple value as its command.
     const isSimple = typeof value !== 'object' || value === null
-    const command = (
-      isSimple ? value : JSON.parse(toJson('The second argument of apply', value))
-    ) as Command
+    const command = (isSimple ? value : copyOf('The second argument of apply', value)) as Command
     if (isObject(command) && 'command' in command)
       misuse('The second argument of apply', "the entry's command, as onCommand got it", value)
     if (this.host.takesEffect())

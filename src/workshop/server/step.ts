@@ -1,3 +1,4 @@
+import type { JsonObject } from '../../judge/traces/trace'
 import type { Move } from '../protocol'
 import type { Command, Saved, State } from './learner-values'
 import type { Reading } from './messages'
@@ -49,12 +50,12 @@ export type Effect = { readonly stack: Stack } & (
 
 export type EffectOf<Type> = Extract<Effect, { type: Type }>
 
-/** A message between servers. `json` has the learner's own fields too. */
+/** A message between servers. `data` has the learner's own fields too. */
 export interface Envelope extends Reading {
   readonly id: number
   readonly from: string
   readonly to: string
-  readonly json: string
+  readonly data: JsonObject
   /** The request that a reply answers. */
   readonly request: Envelope | null
   /** A `deliver` move names the message by `cause` and `nth`. */
