@@ -214,6 +214,9 @@ it.each<[string, RegExp, Stage, ...Edit[]]>([
   ['a message', /does not send entry 1/, 2, ['maxEntries = 3', 'maxEntries = 0'], ['  const prevLogIndex', "  send(peer, { type: 'Stats' })\n  const prevLogIndex"]],
   ['a timer', /no AppendEntries in the next/, 1, ["'heartbeat', 50)", "'heartbeat', 500); setTimer('stats', 20)"]],
   ['a catch', /vote is not defined/, 1, ['votes.add(from)', '(async () => vote.add(from))()'], ['let role', 'const quiet = (p) => p.catch(() => {})\nlet role']],
+  ['a handled error', /^They had/, 1, ['let role', 'const p = (async () => { throw 1 })()\np.catch(() => {})\nlet role']],
+  ['a second timer', /^They had/, 1, ["'heartbeat', 50)", "'heartbeatB', 50)"], ["name === 'heartbeat'", "(name === 'heartbeat' || name.startsWith('heartbeat'))"]],
+  ['a saved commitIndex', /stops: The argument of persist must be/, 4, ['persist({ currentTerm, votedFor,', 'persist({ currentTerm, commitIndex,']],
   ['a comment', /^They had/, 1, ["'heartbeat', 50)", "'heartbeats', 50) /* one heartbeat each */"], ["=== 'heartbeat'", "!== 'election'"]],
 ])('%s that has nothing to do with it does not change the verdict', (_, text, stage, ...edits) => {
   expect(verdictOf(runCode(edited(raftUpTo(stage), ...edits), stage, 10)).text).toMatch(text)
@@ -283,4 +286,13 @@ it.each<[string, ...Edit]>([
   const verdict = verdictOf(runCode(code, 4, 20))
   expect(verdict).toMatchObject({ title: 'A limit of the workshop', text: expect.stringContaining(text) })
   expect(verdict.result === 'error' && lineAt(code, verdict.codeLine)).toContain(to)
+})
+
+it('calls it a limit if the log is saved without its placeholder', () => {
+  const code = edited(
+    correctRaft,
+    ['votedFor, log })', 'votedFor, log: log.slice(1).map((entry) => ({ ...entry })) })'],
+    ['let role', 'if (saved) log.unshift({ term: 0 })\nlet role'],
+  )
+  expect(runCode(code, 4, 10).type).toBe('limit')
 })

@@ -54,14 +54,11 @@ function probesIn(tree: AnyNode): readonly Insertion[] {
   const insertions: Insertion[] = []
   const compound = new Set<AnyNode>()
   const deferring = new Set<AnyNode | undefined>()
-  const handled = handledNames(tree)
+  const catches = handlesRejections(tree)
   fullAncestor(tree, (node, _, path) => {
     if (defersWork(node)) deferring.add(path.findLast((each, i) => isStatement(each, path[i - 1])))
     const parent = path.at(-2)
-    if (isFunction(node) && node.async) {
-      const isHandled = handled.has(functionName(node, parent)) || handlesRejection(path)
-      if (!isHandled) insertions.push(...catchRejection(node))
-    }
+    if (isFunction(node) && node.async) insertions.push(...catchRejection(node, catches))
     if (!isStatement(node, parent)) return
     const first = lineOf(node)
     const last = compound.has(node) ? first : node.loc?.end.line
@@ -80,26 +77,21 @@ function probesIn(tree: AnyNode): readonly Insertion[] {
   return insertions
 }
 
-/** The names of the functions that are called where a rejection is handled. */
-function handledNames(tree: AnyNode): ReadonlySet<string> {
-  const names = new Set<string>()
+function handlesRejections(tree: AnyNode): boolean {
+  let handles = false
   fullAncestor(tree, (node, _, path) => {
-    if (calledName(node) !== '' && handlesRejection(path)) names.add(calledName(node))
+    const awaitsInTry =
+      node.type === 'AwaitExpression' && path.some(({ type }) => type === 'TryStatement')
+    handles ||= awaitsInTry || calledName(node) === 'catch'
   })
-  return names
-}
-
-function handlesRejection(path: readonly AnyNode[]): boolean {
-  const isIn = (type: string) => path.some((node) => node.type === type)
-  return (
-    (isIn('TryStatement') && isIn('AwaitExpression')) ||
-    path.some((node) => calledName(node) === 'catch')
-  )
+  return handles
 }
 
 /** Without this, an error in an async function would only reject a promise that nobody waits for. */
-function catchRejection({ body }: FunctionNode): readonly Insertion[] {
-  const handler = `}catch(error){${probe}.rejects(error)}`
+function catchRejection({ body }: FunctionNode, catches: boolean): readonly Insertion[] {
+  // Code that handles rejections somewhere may mean to throw, but not with a name that doesn't exist.
+  const rethrow = catches ? 'if(!(error instanceof ReferenceError))throw error;' : ''
+  const handler = `}catch(error){${rethrow}${probe}.rejects(error)}`
   if (body.type === 'BlockStatement')
     return [
       { at: body.start + 1, text: 'try{' },

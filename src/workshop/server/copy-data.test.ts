@@ -29,3 +29,7 @@ it('shares nothing with the original, and ends on data that contains itself', ()
   expect(copy).toEqual({ entries: [{ command: { id: 1 } }] })
   expect(copyPlainData(message, 1e9)).toBeUndefined()
 })
+
+it('leaves out fields whose key is a symbol', () => {
+  expect(copyPlainData({ term: 1, [Symbol.for('acks')]: [] }, 1000)).toStrictEqual({ term: 1 })
+})

@@ -31,12 +31,11 @@ function copyWithin(value: unknown, budget: { left: number }, depth: number): un
       return items
     }
     if (value.constructor === Object) {
-      const fields: Record<string, unknown> = { ...value }
-      for (const name in fields) {
-        const field = fields[name]
-        const copy = copyWithin(field, budget, depth - 1)
-        budget.left -= name.length * maxEscapeLength
-        if (!Object.is(copy, field)) fields[name] = copy
+      const fields: Record<string, unknown> = {}
+      for (const name of Object.keys(value)) {
+        // Assigning __proto__ would make no field.
+        budget.left -= name === '__proto__' ? Infinity : name.length * maxEscapeLength
+        fields[name] = copyWithin((value as typeof fields)[name], budget, depth - 1)
       }
       return fields
     }

@@ -33,7 +33,10 @@ export function refuseMisspeltTimer(name: string, { lines }: Program): void {
   // A name such as heartbeatS2 is no slip.
   const meant = /\d/.test(name) ? null : meantField(name, timers)
   const waitsForIt = lines.some((line) => new RegExp(`(==|case) *['"]${meant}['"]`).test(line))
-  if (meant !== null && waitsForIt && !isComparedIn(lines, name))
+  const matchesByPart = lines.some((line) =>
+    /(startsWith|includes)\(.(election|heartbeat)/.test(line),
+  )
+  if (meant !== null && waitsForIt && !matchesByPart && !isComparedIn(lines, name))
     throw new Misuse(`The timer is set as '${name}', but the code waits for '${meant}'`)
 }
 

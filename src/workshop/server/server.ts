@@ -63,9 +63,9 @@ function refuseOwnFormat(value: unknown, log: unknown): void {
   const saved = isObject(value) ? value : {}
   const hasOtherNames =
     savedFields.some((name) => !(name in saved)) &&
-    Object.keys(saved).some((name) => !savedFields.includes(name))
+    Object.keys(saved).some((name) => !Object.hasOwn(blankState, name) && name !== 'lastApplied')
   const lacksPlaceholder =
-    Array.isArray(saved.log) && Array.isArray(log) && log.length > 1 && saved.log[0] === log[1]
+    Array.isArray(saved.log) && Array.isArray(log) && log[0]?.term === 0 && saved.log[0]?.term > 0
   if (
     typeof value === 'string' ||
     typeof saved.log === 'string' ||
