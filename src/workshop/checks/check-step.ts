@@ -1,6 +1,7 @@
 import type { RuleName } from '../../judge/traces/verdict'
 import { firstDifference } from '../server/learner-values'
 import type { Effect, EffectOf, Step } from '../server/step'
+import { isRaftMessage, lastIndexOf } from '../server/messages'
 import {
   checkAnswer,
   checkApply,
@@ -102,8 +103,8 @@ function checkEffects<Type extends Effect['type']>(
 /** A reply may have the term from before its request, or none. */
 function checkReplyTerm(facts: Facts, step: Step, effect: EffectOf<'send'>): Finding | null {
   const { message, request } = effect.envelope
-  if (request === null || !('term' in message)) return null
-  const asked = 'term' in request.message ? request.message.term : 0
+  if (request === null || !isRaftMessage(message)) return null
+  const asked = isRaftMessage(request.message) ? request.message.term : 0
   const isTooHigh = message.term > Math.max(asked, step.after.currentTerm)
   const isTooLow = message.term > 0 && message.term < step.before.currentTerm
   if (!isTooHigh && !isTooLow) return null
@@ -121,12 +122,8 @@ function recordState(facts: Facts, step: Step): void {
   const { currentTerm: term, votedFor } = after
   server.log = (disk ?? after).log
   server.logs.set(term, server.log)
-  for (
-    let index = firstDifference(before.log, after.log);
-    !step.isBoot && index < after.log.length;
-    index++
-  )
-    server.storedIn.set(index, step)
+  const firstNew = step.isBoot ? after.log.length : firstDifference(before.log, after.log)
+  for (let index = firstNew; index < after.log.length; index++) server.storedIn.set(index, step)
   if (votedFor !== null && (votedFor !== before.votedFor || term !== before.currentTerm))
     server.backed.set(term, new Set(server.backed.get(term)).add(votedFor))
   const message = received?.message
@@ -135,7 +132,7 @@ function recordState(facts: Facts, step: Step): void {
     message?.type === 'AppendEntries' &&
     after.log[message.prevLogIndex]?.term === message.prevLogTerm
   )
-    raise(server.matched, message.term, message.prevLogIndex + message.entries.length)
+    raise(server.matched, message.term, lastIndexOf(message))
   // What is committed matches every leader's log, and a reply may tell the leader so.
   raise(server.matched, term, before.commitIndex)
 }
@@ -146,7 +143,7 @@ function recordAcknowledgement(facts: Facts, { move, sent, received, before, aft
     server.acknowledged = Math.min(server.acknowledged, firstDifference(before.log, after.log) - 1)
   const request = received?.message
   if (request?.type !== 'AppendEntries') return
-  const end = request.prevLogIndex + request.entries.length
+  const end = lastIndexOf(request)
   for (const { message } of sent)
     if (message.type === 'AppendEntriesReply' && message.success)
       server.acknowledged = Math.max(server.acknowledged, Math.min(end, message.matchIndex ?? end))

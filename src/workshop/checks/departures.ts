@@ -1,4 +1,5 @@
 import type { Step } from '../server/step'
+import { isRaftMessage } from '../server/messages'
 import type { Clue } from './finding'
 
 /** A way to depart from Figure 2 that can't break safety. */
@@ -52,7 +53,11 @@ export const departures: readonly Departure[] = [
     clueIn({ received, after }) {
       const reply = received?.message
       const request = received?.request?.message
-      if (reply === undefined || request === undefined || !('term' in reply && 'term' in request))
+      if (
+        reply === undefined ||
+        request === undefined ||
+        !(isRaftMessage(reply) && isRaftMessage(request))
+      )
         return null
       return request.term === after.currentTerm && reply.term > after.currentTerm ? {} : null
     },

@@ -1,5 +1,5 @@
 import { firstDifference, isSameEntry } from '../server/learner-values'
-import type { MessageOf } from '../server/messages'
+import { lastIndexOf, type MessageOf } from '../server/messages'
 import type { EffectOf, Step } from '../server/step'
 import type { Facts, Log } from './facts'
 import { accuse, entryName, fieldClue, type Finding } from './finding'
@@ -119,7 +119,7 @@ export function checkAppendRequest(
       consequence: leads,
     }
   }
-  leader.sentUpTo = Math.max(leader.sentUpTo, message.prevLogIndex + message.entries.length)
+  leader.sentUpTo = Math.max(leader.sentUpTo, lastIndexOf(message))
   let flaw = facts.hasLogs ? flawOf(message, leader.log) : null
   if (leaderCommit > commitIndex && !facts.confirmCommit(leader.log, leaderCommit, term))
     flaw ??= ['leaderCommit', `leaderCommit ${leaderCommit}, but its commitIndex is ${commitIndex}`]
@@ -171,7 +171,7 @@ interface Acceptance {
 function acceptance({ envelope: { message, request } }: EffectOf<'send'>): Acceptance | null {
   const isYes = message.type === 'AppendEntriesReply' && message.success
   if (!isYes || request?.message.type !== 'AppendEntries') return null
-  const end = request.message.prevLogIndex + request.message.entries.length
+  const end = lastIndexOf(request.message)
   const stated = message.matchIndex ?? end
   return { request: request.message, stated, promised: Math.min(end, stated) }
 }

@@ -1,7 +1,7 @@
 import type { Coverage, Stage } from '../protocol'
 import type { Run } from '../search/run'
 import { firstDifference } from '../server/learner-values'
-import type { MessageOf } from '../server/messages'
+import { lastIndexOf, type MessageOf } from '../server/messages'
 import type { Step } from '../server/step'
 
 /** What has happened in a run before a step. */
@@ -145,9 +145,7 @@ function shortRequest({ received, after }: Step): MessageOf<'AppendEntries'> | n
   const request = received?.message
   if (request?.type !== 'AppendEntries' || request.term !== after.currentTerm) return null
   const fits = after.log[request.prevLogIndex]?.term === request.prevLogTerm
-  return fits && request.prevLogIndex + request.entries.length < after.log.length - 1
-    ? request
-    : null
+  return fits && lastIndexOf(request) < after.log.length - 1 ? request : null
 }
 
 function isOvertaken(step: Step): boolean {
@@ -157,7 +155,7 @@ function isOvertaken(step: Step): boolean {
 function hasUncheckedTail(step: Step): boolean {
   const request = shortRequest(step)
   if (request === null || isOvertaken(step)) return false
-  return request.leaderCommit > request.prevLogIndex + request.entries.length
+  return request.leaderCommit > lastIndexOf(request)
 }
 
 function commitsInherited({ before, after }: Step): boolean {

@@ -2,7 +2,7 @@ import type { Clue } from '../checks/finding'
 import type { MissedGoal } from '../search/calm'
 import type { Run } from '../search/run'
 import type { State } from '../server/learner-values'
-import type { MessageOf, RaftMessage } from '../server/messages'
+import { isRaftMessage, lastIndexOf, type MessageOf, type RaftMessage } from '../server/messages'
 import type { Step } from '../server/step'
 
 /** A step at which a server left undone what Figure 2 asks of it. */
@@ -65,7 +65,7 @@ function findUnansweredRead({ steps, answers }: Run, { command }: MissedGoal): O
 export function heededTypes({ steps }: Run): ReadonlySet<string> {
   const heeded = new Set<string>()
   for (const { received, effects, before, after } of steps) {
-    if (received === null || 'term' in received.message || heeded.has(received.name)) continue
+    if (received === null || isRaftMessage(received.message) || heeded.has(received.name)) continue
     const acts = effects.some(({ type }) => type !== 'print')
     if (acts || JSON.stringify(before) !== JSON.stringify(after)) heeded.add(received.name)
   }
@@ -108,7 +108,7 @@ function lastingOmission(duty: Duty, steps: readonly Step[], context: Context): 
     const earlier = () => steps.slice(Math.max(0, at - maxEarlierSteps), at)
     // A message of the learner's own may do any duty that is about messages.
     const hasOwnWay = step.sent.some(
-      ({ name, message }) => !('term' in message) && context.heeded.has(name),
+      ({ name, message }) => !isRaftMessage(message) && context.heeded.has(name),
     )
     const result =
       hasOwnWay && ![keepsTimer, leaderStays].includes(duty) ? 'done' : duty(step, earlier, context)
@@ -129,7 +129,7 @@ function currentMessage<Type extends RaftMessage['type']>(
 ): MessageOf<Type> | null {
   if (received?.message.type !== type) return null
   const { message } = received.request ?? received
-  return 'term' in message && message.term >= before.currentTerm
+  return isRaftMessage(message) && message.term >= before.currentTerm
     ? (received.message as MessageOf<Type>)
     : null
 }
@@ -155,10 +155,6 @@ function hearsFromLeader(step: Step): boolean {
 
 function matchesLog(request: MessageOf<'AppendEntries'>, { log }: State): boolean {
   return log[request.prevLogIndex]?.term === request.prevLogTerm
-}
-
-function lastIndexOf({ prevLogIndex, entries }: MessageOf<'AppendEntries'>): number {
-  return prevLogIndex + entries.length
 }
 
 function stepsInTerm(steps: readonly Step[], term: number): readonly Step[] {
@@ -194,7 +190,7 @@ const adoptsTerm: Duty = (step, earlier) => {
   const { received, before, after } = step
   if (received === null) return null
   const { message, request } = received
-  if (!('term' in message) || message.term <= before.currentTerm) return null
+  if (!isRaftMessage(message) || message.term <= before.currentTerm) return null
   // A field of the learner's own may mark a pre-vote.
   if (message.type.startsWith('RequestVote') && received.unread.length > 0) return null
   // A server may drop the reply to a request of an earlier term without reading it.

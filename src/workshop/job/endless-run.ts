@@ -5,6 +5,7 @@ import type { MissedGoal } from '../search/calm'
 import type { Run } from '../search/run'
 import type { Result } from '../search/schedule'
 import type { Envelope, Step } from '../server/step'
+import { isRaftMessage } from '../server/messages'
 import { findOmission, heededTypes, type Omission } from './duties'
 
 /** Without a known cause, a run is shown with its faults up to this step, and then for `afterFaults` more steps. */
@@ -55,7 +56,7 @@ function findRefusedPreVote(
     effects.find(
       (each) =>
         each.type === 'send' &&
-        !('term' in each.envelope.message) &&
+        !isRaftMessage(each.envelope.message) &&
         each.envelope.data.voteGranted === answer,
     )
   const calm = steps.filter(({ move }) => move.at > from && connected.includes(move.server))
@@ -71,7 +72,7 @@ function findIgnoredType(run: Run): Omission | null {
   const heeded = heededTypes(run)
   const step = run.steps.find(
     ({ received }) =>
-      received !== null && !('term' in received.message) && !heeded.has(received.name),
+      received !== null && !isRaftMessage(received.message) && !heeded.has(received.name),
   )
   if (step === undefined) return null
   const text = `gets ${step.received?.name}, but no such message ever makes a server send anything, set a timer or change a variable of Figure 2`

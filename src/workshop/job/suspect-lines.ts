@@ -4,7 +4,7 @@ import { blankState } from '../server/learner-values'
 import type { Stack, Step } from '../server/step'
 
 const maxLines = 6
-/** Of those that a pattern matches, and of the callers of a line that throws. */
+/** The most lines that are taken from one pattern, or from the callers of a line that throws. */
 const maxOfKind = 2
 
 /** The lines that did or decided what is wrong in a traced step, the most telling first. */

@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../judge/traces/trace'
 import { clientMessage } from '../checks/client-history'
 import type { Finding } from '../checks/finding'
-import { describeMove } from '../search/move-words'
+import { describeMove } from '../protocol'
 import { blankState, firstDifference, type Saved, type State } from '../server/learner-values'
 import type { Effect, Envelope, Step } from '../server/step'
 

@@ -2,9 +2,10 @@ import type { Dice } from '../../core/lib/dice'
 import { firstStageWith } from '../protocol'
 import type { Server } from '../server/server'
 import type { Envelope } from '../server/step'
+import { isRaftMessage } from '../server/messages'
 import { timeScaleOf } from './random-faults'
 import type { Run } from './run'
-import { type Network, Scheduler } from './scheduler'
+import { maxCallsBeforeCrash, type Network, Scheduler } from './scheduler'
 
 /** The numbers of the aimed faults. A seed picks one value from each list. */
 const aim = {
@@ -15,13 +16,12 @@ const aim = {
   /** The most commands that a leader gets at once. */
   bursts: [1, 2, 4, 8],
   operations: ['write', 'write', 'read'],
-  /** Of the messages that bring a server a new term, or ask for its vote. */
+  /** How often a server crashes while it handles a higher term or a RequestVote. */
   crashPercents: [0, 0, 10, 30],
-  maxCallsBeforeCrash: 3,
-  /** Of the changes of role. Old messages then arrive, or the election timer fires. */
-  surprisePercents: [0, 20, 50],
-  /** Of the refusals of entries. They then arrive several times. */
-  heapPercents: [0, 0, 50],
+  /** How often a change of role or a heal is followed by old messages, a timeout, or commands to a follower. */
+  extraFaultPercents: [0, 20, 50],
+  /** How often a refusal of entries arrives several times. */
+  repeatRefusalPercents: [0, 0, 50],
 
   // For each round:
   rivalPercent: 35,
@@ -51,7 +51,9 @@ class AimedFaults implements Network {
   private readonly dice: Dice
   private readonly scheduler: Scheduler
   private readonly timeScale: number
-  private readonly rates: Readonly<Record<'loss' | 'burst' | 'crash' | 'surprise' | 'heap', number>>
+  private readonly rates: Readonly<
+    Record<'loss' | 'burst' | 'crash' | 'extraFault' | 'repeatRefusal', number>
+  >
   /** These servers reach only each other. */
   private isolated: readonly string[] = []
   private lateLeft: number = aim.maxLateInRun
@@ -67,8 +69,8 @@ class AimedFaults implements Network {
       loss: dice.pick(aim.lossPercents),
       burst: run.stage >= firstStageWith.commands ? dice.pick(aim.bursts) : 0,
       crash: run.stage >= firstStageWith.crashes ? dice.pick(aim.crashPercents) : 0,
-      surprise: dice.pick(aim.surprisePercents),
-      heap: dice.pick(aim.heapPercents),
+      extraFault: dice.pick(aim.extraFaultPercents),
+      repeatRefusal: dice.pick(aim.repeatRefusalPercents),
     }
   }
 
@@ -81,31 +83,31 @@ class AimedFaults implements Network {
   }
 
   crashAfter(envelope?: Envelope): number | undefined {
-    if (envelope === undefined || !('term' in envelope.message)) return undefined
+    if (envelope === undefined || !isRaftMessage(envelope.message)) return undefined
     const { type, term } = envelope.message
     const receiver = this.run.servers.find(({ id }) => id === envelope.to)
     const isCritical = type === 'RequestVote' || term > (receiver?.state.currentTerm ?? 0)
     if (!isCritical || !this.dice.chance(this.rates.crash)) return undefined
-    return this.dice.integer(1, aim.maxCallsBeforeCrash)
+    return this.dice.integer(1, maxCallsBeforeCrash)
   }
 
   playRound(): void {
     const { run, dice } = this
     const leader = this.elect()
     if (leader === undefined) return
-    this.feed(leader)
-    if (dice.chance(this.rates.surprise)) this.haunt(leader)
+    this.sendCommands(leader)
+    if (dice.chance(this.rates.extraFault)) this.deliverOldReplies(leader)
     if (dice.chance(aim.shortReignPercent)) this.wait(dice.integer(0, aim.maxDelayMs))
     else {
       this.wait(dice.integer(aim.maxDelayMs, aim.maxReignMs) * this.timeScale)
       const replaced = run.servers.filter((each) => each !== leader && each.state.role === 'leader')
-      for (const server of replaced) this.mislead(server)
+      for (const server of replaced) this.tryStaleRead(server)
       if (dice.chance(aim.healPercent)) this.heal(leader)
     }
     const followers = run.ids.filter((id) => id !== leader.id)
     const takesSecond = run.ids.length === 5 && dice.chance(aim.isolateTwoPercent)
     this.isolated = takesSecond ? [leader.id, dice.oneOf(followers) ?? ''] : [leader.id]
-    this.feed(leader)
+    this.sendCommands(leader)
   }
 
   /** Waits until the majority has a leader of its highest term. */
@@ -124,13 +126,13 @@ class AimedFaults implements Network {
     return undefined
   }
 
-  private feed({ id }: Server): void {
+  private sendCommands({ id }: Server): void {
     for (let left = this.dice.integer(0, this.rates.burst); left > 0; left--)
       this.scheduler.act(id, { type: 'command', operation: this.dice.pick(aim.operations) })
   }
 
   /** A new leader gets replies from its earlier terms, and old messages of the learner's own types. */
-  private haunt({ id, state }: Server): void {
+  private deliverOldReplies({ id, state }: Server): void {
     this.deliverLate(id, ({ message }) => {
       const isOldReply = message.type === 'AppendEntriesReply' && message.term < state.currentTerm
       return isOldReply || message.type === 'own'
@@ -138,7 +140,7 @@ class AimedFaults implements Network {
   }
 
   /** A leader that has been replaced gets a read, and then replies from the time when it had followers. */
-  private mislead({ id, state }: Server): void {
+  private tryStaleRead({ id, state }: Server): void {
     this.scheduler.act(id, { type: 'command', operation: 'read' })
     this.deliverLate(id, ({ from, message }) => {
       const isYes =
@@ -155,20 +157,20 @@ class AimedFaults implements Network {
     const { run, dice } = this
     this.isolated = []
     this.wait(dice.integer(aim.maxDelayMs, aim.maxHealMs) * this.timeScale)
-    if (dice.chance(this.rates.heap)) this.deliverLate(leader.id, isRefusal)
-    if (dice.chance(this.rates.surprise)) this.deliverLate(dice.oneOf(run.ids) ?? '', () => true)
-    if (dice.chance(this.rates.surprise)) this.askFollower(leader)
+    if (dice.chance(this.rates.repeatRefusal)) this.deliverLate(leader.id, isRefusal)
+    if (dice.chance(this.rates.extraFault)) this.deliverLate(dice.oneOf(run.ids) ?? '', () => true)
+    if (dice.chance(this.rates.extraFault)) this.askFollower(leader)
   }
 
   /** If a follower passes commands on, they reach the leader again after newer ones. */
   private askFollower(leader: Server): void {
     const { run, dice } = this
     const sentBefore = run.sent.length
-    this.feed(dice.oneOf(run.servers.filter((each) => each !== leader)) ?? leader)
+    this.sendCommands(dice.oneOf(run.servers.filter((each) => each !== leader)) ?? leader)
     const forwarded = run.sent.slice(sentBefore).filter(({ message }) => message.type === 'own')
     if (forwarded.length === 0) return
     this.wait(aim.maxDelayMs)
-    this.feed(leader)
+    this.sendCommands(leader)
     this.deliverLate(leader.id, (each) => forwarded.includes(each))
     this.wait(aim.maxReignMs * this.timeScale)
   }
@@ -177,7 +179,7 @@ class AimedFaults implements Network {
     this.scheduler.advance(ms, () => this.react())
   }
 
-  /** Follows up the last step with what is most awkward after it. */
+  /** Adds a fault right after a restart, a change of role or a refusal. */
   private react(): void {
     const { run, dice, rates } = this
     const step = run.steps.at(-1)
@@ -188,11 +190,11 @@ class AimedFaults implements Network {
         move.server,
         ({ message }) => message.type === 'RequestVote' && message.term === after.currentTerm,
       )
-    else if (after.role !== before.role && dice.chance(rates.surprise)) {
+    else if (after.role !== before.role && dice.chance(rates.extraFault)) {
       if (after.role === 'follower')
         this.scheduler.act(move.server, { type: 'timeout', timer: 'election' })
       else this.deliverLate(move.server, ({ request }) => request !== null)
-    } else if (received !== null && isRefusal(received) && dice.chance(rates.heap))
+    } else if (received !== null && isRefusal(received) && dice.chance(rates.repeatRefusal))
       this.deliverLate(move.server, (each) => each === received)
     this.seenSteps = run.steps.length
   }

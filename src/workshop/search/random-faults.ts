@@ -2,7 +2,7 @@ import type { Dice } from '../../core/lib/dice'
 import { firstStageWith } from '../protocol'
 import type { Server } from '../server/server'
 import type { Run } from './run'
-import { type Network, Scheduler } from './scheduler'
+import { maxCallsBeforeCrash, type Network, Scheduler } from './scheduler'
 
 /**
  * The numbers of the random faults. A seed picks one value from each list, so a value that is listed twice is twice as
@@ -45,7 +45,6 @@ const faults = {
   newLeaderPartitionFactor: 3,
   /** A crash inside a handler is this many times rarer than a crash in a round, because a round has many moves. */
   handlerCrashDivisor: 10,
-  maxCallsBeforeCrash: 3,
 } as const
 
 /** The rates of one seed, in percent. */
@@ -97,7 +96,7 @@ class FaultyNetwork implements Network {
 
   crashAfter(): number | undefined {
     const crashes = this.dice.chance(this.rates.crash / faults.handlerCrashDivisor)
-    return crashes ? this.dice.integer(0, faults.maxCallsBeforeCrash) : undefined
+    return crashes ? this.dice.integer(0, maxCallsBeforeCrash) : undefined
   }
 
   private delay(): number {

@@ -4,6 +4,7 @@ import { causeOfException, checkStep } from '../checks/check-step'
 import { Facts } from '../checks/facts'
 import type { Finding } from '../checks/finding'
 import {
+  describeMove,
   firstStageWith,
   limits,
   type Move,
@@ -16,7 +17,6 @@ import { blankState, copyOf, Limit, Misuse, show } from '../server/learner-value
 import type { Reading } from '../server/messages'
 import { type Host, Server } from '../server/server'
 import type { ClientCall, Effect, Envelope, Step } from '../server/step'
-import { describeMove } from './move-words'
 
 export interface Setting {
   readonly program: Program

@@ -2,6 +2,9 @@ import type { Action, Move } from '../protocol'
 import type { Run } from './run'
 import type { Envelope } from '../server/step'
 
+/** A crash inside a handler comes after at most this many calls of `send`, `persist` and `apply`. */
+export const maxCallsBeforeCrash = 3
+
 /** Decides what becomes of each message and each move. */
 export interface Network {
   /** One delay for each copy of a message that arrives. Empty if the message is lost. */

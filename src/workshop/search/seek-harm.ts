@@ -7,15 +7,15 @@ import { playAimedFaults } from './aimed-faults'
 import { playRandomFaults } from './random-faults'
 import type { Run, Setting } from './run'
 import { replay, type Result } from './schedule'
+import { maxCallsBeforeCrash } from './scheduler'
 import { shrink } from './shrink'
 
 /** The search ends after this many steps in all its runs, or when it has so many runs with a harm to choose from. */
 const maxSteps = 40_000
 const maxTries = 300
 const enoughRuns = 5
-/** Of the tries. A save that comes too late costs something only if the server crashes in that very move. */
+/** How many tries crash the server in the guilty move. A save that comes too late costs something only then. */
 const crashPercent = 30
-const maxCallsBeforeCrash = 3
 /** A harm that takes more moves than this after the mistake would teach little. */
 const maxExtraMoves = 25
 

@@ -56,6 +56,16 @@ export function readMessage(sent: JsonObject, ends: readonly unknown[]): Reading
   return { name, message: message as RaftMessage, unread }
 }
 
+/** False for a pre-vote and for a type of the learner's own. */
+export function isRaftMessage(message: Reading['message']): message is RaftMessage {
+  return 'term' in message
+}
+
+/** The index of a request's last entry, or its prevLogIndex if it has none. */
+export function lastIndexOf({ prevLogIndex, entries }: MessageOf<'AppendEntries'>): number {
+  return prevLogIndex + entries.length
+}
+
 export function isName(value: unknown): value is string {
   return typeof value === 'string' && value !== '' && value.length <= limits.nameCharacters
 }

@@ -32,11 +32,12 @@ export function refuseMisspeltType(name: string, { lines }: Program): void {
 export function refuseMisspeltTimer(name: string, { lines }: Program): void {
   // A name such as heartbeatS2 is no slip.
   const meant = /\d/.test(name) ? null : meantField(name, timers)
+  if (meant === null) return
   const waitsForIt = lines.some((line) => new RegExp(`(==|case) *['"]${meant}['"]`).test(line))
   const matchesByPart = lines.some((line) =>
     /(startsWith|includes)\(.(election|heartbeat)/.test(line),
   )
-  if (meant !== null && waitsForIt && !matchesByPart && !isComparedIn(lines, name))
+  if (waitsForIt && !matchesByPart && !isComparedIn(lines, name))
     throw new Misuse(`The timer is set as '${name}', but the code waits for '${meant}'`)
 }
 

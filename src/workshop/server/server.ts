@@ -260,7 +260,7 @@ export class Server {
     const data = copyOf('The argument of persist', value)
     const values = value as JsonObject
     if (this.saved === null) return
-    if (!('currentTerm' in values && 'votedFor' in values && 'log' in values))
+    if (!savedFields.every((name) => name in values))
       misuse('The argument of persist', '{ currentTerm, votedFor, log }', value)
     refuseCompaction(values.log, this.state, this.code?.commitIndex)
     // While the log is empty, it can't be told yet whether the placeholder or the last entry is left out.
