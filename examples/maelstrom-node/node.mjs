@@ -118,8 +118,7 @@ function send(dest, message) {
 /** @param {string} name @param {number} ms */
 function setTimer(name, ms) {
   clearTimeout(timers.get(name))
-  // As in the workshop, a timer of over a minute never fires.
-  if (ms > 60_000) return
+  if (ms === Infinity) return
   timers.set(
     name,
     setTimeout(() => raft.onTimeout(name), name === 'election' ? ms * electionFactor : ms),

@@ -12,7 +12,7 @@ import { writeTrace } from './write-trace'
 
 /** A run that is stuck or floods has no natural end, so it is cut off so many steps after its finding. */
 const stepsAfterOmission = 30
-/** So many steps to each side of the finding have their lines of code, variables and output. */
+/** So many steps to each side of the finding have their lines of code and variables. */
 const reach = 200
 const maxValueLength = 200
 

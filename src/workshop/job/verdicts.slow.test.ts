@@ -296,3 +296,27 @@ it('calls it a limit if the log is saved without its placeholder', () => {
   )
   expect(runCode(code, 4, 10).type).toBe('limit')
 })
+
+// prettier-ignore
+it.each<[string, ...Edit]>([
+  ['left without any timer', "=== 'election') reset", "=== 'election' && role !== 'leader') reset"],
+  ['ignores a higher term in a reply', 'message.term > currentTerm', 'message.term > currentTerm && !request'],
+  ['follower becomes the leader', "  if (reply.voteGranted) votes", "  if (!reply.voteGranted) role = 'follower'\n  else votes"],
+])('a pass of stage 1 has the note “%s”', (text, from, to) => {
+  const counting: Edit = ["role !== 'candidate' ||", "role === 'leader' ||"]
+  expect(runCode(edited(raftUpTo(1), counting, [from, to]), 1, 100)).toMatchObject({
+    notes: [{ text: expect.stringContaining(text) }],
+  })
+})
+
+it('keeps the output from the start of a long run', () => {
+  const counting = "console.log('up')\nlet beats = 0\nlet role"
+  const code = edited(
+    raftUpTo(1),
+    ['let role', counting],
+    ["setTimer('heartbeat', 50)", "if (++beats > 210) throw 0\n  setTimer('heartbeat', 2)"],
+  )
+  const { moves, run } = failureOf(code, 1)
+  expect(moves).toBeGreaterThan(200)
+  expect(run.steps.find(({ type }) => type === 'console')).toMatchObject({ note: 'up', move: 0 })
+})

@@ -23,7 +23,7 @@ export interface Setting {
   readonly stage: Stage
   /** The run goes on after its first mistake, to show what that costs. */
   readonly goesOn?: boolean
-  /** The steps that record lines of code, variables and output, which takes time. `traced` also records who changes what. */
+  /** The steps that record lines of code and variables, which takes time. `traced` also records who changes what. */
   readonly shown?: { readonly from: number; readonly to: number; readonly traced: number }
   readonly onMove?: ((move: NonNullable<Progress['move']>) => void) | undefined
 }
@@ -198,7 +198,7 @@ export class Run implements Host {
   }
 
   print(server: Server, text: () => string): void {
-    const isShown = this.steps.at(-1)?.inspection != null
+    const isShown = this.setting.shown !== undefined
     const hasCrashed = this.effectsLeft < 0
     if (!isShown || hasCrashed || this.printedLines > limits.consoleLines) return
     this.printedLines++
