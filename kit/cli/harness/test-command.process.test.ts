@@ -319,3 +319,30 @@ describe.runIf(process.platform !== 'win32').concurrent('no process outlives the
     },
   )
 })
+
+it("the example node cancels a timer of Infinity, and pairs only a request's own reply", ({
+  expect,
+}) => {
+  const raft = file(
+    'own-messages.js',
+    `let currentTerm = 0
+    function onCommand() {}
+    function onTimeout() {}
+    function onMessage(from) {
+      setTimer('election', Infinity)
+      send(from, { type: 'PingReply' })
+      send(from, { type: 'ForwardReply' })
+    }`,
+  )
+  const input = [
+    { src: 'c1', body: { type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1', 'n2'] } },
+    { src: 'n2', body: { type: 'Ping', msg_id: 7 } },
+  ].map((message) => `${JSON.stringify(message)}\n`)
+  const { stdout, stderr } = spawnSync(node, [example, raft], {
+    input: input.join(''),
+    encoding: 'utf8',
+  })
+  const lines = stdout.trim().split('\n')
+  expect(lines.map((line) => JSON.parse(line).body.in_reply_to)).toEqual([1, 7, undefined])
+  expect(stderr).not.toContain('TimeoutOverflowWarning')
+})

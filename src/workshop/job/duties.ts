@@ -46,6 +46,16 @@ export function findOmission(run: Run, missed: MissedGoal): Omission | null {
   return null
 }
 
+/** The step refuses an AppendEntries that Figure 2 accepts. Null if it does not. */
+export function needlessRefusalIn(step: Step): Omission | null {
+  const request = currentMessage(step, 'AppendEntries')
+  if (request === null || !matchesLog(request, step.before) || saysYes(step)) return null
+  if (!sends(step, 'AppendEntriesReply')) return null
+  const text = `refuses ${step.received?.from}'s AppendEntries, although its term is not older and it fits the log`
+  const reply = step.effects.find(({ type }) => type === 'send')
+  return { step, text, clue: { effect: reply, isOmission: true } }
+}
+
 /** The step at which the leader applies the read of the calm, or else the one at which it gets it. */
 function findUnansweredRead({ steps, answers }: Run, { command }: MissedGoal): Omission | null {
   const asked = steps.find(({ call }) => call?.type === 'read' && call.id > (command ?? 0))
@@ -145,8 +155,9 @@ function saysYes({ sent }: Step): boolean {
   })
 }
 
-function isElectionStart({ move, before, after }: Step): boolean {
-  return move.type === 'timeout' && after.currentTerm > before.currentTerm
+/** The new start after a crash belongs to the same move, and its term rises from 0 to the saved one. */
+function isElectionStart({ move, isBoot, before, after }: Step): boolean {
+  return move.type === 'timeout' && !isBoot && after.currentTerm > before.currentTerm
 }
 
 function hearsFromLeader(step: Step): boolean {
@@ -213,6 +224,10 @@ const becomesFollower: Duty = (step) => {
 
 const keepsTimer: Duty = (step, earlier) => {
   if (step.hasTimer) return 'done'
+  if (step.isBoot && step.number > 0) {
+    const text = 'sets no timer when it restarts, so it will never start an election'
+    return { step, text, clue: { pattern: /\bif\b.*\bsaved\b/ } }
+  }
   const usesElectionTimer = ({ move, effects }: Step) =>
     (move.type === 'timeout' && move.timer === 'election') ||
     effects.some(({ type }) => type === 'timer')
@@ -235,7 +250,7 @@ const startsElection: Duty = (step) => {
   if (step.after.role === 'leader' || hearsFromLeader(step)) return 'done'
   // Granting a vote restarts the wait. That matters for a Raft that counts ticks, whose timer fires many times.
   if (saysYes(step)) return 'done'
-  if (step.move.type !== 'timeout') return null
+  if (step.move.type !== 'timeout' || step.isBoot) return null
   return {
     step,
     text: `has no leader when its '${step.move.timer}' timer fires, but does not start an election${step.sent.length > 0 ? ' in a new term' : ''}`,
@@ -354,7 +369,7 @@ const timeoutsDiffer: Duty = (step, _, { run }) => {
     (each) => each !== step && each.move.at === step.move.at && isElectionStart(each),
   )
   if (rival === undefined) return 'done'
-  const text = `starts every election at the same moment as ${rival.move.server}, so the votes split: their timeouts don't differ`
+  const text = `starts every election at the same moment as ${rival.move.server}, so the votes split. Is the timeout drawn at random each time?`
   return { step, text }
 }
 

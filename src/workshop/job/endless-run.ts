@@ -6,12 +6,14 @@ import type { Run } from '../search/run'
 import type { Result } from '../search/schedule'
 import type { Envelope, Step } from '../server/step'
 import { isRaftMessage } from '../server/messages'
-import { findOmission, heededTypes, type Omission } from './duties'
+import { findOmission, heededTypes, needlessRefusalIn, type Omission } from './duties'
 
 /** Without a known cause, a run is shown with its faults up to this step, and then for `afterFaults` more steps. */
 const shownSteps = { maxOfFaults: 500, afterFaults: 60 } as const
 /** A timer that is shorter than this, and keeps firing, is taken for the cause of a flood. */
 const minTimerMs = 5
+/** An exchange that repeats this often is taken as endless. */
+const manyEchoes = 20
 
 /** No single step shows that a run is stuck or floods. This finds the one that is most to blame. */
 export function explainEndlessRun({ run, missedGoal, schedule }: Result): Finding {
@@ -111,8 +113,20 @@ function findEcho({ steps }: Run): Omission | null {
     )
   const last = steps.slice(-limits.messagesIn100Ms).filter(echoIn)
   if (last.length < limits.messagesIn100Ms / 10) return null
-  const step = steps.find((each) => isSame(each.received, last.at(-1)?.received) && echoIn(each))
+  // Each new term may begin the exchange anew, and the first one is the easiest to follow.
+  const exchanges = new Map<string, Step[]>()
+  for (const each of steps.filter(echoIn)) {
+    const { from, data, request } = each.received ?? {}
+    const key = JSON.stringify([from, data, request?.data])
+    const echoes = exchanges.get(key) ?? []
+    echoes.push(each)
+    exchanges.set(key, echoes)
+  }
+  const step = [...exchanges.values()].find(({ length }) => length >= manyEchoes)?.[0] ?? last[0]
   if (step === undefined) return null
+  const replier = steps.find(({ sent }) => sent.some(({ id }) => id === step.received?.id))
+  const refusal = replier === undefined ? null : needlessRefusalIn(replier)
+  if (refusal !== null) return refusal
   const text = `answers ${step.received?.from}'s reply with the very same ${step.received?.request?.name}, so the exchange never ends`
   return { step, text, clue: { effect: echoIn(step), variable: 'nextIndex' } }
 }

@@ -77,11 +77,15 @@ function failureOf(
   const withHarm = seekHarm(setting, replay(setting, schedule), onRun)
   onRun()
   const explained = explainFailure({ ...setting, goesOn: withHarm !== null }, withHarm ?? schedule)
-  if (explained !== null && explained.trace.length <= limits.traceCharacters)
-    return { type: 'failed', schedule, stage: setting.stage, ...explained, isReplay, passed }
-  const message =
-    explained === null
-      ? 'A run failed, but not when it was repeated. Does the code keep anything outside its own variables?'
-      : `Seed ${schedule.seed} fails (${result.failure}), but its trace has more than ${limits.traceCharacters} characters, which is the limit`
-  return { type: 'error', message, line: null }
+  if (explained === null) {
+    const message =
+      'A run failed, but not when it was repeated. Does the code keep anything outside its own variables?'
+    return { type: 'error', message, line: null }
+  }
+  if (explained.trace.length > limits.traceCharacters) {
+    const { text, codeLines } = explained.explanation
+    const message = `Seed ${schedule.seed} fails, but its run can't be shown: it has more than ${limits.traceCharacters} characters, which is the limit. ${text}`
+    return { type: 'limit', message, line: codeLines[0] ?? null }
+  }
+  return { type: 'failed', schedule, stage: setting.stage, ...explained, isReplay, passed }
 }

@@ -320,3 +320,47 @@ it('keeps the output from the start of a long run', () => {
   expect(moves).toBeGreaterThan(200)
   expect(run.steps.find(({ type }) => type === 'console')).toMatchObject({ note: 'up', move: 0 })
 })
+
+describe('an endless run', () => {
+  it('is blamed on a restart that sets no timer', () => {
+    const code = edited(correctRaft, [
+      '\nresetElectionTimer()',
+      '\nif (!saved) resetElectionTimer()',
+    ])
+    const { text, codeLine } = failureOf(code, 4)
+    expect(text).toContain('sets no timer when it restarts')
+    expect(lineAt(code, codeLine)).toContain('if (!saved)')
+  })
+
+  it('is blamed on the first needless refusal, and not on the retries', () => {
+    const code = edited(
+      raftUpTo(2),
+      ['term < currentTerm) return reply', 'term <= currentTerm) return reply'],
+      ['nextIndex[from] !== before && nextIndex[from] < log.length', '!reply.success'],
+    )
+    const { text, moves, codeLines } = failureOf(code, 2)
+    expect(text).toMatch(/refuses S\d's AppendEntries/)
+    expect(moves).toBeLessThan(10)
+    expect(codeLines.map((line) => lineAt(code, line)).join()).toContain('term <= currentTerm')
+  })
+
+  it('marks no move if its cause is unknown', () => {
+    const noise = "for (let i = 0; i < 900; i++) send(peers[0], { type: 'Noise' })\nlet role"
+    const lines = verdictLines(failureOf(edited(raftUpTo(1), ['let role', noise]), 1))
+    expect(lines[0]).toContain("can't tell which move")
+    expect(lines.join()).not.toContain('← here')
+  })
+})
+
+it('calls a reply from a later handler a limit', () => {
+  const code = edited(
+    raftUpTo(1),
+    ['let role', 'let later\nlet role'],
+    ['const reply = (success) => send(', 'const reply = (success) => later = () => send('],
+    ["  if (name === 'election') reset", "  later?.()\n  if (name === 'election') reset"],
+  )
+  expect(runCode(code, 1, 20)).toMatchObject({
+    type: 'limit',
+    message: expect.stringContaining('only while onMessage handles its request'),
+  })
+})
