@@ -345,8 +345,9 @@ describe('an endless run', () => {
   })
 
   it('marks no move if its cause is unknown', () => {
-    const noise = "for (let i = 0; i < 900; i++) send(peers[0], { type: 'Noise' })\nlet role"
-    const lines = verdictLines(failureOf(edited(raftUpTo(1), ['let role', noise]), 1))
+    const noise = "for (let i = 0; i < 900; i++) send(peers[0], { type: 'Noise' })"
+    const beat = "setTimer('heartbeat', 50)"
+    const lines = verdictLines(failureOf(edited(raftUpTo(1), [beat, `${beat}\n${noise}`]), 1))
     expect(lines[0]).toContain("can't tell which move")
     expect(lines.join()).not.toContain('← here')
   })
