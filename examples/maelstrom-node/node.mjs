@@ -19,6 +19,8 @@ const file = process.argv.slice(2).find((arg) => !arg.startsWith('--'))
 const journal = process.env.RAFT_DATA_DIR && join(process.env.RAFT_DATA_DIR, 'journal.jsonl')
 /** Real processes stall now and then, so election timeouts last this many times longer than the file says. */
 const electionFactor = 2.5
+/** `setTimeout` would fire at once for a longer delay, so such a timer is only cancelled. */
+const maxDelayMs = 2 ** 31 - 1
 
 let me = ''
 /** @type {any} The functions and variables of the Raft. */
@@ -118,7 +120,7 @@ function send(dest, message) {
 /** @param {string} name @param {number} ms */
 function setTimer(name, ms) {
   clearTimeout(timers.get(name))
-  if (ms === Infinity) return
+  if (ms * electionFactor > maxDelayMs) return
   timers.set(
     name,
     setTimeout(() => raft.onTimeout(name), name === 'election' ? ms * electionFactor : ms),

@@ -20,7 +20,7 @@ export const limits = {
   timers: 1000,
   /** Of a timer's name or a message's type. */
   nameCharacters: 100,
-  /** Of `console.log` in one run. Further output is left out, and the trace says so. */
+  /** Of `console.log` in the step that fails, and in all others together. Further output is left out, and the trace says so. */
   consoleLines: 500,
   consoleLineCharacters: 300,
   traceCharacters: 10_000_000,
@@ -222,6 +222,6 @@ export interface Probe {
   returnsEarly(line: number): void
   /** The statement leaves work to a promise. */
   defers(line: number): void
-  /** An async function has thrown. */
-  rejects(error: unknown): void
+  /** An async function has thrown. If the code handles rejections and may have meant this one, it is thrown again. */
+  rejects(error: unknown, mayBeHandled: boolean): void
 }

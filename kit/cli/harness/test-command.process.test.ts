@@ -330,6 +330,7 @@ it("the example node cancels a timer of Infinity, and pairs only a request's own
     function onTimeout() {}
     function onMessage(from) {
       setTimer('election', Infinity)
+      setTimer('election', 1e9)
       send(from, { type: 'PingReply' })
       send(from, { type: 'ForwardReply' })
     }`,

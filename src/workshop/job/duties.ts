@@ -226,7 +226,7 @@ const keepsTimer: Duty = (step, earlier) => {
   if (step.hasTimer) return 'done'
   if (step.isBoot && step.number > 0) {
     const text = 'sets no timer when it restarts, so it will never start an election'
-    return { step, text, clue: { pattern: /\bif\b.*\bsaved\b/ } }
+    return { step, text, clue: { pattern: /\bif\b/ } }
   }
   const usesElectionTimer = ({ move, effects }: Step) =>
     (move.type === 'timeout' && move.timer === 'election') ||

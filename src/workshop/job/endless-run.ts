@@ -115,20 +115,28 @@ function findEcho({ steps }: Run): Omission | null {
   if (last.length < limits.messagesIn100Ms / 10) return null
   // Each new term may begin the exchange anew, and the first one is the easiest to follow.
   const exchanges = new Map<string, Step[]>()
+  const kind = kindOfReply(last.at(-1))
   for (const each of steps.filter(echoIn)) {
+    if (kindOfReply(each) !== kind) continue
     const { from, data, request } = each.received ?? {}
     const key = JSON.stringify([from, data, request?.data])
     const echoes = exchanges.get(key) ?? []
     echoes.push(each)
     exchanges.set(key, echoes)
   }
-  const step = [...exchanges.values()].find(({ length }) => length >= manyEchoes)?.[0] ?? last[0]
+  const step =
+    [...exchanges.values()].find(({ length }) => length >= manyEchoes)?.[0] ?? last.at(-1)
   if (step === undefined) return null
   const replier = steps.find(({ sent }) => sent.some(({ id }) => id === step.received?.id))
   const refusal = replier === undefined ? null : needlessRefusalIn(replier)
   if (refusal !== null) return refusal
   const text = `answers ${step.received?.from}'s reply with the very same ${step.received?.request?.name}, so the exchange never ends`
   return { step, text, clue: { effect: echoIn(step), variable: 'nextIndex' } }
+}
+
+function kindOfReply(step: Step | undefined): string {
+  const { name, data } = step?.received ?? {}
+  return JSON.stringify([name, data?.success, data?.voteGranted])
 }
 
 function isSame(a: Envelope | null, b: Envelope | null | undefined): boolean {

@@ -214,6 +214,7 @@ it.each<[string, RegExp, Stage, ...Edit[]]>([
   ['a message', /does not send entry 1/, 2, ['maxEntries = 3', 'maxEntries = 0'], ['  const prevLogIndex', "  send(peer, { type: 'Stats' })\n  const prevLogIndex"]],
   ['a timer', /no AppendEntries in the next/, 1, ["'heartbeat', 50)", "'heartbeat', 500); setTimer('stats', 20)"]],
   ['a catch', /vote is not defined/, 1, ['votes.add(from)', '(async () => vote.add(from))()'], ['let role', 'const quiet = (p) => p.catch(() => {})\nlet role']],
+  ['a catch beside a wrong call', /votes.put is not a function/, 1, ['votes.add(from)', '(async () => votes.put(from))()'], ['let role', 'const quiet = (p) => p.catch(() => {})\nlet role']],
   ['a handled error', /^They had/, 1, ['let role', 'const p = (async () => { throw 1 })()\np.catch(() => {})\nlet role']],
   ['a second timer', /^They had/, 1, ["'heartbeat', 50)", "'heartbeatB', 50)"], ["name === 'heartbeat'", "(name === 'heartbeat' || name.startsWith('heartbeat'))"]],
   ['a saved commitIndex', /stops: The argument of persist must be/, 4, ['persist({ currentTerm, votedFor,', 'persist({ currentTerm, commitIndex,']],
@@ -319,6 +320,15 @@ it('keeps the output from the start of a long run', () => {
   const { moves, run } = failureOf(code, 1)
   expect(moves).toBeGreaterThan(200)
   expect(run.steps.find(({ type }) => type === 'console')).toMatchObject({ note: 'up', move: 0 })
+})
+
+it('keeps the output of the failing move after much other output', () => {
+  const code = edited(
+    raftUpTo(1),
+    ['let role', 'for (let i = 0; i < 600; i++) console.log(i)\nlet role'],
+    ["setTimer('heartbeat', 50)", "console.log('last'); throw 0"],
+  )
+  expect(failureOf(code, 1).run.steps.findLast(({ type }) => type === 'console')?.note).toBe('last')
 })
 
 describe('an endless run', () => {

@@ -89,9 +89,7 @@ function handlesRejections(tree: AnyNode): boolean {
 
 /** Without this, an error in an async function would only reject a promise that nobody waits for. */
 function catchRejection({ body }: FunctionNode, catches: boolean): readonly Insertion[] {
-  // Code that handles rejections somewhere may mean to throw, but not with a name that doesn't exist.
-  const rethrow = catches ? 'if(!(error instanceof ReferenceError))throw error;' : ''
-  const handler = `}catch(error){${rethrow}${probe}.rejects(error)}`
+  const handler = `}catch(error){${probe}.rejects(error,${catches})}`
   if (body.type === 'BlockStatement')
     return [
       { at: body.start + 1, text: 'try{' },

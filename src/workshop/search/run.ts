@@ -68,7 +68,7 @@ export class Run implements Host {
   /** How many more calls of `send`, `persist` and `apply` take effect before the server crashes. */
   private effectsLeft = Infinity
   private characters = 0
-  private printedLines = 0
+  private readonly printedLines = { traced: 0, others: 0 }
 
   constructor(setting: Setting, seed: number, size: number) {
     this.setting = setting
@@ -198,12 +198,15 @@ export class Run implements Host {
   }
 
   print(server: Server, text: () => string): void {
-    const isShown = this.setting.shown !== undefined
+    const traced = this.setting.shown?.traced
     const hasCrashed = this.effectsLeft < 0
-    if (!isShown || hasCrashed || this.printedLines > limits.consoleLines) return
-    this.printedLines++
+    if (traced === undefined || hasCrashed) return
+    // Earlier output must not use up the lines of the step that fails.
+    const part = this.steps.at(-1)?.index === traced ? 'traced' : 'others'
+    if (this.printedLines[part] > limits.consoleLines) return
+    this.printedLines[part]++
     const shown =
-      this.printedLines > limits.consoleLines
+      this.printedLines[part] > limits.consoleLines
         ? `… Only the first ${limits.consoleLines} lines are shown.`
         : text()
     this.record({ type: 'print', text: shown, stack: server.inspector.stack() })

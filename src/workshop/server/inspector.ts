@@ -1,5 +1,6 @@
 import type { Probe, Program } from '../protocol'
 import { codeLinesOf } from './code-line'
+import { Misuse } from './learner-values'
 import { literalOf } from './literal'
 import type { Inspection, Stack } from './step'
 
@@ -86,7 +87,9 @@ export class Inspector implements Probe {
     this.deferredAt ??= line
   }
 
-  rejects(error: unknown): void {
+  rejects(error: unknown, mayBeHandled = false): void {
+    const isSlip = [ReferenceError, TypeError, Misuse].some((type) => error instanceof type)
+    if (mayBeHandled && !isSlip) throw error
     this.errors.push(error)
   }
 
