@@ -25,13 +25,6 @@ export interface CodeLines {
 /** How many moves are listed to each side of the current one. */
 const reach = 100
 
-/** A trace has Maelstrom's names for these. */
-const clientReplies = new Map<unknown, string>([
-  ['write_ok', 'an answer'],
-  ['read_ok', 'an answer'],
-  ['error', 'a refusal'],
-])
-
 /** The moves of a run. The current move lists all that its server did. The others list only what it printed. */
 export function MoveList({
   cursor,
@@ -120,8 +113,7 @@ function Step({
   return (
     <li data-mark={mark}>
       {message === null && describeStep(step)}
-      {type === 'send' &&
-        `${message?.from} sends ${clientReplies.get(message?.name) ?? message?.name} to ${message?.to}`}{' '}
+      {type === 'send' && `${message?.from} sends ${message?.name} to ${message?.to}`}{' '}
       {codeLine !== null && <CodeLine {...lines} line={codeLine} />}
       {message !== null && <code>{fieldsOf(message)}</code>}
       {type === 'recv' && message?.request != null && (

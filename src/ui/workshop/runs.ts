@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
+import type { TraceMessage, TraceRun } from '../../judge/trace-run/trace-run'
 import { traceTimeline } from '../judge/trace-timeline'
 import type { Job, Progress, Schedule } from '../../workshop/protocol'
 import { runInFrame } from '../../workshop/sandbox/run-in-frame'
@@ -89,7 +90,9 @@ export function resultOf(code: string, ending: Exclude<Ending, { type: 'stopped'
   const { event, harm, rule } = verdict
   // Servers that set no timer make no move at all.
   const start = { text: 'The servers start', node: null, first: 1, last: event }
-  const run = verdict.run.moves.length > 0 ? verdict.run : { ...verdict.run, moves: [start] }
+  const run = withPlainAnswers(
+    verdict.run.moves.length > 0 ? verdict.run : { ...verdict.run, moves: [start] },
+  )
   const harmEvent =
     harm !== null && harm.move > verdict.moves ? run.moves[harm.move]?.last : undefined
   const violations = [event, harmEvent]
@@ -97,4 +100,23 @@ export function resultOf(code: string, ending: Exclude<Ending, { type: 'stopped'
     .map((each) => ({ type: 'violation', event: each, invariant: rule }) as const)
   const failure = { ...verdict, run, timeline: { ...traceTimeline(run), violations } }
   return { code, state: 'failed', title, text, codeLine, failure }
+}
+
+/** A trace has Maelstrom's names for the messages to clients, such as read_ok, which the learner never wrote. */
+function withPlainAnswers(run: TraceRun): TraceRun {
+  const renamed = new Map<TraceMessage | null, TraceMessage>()
+  for (const message of run.messages)
+    if (!run.servers.includes(message.to))
+      renamed.set(message, {
+        ...message,
+        name: message.name === 'error' ? 'a refusal' : 'an answer',
+      })
+  return {
+    ...run,
+    messages: run.messages.map((message) => renamed.get(message) ?? message),
+    steps: run.steps.map((step) => ({
+      ...step,
+      message: renamed.get(step.message) ?? step.message,
+    })),
+  }
 }

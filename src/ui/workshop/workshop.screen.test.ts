@@ -194,10 +194,21 @@ describe('a repair', () => {
     await becomes(() => controls(/^Next: /u), [])
   })
 
+  it('tags no move as the mistake if the guilty move is not known', async () => {
+    const app = await openTask('a-generous-voter')
+    await seesMove('4 S2 gets RequestVote from S3 mistake')
+    const noise = "for (let i = 0; i < 900; i++) send(peers[0], { type: 'Noise' })"
+    type(raftUpTo(1).replace("setTimer('heartbeat', 50)", `$&\n${noise}`))
+    await app.press('Run')
+    await becomes(() => textsOf(verdict).join().includes("can't tell which move"), true)
+    expect(textsOf(`${currentMove} > button`)).toEqual([expect.not.stringContaining('mistake')])
+  })
+
   it('shows a wrong answer at its move, with the logs of that moment', async () => {
     await openTask('a-broken-promise')
     await seesMove('13 S1 gets AppendEntries from S3 mistake')
     expect(textsOf(headline)).toEqual(['Wrong answer'])
+    expect(textsOf('[data-message]')).toContain('an answer 13')
     expect(textsOf(`${currentMove} li`)).toMatchInlineSnapshot(`
       [
         "term: 2, prevLogIndex: 0, prevLogTerm: 0, entries: [term 2], leaderCommit: 1, leaderId: "S3"",
