@@ -3,8 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { judgeTrace } from '../../judge/traces/judge'
 import { type Edit, edited, readIndexRaft } from '../exercise-rafts'
 import type { Stage } from '../protocol'
+import { runSeed } from '../search/schedule'
 import { correctRaft, raftUpTo } from '../stages'
-import { runCode } from '../testing/run-code'
+import { compile, runCode } from '../testing/run-code'
 import { correctRafts, mistakes } from '../testing/variations'
 import { verdictLines, verdictOf } from '../verdict'
 
@@ -155,6 +156,10 @@ it('aims at a new leader that reads before it has committed an entry', () => {
 it('aims at a replaced leader that still has a follower', () => {
   const code = edited(readIndexRaft, ['size >= majority) send', 'size >= 2) send'])
   expect(failureOf(code, 3).rule).toBe('not-linearizable')
+  // About 20 of these seeds find it, but only 3 if the follower gets no time to confirm the read.
+  const setting = { program: compile(code), stage: 3 } as const
+  const seeds = Array.from({ length: 400 }, (_, i) => 101 + i)
+  expect(seeds.filter((seed) => runSeed(setting, seed).failure !== null).length).toBeGreaterThan(10)
 })
 
 it('blames the leader that takes a partial yes for a whole one', () => {
