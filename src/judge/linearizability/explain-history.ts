@@ -1,5 +1,6 @@
 import { definitionOf, withTexts } from '../../core/kv/operation'
 import { describeOperation } from '../../core/kv/spelling'
+import type { Assumption } from '../assumptions'
 import { endOf, findContradiction, valueAfter } from './contradiction'
 import { type History, type HistoryOperation, initialClient } from './history'
 import type { Longest } from './key-search'
@@ -17,6 +18,8 @@ export interface ExplainedHistory {
   /** More sentences: about further wrong keys, and about how a file was read. */
   readonly notes?: readonly string[]
   readonly isRegister?: boolean
+  /** What the verdict `illegal` rests on, beyond the operations that were read. */
+  readonly assumes?: readonly Assumption[]
   /** One legal order for each key that was found to have one. */
   readonly orders: readonly (readonly number[])[]
   /** Answers that can't all be right. The last is the one at which the history became illegal. */
@@ -71,6 +74,10 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
     return { ...explained, verdict: 'unknown', sentence: `Not known: ${unread}` }
   const unknown =
     undecided.length > 0 ? describeVerdict({ type: 'unknown', keys: undecided }, history) : null
+  if (first !== undefined && history.gap !== undefined) {
+    const sentence = `Cannot be judged, because a missing write may explain an answer. ${history.gap}`
+    return { ...explained, verdict: 'unknown', sentence }
+  }
   if (first !== undefined) {
     const keys = wrong.slice(1).map(({ key }) => key)
     const also =
@@ -80,6 +87,7 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
     return {
       ...explained,
       verdict: 'illegal',
+      assumes: history.assumes ?? [],
       sentence: describeContradiction(first) + describeAssumption(history, first) + also,
       notes: others.map(describeContradiction).concat(unknown ?? [], notes),
       contradiction: first.map(indexOf),

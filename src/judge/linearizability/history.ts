@@ -1,6 +1,7 @@
 import type { Values } from '../../core/kv/execute'
 import type { Operation, OperationReply } from '../../core/kv/operation'
 import { get } from '../../core/lib/persistent-map'
+import type { Assumption } from '../assumptions'
 
 /**
  * What clients asked of the store and what they were answered, from their point of view: no servers, logs or
@@ -24,6 +25,10 @@ interface HistorySource {
   readonly notes?: readonly string[]
   /** A sentence about an operation that could not be read. With it, there is no verdict. */
   readonly unread?: string
+  /** What the file does not show, although a wrong answer is only wrong if it holds. */
+  readonly assumes?: readonly Assumption[]
+  /** Sentences about a sign that lines are missing. With it, no answer is called wrong. */
+  readonly gap?: string
 }
 
 export function initialValueOf({ initial, assumed }: History, key: string): string | null {

@@ -1,0 +1,18 @@
+/** What a verdict may need beyond the lines that it cites. These are also the words of `assumes` and `vouches`. */
+export const assumptions = ['no-missing-lines', 'lines-in-order', 'states-at-once'] as const
+
+export type Assumption = (typeof assumptions)[number]
+
+/** What a verdict needs if it concludes from silence: that something did not happen before a line. */
+export const wholeAndInOrder: readonly Assumption[] = ['no-missing-lines', 'lines-in-order']
+
+/** A headline with what it assumes: "Forbidden, unless lines are missing". */
+export function qualify(headline: string, assumes: readonly Assumption[] = []): string {
+  const ofLines: string[] = []
+  if (assumes.includes('no-missing-lines')) ofLines.push('missing')
+  if (assumes.includes('lines-in-order')) ofLines.push('out of order')
+  const exceptions: string[] = []
+  if (ofLines.length > 0) exceptions.push(`lines are ${ofLines.join(' or ')}`)
+  if (assumes.includes('states-at-once')) exceptions.push('states were not written at once')
+  return exceptions.length === 0 ? headline : `${headline}, unless ${exceptions.join(', or ')}`
+}
