@@ -221,6 +221,7 @@ it.each<[string, RegExp, Stage, ...Edit[]]>([
   ['a catch', /vote is not defined/, 1, ['votes.add(from)', '(async () => vote.add(from))()'], ['let role', 'const quiet = (p) => p.catch(() => {})\nlet role']],
   ['a catch beside a wrong call', /votes.put is not a function/, 1, ['votes.add(from)', '(async () => votes.put(from))()'], ['let role', 'const quiet = (p) => p.catch(() => {})\nlet role']],
   ['a handled error', /^They had/, 1, ['let role', 'const p = (async () => { throw 1 })()\np.catch(() => {})\nlet role']],
+  ['an error that then handles', /^They had/, 1, ['let role', 'const p = (async () => { throw 1 })()\np.then(null, () => {})\nlet role']],
   ['a second timer', /^They had/, 1, ["'heartbeat', 50)", "'heartbeatB', 50)"], ["name === 'heartbeat'", "(name === 'heartbeat' || name.startsWith('heartbeat'))"]],
   ['a saved commitIndex', /stops: The argument of persist must be/, 4, ['persist({ currentTerm, votedFor,', 'persist({ currentTerm, commitIndex,']],
   ['a comment', /^They had/, 1, ["'heartbeat', 50)", "'heartbeats', 50) /* one heartbeat each */"], ["=== 'heartbeat'", "!== 'election'"]],

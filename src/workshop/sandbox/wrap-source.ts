@@ -82,7 +82,10 @@ function handlesRejections(tree: AnyNode): boolean {
   fullAncestor(tree, (node, _, path) => {
     const awaitsInTry =
       node.type === 'AwaitExpression' && path.some(({ type }) => type === 'TryStatement')
-    handles ||= awaitsInTry || calledName(node) === 'catch'
+    const name = calledName(node)
+    const hasOnRejected =
+      name === 'then' && node.type === 'CallExpression' && node.arguments.length === 2
+    handles ||= awaitsInTry || hasOnRejected || name === 'catch' || name === 'allSettled'
   })
   return handles
 }
