@@ -4,6 +4,7 @@ import {
   currentConfiguration,
   hasQuorum,
   isJoint,
+  isMember,
   isVoter,
   lastPosition,
   members,
@@ -51,6 +52,29 @@ export function isCatchingUp(before: World, after: World): boolean {
     const { matchIndex, nextIndex } = progress[serverId(id)] ?? old
     return matchIndex - old.matchIndex + Math.max(0, old.nextIndex - nextIndex) >= 20
   })
+}
+
+/**
+ * The removed servers that still start elections, where nothing keeps them from deposing each leader: they ask for no
+ * pre-votes, and a member is not sticky. Raft promises no progress then (§6; thesis §4.2.3).
+ */
+export function disruptiveServers(before: World, after: World): readonly ServerId[] {
+  const running = runningServers(after).map(({ raft }) => raft)
+  const newest = running.find(
+    ({ log }) => !running.some((other) => isAhead(lastPosition(other.log), lastPosition(log))),
+  )
+  if (newest === undefined) return []
+  // A leader stops its heartbeats to a server as soon as the removal is in its log, even before it is committed.
+  const configuration = currentConfiguration(newest)
+  const isExposed = running.some(
+    ({ id, options }) => isMember(configuration, id) && !options.sticky,
+  )
+  if (!isExposed) return []
+  return running
+    .filter(({ id, options }) => !isMember(configuration, id) && !options.preVote)
+    .filter((raft) => isVoter(currentConfiguration(raft), raft.id))
+    .filter(({ id, currentTerm }) => currentTerm > (before.servers[id]?.disk.currentTerm ?? 0))
+    .map(({ id }) => id)
 }
 
 /** Explains why nothing is committed: for each server, why it can't win an election. */

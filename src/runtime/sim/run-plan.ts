@@ -8,7 +8,7 @@ import type { Server } from '../../core/server/server'
 import type { WorldRecord } from '../../core/world/record'
 import { whyNotRefolded } from '../../core/world/refold'
 import { count, type Coverage } from './coverage'
-import { hasAgreed, isCatchingUp, whyNoProgress, whyNotAgreed } from './liveness'
+import { disruptiveServers, hasAgreed, isCatchingUp, whyNoProgress, whyNotAgreed } from './liveness'
 import { checkHistory, checkLocalInvariants, type Found } from './oracles'
 import { perform } from './perform'
 import type { Plan } from './plan'
@@ -101,9 +101,19 @@ function checkLiveness(
   retired: ReadonlySet<ServerId>,
   workload: Workload,
 ): Found | null {
+  heal(simulation, plan, retired)
+  const healed = simulation.world()
+  const failure = awaitAgreement(simulation, plan, workload)
+  if (failure === null) return null
+  // An operator would stop these servers. Without them, the cluster must settle like any other.
+  const disruptive = disruptiveServers(healed, simulation.world())
+  for (const id of disruptive) simulation.crash(id, 'idle')
+  return disruptive.length === 0 ? failure : awaitAgreement(simulation, plan, workload)
+}
+
+function awaitAgreement(simulation: Simulation, plan: Plan, workload: Workload): Found | null {
   const timeoutMs = plan.options.electionTimeoutMax / 1000
   const [client] = plan.clients
-  heal(simulation, plan, retired)
   const before = workload.written()
   const committed = () => maxOverServers(simulation, ({ raft }) => raft.commitIndex)
   const committedBefore = committed()

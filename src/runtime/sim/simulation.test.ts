@@ -17,6 +17,7 @@ describe('whatever goes wrong', () => {
       why: 'a batch took entries in, and cut them off again for the leader of a later term',
     },
     { seed: 4792, why: 'a frozen leader takes in, once it thaws, who was gone by then' },
+    { seed: 58_197_285, why: 'a removed server disrupts without Pre-Vote and stickiness' },
   ])('seed $seed, where the judge was wrong: $why', ({ seed }) => {
     expect(runSeed(seed, newCoverage()).finding).toBeNull()
   })
