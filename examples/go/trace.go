@@ -48,6 +48,7 @@ type traceFile struct {
 	file    *os.File // nil after the network's Cleanup
 	started time.Time
 	lastID  int
+	lastSeq int             // counts the lines, so that the judge notices if one is removed
 	running []*tracedServer // by server index; nil while it is down
 }
 
@@ -216,7 +217,7 @@ func createTrace(network *Network, size int) *traceFile {
 	for i := range nodes {
 		nodes[i] = fmt.Sprintf(`"%d"`, i)
 	}
-	trace.write("start", `"nodes":[%s],"compacts":%t`, strings.Join(nodes, ","), testMayCompact(stack))
+	trace.write("start", `"nodes":[%s],"compacts":%t,"complete":true`, strings.Join(nodes, ","), testMayCompact(stack))
 	return trace
 }
 
@@ -231,7 +232,9 @@ func testMayCompact(stack string) bool {
 func (trace *traceFile) write(event, format string, values ...interface{}) {
 	if trace.file != nil {
 		ms := time.Since(trace.started).Milliseconds()
-		_, err := fmt.Fprintf(trace.file, `{"ev":%q,"t":%d,%s}`+"\n", event, ms, fmt.Sprintf(format, values...))
+		trace.lastSeq++
+		fields := fmt.Sprintf(format, values...)
+		_, err := fmt.Fprintf(trace.file, `{"ev":%q,"t":%d,%s,"seq":%d}`+"\n", event, ms, fields, trace.lastSeq)
 		traceRequire(err == nil, err)
 	}
 }

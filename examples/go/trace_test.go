@@ -53,14 +53,14 @@ func TestRecordsRequestAndReply(t *testing.T) {
 	c := newCluster(t)
 	expect(t, c.requestVote(2, 1).handle(voteReply{1, false}).finish(), true)
 	expect(t, c.lines(), []string{
-		`{"ev":"start","nodes":["0","1","2"],"compacts":true}`,
-		`{"ev":"boot","node":"0"}`,
-		`{"ev":"boot","node":"1"}`,
-		`{"ev":"boot","node":"2"}`,
-		`{"ev":"send","id":1,"src":"2","dest":"1","type":"Raft.RequestVote","body":{"Term":1,"LastLogIndex":0,"LastLogTerm":0}}`,
-		`{"ev":"recv","id":1}`,
-		`{"ev":"send","id":2,"re":1,"src":"1","dest":"2","type":"Raft.RequestVote","body":{"Term":1,"VoteGranted":false}}`,
-		`{"ev":"recv","id":2}`,
+		`{"ev":"start","nodes":["0","1","2"],"compacts":true,"complete":true,"seq":1}`,
+		`{"ev":"boot","node":"0","seq":2}`,
+		`{"ev":"boot","node":"1","seq":3}`,
+		`{"ev":"boot","node":"2","seq":4}`,
+		`{"ev":"send","id":1,"src":"2","dest":"1","type":"Raft.RequestVote","body":{"Term":1,"LastLogIndex":0,"LastLogTerm":0},"seq":5}`,
+		`{"ev":"recv","id":1,"seq":6}`,
+		`{"ev":"send","id":2,"re":1,"src":"1","dest":"2","type":"Raft.RequestVote","body":{"Term":1,"VoteGranted":false},"seq":7}`,
+		`{"ev":"recv","id":2,"seq":8}`,
 	})
 }
 

@@ -67,7 +67,9 @@ it("begins with the page's sentence about a stale read, also in a compressed fil
   const { exitCode, stdout } = await cli('judge', path)
   expect(exitCode).toBe(1)
   expect(sentence).toContain('is absent (line 16)')
-  expect(stdout.split('\n')[0]).toBe(`Not linearizable: ${sentence}`)
+  expect(stdout.split('\n')[0]).toBe(
+    `Not linearizable, unless lines are missing or out of order: ${sentence}`,
+  )
   expect(JSON.parse((await cli('judge', '--json', path)).stdout)).toMatchObject({
     result: 'not linearizable',
     clients: { verdict: 'illegal', sentence },

@@ -7,6 +7,7 @@ import {
   type ExplainedHistory,
   explainHistory,
 } from '../../src/judge/linearizability/explain-history'
+import { qualify } from '../../src/judge/assumptions'
 import type { History } from '../../src/judge/linearizability/history'
 import { TraceClients } from '../../src/judge/trace-run/trace-clients'
 import { noHistory, resultOf } from '../../src/judge/trace-run/trace-result'
@@ -67,16 +68,28 @@ function checkClients(clients: History | null, progress: Input['progress']): Exp
 /** What decides the result comes first. */
 function reportOf(verdict: Verdict, history: ExplainedHistory): Report {
   const result = resultOf(verdict.result, history.verdict)
-  const { sentence, notes = [] } = history
-  const said = history.verdict === 'illegal' ? `Not linearizable: ${sentence}` : sentence
+  const { sentence, notes = [], assumes = [] } = history
+  const said =
+    history.verdict === 'illegal'
+      ? `${qualify('Not linearizable', assumes)}: ${sentence}`
+      : sentence
   const traffic = verdictLines(verdict)
   const hasClients = history !== noHistory || "clients' messages" in verdict.skipped
   const lines =
     result === verdict.result
       ? [...traffic, ...(hasClients ? [`Clients: ${said}`, ...notes] : [])]
       : [said, ...notes, '', `Between the servers: ${traffic[0]}`, ...traffic.slice(1)]
-  const clients = { verdict: history.verdict, sentence, notes }
-  return { exitCode: exitCodes[result], lines, json: { ...verdictJson(verdict), result, clients } }
+  const clients = { verdict: history.verdict, sentence, notes, assumes }
+  return {
+    exitCode: exitCodes[result],
+    lines,
+    json: {
+      ...verdictJson(verdict),
+      result,
+      assumes: verdict.finding?.assumes ?? assumes,
+      clients,
+    },
+  }
 }
 
 /** Throws a sentence that begins with the file's name. */

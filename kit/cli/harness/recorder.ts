@@ -42,7 +42,7 @@ export function createRecorder(folder: string, nodes: readonly string[]): Record
   return {
     monitor,
     record(ev, fields) {
-      const line = `${JSON.stringify({ ev, t: Math.round(performance.now() - began), ...fields })}\n`
+      const line = `${JSON.stringify({ ev, t: Math.round(performance.now() - began), ...fields, seq: lines + 1 })}\n`
       bytes += Buffer.byteLength(line)
       if (bytes > maxMegabytes * 1e6)
         throw new Error(
@@ -56,7 +56,7 @@ export function createRecorder(folder: string, nodes: readonly string[]): Record
       if (ev === 'send') clients.add({ src: String(src), dest: String(dest), body }, lines, lines)
       return lastMessage
     },
-    hasFinding: () => judge.finding !== null,
+    hasFinding: () => judge.hasFinding,
     isReadable: () =>
       monitor.leader !== null &&
       judgeTrace(readFileSync(join(folder, traceFile), 'utf8')).result !== 'cannot be judged',

@@ -166,7 +166,7 @@ function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<Dr
   switch (traced.ev) {
     case 'start':
       for (const node of traced.nodes) run.servers.add(node)
-      run.hasStates = traced.states
+      run.hasStates = traced.states === true
       return { note: 'the trace begins' }
     case 'send':
       if (traced.sent.message.kind === 'zombie')

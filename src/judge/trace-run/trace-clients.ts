@@ -1,3 +1,4 @@
+import { type Assumption, wholeAndInOrder } from '../assumptions'
 import { createMaelstromHistory } from '../history-formats/maelstrom-history'
 import type { History, HistoryOperation } from '../linearizability/history'
 import { count } from '../../core/explain/words'
@@ -10,6 +11,8 @@ import { emptyMap } from '../../core/lib/persistent-map'
 export class TraceClients {
   private readonly runs: (readonly HistoryOperation[])[] = []
   private unread: string | undefined
+  private gap: string | undefined
+  private readonly assumes = new Set<Assumption>()
   private skippedRuns = 0
   private knowledge: Knowledge | null = null
   /** A line or the beginning is missing. That may be a write, so the values that clients read can't be judged. */
@@ -48,10 +51,17 @@ export class TraceClients {
   history({ isOrdered }: Verdict): History {
     this.endRun()
     const operations = isOrdered ? this.runs.flat() : []
-    const { unread, skippedRuns } = this
+    const { unread, gap, skippedRuns } = this
     const skipped = `Not checked: the clients of ${count(skippedRuns, 'run')} with a gap, without a beginning, or as only one server saw it.`
     const notes = skippedRuns > 0 ? [skipped] : []
-    return { initial: emptyMap(), operations, notes, ...(unread !== undefined && { unread }) }
+    return {
+      initial: emptyMap(),
+      operations,
+      notes,
+      assumes: [...this.assumes],
+      ...(gap !== undefined && { gap }),
+      ...(unread !== undefined && { unread }),
+    }
   }
 
   private add({ sent: { src, dest }, body, line, t }: SendEvent, at: number): void {
@@ -88,6 +98,9 @@ export class TraceClients {
     const isWhole = !this.isIncomplete && this.knowledge?.late !== true && !this.isOneView()
     if (operations.length > 0 && isWhole) {
       this.unread ??= unread
+      this.gap ??= this.knowledge?.lacksMessages
+      for (const each of wholeAndInOrder)
+        if (!this.knowledge?.vouches.includes(each)) this.assumes.add(each)
       this.runs.push(withKeySuffix(operations, suffix))
     } else if (operations.length > 0) this.skippedRuns++
     this.run = createMaelstromHistory((name) => this.isServer(name))

@@ -1,6 +1,8 @@
+import { wholeAndInOrder } from '../assumptions'
 import { label } from './citations'
 import { contrast } from './json-lines'
 import type { Knowledge } from './knowledge'
+import { vouchAdvice } from './missing-lines'
 import type { TraceEvent } from './trace'
 
 type ApplyEvent = Extract<TraceEvent, { ev: 'apply' }>
@@ -19,8 +21,9 @@ export function checkApply(run: Knowledge, event: ApplyEvent): void {
     if (last !== null && index < last.index) server.lastApplied = null
     return
   }
+  server.firstApplied ??= index
   if (last === null) checkFirstApply(run, event)
-  else if (index !== last.index + 1 && !run.hasGap) checkJump(run, event, last)
+  else if (index !== last.index + 1) checkJump(run, event, last)
   checkSameCommand(run, event)
 }
 
@@ -32,6 +35,13 @@ function checkJump(
 ): void {
   const text = `${label(node)} applies index ${index} after index ${last.index}`
   const proof = [{ line: last.line, text: `${label(node)} applies index ${last.index}` }]
+  if (index < last.index && index <= (run.server(node).firstApplied ?? -1))
+    run.report.doubt('applies-again', {
+      text: `${label(node)} applies its log from index ${index} again, as after a restart. Write a boot line when a server restarts. If it has not restarted, ${vouchAdvice}.`,
+      undermines: 'no-missing-lines',
+      unlessVouched: 'no-missing-lines',
+      allowsPass: true,
+    })
   if (index <= last.index) return run.report.accuse('applies-out-of-order', text, proof, index)
   const mayFollowSnapshot = run.late || run.server(node).mayHaveUpTo > last.index
   if (mayFollowSnapshot) return
@@ -54,7 +64,7 @@ function checkJump(
 /** A server that has never crashed and has no snapshot must begin with the first entry that has a command. */
 function checkFirstApply(run: Knowledge, { node, index }: ApplyEvent): void {
   const server = run.server(node)
-  if (!run.isComplete || server.crashLine > 0 || run.hasSnapshots) return
+  if (!run.hasBeginning || server.crashLine > 0 || run.hasSnapshots) return
   const mayStartAfter = Math.max(server.mayHaveUpTo, run.base, run.placeholder)
   const previous = run.applied.get(index - 1)
   if (previous === undefined || index - 1 <= mayStartAfter) return
@@ -74,6 +84,7 @@ function checkSameCommand(run: Knowledge, { node, index, line, command }: ApplyE
       `${label(node)} applies index ${index}, which ${label(skip.node)} has skipped`,
       [skip],
       index,
+      wholeAndInOrder,
     )
   const first = run.applied.get(index)
   if (first?.command == null) run.applied.set(index, { node, line, command })

@@ -13,7 +13,7 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
     [run.late, absenceRules, 'the beginning is missing'],
     [
       run.hasGap,
-      [...absenceRules, ...holdingRules, 'applies-out-of-order'],
+      [...absenceRules, ...holdingRules, 'term-falls', 'applies-out-of-order'],
       'after a gap in the trace',
     ],
     [
@@ -22,7 +22,7 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
       'across terms, since messages from before the beginning arrive',
     ],
     [
-      run.compacts && !run.isComplete && !run.hasGap,
+      run.compacts && !run.hasBeginning,
       ['forgets-entries'],
       'to refusals, since any entry may have been compacted',
     ],
@@ -70,7 +70,7 @@ export function missingTraffic(run: Knowledge, order: LineOrder, line: number): 
     [
       order.loneSender !== undefined && run.leaders.size > 0 && (isLong || !run.late),
       `only ${label(order.loneSender ?? '')} sends, as in its own log. ${oneObserver}`,
-      { undermines: absenceRules },
+      { undermines: 'no-missing-lines' },
     ],
     [
       replies > 0 && replies === counts.messages,
@@ -85,17 +85,21 @@ export function missingTraffic(run: Knowledge, order: LineOrder, line: number): 
     [
       isLong && replies === 0,
       'there are requests, but no replies: the servers never answer, or their replies are not recorded.',
-      { undermines: absenceRules },
+      { undermines: 'no-missing-lines' },
     ],
     [
       isLong && counts.voteRepliesDelivered === 0,
       undelivered('leads', 'RequestVote'),
-      { undermines: ['leads-unelected'], allowsPass: true },
+      { undermines: ['leads-unelected'], unlessVouched: 'no-missing-lines', allowsPass: true },
     ],
     [
       isLong && hasDeliveredAppend && counts.appendRepliesDelivered === 0,
       undelivered('commits', 'AppendEntries'),
-      { undermines: ['commit-without-majority'], allowsPass: true },
+      {
+        undermines: ['commit-without-majority'],
+        unlessVouched: 'no-missing-lines',
+        allowsPass: true,
+      },
     ],
   ]
   return cases

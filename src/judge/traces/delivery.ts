@@ -9,7 +9,7 @@ import {
   type Transit,
 } from './knowledge'
 import { kindOfName } from './spellings'
-import type { Message, Sent } from './trace'
+import { isMoreUpToDate, type Message, type Sent } from './trace'
 
 /** These bound what is kept for each server. */
 const maxKept = {
@@ -56,6 +56,12 @@ export function deliver(run: Knowledge, transit: Transit, line: number): void {
   if (isFromLeader(message)) deliverFromLeader(server, transit, message, line)
   if (message.kind === 'RequestVoteReply') noteVoidVote(server, transit, line)
   countCredits(run, server, transit)
+  const { unreadAck } = transit
+  if (
+    unreadAck !== null &&
+    !isMoreUpToDate(server.unreadAcks.get(sent.src) ?? unreadAck, unreadAck)
+  )
+    server.unreadAcks.set(sent.src, unreadAck)
 }
 
 /** Counts a reply as a vote or as an acknowledgement for its receiver. */
@@ -171,7 +177,7 @@ export function matchRequest(run: Knowledge, reply: Transit, named: Sent | null)
     run.report.gap(
       `it is read as ${reply.message.kind}, but no such request has arrived. Give replies "re", or name the messages under "types" in a mapping`,
     )
-  if (!channel.isCountable || run.hasGap || run.late) return null
+  if (!channel.isCountable || run.late) return null
   // Without recv lines a duplicate is invisible, and its reply would be taken for that of the next request.
   if (only !== null && run.hasRecv) return only
   const { message } = reply

@@ -98,6 +98,26 @@ describe('a verdict rests only on what was read', () => {
     fc.assert(property, options)
   })
 
+  it('a correct run without any set of its lines is never accused without an assumption', () => {
+    const withoutRe = correct.map((line) => ({ ...line, re: undefined }))
+    const property = fc.property(
+      fc.oneof(fc.subarray([...correct]), fc.subarray(withoutRe)),
+      (lines) => {
+        const finding = verdictOf(lines, [], false)?.finding
+        if (finding) expect(finding.assumes).toContain('no-missing-lines')
+      },
+    )
+    fc.assert(property, { ...options, numRuns: 3000 })
+  })
+
+  it('a numbered run that its recorder vouches for is never accused if lines are removed later', () => {
+    const [start, ...rest] = correct.map((line, seq) => ({ ...line, seq }))
+    const property = fc.property(fc.subarray(rest), (lines) => {
+      expect(verdictOf([{ ...start, complete: true }, ...lines], [], false)?.finding).toBeNull()
+    })
+    fc.assert(property, options)
+  })
+
   it('a wrong run never passes without a word about what was left unread', () => {
     const usual = caveatsOf(judgeTrace(correct.map((line) => JSON.stringify(line)).join('\n')))
     const edits = fc.array(anyEdit, { minLength: 1, maxLength: 2 })

@@ -1,9 +1,9 @@
-import { stateRules } from './rule-names'
+import type { Assumption } from '../assumptions'
 import type { JsonObject } from './trace'
-import type { Finding, RuleName } from './verdict'
+import type { RuleName } from './verdict'
 
 /**
- * Something that was not read or understood and could change the verdict. A trace with a doubt doesn't pass, and a
+ * Something that was not read, or that speaks against an assumption. A trace with a doubt doesn't pass, and a
  * finding that a doubt undermines is withdrawn. Either way, the trace cannot be judged.
  */
 export interface Doubt {
@@ -11,24 +11,18 @@ export interface Doubt {
   readonly text: string
   /** The fields of the message in doubt, as text. Several doubts about one message list them only once. */
   readonly fields?: string
-  /** The rules that this doubt undermines: their findings may be wrong because of it. */
-  readonly undermines: readonly RuleName[] | 'all'
+  /** The findings that may be wrong because of it: those of some rules, or those that need an assumption. */
+  readonly undermines: readonly RuleName[] | Assumption | 'all'
+  /** A faulty Raft or a clock could cause the same sign, so the doubt is dropped if the recorder vouches for this. */
+  readonly unlessVouched?: Assumption | undefined
+  /** If the doubt changes nothing, it is still shown as a remark of this name. */
+  readonly remark?: string
   /** The doubt doesn't undermine a finding before this line. */
   readonly from?: number
   /** True if the doubt could make a correct message look wrong, but can't hide a mistake. The trace may then pass. */
   readonly allowsPass?: boolean
   /** The part of a mapping that would settle the doubt. */
   readonly draft?: JsonObject | null
-}
-
-/** Whether a finding must be withdrawn because of a doubt. */
-export function undermines({ undermines: rules, from = 0 }: Doubt, finding: Finding): boolean {
-  if (finding.line < from) return false
-  if (rules === 'all') return true
-  // The state rules compare states with everything that the messages show. So a doubt about any rule reaches them too.
-  const isAboutState = stateRules.some((rule) => rule === finding.rule)
-  if (isAboutState && rules.length > 0) return true
-  return rules.includes(finding.rule)
 }
 
 /** The rules that count votes and acknowledgements. */
@@ -44,16 +38,6 @@ export const absenceRules: readonly RuleName[] = [...countingRules, 'accepts-mis
 
 /** The rules that rest on an entry that a server must still have. */
 export const holdingRules: readonly RuleName[] = ['vote-for-stale-log', 'forgets-entries']
-
-/** The rules that depend on the order of the lines. */
-export const orderRules: readonly RuleName[] = [
-  ...absenceRules,
-  ...holdingRules,
-  'accepts-older-term',
-  'term-falls',
-  'leader-lacks-committed',
-  'applies-out-of-order',
-]
 
 /** The rules that compare indexes. */
 export const indexRules: readonly RuleName[] = [

@@ -1,3 +1,4 @@
+import { wholeAndInOrder } from '../assumptions'
 import { citeCrash, citeHolding, citeLoss, entryName, label, logEnding } from './citations'
 import {
   type Holding,
@@ -5,6 +6,8 @@ import {
   type Knowledge,
   type Position,
   type ServerFacts,
+  type Transit,
+  type Vote,
 } from './knowledge'
 import { isMoreUpToDate, type MessageOf, type Sent } from './trace'
 
@@ -19,7 +22,9 @@ export function checkCandidacy(
   const last = { index: message.lastLogIndex, term: message.lastLogTerm, line: sent.line }
   if (last.term === 0) run.origin = Math.min(run.origin ?? 1, last.index)
   if (!run.couldHave(server, last)) allowInitialEntries(run, last)
-  castVote(run, server, server.name, term, sent.line)
+  // A server that shows its disk may lose an unsaved candidacy in a crash, whose line may be missing.
+  const needs = run.hasStates ? wholeAndInOrder : []
+  castVote(run, server, term, { node: server.name, line: sent.line, needs })
   if (server.candidacies.has(term)) return
   const stands = `${label(server.name)} stands in term ${term} with ${logEnding(last)}`
   if (!run.couldHave(server, last))
@@ -41,13 +46,13 @@ export function checkCandidacy(
 /** A server grants a request. The vote is for the request's term, whatever the reply says. */
 export function checkVote(
   run: Knowledge,
-  reply: Sent,
+  { sent: reply, pairingNeeds: needs }: Transit,
   request: Sent,
   message: MessageOf<'RequestVote'>,
 ): void {
   const voter = run.server(reply.src)
   const { term } = message
-  castVote(run, voter, request.src, term, reply.line)
+  castVote(run, voter, term, { node: request.src, line: reply.line, needs })
   const last = { index: message.lastLogIndex, term: message.lastLogTerm }
   const held = holdingAhead(run, voter, last, term)
   if (held === undefined) return
@@ -118,12 +123,11 @@ function allowInitialEntries(run: Knowledge, last: Position): void {
 function castVote(
   run: Knowledge,
   voter: ServerFacts,
-  node: string,
   term: number,
-  line: number,
+  { node, line, needs }: Vote,
 ): void {
   const first = voter.votedFor.get(term)
-  if (first === undefined) voter.votedFor.set(term, { node, line })
+  if (first === undefined) voter.votedFor.set(term, { node, line, needs })
   if (first === undefined || first.node === node) return
   const vote = (candidate: string): string =>
     candidate === voter.name
@@ -139,6 +143,8 @@ function castVote(
     'two-votes',
     `${vote(node)}, after voting for ${first.node === voter.name ? 'itself' : label(first.node)}`,
     [{ line: first.line, text: vote(first.node) }, ...citeCrash(voter, first.line)],
+    null,
+    [...first.needs, ...needs],
   )
 }
 

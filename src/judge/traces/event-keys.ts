@@ -5,6 +5,7 @@ import {
   refuseNearMiss,
 } from '../../core/lib/cannot-judge'
 import { nearWord } from '../../core/lib/near-word'
+import { type Assumption, assumptions } from '../assumptions'
 import { flagOf, integer, nameOf } from './fields'
 import { memoize, normalize, spellings } from './spellings'
 import { isObject, type JsonObject, type RunSettings } from './trace'
@@ -21,10 +22,9 @@ const startKeys: FieldNames = {
 }
 
 const knownKeys = new Map(
-  [...eventKeys, ...Object.keys(startKeys), 'states', 'complete', 'codeLine'].map((key) => [
-    normalize(key),
-    key,
-  ]),
+  [...eventKeys, ...Object.keys(startKeys), 'states', 'complete', 'vouches', 'seq', 'codeLine'].map(
+    (key) => [normalize(key), key],
+  ),
 )
 const knownKeyOf = memoize((key) => knownKeys.get(normalize(key)) ?? key)
 
@@ -67,10 +67,19 @@ export function readStart(json: JsonObject, line: number): RunSettings & { mappi
     late: flag('late', false),
     membersChange,
     compacts: flag('compacts', true),
-    states: json.states === true,
+    states: json.states == null ? null : flagOf(json.states),
+    vouches: readVouches(json) ?? refuse('vouches', `a list of ${assumptions.join(', ')}`),
     complete: json.states === true && json.complete === true,
     mapping: json.mapping ?? {},
   }
+}
+
+/** Null if `vouches` is not a list of assumptions. */
+function readVouches({ complete, vouches = [] }: JsonObject): readonly Assumption[] | null {
+  if (flagOf(complete) === true) return assumptions
+  if (!Array.isArray(vouches)) return null
+  const known = assumptions.filter((each) => vouches.includes(each))
+  return known.length === new Set(vouches).size ? known : null
 }
 
 const flagKeys = { zombie: ['isZombie', 'killed', 'dead'], snapshot: ['isSnapshot', 'snap'] }

@@ -10,6 +10,8 @@ export class FirstIndex {
   value: 0 | 1 | null = null
   /** The first line that was read with a guess. */
   guessedAt: number | null = null
+  /** The value follows from where earlier requests ended, so a missing one could change it. */
+  isInferred = false
   private hasNullCommit = false
   private hasPosition = false
   /** By the term of a leader that began with an empty log: where its requests end, counted from 0 and from 1. */
@@ -39,7 +41,10 @@ export class FirstIndex {
       // A leader's request begins where an earlier one has ended. If only one way to count fits that, it is the right one.
       const ends = this.ends.get(term) ?? []
       const [fromZero, fromOne] = ends.map((each) => each.has(prevLogIndex))
-      if (fromZero !== fromOne) this.value = fromOne === true ? 1 : 0
+      if (fromZero !== fromOne) {
+        this.value = fromOne === true ? 1 : 0
+        this.isInferred = true
+      }
       if (entryCount > 0) for (const each of ends) each.add(prevLogIndex + entryCount)
     }
     // If null means that nothing is committed, then 0 is an entry.

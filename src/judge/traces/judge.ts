@@ -1,16 +1,21 @@
 import { printable } from '../../core/lib/printable'
+import { type Assumption, assumptions } from '../assumptions'
 import { missingTraffic, progressRemarks, rulesNotApplied, blindSpots } from './coverage'
-import { type Doubt, indexRules, undermines } from './doubt'
+import { type Doubt, indexRules } from './doubt'
 import { mergeDrafts } from './draft-mapping'
 import { FieldCensus } from './field-census'
+import { Findings } from './findings'
 import { Knowledge, put, type Reporter } from './knowledge'
 import { LineOrder } from './line-order'
 import type { Mapping } from './mapping'
+import { MissingLines } from './missing-lines'
 import { observe } from './observe'
 import { TraceReader } from './reader'
+import { rules } from './rules'
+import { StateCensus } from './state-census'
 import type { JsonObject, SendEvent, TraceEvent } from './trace'
 import { UnknownMessages } from './unknown-messages'
-import type { Citation, Finding, RuleName, Verdict } from './verdict'
+import type { Finding, Verdict } from './verdict'
 
 /** Judges a whole trace. Throws CannotJudge if it is refused. */
 export function judgeTrace(text: string, mapping?: Mapping): Verdict {
@@ -25,6 +30,8 @@ interface JudgeOptions {
   readonly onEvent?: (event: TraceEvent, knowledge: Knowledge) => void
 }
 
+/** The first entry may have an index up to this. */
+const maxFirstIndex = 2
 const maxProblems = 8
 const maxProblemLength = 1200
 
@@ -33,46 +40,56 @@ const maxProblemLength = 1200
  * have sent. `write` and `end` throw CannotJudge if the trace is refused.
  */
 export class TraceJudge {
-  /** The first finding so far. It is withdrawn if a doubt turns up that undermines it. */
-  finding: Finding | null = null
   /** Whether a message could not be read. No later one is accused, and the trace doesn't pass. */
   isUnreadable = false
   private readonly reader: TraceReader
   private readonly reporter: Reporter = {
-    accuse: (rule, text, proof, index) => this.accuse(rule, text, proof, index ?? null),
+    accuse: (rule, text, proof, index = null, needs = []) =>
+      this.accuse({ rule, text, proof, index }, needs),
+    doubt: (name, doubt) => {
+      const { line, signs } = this
+      if (!signs.doubts.has(name))
+        signs.doubts.set(name, { ...doubt, text: `Line ${line}: ${doubt.text}`, from: line })
+    },
     remark: (name, text) => {
+      // Most remarks conclude from silence.
+      if (this.run.hasGap) return
       const remark =
         this.remarks.get(name) ?? put(this.remarks, name, { text, line: this.line, count: 0 })
       remark.count++
     },
     gap: (reason) => {
       if (!this.run.hasGap)
-        this.weigh([
-          { text: `Line ${this.line}: ${reason}. The trace has a gap there.`, undermines: [] },
-        ])
+        this.reporter.doubt('gap', {
+          text: `${reason}. The trace has a gap there.`,
+          undermines: 'no-missing-lines',
+        })
       this.run.hasGap = true
     },
   }
   private run = new Knowledge({}, this.reporter)
-  private order = new LineOrder()
-  private unknown = new UnknownMessages()
+  private signs = newSigns()
+  private readonly findings = new Findings()
   private census: FieldCensus | null = null
   private runLine = 1
   private line = 0
   private t: number | null = null
-  /** The server that acts in the current event. It becomes null when it is accused, so that an event has one finding at most. */
+  /** The server that acts in the current event. */
   private actor: string | null = null
+  /** How many needs the current event's finding has. Another finding of that event counts only if it has fewer. */
+  private fewestNeeds = Infinity
   private draft: JsonObject | null = null
   /** Counts the lines of servers between their crash and their boot. */
   private whileDown = 0
   private isOrdered = true
-  private isOverruled = false
+  private simulatorFinding: Finding | null = null
   private hasMatchIndex = false
   /** Remarks about the last run, and about fields that were taken as 0. Only a pass shows them. */
   private runRemarks: Verdict['remarks'] = []
   private fieldRemarks: Verdict['remarks'] = []
   private readonly problems: string[] = []
-  private readonly later = new Map<RuleName, { rule: RuleName; line: number; count: number }>()
+  /** By name: the doubts that have changed nothing, but are worth a remark. */
+  private readonly harmlessDoubts = new Map<string, string>()
   private readonly remarks = new Map<string, { text: string; line: number; count: number }>()
   private readonly notApplied = new Map<string, Verdict['notApplied'][number]>()
   private readonly read = {
@@ -96,6 +113,11 @@ export class TraceJudge {
     return this.read.messages + this.run.counts.messages
   }
 
+  /** Whether there is a finding so far. A doubt that turns up later may still withdraw it. */
+  get hasFinding(): boolean {
+    return this.findings.survives(unsettled([...this.signs.doubts.values()], this.run))
+  }
+
   /** How many lines were read so far. */
   get lines(): number {
     return this.reader.lines
@@ -109,7 +131,11 @@ export class TraceJudge {
     this.reader.end()
     this.endRun()
     this.endMapping()
-    const { finding, problems, read, reader, whileDown } = this
+    const { simulatorFinding, problems, read, reader, whileDown } = this
+    const { finding, earlier, later } =
+      simulatorFinding === null
+        ? this.findings.choose()
+        : { finding: simulatorFinding, earlier: null, later: [] }
     if (read.messages === 0 && problems.length === 0 && finding === null)
       problems.push(
         this.line === 0
@@ -128,12 +154,14 @@ export class TraceJudge {
       name,
       text: `Line ${line}${count > 1 ? ` and ${count - 1} more` : ''}: ${text}`,
     }))
-    const result = this.result
+    for (const [name, text] of this.harmlessDoubts) remarks.push({ name, text })
+    const result = this.resultWith(finding)
     if (result === 'nothing forbidden') remarks.push(...this.fieldRemarks, ...this.runRemarks)
     return {
       result,
       finding,
-      later: [...this.later.values()],
+      earlier,
+      later,
       problems,
       draftMapping: this.draft,
       remarks: remarks.map(({ name, text }) => ({ name, text: printable(text) })),
@@ -147,8 +175,8 @@ export class TraceJudge {
     }
   }
 
-  private get result(): Verdict['result'] {
-    if (this.finding !== null) return 'forbidden'
+  private resultWith(finding: Finding | null): Verdict['result'] {
+    if (finding !== null) return 'forbidden'
     return this.problems.length > 0 ? 'cannot be judged' : 'nothing forbidden'
   }
 
@@ -156,16 +184,19 @@ export class TraceJudge {
     this.line = event.line
     this.t = event.t
     this.actor = actorOf(event)
+    this.fewestNeeds = Infinity
     if (event.ev === 'start') {
       this.endRun()
       this.run = new Knowledge(event, this.reporter)
       this.runLine = event.line
     }
     if (event.ev === 'send') this.takeMessage(event)
-    this.order.take(event)
+    this.signs.order.take(event)
+    this.signs.missing.take(event)
+    this.signs.states.take(event, this.run)
     if (event.ev === 'finding' && event.faultyLine !== null && this.run.isSimulated)
       this.overrule(event, event.faultyLine)
-    else observe(this.run, event)
+    else observe(this.run, event, this.reader.mapping)
   }
 
   /** A simulator knows more than its messages show. Its finding takes the place of the judge's own in that run. */
@@ -173,24 +204,24 @@ export class TraceJudge {
     { rule, node, index, text }: TraceEvent & { ev: 'finding' },
     line: number,
   ): void {
-    if (this.isOverruled || (this.finding !== null && this.finding.line < this.runLine)) return
-    this.finding = {
+    const { finding } = this.findings.choose()
+    if (finding !== null && finding.line < this.runLine) return
+    this.simulatorFinding ??= {
       rule,
       line: Math.min(Math.max(line, this.runLine), this.line),
       node,
       index,
       text: printable(text),
       proof: [],
+      assumes: [],
     }
-    this.later.clear()
-    this.isOverruled = true
   }
 
   private takeMessage(event: SendEvent): void {
     const { kind } = event.sent.message
     const { mapping } = this.reader
     if (kind === 'client' || kind === 'zombie') return
-    if (kind === 'other') this.unknown.take(event, mapping)
+    if (kind === 'other') this.signs.unknown.take(event, mapping)
     if (kind === 'unreadable') {
       this.isUnreadable = true
       this.run.hasGap = true
@@ -201,52 +232,44 @@ export class TraceJudge {
   }
 
   private accuse(
-    rule: RuleName,
-    text: string,
-    proof: readonly Citation[],
-    index: number | null,
+    { rule, text, proof, index }: Pick<Finding, 'rule' | 'text' | 'proof' | 'index'>,
+    ownNeeds: readonly Assumption[],
   ): void {
-    const { line, actor: node } = this
+    const { line, actor: node, run } = this
     // Once a message is unreadable, the others may have been misread.
-    if (node === null || this.isUnreadable || this.isOverruled) return
-    this.actor = null
-    if (this.finding !== null) {
-      const later = this.later.get(rule) ?? put(this.later, rule, { rule, line, count: 0 })
-      later.count++
-      return
-    }
-    this.order.accuse(node, this.t, line)
+    if (node === null || this.isUnreadable) return
+    const listed = [...rules[rule].needs, ...ownNeeds]
+    if (indexRules.includes(rule) && !this.isIndexingCertain(index)) listed.push('no-missing-lines')
+    const needs = assumptions.filter((each) => listed.includes(each))
+    if (needs.length >= this.fewestNeeds) return
+    this.fewestNeeds = needs.length
+    if (needs.includes('lines-in-order')) this.signs.order.accuse(node, this.t, line)
     const cited = proof
       .filter((each, at) => proof.findIndex((other) => other.line === each.line) === at)
       .map((each) => ({ line: each.line, text: printable(each.text) }))
-    this.finding = {
-      rule,
-      line,
-      node,
-      index,
-      text: printable(text),
-      proof: cited.sort((a, b) => a.line - b.line),
-    }
+      .sort((a, b) => a.line - b.line)
+    const assumes = needs.filter((each) => !run.vouches.includes(each))
+    const finding = { rule, line, node, index, text: printable(text), proof: cited, assumes }
+    this.findings.add(finding, needs, this.runLine)
   }
 
-  /**
-   * Withdraws the finding if a doubt undermines it, and reports the doubts that matter as problems. This is the only
-   * place where doubts change the verdict. A finding before line `from` belongs to an earlier run, and stays.
-   */
+  /** False if a missing line could show that the entries count otherwise, or that one near `index` is a placeholder. */
+  private isIndexingCertain(index: number | null): boolean {
+    if (this.reader.firstIndex.isInferred) return false
+    return this.run.origin !== null || index === null || index > maxFirstIndex
+  }
+
+  /** Lets doubts withdraw the findings from line `from` on, and reports those that matter as problems. */
   private weigh(doubts: readonly Doubt[], from = 0, mapping = this.reader.mapping): void {
-    if (this.isOverruled) return
-    const { finding, problems } = this
-    const undermining = doubts.filter(
-      (doubt) => finding !== null && finding.line >= from && undermines(doubt, finding),
-    )
-    if (undermining.length > 0) {
-      this.finding = null
-      this.later.clear()
-    }
+    if (this.simulatorFinding !== null) return
+    const { problems, harmlessDoubts } = this
+    const decisive = this.findings.weigh(doubts, from)
     const reported = [
       ...doubts.filter((doubt) => !doubt.allowsPass),
-      ...undermining.filter((doubt) => doubt.allowsPass),
+      ...doubts.filter((doubt) => doubt.allowsPass && decisive.has(doubt)),
     ]
+    for (const { remark, text } of doubts.filter((doubt) => !reported.includes(doubt)))
+      if (remark !== undefined && !harmlessDoubts.has(remark)) harmlessDoubts.set(remark, text)
     for (const [at, { text, fields }] of reported.entries()) {
       const hasNewFields = fields !== undefined && fields !== reported[at - 1]?.fields
       const sentence = hasNewFields ? `${text} Its fields: ${fields}.` : text
@@ -274,31 +297,43 @@ export class TraceJudge {
     this.weigh(doubts, 0, census.mapping)
   }
 
-  private endRun(): void {
-    const { run, order, unknown, read, finding, runLine } = this
-    const { counts } = run
-    this.run = new Knowledge({}, this.reporter)
-    this.order = new LineOrder()
-    this.unknown = new UnknownMessages()
-    this.whileDown += counts.whileDown
-    read.applies += counts.applies
-    const accused = run.servers.get(finding?.node ?? '')
-    const wasCandidate = accused !== undefined && accused.candidacies.size > 0
-    const servers = Math.max(run.members.size, run.servers.size)
-    const disorder = run.isSimulated ? [] : order.doubts(servers, wasCandidate)
+  private weighRun(): void {
+    const { run, runLine } = this
+    const { order, missing, unknown, states, doubts } = this.signs
+    const disorder = run.isSimulated ? [] : order.doubts(run)
     this.isOrdered &&= disorder.every(({ allowsPass }) => allowsPass)
     // A gap has been reported already, and explains why messages are missing.
-    const missing = (run.isSimulated ? [] : missingTraffic(run, order, runLine)).map((doubt) =>
+    const ofTraffic = (run.isSimulated ? [] : missingTraffic(run, order, runLine)).map((doubt) =>
       run.hasGap ? { ...doubt, allowsPass: true } : doubt,
     )
-    this.weigh([...unknown.doubts(run), ...missing, ...disorder], runLine)
+    const ofLines = unsettled(missing.doubts(run), run)
+    run.lacksMessages = ofLines[0]?.text
+    const all = [
+      ...doubts.values(),
+      ...unknown.doubts(run),
+      ...ofTraffic,
+      ...disorder,
+      ...ofLines,
+      ...states.doubts(run),
+    ]
+    this.weigh(unsettled(all, run), runLine)
     if (order.firstFall !== null && this.isOrdered && !this.remarks.has('time-falls')) {
       const text = 'the time goes back. The verdict rests on the order of the lines.'
       this.remarks.set('time-falls', { text, line: order.firstFall, count: 1 })
     }
+  }
+
+  private endRun(): void {
+    const { run, signs, read } = this
+    const { counts } = run
+    this.weighRun()
+    this.run = new Knowledge({}, this.reporter)
+    this.signs = newSigns()
+    this.whileDown += counts.whileDown
+    read.applies += counts.applies
     if (counts.messages === 0) return
     read.runs++
-    read.servers = Math.max(read.servers, servers)
+    read.servers = Math.max(read.servers, run.members.size, run.servers.size)
     read.messages += counts.messages
     read.leaders += run.leaders.size
     const committed = run.announcements.at(-1)?.index
@@ -310,8 +345,23 @@ export class TraceJudge {
       text: where + text,
     }))
     this.hasMatchIndex ||= counts.withMatchIndex > 0
-    for (const each of rulesNotApplied(run)) this.notApplied.set(each.reason, each)
+    for (const each of [...rulesNotApplied(run), ...signs.states.notApplied(run)])
+      this.notApplied.set(each.reason, each)
   }
+}
+
+/** What looks for doubts in one run. `doubts` has those that the rules report, by name. */
+const newSigns = () => ({
+  order: new LineOrder(),
+  missing: new MissingLines(),
+  unknown: new UnknownMessages(),
+  states: new StateCensus(),
+  doubts: new Map<string, Doubt>(),
+})
+
+/** The doubts that the recorder's word does not settle. */
+function unsettled(doubts: readonly Doubt[], { vouches }: Knowledge): readonly Doubt[] {
+  return doubts.filter(({ unlessVouched }) => !vouches.some((each) => each === unlessVouched))
 }
 
 function actorOf(event: TraceEvent): string | null {

@@ -1,3 +1,5 @@
+import type { Assumption } from '../assumptions'
+import type { Doubt } from './doubt'
 import type { StatedLog } from './stated-log'
 import type { Message, Position, RunSettings, Sent, StateChange } from './trace'
 import type { Citation, RuleName } from './verdict'
@@ -25,7 +27,11 @@ export interface Leader {
   readonly line: number
   /** The positions that it sent, by index. */
   readonly log: Map<number, Sighting>
+  /** The same for the positions that are no entries, such as a placeholder at index 1. */
+  readonly placeholders: Map<number, Sighting>
   last: Sighting | null
+  /** It has sent an AppendEntries. */
+  hasAppended: boolean
 }
 
 export interface KnownEntry extends Sighting {
@@ -47,12 +53,28 @@ interface TermAt {
   readonly line: number
 }
 
+/** A number in a reply that was not read, and that may acknowledge up to `index` in the leader's `term`. */
+export interface UnreadAck extends Sighting {
+  readonly path: string
+  readonly meaning: 'matchIndex' | 'nextIndex'
+}
+
+export interface Vote {
+  readonly node: string
+  readonly line: number
+  /** What must hold if that line is to show a vote that binds the voter. */
+  readonly needs: readonly Assumption[]
+}
+
 /** A message on its way, and what its receiver had done when it first arrived. */
 export interface Transit {
   readonly sent: Sent
   readonly message: Message
   /** True if its sender had crashed or been killed. */
   readonly isZombie: boolean
+  /** For a reply: what must hold if it is to answer the request that it was paired with. */
+  readonly pairingNeeds: readonly Assumption[]
+  unreadAck: UnreadAck | null
   readonly commitIndex: number | null
   spans: readonly Span[] | null
   /** For a reply that says yes: each term in which it may count, with the index up to which it may acknowledge. */
@@ -102,7 +124,10 @@ export class ServerFacts {
   /** The server may have any entry up to this index, from a snapshot or from entries that the trace only counts. */
   mayHaveUpTo = -1
   lastApplied: { readonly index: number; readonly line: number } | null = null
+  firstApplied: number | null = null
   refusals = 0
+  /** By follower, the highest that has arrived. */
+  readonly unreadAcks = new Map<string, UnreadAck>()
   /** Null after a crash. */
   state: ServerState | null = null
   saved: ServerState | null = null
@@ -123,7 +148,7 @@ export class ServerFacts {
   readonly leaderTerms: number[] = []
   // The maps below are keyed by term.
   readonly delivered = new Map<number, { lowestPrevious: number; highestEnd: number }>()
-  readonly votedFor = new Map<number, { readonly node: string; readonly line: number }>()
+  readonly votedFor = new Map<number, Vote>()
   readonly candidacies = new Map<number, Sighting>()
   readonly votes = new Map<number, Map<string, Sighting>>()
   readonly acks = new Map<number, Map<string, Sighting>>()
@@ -135,7 +160,16 @@ export class ServerFacts {
 
 /** Where the rules report to. */
 export interface Reporter {
-  accuse(rule: RuleName, text: string, proof: readonly Citation[], index?: number): void
+  /** `needs` is what this finding needs beyond what its rule always does. */
+  accuse(
+    rule: RuleName,
+    text: string,
+    proof: readonly Citation[],
+    index?: number | null,
+    needs?: readonly Assumption[],
+  ): void
+  /** Only a run's first doubt of each name counts. Its text follows the line's number, and it holds from that line on. */
+  doubt(name: string, doubt: Doubt): void
   remark(name: string, text: string): void
   gap(reason: string): void
 }
@@ -148,7 +182,11 @@ export class Knowledge {
   readonly report: Reporter
   readonly members: Set<string>
   readonly hasListedMembers: boolean
-  /** The recorder has left nothing out. */
+  readonly vouches: readonly Assumption[]
+  readonly hasStates: RunSettings['states']
+  /** When the run has ended: the first sign that it lacks messages. */
+  lacksMessages: string | undefined
+  /** The recorder has run the servers itself, and has seen their real state. */
   readonly isSimulated: boolean
   base: number
   compacts: boolean
@@ -206,6 +244,8 @@ export class Knowledge {
     this.report = report
     this.members = new Set(settings.nodes)
     this.hasListedMembers = this.members.size > 0
+    this.vouches = settings.vouches ?? []
+    this.hasStates = settings.states ?? null
     this.isSimulated = settings.complete ?? false
     this.hasRecv = this.isSimulated
     this.base = settings.base ?? -1
@@ -214,14 +254,14 @@ export class Knowledge {
     this.late = settings.late ?? false
   }
 
-  /** Whether the trace shows everything, so that a message which is not in it was not sent. */
-  get isComplete(): boolean {
-    return !this.late && !this.hasGap && this.members.size > 0
+  /** Whether the trace claims to show how the run began, and with which servers. */
+  get hasBeginning(): boolean {
+    return !this.late && this.members.size > 0
   }
 
   /** null if votes and acknowledgements can't be counted. */
   get majority(): number | null {
-    return this.isComplete && !this.membersChange ? Math.floor(this.members.size / 2) + 1 : null
+    return this.hasBeginning && !this.membersChange ? Math.floor(this.members.size / 2) + 1 : null
   }
 
   server(name: string): ServerFacts {
@@ -241,7 +281,7 @@ export class Knowledge {
   /** The last position that a correct server in this one's place must still have. */
   holding(node: string): Holding | null {
     const server = this.servers.get(node)
-    if (server === undefined) return null
+    if (server === undefined || this.hasGap) return null
     const held = holdingsFrom(server.holding).filter((each) => this.stillHolds(server, each, each))
     return held.toSorted((a, b) => b.index - a.index)[0] ?? null
   }
@@ -276,7 +316,6 @@ export class Knowledge {
 
   /** Whether nothing since `holding` allows the server to have lost `position`, which is part of it. */
   stillHolds(server: ServerFacts, holding: Holding, position: Position): boolean {
-    if (this.hasGap) return false
     // A leader may send an entry while it writes it (thesis §10.2.1).
     if (holding.ackLine === null && server.crashLine >= holding.line) return false
     // A message from before the trace may have come from a later leader, unless the server is still in that term.
@@ -294,7 +333,7 @@ export class Knowledge {
   /** False only if the trace proves that the server can't have this entry. */
   couldHave(server: ServerFacts, position: Position): boolean {
     const { index, term } = position
-    if (!this.isComplete || !this.isEntry(position)) return true
+    if (!this.hasBeginning || !this.isEntry(position)) return true
     const highestPossible = Math.max(this.base, server.mayHaveUpTo, server.mayHave.get(term) ?? -1)
     if (index <= highestPossible) return true
     const mayHaveLedUnseen = server.candidacies.has(term) && !this.leaders.has(term)

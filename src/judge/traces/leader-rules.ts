@@ -1,3 +1,4 @@
+import type { Assumption } from '../assumptions'
 import { entryName, label, logEnding } from './citations'
 import { endOf, type LeaderMessage } from './delivery'
 import { checkElected } from './election-rules'
@@ -13,6 +14,7 @@ import {
   type Sighting,
 } from './knowledge'
 import { checkLimit, type MessageOf, type Sent, type TraceEntry } from './trace'
+import { doubtUnreadAcks } from './unread-acks'
 
 /** A server sends what only a leader may send. */
 export function checkLeader(
@@ -28,25 +30,44 @@ export function checkLeader(
   if (message.kind === 'AppendEntries') {
     const flaw = flawOf(run, message, entries)
     if (flaw !== null)
-      return run.report.accuse('malformed', `${label(node)} sends ${flaw.text}`, [], flaw.index)
+      return run.report.accuse(
+        'malformed',
+        `${label(node)} sends ${flaw.text}`,
+        [],
+        flaw.index,
+        flaw.needs,
+      )
     learnIndexing(run, message)
   }
   const server = run.server(node)
   if (!run.leaders.has(term)) checkElected(run, server, term)
   const leader =
     run.leaders.get(term) ??
-    put(run.leaders, term, { node, term, line, log: new Map(), last: null })
+    put(run.leaders, term, {
+      node,
+      term,
+      line,
+      log: new Map(),
+      placeholders: new Map(),
+      last: null,
+      hasAppended: false,
+    })
   if (leader.node !== node)
     return run.report.accuse(
       'two-leaders',
       `${label(node)} leads term ${term}, which ${label(leader.node)} leads too`,
       [{ line: leader.line, text: `${label(leader.node)} sends as the leader of term ${term}` }],
+      null,
+      // A reply may repeat a heartbeat or a snapshot, and looks like one if its request is missing.
+      message.kind === 'AppendEntries' && leader.hasAppended ? [] : ['no-missing-lines'],
     )
+  leader.hasAppended ||= message.kind === 'AppendEntries'
   const positions = positionsIn(message, entries, line)
-  for (const position of positions) if (run.isEntry(position)) addToLog(run, leader, position)
+  const fitsLog = positions.map((position) => addToLog(run, leader, position))
   checkHasCommitted(run, leader, positions)
+  // A position that the leader has misnamed must not count against a follower that refuses it.
   for (const [at, position] of positions.entries())
-    if (run.isEntry(position))
+    if (run.isEntry(position) && fitsLog[at])
       checkEntry(run, node, position, entries[at - 1]?.command ?? null, positions[at - 1])
   if (leader.last !== null) addHolding(server, leader.last, term, null)
   if (message.kind === 'InstallSnapshot') run.compacts = run.hasSnapshots = true
@@ -60,7 +81,7 @@ function flawOf(
   run: Knowledge,
   message: MessageOf<'AppendEntries'>,
   entries: readonly TraceEntry[],
-): { readonly text: string; readonly index: number } | null {
+): { readonly text: string; readonly index: number; readonly needs: readonly Assumption[] } | null {
   const { term, prevLogIndex, prevLogTerm } = message
   const hasTermZero = term === 0 || run.leaders.has(0)
   let before = 0
@@ -69,7 +90,7 @@ function flawOf(
       index: prevLogIndex + at,
       term: at === 0 ? prevLogTerm : (entries[at - 1]?.term ?? 0),
     }
-    const flaw = (text: string) => ({ text, index: position.index })
+    const flaw = (text: string, ...needs: Assumption[]) => ({ text, index: position.index, needs })
     if (at === 0 && prevLogIndex <= (run.origin ?? -1)) continue
     if (position.term > term) return flaw(`${entryName(position)} in a message of term ${term}`)
     if (position.term < before)
@@ -78,6 +99,8 @@ function flawOf(
     if (position.term === 0 && !mayBeInitial && !hasTermZero)
       return flaw(
         `${at === 0 ? 'a prevLogTerm' : 'a term'} below 1 for index ${position.index}, which no entry can have`,
+        // A missing line may show a leader of term 0.
+        'no-missing-lines',
       )
     before = position.term
   }
@@ -101,20 +124,27 @@ function positionsIn(
   line: number,
 ): Sighting[] {
   if (message.kind === 'Heartbeat') return []
-  if (message.kind === 'InstallSnapshot')
-    return [{ index: message.lastIncludedIndex, term: message.lastIncludedTerm ?? 0, line }]
+  if (message.kind === 'InstallSnapshot') {
+    const { lastIncludedIndex: index, lastIncludedTerm: term } = message
+    return term === null || term === 0 ? [] : [{ index, term, line }]
+  }
   const positions = [{ index: message.prevLogIndex, term: message.prevLogTerm, line }]
   for (const { term } of entries)
     positions.push({ index: message.prevLogIndex + positions.length, term, line })
   return positions
 }
 
-function addToLog(run: Knowledge, leader: Leader, position: Sighting): void {
-  const earlier = leader.log.get(position.index)
+/** Returns false if the leader has named another term for that index before. */
+function addToLog(run: Knowledge, leader: Leader, position: Sighting): boolean {
+  const isEntry = run.isEntry(position)
+  // Followers may ignore the term at index 0, so leaders may write anything there.
+  if (!isEntry && position.index < 1) return true
+  const earlier = leader.log.get(position.index) ?? leader.placeholders.get(position.index)
   if (earlier === undefined) {
     checkLimit('entries', ++run.sightings, position.line)
-    leader.log.set(position.index, position)
-    if (position.index > (leader.last?.index ?? -1)) leader.last = position
+    const named = isEntry ? leader.log : leader.placeholders
+    named.set(position.index, position)
+    if (isEntry && position.index > (leader.last?.index ?? -1)) leader.last = position
   } else if (earlier.term !== position.term)
     run.report.accuse(
       'leader-rewrites',
@@ -127,6 +157,7 @@ function addToLog(run: Knowledge, leader: Leader, position: Sighting): void {
       ],
       position.index,
     )
+  return earlier === undefined || earlier.term === position.term
 }
 
 function checkEntry(
@@ -139,6 +170,7 @@ function checkEntry(
   let ofTerm = run.entries.get(term)
   let entry = ofTerm?.byIndex.get(index)
   if (entry === undefined) {
+    if (isBeforeItsTerm(run, node, { index, term })) return
     entry = {
       index,
       term,
@@ -180,6 +212,25 @@ function checkEntry(
       index,
     )
   }
+}
+
+/** The entries of a term follow each other. Accuses a leader that names one before the first of them. */
+function isBeforeItsTerm(run: Knowledge, node: string, position: Position): boolean {
+  const first = run.entries.get(position.term)?.lowest
+  if (first?.previousTerm == null || first.previousTerm === first.term) return false
+  if (position.index >= first.index) return false
+  run.report.accuse(
+    'entry-differs',
+    `${label(node)} names ${entryName(position)}, although the entries of that term begin at index ${first.index}`,
+    [
+      {
+        line: first.previousLine,
+        text: `An entry of term ${first.previousTerm} comes before ${entryName(first)}`,
+      },
+    ],
+    position.index,
+  )
+  return true
 }
 
 /** The latest commit that the leader of an earlier term has announced. */
@@ -229,6 +280,8 @@ function checkHasCommitted(run: Knowledge, leader: Leader, positions: readonly S
         : []),
     ],
     committed.index,
+    // If entries may count from 0, only the run's first request shows whether leaderCommit is an index or a count.
+    run.placeholder < 0 ? ['no-missing-lines'] : [],
   )
 }
 
@@ -250,6 +303,7 @@ function accuseOfEarlyCommit(
   { leaderCommit, majority, line }: { leaderCommit: number; majority: number; line: number },
 ): void {
   const commit = leaderCommit - run.commitOffset
+  doubtUnreadAcks(run, leader, commit)
   const bestAcks = run.server(leader.node).acks.get(leader.term) ?? []
   const acks = [...bestAcks].filter(([node]) => node !== leader.node)
   const reaching = acks.filter(([, { index }]) => index >= commit)

@@ -1,7 +1,7 @@
 import { label } from './citations'
-import { absenceRules, type Doubt, orderRules } from './doubt'
+import { absenceRules, type Doubt } from './doubt'
 import { nameOf } from './fields'
-import { put } from './knowledge'
+import { type Knowledge, put } from './knowledge'
 import type { SendEvent, TraceEvent } from './trace'
 
 /** Fewer messages than this may well have gone unanswered, or have passed between two servers only. */
@@ -23,6 +23,8 @@ export class LineOrder {
   /** The first line whose time is before that of the line above it. */
   firstFall: number | null = null
   private falls = 0
+  private lastId = -Infinity
+  private hasIdFallen = false
   private timedLines = 0
   private messages = 0
   private deliveries = 0
@@ -64,6 +66,10 @@ export class LineOrder {
     if (event.ev === 'recv') this.deliveries++
     if (event.ev === 'send') {
       this.takeMessage(sender, receiver, line)
+      if (typeof event.id === 'number') {
+        this.hasIdFallen ||= event.id < this.lastId
+        this.lastId = event.id
+      }
       const hasEnvelope = event.body !== event.reading.body
       if (hasEnvelope) this.takeGroup(event)
     }
@@ -78,15 +84,17 @@ export class LineOrder {
     if (reachesReceiver && receiver === accused?.node && t < accused.t) this.misplaced ??= line
   }
 
-  /** The event that was just taken has the run's finding. */
+  /** The event that was just taken has a finding that depends on the order. Only the run's first is watched. */
   accuse(node: string, t: number | null, line: number): void {
+    if (this.accused !== null) return
     this.accused = { node, t: t ?? -Infinity, line }
     const latest = this.latest.get(node)
     if (t !== null && latest !== undefined && latest.t > t) this.misplaced = latest.line
   }
 
-  /** `wasCandidate` says that the accused server has asked for votes. */
-  doubts(servers: number, wasCandidate: boolean): Doubt[] {
+  doubts(run: Knowledge): Doubt[] {
+    const servers = Math.max(run.members.size, run.servers.size)
+    const wasCandidate = (run.servers.get(this.accused?.node ?? '')?.candidacies.size ?? 0) > 0
     const doubts = [
       this.secondGroup,
       this.doubtOrder(servers),
@@ -105,12 +113,13 @@ export class LineOrder {
     if (joinedAt !== null)
       return {
         text: `Line ${joinedAt}: the time goes back, as if the logs of several servers were joined. ${oneObserver}`,
-        undermines: orderRules,
+        undermines: 'lines-in-order',
       }
     if (misplaced !== null)
       return {
-        text: `Line ${misplaced}: by its time, it belongs on the other side of line ${accused?.line}, and the verdict depends on that. ${oneObserver} If the lines are in that order, leave out the times.`,
-        undermines: orderRules,
+        text: `Line ${misplaced}: by its time, it belongs on the other side of line ${accused?.line}, and the verdict depends on that. ${oneObserver} If the lines are in that order, write "vouches": ["lines-in-order"] in the start line.`,
+        unlessVouched: 'lines-in-order',
+        undermines: 'lines-in-order',
         allowsPass: true,
       }
     // Without times, only the order of the senders can show that logs were joined.
@@ -120,7 +129,8 @@ export class LineOrder {
     const [, secondSenderLine] = senders.values()
     return {
       text: `Line ${secondSenderLine}: each server's messages follow the last one's, as if their logs were joined. ${oneObserver}`,
-      undermines: orderRules,
+      undermines: 'lines-in-order',
+      unlessVouched: isLong ? undefined : 'lines-in-order',
       allowsPass: !isLong,
     }
   }
@@ -139,6 +149,7 @@ export class LineOrder {
     return {
       text: `Line ${accused?.line}: the verdict depends on what ${label(accused?.node ?? '')} got from other servers, but every message is from or to ${label(hub)}, as in its own log. ${oneObserver}`,
       undermines: absenceRules,
+      unlessVouched: 'no-missing-lines',
       allowsPass: true,
     }
   }
@@ -187,11 +198,23 @@ export class LineOrder {
     const window = 2 * deepFallLines
     recent.push({ t, line })
     if (recent.length > window) recent.shift()
-    if (this.falls === 0 || this.deepFall !== null || recent.length < window) return
+    if (this.falls === 0 || recent.length < window) return
     const times = recent.map((each) => each.t)
     const earliestBefore = Math.min(...times.slice(0, deepFallLines))
     const latestAfter = Math.max(...times.slice(deepFallLines))
-    if (latestAfter < earliestBefore) this.deepFall = recent[deepFallLines]?.line ?? line
+    if (latestAfter >= earliestBefore) return
+    const fall = recent[deepFallLines]?.line ?? line
+    this.deepFall ??= fall
+    if (!this.hasIdFallen) this.forgetTimesBefore(fall)
+  }
+
+  /** The ids go on rising, so the clock has stepped back, as at midnight. Times can't be compared across that. */
+  private forgetTimesBefore(fall: number): void {
+    const { accused, misplaced } = this
+    this.latest.clear()
+    if (accused === null) return
+    if (Math.max(accused.line, misplaced ?? 0) >= fall) this.misplaced = null
+    if (accused.line < fall) this.accused = { ...accused, t: -Infinity }
   }
 }
 

@@ -1,18 +1,29 @@
+import { wholeAndInOrder } from '../assumptions'
 import { checkApply } from './apply-rules'
 import { label } from './citations'
 import { deliver, isFromLeader, type LeaderMessage, matchRequest, termOf } from './delivery'
 import { checkCandidacy } from './election-rules'
 import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
 import { checkLeader } from './leader-rules'
+import type { Mapping } from './mapping'
 import { checkReply, checkTermKept } from './reply-rules'
 import { checkSaved, forgetUnsaved, observeState } from './state-rules'
-import type { Message, MessageOf, SendEvent, Sent, TraceEntry, TraceEvent } from './trace'
+import {
+  isReply,
+  type Message,
+  type MessageOf,
+  type SendEvent,
+  type Sent,
+  type TraceEntry,
+  type TraceEvent,
+} from './trace'
+import { findUnreadAck } from './unread-acks'
 
 /** Checks one event against what is known, and adds what it proves. */
-export function observe(run: Knowledge, event: TraceEvent): void {
+export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): void {
   switch (event.ev) {
     case 'send':
-      return observeSend(run, event)
+      return observeSend(run, event, mapping)
     case 'recv':
       run.hasRecv = true
       return observeDelivery(run, run.transits[event.sent.serial] ?? null, event.line)
@@ -38,15 +49,10 @@ export function observe(run: Knowledge, event: TraceEvent): void {
         run.hasRecv = true
         run.hasUnknownDelivery = true
       }
-      if (event.json.ev === 'state' && 'currentTerm' in event.json)
-        run.report.remark(
-          'states',
-          'state lines are only checked with "states":true in the start line.',
-        )
   }
 }
 
-function observeSend(run: Knowledge, event: SendEvent): void {
+function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
   const { sent, line } = event
   const { entries, commitIndex } = event.reading
   const message = sent.message.kind === 'zombie' ? sent.message.original : sent.message
@@ -61,6 +67,8 @@ function observeSend(run: Knowledge, event: SendEvent): void {
     sent,
     message,
     isZombie,
+    pairingNeeds: event.isRequestCertain ? [] : wholeAndInOrder,
+    unreadAck: null,
     commitIndex,
     spans: spansOf(message, entries),
     credits: null,
@@ -78,6 +86,7 @@ function observeSend(run: Knowledge, event: SendEvent): void {
     const request = matchRequest(run, transit, event.request)
     if (!isZombie) counts[request === null ? 'unmatchedReplies' : 'matchedReplies']++
     checkReply(run, transit, request)
+    transit.unreadAck = findUnreadAck(run, transit, event.body, mapping)
   }
   if (!isZombie) {
     checkSaved(run, event)
@@ -85,14 +94,28 @@ function observeSend(run: Knowledge, event: SendEvent): void {
     if (term > (server.highestSent?.term ?? -1)) server.highestSent = { term, line }
     count(run, message, entries)
   } else if (isMarked) counts.zombies++
-  else if ('term' in message) {
-    counts.whileDown++
-    run.report.remark(
-      'no-boot',
-      `${label(sent.src)} sends after its crash at line ${server.crashLine}, and is not judged. If it has restarted, a boot line is missing.`,
-    )
-  }
+  else if ('term' in message) skipWhileDown(run, server, event)
   if (!run.hasRecv) observeDelivery(run, transit, line)
+}
+
+/** A killed server may still finish what it was doing. If it answers a newer request, or wins an election, it is alive. */
+function skipWhileDown(run: Knowledge, server: ServerFacts, { sent, request }: SendEvent): void {
+  const { message } = sent
+  const { crashLine } = server
+  run.counts.whileDown++
+  const asked = request ?? server.lastDelivered
+  const answers = isReply(message) && asked !== null && asked.line > crashLine
+  const isElected =
+    isFromLeader(message) &&
+    message.term > (server.highestSent?.term ?? 0) &&
+    server.votes.has(message.term)
+  const skipped = `after its crash at line ${crashLine}, and is not judged. If it has restarted, a boot line is missing.`
+  if (!answers && !isElected)
+    return run.report.remark('no-boot', `${label(sent.src)} sends ${skipped}`)
+  run.report.doubt('no-boot', {
+    text: `${label(sent.src)} ${answers ? 'answers a request from' : 'wins an election'} ${skipped} If the killed instance still runs, give its lines "zombie": true.`,
+    undermines: 'no-missing-lines',
+  })
 }
 
 function checkRequest(

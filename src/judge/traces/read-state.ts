@@ -38,15 +38,22 @@ export function readState(
   written: JsonObject,
   line: number,
   servers: ReadonlySet<string>,
-): StateChange {
-  const json = withKnownKeys(written)
+): { readonly change: StateChange; readonly unread: JsonObject } {
+  let json = withKnownKeys(written)
+  if ('term' in json && !('currentTerm' in json)) {
+    const { term, ...rest } = json
+    json = { ...rest, currentTerm: term }
+  }
   const isKnown = (key: string): boolean =>
-    Object.hasOwn(stateKeys, key) || /^(ev|t|node)$/.test(key)
-  if (!Object.keys(json).every(isKnown)) refuseNearMiss(json, stateKeys, line)
+    Object.hasOwn(stateKeys, key) || /^(ev|t|seq|node)$/.test(key)
+  const unread = Object.entries(json).filter(([key]) => !isKnown(key))
+  if (unread.length > 0) refuseNearMiss(json, stateKeys, line)
   const { role, votedFor, log, matchIndex, saved = false } = json
   if (typeof saved !== 'boolean') refuse(line, 'saved', 'true or false')
   const change: StateChange = { isSaved: saved }
-  if (role !== undefined) change.role = readRole(role, line)
+  // Implementations number their roles in different orders.
+  if (integer(role) !== null) unread.push(['role', role])
+  else if (role !== undefined) change.role = readRole(role, line)
   if ('currentTerm' in json) change.currentTerm = readNumber(json, 'currentTerm', line)
   if ('commitIndex' in json) change.commitIndex = readNumber(json, 'commitIndex', line)
   if (votedFor !== undefined) change.votedFor = readVote(votedFor, servers, line)
@@ -58,7 +65,7 @@ export function readState(
   if (log !== undefined) change.log = readLog(json, change.lastIncluded?.index ?? 0, line)
   else if ('logFrom' in json) refuse(line, 'log', 'there if "logFrom" is')
   if (matchIndex !== undefined) change.matchIndex = readMatchIndex(matchIndex, servers, line)
-  return change
+  return { change, unread: Object.fromEntries(unread) }
 }
 
 function refuse(line: number, key: string, expected: string): never {

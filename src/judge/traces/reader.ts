@@ -1,4 +1,5 @@
 import { CannotJudge } from '../../core/lib/cannot-judge'
+import { termOf } from './delivery'
 import { bodyOf, messageName } from './envelope'
 import { eventFlag, meantEvent, readStart, timeOf, withKnownKeys } from './event-keys'
 import { integer, nameOf } from './fields'
@@ -108,6 +109,7 @@ export class TraceReader {
     if (ev === '') return this.gap('the event has no name in "ev"')
     const { line } = this
     const t = timeOf(json)
+    if (ev !== 'start') this.checkSeq(integer(json.seq))
     const isZombie = eventFlag(json, 'zombie', line)
     if (ev === 'send') return this.readSend(json, t, isZombie)
     if (isZombie) return this.skip('lines of killed instances')
@@ -128,6 +130,16 @@ export class TraceReader {
     if (index === null) return this.gap('apply has no index')
     const command = canonicalCommand(json.command ?? json.cmd ?? json.op)
     return { ev, line, t, node, index, command, isSnapshot: eventFlag(json, 'snapshot', line) }
+  }
+
+  /** A recorder can't vouch for what happens to its file later. Its numbers show if lines were removed or moved. */
+  private checkSeq(seq: number | null): void {
+    const { lastSeq } = this.run
+    if (lastSeq === null || seq === null) return
+    // An event that has waited is read a second time.
+    if (seq !== lastSeq && seq !== lastSeq + 1)
+      this.onEvent(this.gap(`seq goes from ${lastSeq} to ${seq}`))
+    this.run.lastSeq = seq
   }
 
   private readRecv(json: JsonObject, t: number | null): TraceEvent {
@@ -164,7 +176,7 @@ export class TraceReader {
       return this.gap(`${node} is not among the start line's nodes`)
     this.addServer(node)
     if (rule === undefined)
-      return { ev: 'state', line, t, node, change: readState(json, line, run.servers) }
+      return { ev: 'state', line, t, node, ...readState(json, line, run.servers) }
     const text = nameOf(json.text) ?? `${node} fails`
     const places = {
       faultyLine: integer(json.line),
@@ -183,7 +195,8 @@ export class TraceReader {
     this.run = {
       ...newRun(),
       late,
-      hasStates: settings.states,
+      hasStates: settings.states === true,
+      lastSeq: settings.vouches.length > 0 ? integer(json.seq) : null,
       hasFixedMembers: nodes.length > 0 && !membersChange,
     }
     for (const node of nodes) this.addServer(node)
@@ -227,8 +240,12 @@ export class TraceReader {
     const namesUnknownRequest = Boolean(json.re) && request === null
     if (isRaft && namesUnknownRequest && !run.late)
       this.onEvent(this.gap(`re names no earlier message from ${dest} to ${src}`))
-    this.remember(sent, idOf(json.id), idOf(body.msg_id))
-    return { ev: 'send', line, t, sent, request, body, reading, codeLine: integer(json.codeLine) }
+    const id = idOf(json.id)
+    this.remember(sent, id, idOf(body.msg_id))
+    const isRequestCertain =
+      request !== null && (idOf(json.re) !== null || termOf(request.message) === termOf(message))
+    const codeLine = integer(json.codeLine)
+    return { ev: 'send', line, t, id, sent, request, isRequestCertain, body, reading, codeLine }
   }
 
   /** One copy of each name, however many messages have it. */
@@ -345,6 +362,8 @@ const skippedKinds: Partial<Record<Message['kind'], string>> = {
 const newRun = () => ({
   late: false,
   hasStates: false,
+  /** Null unless the recorder numbers its events. */
+  lastSeq: null as number | null,
   hasFixedMembers: false,
   messages: 0,
   names: new Map<string, string>(),

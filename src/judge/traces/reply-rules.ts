@@ -1,3 +1,4 @@
+import { wholeAndInOrder } from '../assumptions'
 import { citeCrash, citeHolding, citeLoss, entryName, label } from './citations'
 import { assumeStored, creditsOf, endOf, termOf } from './delivery'
 import { checkVote } from './election-rules'
@@ -25,7 +26,7 @@ export function checkReply(run: Knowledge, reply: Transit, request: Transit | nu
   const termBefore = request === null ? server.highestBeforeCrash : request.termBefore
   if (term > 0) checkTermKept(run, server, term, termBefore)
   if (message.kind === 'RequestVoteReply' && isYes && request?.message.kind === 'RequestVote')
-    checkVote(run, sent, request.sent, request.message)
+    checkVote(run, reply, request.sent, request.message)
   if (message.kind !== 'AppendEntriesReply') return
   if (!isYes) server.refusals++
   if (request?.message.kind === 'AppendEntries') {
@@ -80,6 +81,8 @@ function checkRequestTerm(run: Knowledge, reply: Transit, request: Transit, isYe
     'accepts-older-term',
     `${label(src)} says yes to a request of term ${requestTerm}, although it has reached term ${reached}`,
     proof,
+    null,
+    replyTerm > requestTerm ? reply.pairingNeeds : wholeAndInOrder,
   )
 }
 
@@ -128,7 +131,7 @@ function checkRefusal(
   if (reply.term !== append.term || knownTerm > append.term) return
   const previous = { index: append.prevLogIndex, term: append.prevLogTerm }
   const mayBeCompacted =
-    run.compacts && (!run.isComplete || previous.index <= run.commitBound(server))
+    run.compacts && (!run.hasBeginning || previous.index <= run.commitBound(server))
   if (mayBeCompacted && run.hasSnapshots) return
   const earlierTerms = holdingsFrom(server.holding).filter(
     ({ leaderTerm }) => leaderTerm < append.term,

@@ -1,13 +1,20 @@
 import { lessonLink } from '../../route'
 import { printable } from '../../core/lib/printable'
+import { qualify } from '../assumptions'
 import { headlineOfRule, rules } from './rules'
 import type { Finding, Verdict } from './verdict'
 
 /** A verdict in words, for a terminal. */
 export function verdictLines(verdict: Verdict): string[] {
-  const { finding, result, remarks } = verdict
+  const { finding, earlier, result, remarks } = verdict
   const paragraphs = [
     finding === null ? [] : findingLines(finding),
+    earlier === null
+      ? []
+      : section(
+          `${earlierTitle}:`,
+          findingLines(earlier).filter((line) => line !== ''),
+        ),
     result === 'nothing forbidden'
       ? [
           'Nothing forbidden in this trace. Other runs may differ, and traffic does not show every mistake.',
@@ -51,21 +58,31 @@ export function coverageLines({ result, read, skipped, notApplied }: Verdict): s
 
 /** A verdict for programs. `proof` has line numbers, and `evidence` the same with a sentence each. */
 export function verdictJson({ result, finding, ...rest }: Verdict): object {
-  if (finding === null) return { result, rule: null, line: null, proof: [], ...rest }
+  if (finding === null) return { result, rule: null, line: null, proof: [], assumes: [], ...rest }
   const proof = finding.proof.map(({ line }) => line)
-  return { result, ...finding, proof, evidence: finding.proof, ...rules[finding.rule], ...rest }
+  const { needs: _, ...rule } = rules[finding.rule]
+  return { result, ...finding, proof, evidence: finding.proof, ...rule, ...rest }
 }
 
-function findingLines({ rule, line, text, proof }: Finding): string[] {
+export const earlierTitle = 'An earlier finding, which may be the cause'
+
+/** What to do about the assumptions of a finding. */
+export const assumptionAdvice =
+  'The cited lines do not prove this alone. If your recorder writes every event, at once and in order, say so with "complete": true in the start line.'
+
+function findingLines({ rule, line, text, proof, assumes }: Finding): string[] {
+  const headline = qualify(headlineOfRule(rule), assumes)
+  const isProven = assumes.length === 0
   const { statement, section: source, cause, lesson } = rules[rule]
   const cited = proof.map(
     (each) => `line ${String(each.line).padStart(String(line).length)}: ${each.text}.`,
   )
   return [
-    `${headlineOfRule(rule)} at line ${line}: ${text}.`,
+    isProven ? `${headline} at line ${line}: ${text}.` : `${headline}: at line ${line}, ${text}.`,
     '',
     `Rule ${rule} (${source}): ${statement}`,
-    ...section('Proof:', cited),
+    ...section(isProven ? 'Proof:' : 'Evidence:', cited),
+    ...(isProven ? [] : [assumptionAdvice]),
     `Usual cause: ${cause}`,
     `Lesson: ${lessonLink(lesson)} in the playground`,
   ]
@@ -81,11 +98,12 @@ function laterLines({ later }: Verdict): string[] {
 }
 
 function problemLines({ finding, problems, draftMapping }: Verdict): string[] {
+  const [cause, ...others] = problems
+  if (cause === undefined) return []
   return [
-    ...section(
-      finding === null ? 'This trace cannot be judged:' : 'Not all of the trace could be read:',
-      problems,
-    ),
+    ...(finding === null
+      ? [`This trace cannot be judged: ${cause}`, ...section('Also:', others)]
+      : section('Not all of the trace could be judged:', problems)),
     ...section(
       'Complete this mapping, save it in a file, and add --mapping FILE:',
       draftMapping === null ? [] : [printable(JSON.stringify(draftMapping), 4000)],

@@ -1,6 +1,9 @@
+import { type Assumption, assumptions, wholeAndInOrder } from '../assumptions'
 import type { RuleName } from './verdict'
 
 interface Rule {
+  /** What each finding needs beyond the lines that it cites. Empty if they can prove it alone. */
+  readonly needs: readonly Assumption[]
   /** In place of "Forbidden". */
   readonly headline?: string
   readonly statement: string
@@ -14,6 +17,7 @@ interface Rule {
 
 export const rules: Readonly<Record<RuleName, Rule>> = {
   'two-votes': {
+    needs: [],
     statement: 'A server votes for at most one candidate in a term.',
     section: '§5.2',
     cause:
@@ -21,6 +25,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'lost-vote',
   },
   'vote-for-stale-log': {
+    needs: wholeAndInOrder,
     statement: 'A server votes only for a log that is at least as up to date as its own.',
     section: '§5.4.1',
     cause:
@@ -28,6 +33,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'figure-7',
   },
   'accepts-older-term': {
+    needs: [],
     statement: 'A server refuses every request of an older term.',
     section: '§5.1',
     cause:
@@ -35,6 +41,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'terms',
   },
   'term-falls': {
+    needs: wholeAndInOrder,
     statement: "A server's term never falls, not even in a crash.",
     section: '§5.1',
     cause:
@@ -42,6 +49,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'lost-vote',
   },
   'two-leaders': {
+    needs: [],
     statement: 'A term has at most one leader.',
     section: '§5.2',
     cause:
@@ -49,6 +57,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'terms',
   },
   'leads-unelected': {
+    needs: wholeAndInOrder,
     statement: 'A server leads only after a majority has voted for it in that term.',
     section: '§5.2',
     cause:
@@ -56,6 +65,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'split-vote',
   },
   'leader-rewrites': {
+    needs: [],
     statement: 'A leader never overwrites or deletes entries in its log.',
     section: '§5.3',
     cause:
@@ -63,6 +73,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'five-properties',
   },
   'leader-lacks-committed': {
+    needs: [],
     statement: 'A leader has every entry that was committed in an earlier term.',
     section: '§5.4',
     cause:
@@ -70,6 +81,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'figure-8',
   },
   'entry-differs': {
+    needs: [],
     statement: 'An index and a term identify one entry, and all entries before it.',
     section: '§5.3',
     cause:
@@ -77,6 +89,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'possible-logs',
   },
   malformed: {
+    needs: [],
     statement:
       "Every entry has a term. Along a log, terms never fall, and none exceeds the leader's.",
     section: '§5.3',
@@ -85,6 +98,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'possible-logs',
   },
   'commit-without-majority': {
+    needs: wholeAndInOrder,
     statement: 'A leader commits an entry only when a majority has acknowledged it.',
     section: '§5.3',
     cause:
@@ -92,12 +106,14 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'next-index',
   },
   'commit-of-older-term': {
+    needs: wholeAndInOrder,
     statement: 'A leader commits by counting copies only for entries of its own term.',
     section: '§5.4.2',
     cause: 'The check log[N].term == currentTerm is missing where commitIndex is raised.',
     lesson: 'figure-8',
   },
   'accepts-mismatch': {
+    needs: wholeAndInOrder,
     statement: 'A follower accepts only if it has an entry with prevLogTerm at prevLogIndex.',
     section: '§5.3',
     cause:
@@ -105,6 +121,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'consistency-check',
   },
   'acks-too-much': {
+    needs: wholeAndInOrder,
     statement: "A follower acknowledges only entries that are known to match the leader's.",
     section: '§5.3',
     cause:
@@ -112,6 +129,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'next-index',
   },
   'forgets-entries': {
+    needs: wholeAndInOrder,
     statement:
       'A server keeps the entries that it has acknowledged, unless a later leader replaces them.',
     section: '§5.3',
@@ -120,6 +138,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'late-message',
   },
   'applies-out-of-order': {
+    needs: wholeAndInOrder,
     statement: 'A server applies each entry once, in the order of the log.',
     section: '§5.3',
     cause:
@@ -127,6 +146,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'one-order',
   },
   'applies-differently': {
+    needs: [],
     statement: 'No two servers apply different commands at one index.',
     section: '§5.4.3',
     cause:
@@ -134,6 +154,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'five-properties',
   },
   'vote-changes': {
+    needs: assumptions,
     statement: 'A server keeps its vote until its term changes.',
     section: '§5.2',
     cause:
@@ -141,6 +162,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'lost-vote',
   },
   'deletes-without-conflict': {
+    needs: assumptions,
     statement: "A server deletes an entry only if it conflicts with the leader's.",
     section: '§5.3',
     cause:
@@ -148,6 +170,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'late-message',
   },
   'match-unproven': {
+    needs: assumptions,
     statement: 'matchIndex covers only entries that the follower is known to have.',
     section: '§5.3',
     cause:
@@ -155,6 +178,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'next-index',
   },
   'commits-unmatched': {
+    needs: assumptions,
     statement: "A follower commits only entries that are known to match the leader's.",
     section: '§5.3',
     cause:
@@ -162,6 +186,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'consistency-check',
   },
   'commits-too-early': {
+    needs: assumptions,
     statement: 'An entry is committed only when no server that lacks it can be elected.',
     section: '§5.4',
     cause:
@@ -169,6 +194,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'figure-8',
   },
   'commits-differently': {
+    needs: assumptions,
     statement: 'No two servers commit different entries at one index.',
     section: '§5.4.3',
     cause:
@@ -176,6 +202,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'five-properties',
   },
   unsaved: {
+    needs: assumptions,
     statement:
       'A server saves its term, vote and entries before it says yes, and its term and vote before it leads.',
     section: '§5.2, Figure 2',
@@ -184,12 +211,14 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'lost-vote',
   },
   misstates: {
+    needs: [],
     statement: 'A message states the term, the log and the commitIndex of its sender truly.',
     section: '§5.3, Figure 2',
     cause: 'A field has a fixed value, comes from the wrong variable, or is off by one.',
     lesson: 'consistency-check',
   },
   'accepts-without-storing': {
+    needs: [],
     statement: 'A follower says yes only when the entries of the request are in its log.',
     section: '§5.3',
     cause:
@@ -197,18 +226,21 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'consistency-check',
   },
   'appends-without-leading': {
+    needs: [],
     statement: 'Only the leader of a term creates entries of that term.',
     section: '§5.3',
     cause: 'The role is not checked, or is checked in an earlier step than the one that appends.',
     lesson: 'five-properties',
   },
   'applies-wrong-entry': {
+    needs: [],
     statement: 'A server applies only committed entries, each with its own index and command.',
     section: '§5.3',
     cause: 'The index is off by one, or the loop goes on beyond commitIndex.',
     lesson: 'one-order',
   },
   'applies-twice': {
+    needs: [],
     statement: 'A command takes effect once, even if it is in the log twice.',
     section: '§8',
     cause:
@@ -216,6 +248,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'sessions',
   },
   'wrong-answer': {
+    needs: [],
     headline: 'Wrong answer',
     statement:
       'A write is answered only once it is committed, and refused only if it never will be.',
@@ -225,6 +258,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'minority-leader',
   },
   'not-linearizable': {
+    needs: [],
     headline: 'Not linearizable',
     statement: 'A read sees every write that was answered before it began.',
     section: '§8',
@@ -233,6 +267,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'readindex',
   },
   'no-progress': {
+    needs: [],
     headline: 'Stuck',
     statement:
       'While a majority can hear each other, they elect a leader and get commands through.',
@@ -242,6 +277,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'timing',
   },
   'too-many-messages': {
+    needs: [],
     headline: 'Too many messages',
     statement: 'Servers fall silent between heartbeats when there is nothing to do.',
     section: '§5.6',
@@ -249,6 +285,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'next-index',
   },
   exception: {
+    needs: [],
     headline: 'Exception',
     statement: 'A server handles every message, however late or often it arrives.',
     section: '§5.1',

@@ -40,7 +40,7 @@ const violations: readonly [RuleName, (t: TraceBuilder) => unknown][] = [
 
 describe('state lines', () => {
   it.each(violations)('%s', (rule, write) => {
-    const [trace, without] = [stated(), stated({})]
+    const [trace, without] = [stated(), stated({ states: false })]
     expect(trace.verdict().result).toBe('nothing forbidden')
     for (const each of [trace, without]) write(each)
     expect(trace.verdict().finding?.rule).toBe(rule)
@@ -95,7 +95,7 @@ describe('state lines', () => {
   })
 
   it.each([
-    [{ term: 2 }, 'If it means "currentTerm"'],
+    [{ commit: 2 }, 'If it means "commitIndex"'],
     [{ role: 'boss' }, '"role" must be follower, candidate or leader'],
     [{ log: ['x'] }, '"log" must be a list of terms'],
     [{ votedFor: 'z' }, '"votedFor" must be one of the servers'],

@@ -41,8 +41,6 @@ export function observeState(run: Knowledge, event: StateEvent): void {
     return
   }
   server.state = now
-  // Each line builds on the one before, which may be the missing one.
-  if (run.hasGap) return
   if (old !== null) {
     checkVoteKept(run, server, old, now)
     checkDeletion(run, server, old, now, kept + 1)
@@ -137,7 +135,7 @@ function checkCommitMatched(
   const { commitIndex: index = 0, currentTerm = -1, log } = now
   const request = server.lastDelivered
   const isRaised = old.commitIndex !== undefined && index > old.commitIndex
-  if (!run.isComplete || !isRaised || log === undefined) return
+  if (!run.hasBeginning || !isRaised || log === undefined) return
   if (request?.message.kind !== 'AppendEntries' || request.message.term !== currentTerm) return
   const matched = server.delivered.get(currentTerm)?.highestEnd ?? 0
   // An entry of the current term can only have come from its leader.
@@ -160,13 +158,14 @@ function checkMatchIndex(
   server: ServerFacts,
   { role, currentTerm, matchIndex, log }: ServerState,
 ): void {
-  if (role !== 'leader' || currentTerm === undefined || !run.isComplete) return
+  if (role !== 'leader' || currentTerm === undefined || !run.hasBeginning) return
   for (const [name, index] of matchIndex ?? []) {
     const ack = server.acks.get(currentTerm)?.get(name)
     if (name === server.name || index <= Math.max(ack?.index ?? 0, run.base)) continue
     // A reply may tell more than its request asked, such as where the follower's log ends.
     const hasReplied = server.repliesInTerm.get(name) === currentTerm
     if (hasReplied && !isKnownToLack(run.server(name).state, currentTerm, log, index)) continue
+    if (hasReplied) doubtOldState(run, name, run.server(name).state?.line ?? 0, index)
     const acknowledged = ack?.index ? `only up to index ${ack.index}` : 'no entry'
     run.report.accuse(
       'match-unproven',
@@ -237,6 +236,8 @@ function checkCommitSafe(run: Knowledge, name: string, entry: Position): void {
   for (const rival of logs.filter(({ log }) => lacks(log, entry))) {
     const voters = logs.filter(({ log }) => !isBehind(rival.log, log))
     if (voters.length < majority) continue
+    for (const { node, line, log } of voters)
+      if (lacks(log, entry)) doubtOldState(run, node, line, entry.index)
     const proof = voters.map(({ node, log, line, isSaved }): Citation => {
       const end = log.last === 0 ? 'is empty' : `ends at ${entryName(lastPosition(log))}`
       return { line, text: `The ${isSaved ? 'saved ' : ''}log of ${label(node)} ${end}` }
@@ -251,10 +252,27 @@ function checkCommitSafe(run: Knowledge, name: string, entry: Position): void {
   }
 }
 
+/** A finding rests on a state that lacks an entry. If the server has acknowledged that entry since, the state is too old. */
+function doubtOldState(run: Knowledge, node: string, stateLine: number, index: number): void {
+  const acks = [...run.servers.values()].map(({ state, acks: byTerm }) =>
+    byTerm.get(state?.currentTerm ?? -1)?.get(node),
+  )
+  const { holding } = run.server(node)
+  if (holding !== null) acks.push({ ...holding, line: holding.ackLine ?? holding.line })
+  const newer = acks.find((ack) => ack !== undefined && ack.index >= index && ack.line > stateLine)
+  if (newer === undefined) return
+  run.report.doubt('old-state', {
+    text: `the last state of ${label(node)}, in line ${stateLine}, lacks entry ${index}, but its message in line ${newer.line} says that it has it. Write a state line after each handler that changes a variable. If the recorder does, write "vouches": ["states-at-once"] in the start line.`,
+    undermines: 'states-at-once',
+    unlessVouched: 'states-at-once',
+    allowsPass: true,
+  })
+}
+
 /** A server must save its term, vote and entries before it says yes or sends as a leader. Only a trace that shows its disk can tell. */
 export function checkSaved(run: Knowledge, { sent, request }: SendEvent): void {
   const { saved } = run.server(sent.src)
-  if (saved === null || run.hasGap) return
+  if (saved === null) return
   const unsaved = unsavedPart(run, saved, sent.message, request?.message, sent.dest)
   if (unsaved === null) return
   const act = describePromise(sent)

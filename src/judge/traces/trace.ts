@@ -1,4 +1,5 @@
 import { CannotJudge } from '../../core/lib/cannot-judge'
+import type { Assumption } from '../assumptions'
 import type { RuleName } from './rule-names'
 import type { Field } from './spellings'
 
@@ -15,9 +16,12 @@ export type TraceEvent = {
   | ({ readonly ev: 'start' } & RunSettings)
   | {
       readonly ev: 'send'
+      readonly id: string | number | null
       readonly sent: Sent
       /** The message that `re` or `in_reply_to` names. */
       readonly request: Sent | null
+      /** False if a missing line may be the real request, as when a restarted server uses a `msg_id` again. */
+      readonly isRequestCertain: boolean
       /** As written, except that integers too large for a double are strings. */
       readonly body: JsonObject
       readonly reading: Reading
@@ -34,7 +38,12 @@ export type TraceEvent = {
       /** The state machine was replaced by a snapshot that ends at `index`. */
       readonly isSnapshot: boolean
     }
-  | { readonly ev: 'state'; readonly node: string; readonly change: StateChange }
+  | {
+      readonly ev: 'state'
+      readonly node: string
+      readonly change: StateChange
+      readonly unread: JsonObject
+    }
   /** The recorder has found what no message shows. */
   | {
       readonly ev: 'finding'
@@ -64,8 +73,10 @@ export interface RunSettings {
   readonly base: number | null
   /** The beginning of the run is missing. */
   readonly late: boolean
-  /** The servers write `state` lines. Otherwise, lines of that name are the author's own. */
-  readonly states: boolean
+  /** The servers write `state` lines. If false, lines of that name are the author's own. Null if the trace doesn't say. */
+  readonly states: boolean | null
+  /** What the recorder guarantees. */
+  readonly vouches: readonly Assumption[]
   /** A simulator wrote every event, so a missing reply was not sent or not delivered. */
   readonly complete: boolean
 }

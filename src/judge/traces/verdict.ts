@@ -1,3 +1,4 @@
+import type { Assumption } from '../assumptions'
 import type { RuleName } from './rule-names'
 import type { JsonObject } from './trace'
 
@@ -17,12 +18,16 @@ export interface Finding extends Citation {
   readonly index: number | null
   /** Earlier lines, in order. */
   readonly proof: readonly Citation[]
+  /** What the proof needs and the recorder has not vouched for. Empty for a full proof. */
+  readonly assumes: readonly Assumption[]
 }
 
 export interface Verdict {
   readonly result: 'forbidden' | 'nothing forbidden' | 'cannot be judged'
-  /** The first finding, if the result is `forbidden`. */
+  /** If the result is `forbidden`: the first finding with a full proof, or else the first of all. */
   readonly finding: Finding | null
+  /** The first finding of all, if a later one was preferred to it. */
+  readonly earlier: Finding | null
   /** Later findings mostly follow from the first: each rule's count and first line. */
   readonly later: readonly {
     readonly rule: RuleName

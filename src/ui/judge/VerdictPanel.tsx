@@ -1,12 +1,13 @@
 import { useEffect, useRef, useState } from 'react'
 
 import { lessonLink } from '../../route'
+import { qualify } from '../../judge/assumptions'
 import type { ExplainedHistory } from '../../judge/linearizability/explain-history'
 import { readMapping } from '../../judge/trace-run/read-trace'
 import { lineOf } from '../../judge/trace-run/trace-run'
 import { headlineOf } from '../../judge/trace-run/trace-words'
 import { count } from '../../core/explain/words'
-import { coverageLines } from '../../judge/traces/report'
+import { assumptionAdvice, coverageLines, earlierTitle } from '../../judge/traces/report'
 import { rules } from '../../judge/traces/rules'
 import type { Finding, Verdict } from '../../judge/traces/verdict'
 import { reasonOf } from '../../core/lib/reason-of'
@@ -31,7 +32,7 @@ interface VerdictPanelProps extends CursorProps, MappingProps {
 /** The judge's verdict on the whole file, and that on the clients' history. */
 export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPanelProps) {
   const { verdict } = cursor.run
-  const { result, finding, problems, draftMapping } = verdict
+  const { result, finding, earlier, problems, draftMapping } = verdict
   const { state, text } = headlineOf(result, history?.verdict ?? 'checking', finding?.rule)
   const isDoubted = history?.verdict === 'illegal' || history?.verdict === 'unknown'
   const problemsComeFirst = result === 'cannot be judged' && history?.verdict !== 'illegal'
@@ -56,13 +57,16 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
         aria-live="polite"
       >
         {state !== 'calm' && <Icon name={state === 'bad' ? 'bad' : 'warn'} />}
-        {text}
+        {qualify(text, finding?.assumes ?? history?.assumes)}
       </h2>
       {finding !== null && <Forbidden cursor={cursor} finding={finding} />}
+      {earlier !== null && <Earlier cursor={cursor} finding={earlier} />}
       {problemsComeFirst && unread}
       {isDoubted && (
         <>
-          {finding !== null && history.verdict === 'illegal' && <h3>Also not linearizable</h3>}
+          {finding !== null && history.verdict === 'illegal' && (
+            <h3>{qualify('Also not linearizable', history.assumes)}</h3>
+          )}
           {wrongAt === undefined ? (
             <p>{history.sentence}</p>
           ) : (
@@ -79,7 +83,7 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
       {result === 'nothing forbidden' && (
         <p>Other runs may differ, and traffic does not show every mistake.</p>
       )}
-      {finding !== null && problems.length > 0 && <h3>Could not be read</h3>}
+      {finding !== null && problems.length > 0 && <h3>Could not be judged</h3>}
       {!problemsComeFirst && unread}
       <Remarks cursor={cursor} />
       <details open={result === 'nothing forbidden'}>
@@ -108,9 +112,33 @@ function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Findin
   )
 }
 
+function Earlier({ cursor, finding }: CursorProps & { readonly finding: Finding }) {
+  const { rule, line, text, assumes } = finding
+  const isInShownRun = line >= cursor.timeline.first.event
+  return (
+    <>
+      <h3>{earlierTitle}</h3>
+      {isInShownRun ? (
+        <LineButton cursor={cursor} event={line}>
+          {text}
+        </LineButton>
+      ) : (
+        <p>
+          line {line}: {text}
+        </p>
+      )}
+      <p>
+        {qualify('Forbidden', assumes)}. {rules[rule].statement}
+      </p>
+    </>
+  )
+}
+
 /** The rule that a finding breaks, its proof, and its lesson. */
 function Reasons({ cursor, finding }: CursorProps & { readonly finding: Finding }) {
   const { statement, section, cause, lesson } = rules[finding.rule]
+  const isProven = finding.assumes.length === 0
+  const title = isProven ? 'Proof' : 'Evidence'
   return (
     <>
       <p>
@@ -121,8 +149,8 @@ function Reasons({ cursor, finding }: CursorProps & { readonly finding: Finding 
       </p>
       {finding.proof.length > 0 && (
         <>
-          <h3>Proof</h3>
-          <ol aria-label="Proof">
+          <h3>{title}</h3>
+          <ol aria-label={title}>
             {finding.proof.map(({ line, text }) => (
               <li key={`${line} ${text}`}>
                 <LineButton cursor={cursor} event={line} mark="proof">
@@ -133,6 +161,7 @@ function Reasons({ cursor, finding }: CursorProps & { readonly finding: Finding 
           </ol>
         </>
       )}
+      {!isProven && <p>{assumptionAdvice}</p>}
       <h3>Usual cause</h3>
       <p>{cause}</p>
       <a href={lessonLink(lesson)}>See the lesson on this rule</a>

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { rules } from '../../../judge/traces/rules'
 import type { RuleName } from '../../../judge/traces/verdict'
+import { createDice } from '../../../core/lib/dice'
 import type { Rules } from '../../../core/raft/index'
 import { chapters } from '../../../course/lesson/course'
 import {
@@ -34,6 +35,23 @@ describe('the judge finds nothing in correct runs', () => {
     }
   })
 })
+
+it.each([1, 3, 5, 9])(
+  'seed %d without some of its lines is never accused without an assumption',
+  (seed) => {
+    const trace = fuzzerTraces.clockless(seed)
+    const dice = createDice(seed, 'deletions')
+    for (const [recorder, rewrite] of Object.entries(recorders)) {
+      const written = rewrite(trace, seed)
+      for (const share of [0.01, 0.05, 0.3, 0.7, 0.95])
+        for (const only of [null, 'send', 'recv']) {
+          const rest = written.filter(({ ev }) => ev !== (only ?? ev) || dice.fraction() > share)
+          const { finding } = verdictOf(rest)
+          if (finding !== null) expect(finding.assumes, recorder).toContain('no-missing-lines')
+        }
+    }
+  },
+)
 
 describe('the judge notices a rule that is switched off', () => {
   it.each<[keyof Rules, RuleName]>([

@@ -1,0 +1,243 @@
+import { describe, expect, it } from 'vitest'
+
+import { assumptions, wholeAndInOrder } from '../assumptions'
+import { judgeTrace } from './judge'
+import { verdictJson, verdictLines } from './report'
+import { replicated, TraceBuilder } from './testing/trace-builder'
+
+type Line = Record<string, unknown>
+
+const judgeLines = (lines: readonly Line[]) =>
+  judgeTrace(lines.map((line) => JSON.stringify(line)).join('\n'))
+
+/** c accepts a request after entries that it never got. */
+function mismatch(start: object = {}) {
+  const t = replicated(start)
+  t.accept(t.append('a', 'c', 1, [2, 1]))
+  return t
+}
+
+/** Gives the nth message the id `idOf(n)`. */
+function renumbered({ lines }: TraceBuilder, idOf: (n: number) => unknown): Line[] {
+  const ids = new Map(
+    lines.filter(({ ev }) => ev === 'send').map(({ id }, at) => [id, idOf(at + 1)]),
+  )
+  return lines.map((line) => ({ ...line, id: ids.get(line.id), re: ids.get(line.re) }))
+}
+
+const refused = (text: string) => ({
+  result: 'cannot be judged',
+  problems: expect.arrayContaining([expect.stringContaining(text)]),
+})
+
+describe('a finding says what it assumes', () => {
+  it('two votes are a full proof', () => {
+    const t = replicated()
+    t.grant(t.stand('c', 'b', 1))
+    expect(verdictLines(t.verdict())[0]).toMatch(/^Forbidden at line 12: b votes/)
+    expect(verdictJson(t.verdict())).toMatchObject({ assumes: [] })
+  })
+
+  it('a vote without an id may answer a request that is missing', () => {
+    const t = replicated()
+    t.stand('c', 'b', 1)
+    t.send('b', 'c', { term: 1, voteGranted: true })
+    expect(t.verdict().finding).toMatchObject({ rule: 'two-votes', assumes: wholeAndInOrder })
+  })
+
+  it.each([
+    [{}, 'Forbidden, unless lines are missing or out of order: at line 12,', wholeAndInOrder],
+    [
+      { vouches: ['lines-in-order'] },
+      'Forbidden, unless lines are missing: ',
+      ['no-missing-lines'],
+    ],
+    [{ complete: true }, 'Forbidden at line 12: ', []],
+  ])('with %j', (start, beginning, assumes) => {
+    const verdict = mismatch(start).verdict()
+    expect(verdictLines(verdict)[0]).toContain(beginning)
+    expect(verdictJson(verdict)).toMatchObject({ result: 'forbidden', assumes })
+  })
+
+  it('refuses a misspelt assumption', () => {
+    expect(() => mismatch({ vouches: ['order'] }).verdict()).toThrow('a list of no-missing-lines')
+  })
+
+  it('prefers a later full proof, unless the recorder vouches', () => {
+    const [plain, vouched] = [mismatch(), mismatch({ complete: true })]
+    for (const t of [plain, vouched]) t.append('c', 'b', 1)
+    expect(plain.verdict()).toMatchObject({
+      finding: { rule: 'two-leaders', assumes: [] },
+      earlier: { rule: 'accepts-mismatch' },
+      later: [],
+    })
+    expect(verdictLines(plain.verdict()).join('\n')).toContain('at line 12, c accepts')
+    expect(vouched.verdict()).toMatchObject({
+      finding: { rule: 'accepts-mismatch' },
+      earlier: null,
+    })
+  })
+})
+
+describe('the file speaks against an assumption', () => {
+  const jumping = (n: number) => (n > 4 ? n + 2 : n)
+
+  it.each([{}, { complete: true }])('the ids jump, with %j', (start) => {
+    expect(judgeLines(renumbered(mismatch(start), jumping))).toMatchObject(
+      refused('jump from 4 to 7'),
+    )
+  })
+
+  it('a full proof stands all the same', () => {
+    const t = mismatch()
+    t.append('c', 'b', 1)
+    expect(judgeLines(renumbered(t, jumping))).toMatchObject({
+      finding: { rule: 'two-leaders' },
+      earlier: null,
+    })
+  })
+
+  it.each<[string, (n: number) => unknown]>([
+    ['count from 400', (n) => n + 400],
+    ['count in tens', (n) => n * 10],
+    ['are exchanged', (n) => [1, 3, 2, 4, 5, 6][n - 1]],
+    ['have a range for each side', (n) => (n % 2) * 1000 + Math.ceil(n / 2)],
+    ['are texts', (n) => `m${jumping(n)}`],
+  ])('ids that %s are no sign', (_, idOf) => {
+    expect(judgeLines(renumbered(mismatch(), idOf))).toMatchObject({
+      finding: { rule: 'accepts-mismatch', assumes: wholeAndInOrder },
+      remarks: [],
+    })
+  })
+
+  it('seq shows a missing recv, which the ids cannot', () => {
+    const lines = replicated({ complete: true }).lines.map((line, seq) => ({ ...line, seq }))
+    expect(judgeLines(lines).result).toBe('nothing forbidden')
+    expect(judgeLines(lines.toSpliced(4, 1))).toMatchObject(refused('seq goes from 3 to 5'))
+  })
+
+  it('the run begins in term 7', () => {
+    const t = new TraceBuilder()
+    t.accept(t.append('a', 'b', 7, [41, 6], [7], 41))
+    expect(t.verdict()).toMatchObject(refused('begins in term 7'))
+  })
+
+  it('a server applies from 1 again, which is a finding only if the recorder vouches', () => {
+    const [plain, vouched] = [replicated(), replicated({ complete: true })]
+    for (const t of [plain, vouched]) for (const index of [1, 2, 1]) t.apply('b', index)
+    expect(plain.verdict()).toMatchObject(refused('as after a restart'))
+    expect(vouched.verdict().finding?.rule).toBe('applies-out-of-order')
+  })
+
+  it('one server never gets a reply', () => {
+    const t = replicated()
+    t.undelivered(t.grant(t.stand('b', 'a', 2, [2, 1])))
+    for (let i = 0; i < 5; i++) t.undelivered(t.accept(t.append('b', 'a', 2, [2, 1])))
+    expect(t.verdict()).toMatchObject(refused('none of the 6 replies to b'))
+  })
+
+  it.each([6, 11, 12, 14])('a clock that passes midnight at line %d is no sign', (midnight) => {
+    const t = mismatch()
+    for (let i = 0; i < 2; i++) t.accept(t.append('a', 'c', 1))
+    t.refuse(t.append('a', 'b', 1, [9, 1]))
+    t.stand('b', 'c', 2, [2, 1])
+    const lines = t.lines.map((line, at) => ({ ...line, t: (86_401 - midnight + at) % 86_400 }))
+    expect(judgeLines(lines).finding).toMatchObject({
+      rule: 'accepts-mismatch',
+      assumes: wholeAndInOrder,
+    })
+  })
+
+  it('a state is older than an acknowledgement', () => {
+    const t = new TraceBuilder({ states: true })
+    for (const node of ['a', 'b', 'c']) t.add({ ev: 'state', node, log: [] })
+    t.elect('a', 'b', 1)
+    t.accept(t.append('a', 'b', 1, [0, 0], [1]))
+    t.add({ ev: 'state', node: 'a', log: [1], commitIndex: 1 })
+    expect(t.verdict()).toMatchObject(refused('the last state of b, in line 3'))
+  })
+})
+
+describe('nothing that could hide a finding is skipped in silence', () => {
+  function clearsVote(start: object, write: (votedFor: string | null) => object) {
+    const t = replicated(start)
+    for (const votedFor of ['a', null]) t.add({ ev: 'state', node: 'b', ...write(votedFor) })
+    return t.verdict()
+  }
+  const plain = (votedFor: string | null) => ({ currentTerm: 1, votedFor })
+
+  it.each<[string, object, (votedFor: string | null) => object]>([
+    ['Write "states": true', {}, plain],
+    ['Write "states": true', { state: true }, plain],
+    ['"vars.votedFor" is not read', { states: true }, (vote) => ({ vars: plain(vote) })],
+    ['"choice" is not read', { states: true }, (choice) => ({ currentTerm: 1, choice })],
+    ['the event "status"', { states: true }, (vote) => ({ ...plain(vote), ev: 'status' })],
+    [
+      'leaves out only votedFor',
+      { states: true },
+      (vote) => (vote ? plain(vote) : { currentTerm: 1 }),
+    ],
+  ])('%s', (text, start, write) => {
+    expect(clearsVote(start, write)).toMatchObject(refused(text))
+  })
+
+  it('reads "states": 1, "term" and a state whose role is a number', () => {
+    expect(clearsVote({ states: 1 }, (votedFor) => ({ term: 1, votedFor, role: 2 }))).toMatchObject(
+      {
+        finding: { rule: 'vote-changes', assumes: assumptions },
+        remarks: [{ text: expect.stringContaining('are not read: role') }],
+      },
+    )
+  })
+
+  it('a server answers a new request after its crash', () => {
+    const t = replicated()
+    t.add({ ev: 'crash', node: 'b' })
+    t.grant(t.stand('c', 'b', 1))
+    expect(t.verdict()).toMatchObject(refused('a boot line is missing'))
+  })
+})
+
+describe('the right server is blamed', () => {
+  /** The reply to an overtaken request is all that the leader has when it commits entry 4. */
+  function commitsOn(reply: object, start: object = {}) {
+    const t = replicated({ complete: true, ...start })
+    t.undelivered(t.accept(t.append('a', 'b', 1, [2, 1], [1, 1])))
+    t.accept(t.append('a', 'b', 1, [2, 1], [1]), reply)
+    t.append('a', 'b', 1, [4, 1], [], 4)
+    return t.verdict()
+  }
+
+  it.each([
+    [{ next_index: 5 }, { nextIndex: '<next_index>' }],
+    [{ progress: { upTo: 4 } }, { matchIndex: '<progress.upTo>' }],
+  ])('%j may explain a commit', (reply, draftMapping) => {
+    expect(commitsOn(reply)).toMatchObject({ ...refused('which is not read'), draftMapping })
+    const ignored = commitsOn(reply, { mapping: { matchIndex: null } })
+    expect(ignored.finding?.rule).toBe('commit-without-majority')
+  })
+
+  it.each([{ next_index: 4 }, { msg_id: 4 }, { sentAt: 900 }])('%j does not', (reply) => {
+    expect(commitsOn(reply).finding).toMatchObject({ rule: 'commit-without-majority', assumes: [] })
+  })
+
+  it("a leader gives its placeholder an entry's term", () => {
+    const t = new TraceBuilder({ compacts: false })
+    t.elect('a', 'b', 2, [1, 0])
+    t.accept(t.append('a', 'b', 2, [0, 0], [0, 2, 2]))
+    t.refuse(t.append('a', 'b', 2, [1, 2], [2, 2]))
+    expect(t.verdict()).toMatchObject({
+      finding: { rule: 'leader-rewrites', node: 'a' },
+      later: [],
+    })
+  })
+
+  it('a later leader takes prevLogTerm from the next entry', () => {
+    const t = replicated({ compacts: false })
+    t.elect('a', 'b', 2, [2, 1])
+    t.accept(t.append('a', 'b', 2, [2, 1], [2]))
+    t.elect('a', 'b', 3, [3, 2])
+    t.refuse(t.append('a', 'b', 3, [2, 2]))
+    expect(t.verdict()).toMatchObject({ finding: { rule: 'entry-differs', node: 'a' }, later: [] })
+  })
+})

@@ -1,0 +1,117 @@
+import { label } from './citations'
+import { termOf } from './delivery'
+import type { Doubt } from './doubt'
+import { type Knowledge, put } from './knowledge'
+import { isReply, type SendEvent, type TraceEvent } from './trace'
+
+/** Some servers begin in term 1, so their first election is in term 2. */
+const maxFirstTerm = 2
+/** Ids are taken for a counter if at least this share of them follow each other. */
+const minCountingShare = 1 / 3
+/** Fewer replies to one server may well all have been lost. */
+const manyReplies = 5
+
+export const vouchAdvice = 'write "complete": true in the start line'
+
+/** A message's id, with its line and its place among the run's events. */
+interface NumberedMessage {
+  readonly id: number
+  readonly line: number
+  readonly event: number
+}
+
+/** Looks for signs that lines of a run are missing, although no line that is left refers to them. */
+export class MissingLines {
+  private events = 0
+  private readonly numbered: NumberedMessage[] = []
+  private firstMessage: SendEvent | null = null
+  /** By the server that they were sent to. */
+  private readonly replies = new Map<string, { line: number; sent: number; received: number }>()
+
+  take(event: TraceEvent): void {
+    this.events++
+    if (event.ev !== 'send' && event.ev !== 'recv') return
+    const { line, sent } = event
+    if (event.ev === 'send') {
+      if (typeof event.id === 'number')
+        this.numbered.push({ id: event.id, line, event: this.events })
+      if ('term' in sent.message) this.firstMessage ??= event
+    }
+    if (!isReply(sent.message)) return
+    const counts =
+      this.replies.get(sent.dest) ?? put(this.replies, sent.dest, { line, sent: 0, received: 0 })
+    counts[event.ev === 'send' ? 'sent' : 'received']++
+  }
+
+  doubts(run: Knowledge): Doubt[] {
+    return [this.lateBeginning(run), this.jumpOfIds(), this.deafServer(run)]
+      .filter((sign) => sign !== null)
+      .map((sign) => ({ ...sign, undermines: 'no-missing-lines', allowsPass: true }))
+  }
+
+  private lateBeginning({ late, base }: Knowledge): Sign | null {
+    if (this.firstMessage === null || late) return null
+    const { line, id, sent } = this.firstMessage
+    const { message } = sent
+    const term = termOf(message) ?? 0
+    const index = message.kind === 'AppendEntries' ? message.prevLogIndex : 0
+    const hasLateIndex = index > Math.max(1, base)
+    const hasLateTerm = term > maxFirstTerm && base < 0
+    if (!hasLateIndex && !hasLateTerm) return null
+    const hasLateId = typeof id === 'number' && id > line
+    return {
+      text: `Line ${line}: the run begins in term ${term}${hasLateIndex ? `, after index ${index}` : ''}, so its first lines seem to be missing. Add them, or write "late": true in the start line.`,
+      unlessVouched: hasLateId ? undefined : 'no-missing-lines',
+      remark: 'late-beginning',
+    }
+  }
+
+  /** Ids may count the messages, count all events, or count nothing. Threads may write them slightly out of order. */
+  private jumpOfIds(): Sign | null {
+    const sorted = this.numbered.sort((a, b) => a.id - b.id)
+    const ofMessages = fitCounter(sorted, () => 1)
+    const ofEvents = fitCounter(sorted, (before, after) => after.event - before.event)
+    const { fits, jump } = ofEvents.fits > ofMessages.fits ? ofEvents : ofMessages
+    if (jump === null || fits < (sorted.length - 1) * minCountingShare) return null
+    const [before, after] = jump
+    return {
+      text: `Line ${after.line}: the ids jump from ${before.id} to ${after.id}, so messages seem to be missing. Record every message, heartbeats too. If none is missing, count the ids up by one, or write them like "m${after.id}".`,
+      from: before.line + 1,
+      remark: 'ids-jump',
+    }
+  }
+
+  private deafServer({ hasRecv, leaders }: Knowledge): Sign | null {
+    for (const { node } of hasRecv ? leaders.values() : []) {
+      const counts = this.replies.get(node)
+      if (counts === undefined || counts.received > 0 || counts.sent < manyReplies) continue
+      return {
+        text: `Line ${counts.line}: none of the ${counts.sent} replies to ${label(node)} has a recv line. Record them. If all were lost, ${vouchAdvice}.`,
+        from: counts.line,
+        unlessVouched: 'no-missing-lines',
+      }
+    }
+    return null
+  }
+}
+
+type Sign = Omit<Doubt, 'undermines'>
+
+/** How many ids rise by the expected step, and the first two between which they rise by more. */
+function fitCounter(
+  sorted: readonly NumberedMessage[],
+  expectedStep: (before: NumberedMessage, after: NumberedMessage) => number,
+): { fits: number; jump: readonly [NumberedMessage, NumberedMessage] | null } {
+  let fits = 0
+  let jump: readonly [NumberedMessage, NumberedMessage] | null = null
+  for (const [at, after] of sorted.entries()) {
+    const before = sorted[at - 1]
+    if (before === undefined) continue
+    const excess = after.id - before.id - expectedStep(before, after)
+    if (excess === 0) fits++
+    // If each server has a range of ids of its own, one range begins before the other ends.
+    const isJump = excess > 0 && after.event > before.event
+    if (isJump && before.line < (jump?.[0].line ?? Infinity)) jump = [before, after]
+  }
+  return { fits, jump }
+}
