@@ -44,6 +44,7 @@ const mistakeEdits: readonly (readonly [string, Stage, ...Edit[]])[] = [
 export const mistakes = mistakeEdits.map(([name, stage, ...edits]) => ({
   name,
   stage,
+  edits,
   code: edited(raftUpTo(stage), ...edits),
 }))
 
