@@ -72,7 +72,6 @@ export function disruptiveServers(before: World, after: World): readonly ServerI
   if (!isExposed) return []
   return running
     .filter(({ id, options }) => !isMember(configuration, id) && !options.preVote)
-    .filter((raft) => isVoter(currentConfiguration(raft), raft.id))
     .filter(({ id, currentTerm }) => currentTerm > (before.servers[id]?.disk.currentTerm ?? 0))
     .map(({ id }) => id)
 }

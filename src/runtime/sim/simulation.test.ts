@@ -18,6 +18,7 @@ describe('whatever goes wrong', () => {
     },
     { seed: 4792, why: 'a frozen leader takes in, once it thaws, who was gone by then' },
     { seed: 58_197_285, why: 'a removed server disrupts without Pre-Vote and stickiness' },
+    { seed: 71_011_202, why: 'it does so until it learns that its removal is committed' },
   ])('seed $seed, where the judge was wrong: $why', ({ seed }) => {
     expect(runSeed(seed, newCoverage()).finding).toBeNull()
   })
