@@ -35,7 +35,7 @@ function checkJump(
 ): void {
   const text = `${label(node)} applies index ${index} after index ${last.index}`
   const proof = [{ line: last.line, text: `${label(node)} applies index ${last.index}` }]
-  if (index < last.index && index <= (run.server(node).firstApplied ?? -1))
+  if (index < last.index && index === run.server(node).firstApplied)
     run.report.doubt('applies-again', {
       text: `${label(node)} applies its log from index ${index} again, as after a restart. Write a boot line when a server restarts. If it has not restarted, ${vouchAdvice}.`,
       undermines: 'no-missing-lines',

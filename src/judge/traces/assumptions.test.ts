@@ -102,6 +102,7 @@ describe('the file speaks against an assumption', () => {
     ['count in tens', (n) => n * 10],
     ['are exchanged', (n) => [1, 3, 2, 4, 5, 6][n - 1]],
     ['have a range for each side', (n) => (n % 2) * 1000 + Math.ceil(n / 2)],
+    ['have a range for each server', (n) => [101, 201, 102, 202, 103, 301][n - 1]],
     ['are texts', (n) => `m${jumping(n)}`],
   ])('ids that %s are no sign', (_, idOf) => {
     expect(judgeLines(renumbered(mismatch(), idOf))).toMatchObject({
@@ -114,6 +115,24 @@ describe('the file speaks against an assumption', () => {
     const lines = replicated({ complete: true }).lines.map((line, seq) => ({ ...line, seq }))
     expect(judgeLines(lines).result).toBe('nothing forbidden')
     expect(judgeLines(lines.toSpliced(4, 1))).toMatchObject(refused('seq goes from 3 to 5'))
+  })
+
+  it('a whole seq counts for more than ids that jump', () => {
+    const lines = renumbered(mismatch({ complete: true }), jumping)
+    expect(judgeLines(lines.map((line, seq) => ({ ...line, seq }))).result).toBe('forbidden')
+  })
+
+  it('a gap withdraws the repeats after it', () => {
+    const t = mismatch()
+    t.add({ ev: 'recv', id: 99 })
+    t.accept(t.append('a', 'c', 1, [2, 1]))
+    expect(t.verdict()).toMatchObject({ finding: { line: 12 }, later: [] })
+  })
+
+  it('applying 2 and then 1 is no restart', () => {
+    const t = replicated()
+    for (const index of [2, 1]) t.apply('b', index)
+    expect(t.verdict().finding?.rule).toBe('applies-out-of-order')
   })
 
   it('the run begins in term 7', () => {
@@ -190,6 +209,20 @@ describe('nothing that could hide a finding is skipped in silence', () => {
     )
   })
 
+  it('a state with only what has changed passes', () => {
+    const partial = (vote: string | null) => (vote ? plain(vote) : { currentTerm: 1, log: [1, 1] })
+    expect(clearsVote({ states: true }, partial).result).toBe('nothing forbidden')
+  })
+
+  it('a dying server may answer what it got before its crash', () => {
+    const t = replicated()
+    t.append('a', 'b', 1)
+    t.add({ ev: 'crash', node: 'b' })
+    t.append('a', 'b', 1)
+    t.send('b', 'a', { term: 1, success: true })
+    expect(t.verdict().result).toBe('nothing forbidden')
+  })
+
   it('a server answers a new request after its crash', () => {
     const t = replicated()
     t.add({ ev: 'crash', node: 'b' })
@@ -217,9 +250,15 @@ describe('the right server is blamed', () => {
     expect(ignored.finding?.rule).toBe('commit-without-majority')
   })
 
-  it.each([{ next_index: 4 }, { msg_id: 4 }, { sentAt: 900 }])('%j does not', (reply) => {
-    expect(commitsOn(reply).finding).toMatchObject({ rule: 'commit-without-majority', assumes: [] })
-  })
+  it.each([{ next_index: 4 }, { msg_id: 4 }, { Me: 4 }, { sentAt: 900 }])(
+    '%j does not',
+    (reply) => {
+      expect(commitsOn(reply).finding).toMatchObject({
+        rule: 'commit-without-majority',
+        assumes: [],
+      })
+    },
+  )
 
   it("a leader gives its placeholder an entry's term", () => {
     const t = new TraceBuilder({ compacts: false })

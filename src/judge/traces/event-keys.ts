@@ -59,6 +59,7 @@ export function readStart(json: JsonObject, line: number): RunSettings & { mappi
       (key !== 'preVote' && Object.hasOwn(spellings, key) && typeof value === 'string')
     if (isOfMapping) refuse(key, 'inside "mapping"')
   }
+  const vouches = readVouches(json) ?? refuse('vouches', `a list of ${assumptions.join(', ')}`)
   const listed = json.nodes ?? []
   const names: readonly unknown[] = Array.isArray(listed) ? listed : [null]
   return {
@@ -68,7 +69,8 @@ export function readStart(json: JsonObject, line: number): RunSettings & { mappi
     membersChange,
     compacts: flag('compacts', true),
     states: json.states == null ? null : flagOf(json.states),
-    vouches: readVouches(json) ?? refuse('vouches', `a list of ${assumptions.join(', ')}`),
+    vouches,
+    seq: vouches.length > 0 ? integer(json.seq) : null,
     complete: json.states === true && json.complete === true,
     mapping: json.mapping ?? {},
   }

@@ -3,12 +3,13 @@ import type { Doubt } from './doubt'
 import { stateRules } from './rule-names'
 import type { Finding, RuleName, Verdict } from './verdict'
 
-/** The findings of one run that have the same rule and the same needs. Only the first is kept whole. */
+/** The findings that have the same rule and the same needs. Only the first is kept whole. */
 interface Group {
   readonly first: Finding
   /** Also those that the recorder has vouched for, since the file may speak against them all the same. */
   readonly needs: readonly Assumption[]
-  repeats: { readonly line: number; count: number } | null
+  /** The lines of the others, rising. */
+  readonly repeats: number[]
 }
 
 /** Collects the findings of a trace, withdraws those that a doubt undermines, and chooses the one for the verdict. */
@@ -16,20 +17,18 @@ export class Findings {
   /** In the order of their first lines. */
   private readonly groups = new Map<string, Group>()
 
-  add(finding: Finding, needs: readonly Assumption[], runLine: number): void {
-    const key = [runLine, finding.rule, ...needs].join()
+  add(finding: Finding, needs: readonly Assumption[]): void {
+    const key = [finding.rule, needs.join(), finding.assumes.join()].join(';')
     const group = this.groups.get(key)
-    if (group === undefined) this.groups.set(key, { first: finding, needs, repeats: null })
-    else {
-      group.repeats ??= { line: finding.line, count: 0 }
-      group.repeats.count++
-    }
+    if (group === undefined) this.groups.set(key, { first: finding, needs, repeats: [] })
+    else group.repeats.push(finding.line)
   }
 
   /** Whether a finding would be left if these doubts were weighed now. */
   survives(doubts: readonly Doubt[]): boolean {
     return [...this.groups.values()].some(
-      (group) => !doubts.some((each) => undermines(each, group)),
+      (group) =>
+        !doubts.some((each) => undermines(each, group) && group.first.line >= (each.from ?? 0)),
     )
   }
 
@@ -38,15 +37,19 @@ export class Findings {
    * Returns the doubts that have withdrawn a finding before the first one that stands.
    */
   weigh(doubts: readonly Doubt[], from: number): ReadonlySet<Doubt> {
-    const decisive = new Set<Doubt>()
-    let isOneStanding = false
-    for (const [key, group] of doubts.length === 0 ? [] : this.groups) {
-      const against = doubts.filter((each) => group.first.line >= from && undermines(each, group))
-      if (against.length === 0) isOneStanding = true
-      else this.groups.delete(key)
-      if (!isOneStanding) for (const doubt of against) decisive.add(doubt)
-    }
-    return decisive
+    const withdrawn: { doubt: Doubt; line: number }[] = []
+    for (const [key, group] of this.groups)
+      for (const doubt of doubts.filter((each) => undermines(each, group))) {
+        const firstInDoubt = Math.max(from, doubt.from ?? 0)
+        const { first, repeats } = group
+        repeats.length = repeats.findLastIndex((line) => line < firstInDoubt) + 1
+        if (first.line < firstInDoubt) continue
+        this.groups.delete(key)
+        withdrawn.push({ doubt, line: first.line })
+      }
+    const [standing] = this.groups.values()
+    const decisive = withdrawn.filter(({ line }) => line < (standing?.first.line ?? Infinity))
+    return new Set(decisive.map(({ doubt }) => doubt))
   }
 
   choose(): Pick<Verdict, 'finding' | 'earlier' | 'later'> {
@@ -61,7 +64,8 @@ export class Findings {
     for (const group of groups) {
       const { rule, line } = group.first
       if (line !== first?.line && line !== finding?.line) countLater(rule, line, 1)
-      if (group.repeats !== null) countLater(rule, group.repeats.line, group.repeats.count)
+      const [next] = group.repeats
+      if (next !== undefined) countLater(rule, next, group.repeats.length)
     }
     return {
       finding,
@@ -71,8 +75,7 @@ export class Findings {
   }
 }
 
-function undermines({ undermines: target, from = 0 }: Doubt, { first, needs }: Group): boolean {
-  if (first.line < from) return false
+function undermines({ undermines: target }: Doubt, { first, needs }: Group): boolean {
   if (typeof target === 'string') return target === 'all' || needs.includes(target)
   // The state rules compare states with everything that the messages show. So a doubt about any rule reaches them too.
   const isAboutState = stateRules.some((rule) => rule === first.rule)

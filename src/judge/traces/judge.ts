@@ -250,7 +250,7 @@ export class TraceJudge {
       .sort((a, b) => a.line - b.line)
     const assumes = needs.filter((each) => !run.vouches.includes(each))
     const finding = { rule, line, node, index, text: printable(text), proof: cited, assumes }
-    this.findings.add(finding, needs, this.runLine)
+    this.findings.add(finding, needs)
   }
 
   /** False if a missing line could show that the entries count otherwise, or that one near `index` is a placeholder. */

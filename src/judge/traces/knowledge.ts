@@ -114,6 +114,8 @@ export class ServerFacts {
   readonly name: string
   status: 'unknown' | 'up' | 'down' = 'unknown'
   crashLine = 0
+  /** How many requests it may still answer while it dies. */
+  openAtCrash = 0
   /** The highest terms that it has sent, had sent before its last crash, and has received. */
   highestSent: TermAt | null = null
   highestBeforeCrash: TermAt | null = null
@@ -195,6 +197,8 @@ export class Knowledge {
   hasGap = false
   hasRecv = false
   hasSnapshots = false
+  /** Also if they are not read. */
+  hasStateLines = false
   /** A message from before the beginning was delivered. */
   hasUnknownDelivery = false
   /** The lowest index that was named without a term: the one before the first entry. */

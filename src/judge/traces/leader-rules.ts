@@ -137,8 +137,8 @@ function positionsIn(
 /** Returns false if the leader has named another term for that index before. */
 function addToLog(run: Knowledge, leader: Leader, position: Sighting): boolean {
   const isEntry = run.isEntry(position)
-  // Followers may ignore the term at index 0, so leaders may write anything there.
-  if (!isEntry && position.index < 1) return true
+  // Followers may ignore the term at index 0 and under `base`, so leaders may write anything there.
+  if (!isEntry && position.index <= Math.max(0, run.base)) return true
   const earlier = leader.log.get(position.index) ?? leader.placeholders.get(position.index)
   if (earlier === undefined) {
     checkLimit('entries', ++run.sightings, position.line)

@@ -16,12 +16,15 @@ export const vouchAdvice = 'write "complete": true in the start line'
 /** A message's id, with its line and its place among the run's events. */
 interface NumberedMessage {
   readonly id: number
+  readonly sender: string
   readonly line: number
   readonly event: number
 }
 
 /** Looks for signs that lines of a run are missing, although no line that is left refers to them. */
 export class MissingLines {
+  /** The reader then checks each event's number, which says more than any of these signs. */
+  private hasSeq = false
   private events = 0
   private readonly numbered: NumberedMessage[] = []
   private firstMessage: SendEvent | null = null
@@ -29,12 +32,15 @@ export class MissingLines {
   private readonly replies = new Map<string, { line: number; sent: number; received: number }>()
 
   take(event: TraceEvent): void {
+    if (event.ev === 'start')
+      this.hasSeq = event.seq !== null && event.vouches.includes('no-missing-lines')
+    if (this.hasSeq) return
     this.events++
     if (event.ev !== 'send' && event.ev !== 'recv') return
     const { line, sent } = event
     if (event.ev === 'send') {
       if (typeof event.id === 'number')
-        this.numbered.push({ id: event.id, line, event: this.events })
+        this.numbered.push({ id: event.id, sender: sent.src, line, event: this.events })
       if ('term' in sent.message) this.firstMessage ??= event
     }
     if (!isReply(sent.message)) return
@@ -60,7 +66,7 @@ export class MissingLines {
     if (!hasLateIndex && !hasLateTerm) return null
     const hasLateId = typeof id === 'number' && id > line
     return {
-      text: `Line ${line}: the run begins in term ${term}${hasLateIndex ? `, after index ${index}` : ''}, so its first lines seem to be missing. Add them, or write "late": true in the start line.`,
+      text: `Line ${line}: the run begins in term ${term}${hasLateIndex ? `, after index ${index}` : ''}, so its first lines seem to be missing. Add them, or write "late": true in the start line. If none is missing, ${hasLateId ? 'count the ids from 1, and ' : ''}${vouchAdvice}.`,
       unlessVouched: hasLateId ? undefined : 'no-missing-lines',
       remark: 'late-beginning',
     }
@@ -102,6 +108,9 @@ function fitCounter(
   sorted: readonly NumberedMessage[],
   expectedStep: (before: NumberedMessage, after: NumberedMessage) => number,
 ): { fits: number; jump: readonly [NumberedMessage, NumberedMessage] | null } {
+  // If each server has a range of ids of its own, the step from one range to the next is no jump.
+  const senderChanges = sorted.filter(({ sender }, at) => sender !== sorted[at - 1]?.sender)
+  const hasRanges = new Set(senderChanges.map(({ sender }) => sender)).size === senderChanges.length
   let fits = 0
   let jump: readonly [NumberedMessage, NumberedMessage] | null = null
   for (const [at, after] of sorted.entries()) {
@@ -109,8 +118,8 @@ function fitCounter(
     if (before === undefined) continue
     const excess = after.id - before.id - expectedStep(before, after)
     if (excess === 0) fits++
-    // If each server has a range of ids of its own, one range begins before the other ends.
-    const isJump = excess > 0 && after.event > before.event
+    const isNextRange = hasRanges && after.sender !== before.sender
+    const isJump = excess > 0 && after.event > before.event && !isNextRange
     if (isJump && before.line < (jump?.[0].line ?? Infinity)) jump = [before, after]
   }
   return { fits, jump }

@@ -44,6 +44,7 @@ export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): vo
     case 'gap':
       return run.report.gap(event.reason)
     case 'other':
+      run.hasStateLines ||= event.json.ev === 'state'
       // The reader passes on a recv as `other` if its message was sent before the trace began.
       if (event.json.ev === 'recv') {
         run.hasRecv = true
@@ -103,7 +104,8 @@ function skipWhileDown(run: Knowledge, server: ServerFacts, { sent, request }: S
   const { message } = sent
   const { crashLine } = server
   run.counts.whileDown++
-  const asked = request ?? server.lastDelivered
+  if (isReply(message)) server.openAtCrash--
+  const asked = request ?? (server.openAtCrash < 0 ? server.lastDelivered : null)
   const answers = isReply(message) && asked !== null && asked.line > crashLine
   const isElected =
     isFromLeader(message) &&
@@ -177,8 +179,9 @@ function crash(server: ServerFacts, line: number): void {
   forgetUnsaved(server)
   server.highestBeforeCrash = server.highestSent
   server.lastApplied = null
-  for (const channel of [...server.channels.vote.values(), ...server.channels.log.values()])
-    Object.assign(channel, { open: 0, only: null })
+  const channels = [...server.channels.vote.values(), ...server.channels.log.values()]
+  server.openAtCrash = channels.reduce((sum, { open }) => sum + open, 0)
+  for (const channel of channels) Object.assign(channel, { open: 0, only: null })
 }
 
 function boot(run: Knowledge, server: ServerFacts, line: number): void {

@@ -196,7 +196,7 @@ export class TraceReader {
       ...newRun(),
       late,
       hasStates: settings.states === true,
-      lastSeq: settings.vouches.length > 0 ? integer(json.seq) : null,
+      lastSeq: settings.seq,
       hasFixedMembers: nodes.length > 0 && !membersChange,
     }
     for (const node of nodes) this.addServer(node)

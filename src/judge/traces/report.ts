@@ -64,7 +64,7 @@ export function verdictJson({ result, finding, ...rest }: Verdict): object {
   return { result, ...finding, proof, evidence: finding.proof, ...rule, ...rest }
 }
 
-export const earlierTitle = 'An earlier finding, which may be the cause'
+export const earlierTitle = 'An earlier finding'
 
 /** What to do about the assumptions of a finding. */
 export const assumptionAdvice =

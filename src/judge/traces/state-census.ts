@@ -32,6 +32,14 @@ const variables = {
   role: { rules: ['match-unproven'], hint: null },
 } satisfies Partial<Record<keyof StateChange, { rules: RuleName[]; hint: RegExp | null }>>
 
+type Variable = keyof typeof variables
+
+function mayHold({ key, path, value }: Leaf, name: Variable): boolean {
+  if (name === 'log' && !Array.isArray(value)) return false
+  // The leaves of matchIndex have the servers' names.
+  return variables[name].hint?.test(name === 'matchIndex' ? normalize(path) : key) ?? false
+}
+
 const maxUnread = 24
 
 /** Follows what the `state` lines of a run show, so that none of them is skipped in silence. */
@@ -82,24 +90,25 @@ export class StateCensus {
     if (!hasStates) return []
     if (this.firstLine === null)
       return [{ rules: stateRules, reason: 'the trace has no state lines' }]
-    return this.absent().map(([name, { rules }]) => ({
-      rules,
+    return this.absent().map((name) => ({
+      rules: variables[name].rules,
       reason: `${name} was read from no state line`,
     }))
   }
 
-  private absent() {
-    return Object.entries(variables).filter(([name]) => !this.read.has(name))
+  private absent(): Variable[] {
+    return (Object.keys(variables) as Variable[]).filter((name) => !this.read.has(name))
   }
 
   private doubtUnread(): Doubt[] {
     const unread = [...this.unread.values()]
     const [first] = unread
     if (first === undefined) return []
-    const doubts = this.absent().flatMap(([name, { hint }]): Doubt | [] => {
+    const doubts = this.absent().flatMap((name): Doubt | [] => {
       const suspect = unread.find(
-        ({ key, namesServer }) =>
-          hint?.test(key) || (name === 'votedFor' && namesServer && !key.includes('leader')),
+        (leaf) =>
+          mayHold(leaf, name) ||
+          (name === 'votedFor' && leaf.namesServer && !leaf.key.includes('leader')),
       )
       if (suspect === undefined) return []
       const text = `Line ${suspect.line}: no state line has ${name}, and "${printable(suspect.path, 60)}" is not read. If it means "${name}", call it that, beside "node". If not, remove it.`
@@ -116,8 +125,8 @@ export class StateCensus {
     const name = printable(nameOf(json.ev) ?? '', 60)
     const isState = normalize(name) === 'state'
     if (!isState && !run.hasStates) return
-    const hints = [variables.votedFor.hint, variables.log.hint, variables.matchIndex.hint]
-    if (leavesOf(json).some(({ path }) => hints.some((hint) => hint.test(normalize(path)))))
+    const telling = ['votedFor', 'log', 'matchIndex'] as const
+    if (leavesOf(json).some((leaf) => telling.some((name) => mayHold(leaf, name))))
       this.skipped = { line, name }
     else if (isState)
       run.report.remark(
@@ -132,7 +141,8 @@ export class StateCensus {
     this.lastChanges.set(node, change)
     this.writesEmptyVote ||= change.votedFor === null
     if (last?.votedFor == null || 'votedFor' in change || change.currentTerm === undefined) return
-    const repeatsTheRest = Object.keys(last).every((key) => key === 'votedFor' || key in change)
+    const rest = Object.keys(last).filter((key) => key !== 'votedFor')
+    const repeatsTheRest = rest.join() === Object.keys(change).join()
     if (!repeatsTheRest || this.leftOutVote?.allowsPass === false) return
     const isNewTerm = change.currentTerm !== last.currentTerm
     if (isNewTerm && this.leftOutVote !== null) return

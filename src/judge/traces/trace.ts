@@ -77,6 +77,8 @@ export interface RunSettings {
   readonly states: boolean | null
   /** What the recorder guarantees. */
   readonly vouches: readonly Assumption[]
+  /** The number of the start line, if the recorder vouches and numbers its events. */
+  readonly seq: number | null
   /** A simulator wrote every event, so a missing reply was not sent or not delivered. */
   readonly complete: boolean
 }

@@ -25,7 +25,7 @@ export function findUnreadAck(
   let best: UnreadAck | null = null
   for (const { key, path, value } of leavesOf(body)) {
     const number = integer(value)
-    if (number === null || isRoutingKey(key) || key.endsWith('term')) continue
+    if (number === null || isRoutingKey(key) || /term$|^(me|round|seq)$/.test(key)) continue
     const isNext = key.includes('next') || number > delivered
     const index = isNext ? number - 1 : number
     if (index > delivered || index <= (best ?? known).index) continue
