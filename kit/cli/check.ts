@@ -105,12 +105,13 @@ async function historiesIn(input: Input, initial: string | undefined): Promise<C
 
 /** Null if the input is a run. */
 export function historyIn(
-  { text, kind, progress }: Input,
+  { text, kind, path, progress }: Input,
   initial: string | undefined,
 ): History | null {
   if (kind !== 'run')
     return readHistory(text, {
       initial,
+      path,
       onProgress(done) {
         if (isHeapFull()) throw tooLarge()
         progress('reading', done)

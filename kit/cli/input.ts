@@ -1,4 +1,5 @@
-import { createReadStream } from 'node:fs'
+import { createReadStream, existsSync, readdirSync, statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 
 import { fragmentIn, isAddress } from '../../src/route'
 import { decodeStream, withoutFence } from '../../src/runtime/adapters/decode-text'
@@ -17,6 +18,8 @@ import { print, printError, printJson, startProgress } from './output'
 export interface Input {
   /** What messages call it. */
   readonly name: string
+  /** The absolute path of the file that was read. Empty for a link or standard input. */
+  readonly path: string
   /** The decoded text. Of a link, it is the scenario in it, or else the fragment. */
   readonly text: string
   readonly kind: InputKind
@@ -42,13 +45,45 @@ export function reportEach(
   format: Format & { readonly reads: readonly InputKind[] },
   examine: (input: Input) => Promise<Report>,
 ): Promise<number> {
-  return reportEachFile(files, format, async (file, input) => {
-    const text = await readInput(file)
+  return reportEachFile(files, format, async (file, input, rename) => {
+    const isOnDisk = file !== '-' && existsSync(file)
+    const isRunFolder = isOnDisk && format.reads.includes('history') && statSync(file).isDirectory()
+    const source = isRunFolder ? historyInFolder(file) : file
+    // The report cites lines, so the user must know of which file.
+    if (isRunFolder) rename(source)
+    const text = await readInput(source)
     const kind = kindOfInput(text)
     const refusal = wrongInput(kind, format.reads)
     if (refusal !== null) throw new Error(refusal)
-    return examine({ ...input, text, kind })
+    const report = await examine({ ...input, path: isOnDisk ? resolve(source) : '', text, kind })
+    if (!isRunFolder || report.lines.length === 0) return report
+    return { ...report, lines: [...report.lines, `The history is ${printable(source, Infinity)}.`] }
   })
+}
+
+/** What Jepsen, Maelstrom and `test` leave in a run's folder, the most exact first. */
+const historyNames = ['history.edn', 'history.json', 'history.jsonl', 'history.txt', 'jepsen.log']
+
+function historyInFolder(folder: string): string {
+  const history = findHistory(folder)
+  if (history !== undefined) return history
+  const run = readdirSync(folder)
+    .sort()
+    .map((name) => join(folder, name))
+    .findLast((path) => findHistory(path) !== undefined)
+  throw new Error(
+    run === undefined
+      ? `This folder has none of ${historyNames.join(', ')}. Name a file, or the folder of one run.`
+      : `This folder holds runs. Name one of them, such as ${run}.`,
+  )
+}
+
+/** A run that was interrupted may leave an empty history beside its log. */
+function findHistory(folder: string): string | undefined {
+  const paths = historyNames
+    .flatMap((name) => [join(folder, name), join(folder, `${name}.gz`)])
+    .filter((path) => existsSync(path))
+  return paths.find((path) => statSync(path).size > 0) ?? paths[0]
 }
 
 interface Format {
@@ -57,11 +92,15 @@ interface Format {
   readonly indent?: number
 }
 
-/** Like `reportEach`, for a command that reads its files itself. */
+/** Like `reportEach`, for a command that reads its files itself. `rename` changes what the output calls the input. */
 export async function reportEachFile(
   files: readonly string[],
   format: Format,
-  examine: (file: string, input: Pick<Input, 'name' | 'progress'>) => Promise<Report>,
+  examine: (
+    file: string,
+    input: Pick<Input, 'name' | 'progress'>,
+    rename: (name: string) => void,
+  ) => Promise<Report>,
 ): Promise<number> {
   if (files.filter((file) => file === '-').length > 1)
     throw new Error('Standard input (-) can be read only once.')
@@ -69,11 +108,11 @@ export async function reportEachFile(
   const results: object[] = []
   let exitCode = 0
   for (const file of files) {
-    const name = nameOf(file)
+    let name = nameOf(file)
     const progress = (activity: string, done: number) =>
       showProgress(`${name}: ${activity}, ${Math.floor(done * 100)}%`)
     try {
-      const report = await examine(file, { name, progress })
+      const report = await examine(file, { name, progress }, (other) => (name = other))
       exitCode = Math.max(exitCode, report.exitCode)
       results.push({ file: name, ...report.json })
       if (format.json) continue

@@ -11,6 +11,9 @@ export class Keyword {
 /** Stands for every form that a history can't use: a symbol, character, ratio, set, or printed Java object. */
 const unused = Symbol('unused')
 
+/** The keys and values of the maps whose keys are not all keywords. An object can't tell 1, "1" and :1 apart. */
+const mapItems = new WeakMap<object, readonly unknown[]>()
+
 export const maxDepth = 200
 export const maxFormLength = 1_000_000
 const closers: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')' }
@@ -134,6 +137,7 @@ export class EdnReader {
       const name = typeof text === 'string' ? text : `key ${i / 2}`
       if (isOperation && name in map) this.refuse(`This operation has :${name} twice.`)
       map[name] = items[i + 1]
+      if (!(key instanceof Keyword)) mapItems.set(map, items)
     }
     return map
   }
@@ -156,4 +160,36 @@ export class EdnReader {
   private refuse(problem: string): never {
     throw new CannotJudge(this.line, problem)
   }
+}
+
+export const isCollection = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !(value instanceof Keyword)
+
+/** The entries of an EDN map or a JSON object, with their keys as they were written. */
+export function entriesOf(map: object): (readonly [key: unknown, value: unknown])[] {
+  const items = mapItems.get(map)
+  if (items !== undefined)
+    return items.flatMap((key, i) => (i % 2 === 0 ? [[key, items[i + 1]] as const] : []))
+  const isEdn = Object.getPrototypeOf(map) === null
+  return Object.entries(map).map(([name, value]) => [isEdn ? new Keyword(name) : name, value])
+}
+
+/** EDN with sorted maps, so that equal values have equal texts. Null if a part of the value was not kept. */
+export function printEdn(value: unknown): string | null {
+  if (value === null) return 'nil'
+  if (value instanceof Keyword) return `:${value.name}`
+  if (typeof value === 'string') return JSON.stringify(value)
+  if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean')
+    return String(value)
+  if (!isCollection(value)) return null
+  if (Array.isArray(value)) {
+    const items = value.map(printEdn)
+    return items.includes(null) ? null : `[${items.join(' ')}]`
+  }
+  const entries = entriesOf(value).map((entry) => entry.map(printEdn))
+  if (entries.flat().includes(null)) return null
+  return `{${entries
+    .map((entry) => entry.join(' '))
+    .sort()
+    .join(', ')}}`
 }

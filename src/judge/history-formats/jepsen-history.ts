@@ -1,9 +1,10 @@
 import { isValue, type Operation } from '../../core/kv/operation'
 import { CannotJudge, refuseNearMiss } from '../../core/lib/cannot-judge'
+import { parseJson } from '../../core/lib/json'
 import { brief } from '../../core/lib/near-word'
 import { emptyMap } from '../../core/lib/persistent-map'
 import type { History, HistoryOperation, Observation } from '../linearizability/history'
-import { EdnReader, Keyword } from './edn'
+import { EdnReader, isCollection, printEdn } from './edn'
 import { createRowOrder } from './row-order'
 import { nameOf, refuse, type Row } from './rows'
 import { createUnreadFields, jepsenFields } from './unread-fields'
@@ -23,7 +24,7 @@ interface Call {
  */
 export function readJepsenHistory(
   rows: Iterable<Row>,
-  initial: string | undefined,
+  { initial, isPaired }: { readonly initial: string | undefined; readonly isPaired: boolean },
   notes: string[],
   checkCount?: (operations: number) => void,
 ): History {
@@ -44,7 +45,7 @@ export function readJepsenHistory(
     const type = nameIn(row, 'type')
     const f = nameIn(row, 'f')
     const call = calls.get(client)
-    workload ??= workloadOf(row)
+    workload ??= workloadOf(row, isPaired)
     const at = order.add(row, client)
     if (type === 'invoke') {
       if (call !== undefined)
@@ -83,7 +84,7 @@ export function readJepsenHistory(
     notes,
   }
   unread.end(history, notes)
-  return history
+  return order.confirm(history)
 }
 
 /** `number` counts the rows. It is needed only if several are on one line. */
@@ -99,18 +100,23 @@ const isAnswerOfClient = ({ fields }: Row): boolean =>
 function firstValue(typed: string | undefined, workload: Workload | null): string | null {
   if (workload === 'texts') return typed?.replace(/^"(.*)"$/s, '$1') ?? ''
   if (typed === undefined) return null
-  if (/^[[({]/.test(typed))
-    throw new CannotJudge(null, 'The first value is a number, string, keyword or nil.')
+  if (/^[[({]/.test(typed)) return firstCollection(typed)
   const isEdn = /^(-?\d+(\.\d+)?|nil|null|true|false|:[\w-]+|"[^"\\]*")$/.test(typed)
   return textOf({ line: 1 }, isEdn ? new EdnReader(typed).read() : typed, 'register')
 }
 
-function workloadOf(row: Row): Workload {
-  const { key, value } = row.fields
-  if (key !== undefined)
+function firstCollection(typed: string): string | null {
+  try {
+    return textOf({ line: 1 }, parseJson(typed) ?? new EdnReader(typed).read(), 'register')
+  } catch {
+    throw new CannotJudge(null, "The first value can't be read. Write it as in the file.")
+  }
+}
+
+function workloadOf(row: Row, isPaired: boolean): Workload {
+  if (row.fields.key !== undefined)
     return ['get', 'put', 'append'].includes(nameIn(row, 'f')) ? 'texts' : 'keys'
-  const isPair = Array.isArray(value) && (nameIn(row, 'f') !== 'cas' || Array.isArray(value[1]))
-  return isPair ? 'pairs' : 'register'
+  return isPaired ? 'pairs' : 'register'
 }
 
 function operationOf(row: Row, workload: Workload): Operation {
@@ -153,6 +159,8 @@ function keyAndValue(row: Row, workload: Workload): readonly [string, unknown] {
     refuse(row.line, 'This operation has a key field, but the first has none. Give one to all.')
   if (workload === 'register') return ['register', value]
   const pair = workload === 'pairs' ? pairIn(row, value, '[key value]') : [key, value]
+  if (isCollection(pair[0]))
+    refuse(row.line, 'This key is a map or list. Is this another workload?')
   return [textOf(row, pair[0], workload) ?? refuse(row.line, 'The key is missing.'), pair[1]]
 }
 
@@ -165,12 +173,10 @@ function pairIn({ line }: Row, value: unknown, shape: string): readonly unknown[
 /** In a register, 1, "1" and :1 are three values. */
 function textOf({ line }: Pick<Row, 'line'>, value: unknown, workload: Workload): string | null {
   if (value === null || value === undefined) return null
-  if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean')
-    return String(value)
-  if (value instanceof Keyword) return `:${value.name}`
-  if (typeof value !== 'string')
-    refuse(line, 'A key or value is a number, string, keyword or nil. Is this another workload?')
-  const text = workload === 'texts' ? value : `"${value}"`
+  const quote = workload === 'texts' ? '' : '"'
+  const text = typeof value === 'string' ? quote + value + quote : printEdn(value)
+  if (text === null || (workload === 'texts' && isCollection(value)))
+    refuse(line, "A key or value of this kind can't be compared. Is this another workload?")
   return isValue(text) ? text : refuse(line, 'A value has 64 KiB at most.')
 }
 

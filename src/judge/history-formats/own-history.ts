@@ -92,7 +92,8 @@ export function readOwnHistory(rows: Iterable<Row>, initial: string | undefined)
       : initial.replace(/^"(.*)"$/s, '$1')
   const notes =
     unread.size > 0 ? [`Fields that were not read: ${[...unread].map(brief).join(', ')}.`] : []
-  return { initial: emptyMap(), operations, assumed, notes }
+  // The times give the order, but nothing shows that an operation was left out.
+  return { initial: emptyMap(), operations, assumed, notes, assumes: ['no-missing-lines'] }
 }
 
 function refuseIssue(issue: v.BaseIssue<unknown>, line: number, number: number): never {

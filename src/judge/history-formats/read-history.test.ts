@@ -29,6 +29,12 @@ const writers: Readonly<Record<string, (lines: readonly Line[]) => string>> = {
   JSON: (lines) => JSON.stringify(lines.map(object), null, 2),
   'JSON lines': (lines) => lines.map((line) => JSON.stringify(object(line))).join('\n'),
   text: (lines) => `:nemesis\t:info\t:start\t"cut {"\n${lines.map(row).join('\r\n')}`,
+  'JSON with client for process': (lines) =>
+    JSON.stringify(lines.map(object)).replaceAll('"process"', '"client"'),
+  'text with times in brackets': (lines) =>
+    lines.map((line, i) => `[${i}] ${row(line)}`).join('\n'),
+  'a log with times in brackets': (lines) =>
+    lines.map((line, i) => `INFO  jepsen.util - [ ${i} ] ${row(line)}`).join('\n'),
   'a log': (lines) => lines.map((line) => `INFO  jepsen.util - ${row(line)}`).join('\n'),
 }
 

@@ -2,7 +2,9 @@ import { CannotJudge, meantField } from '../../core/lib/cannot-judge'
 import { kindOfInput, wrongInput } from '../input-kind'
 import { emptyMap } from '../../core/lib/persistent-map'
 import type { History } from '../linearizability/history'
+import { checkCollections, hasPairs } from './collections'
 import { readJepsenHistory } from './jepsen-history'
+import { MissingLines } from './missing-lines'
 import { readOwnHistory } from './own-history'
 import { hasForms, refuse, type Row, rowsInForms } from './rows'
 import { notAHistory, rowsInText } from './text-rows'
@@ -21,6 +23,8 @@ export function checkHistorySize(size: number): void {
 interface Options {
   /** The first value of every key, as the user typed it. */
   readonly initial?: string | undefined
+  /** The file's path, if it is known. */
+  readonly path?: string
   readonly onProgress?: (done: number) => void
   /** Is told how many operations of a Jepsen history are in memory, and may throw. Our own format's rows are too long for that to matter. */
   readonly checkCount?: (operations: number) => void
@@ -32,7 +36,7 @@ interface Options {
  */
 export function readHistory(
   content: string,
-  { initial, onProgress, checkCount }: Options = {},
+  { initial, path = '', onProgress, checkCount }: Options = {},
 ): History {
   checkHistorySize(content.length)
   const refusal = wrongInput(kindOfInput(content), ['history'])
@@ -43,9 +47,10 @@ export function readHistory(
   )
   const notes: string[] = []
 
-  function* rows(skipped: string[]): Generator<Row, undefined> {
+  function* rows(skipped: string[], missing?: MissingLines): Generator<Row, undefined> {
     for (const row of hasForms(text) ? rowsInForms(text) : rowsInText(text, skipped)) {
       onProgress?.(row.done)
+      missing?.add(row)
       yield row
     }
   }
@@ -59,10 +64,16 @@ export function readHistory(
   const isOwn =
     has('invokedAt') || (has('client', 'operation', 'response') && !has('process', 'f', 'type'))
   if (isOwn) return readOwnHistory(rows(notes), initial)
-  if (has('process', 'f') || (has('type') && has('value')))
-    return readJepsenHistory(rows(notes), initial, notes, checkCount)
-  return refuse(first.line, notAHistory)
+  if (!has('process', 'f') && !(has('type') && has('value'))) refuse(first.line, notAHistory)
+  const isPaired = hasPairs(rows([]))
+  const missing = new MissingLines()
+  const history = readJepsenHistory(rows(notes, missing), { initial, isPaired }, notes, checkCount)
+  checkCollections(history, rows([]), isPaired)
+  return missing.end(history, pathOfOneKey.test(path))
 }
+
+/** Jepsen saves each key's rows here, with the `:index` that they have in the whole history. */
+const pathOfOneKey = /(^|[\\/])independent[\\/][^\\/]+[\\/]history\.[\w.]+$/
 
 const sliceLength = 2 ** 16
 

@@ -1,15 +1,11 @@
 import { meantField } from '../../core/lib/cannot-judge'
-import { refuse, type Row } from './rows'
+import type { History } from '../linearizability/history'
+import { checkLinearizability } from '../linearizability/linearizability'
+import { isIllegalInAnyOrder, JoinedFiles } from './joined-files'
+import { indexOf, nameOf, refuse, type Row } from './rows'
 
 type Time = number | bigint
-
-/** Follows the times of a Jepsen history's rows, to see whether the order of the file is that of the run. */
-export interface RowOrder {
-  /** Takes the next row of a client. Returns its position, from 1. */
-  add(row: Row, client: string): number
-  /** Null if the order of the file counts. Otherwise the true position of each position. Throws if neither is known. */
-  end(notes: string[]): ((position: number) => number) | null
-}
+type Reordering = (position: number) => number
 
 /** The first line of each kind that casts doubt on the order. */
 interface FirstLines {
@@ -17,80 +13,195 @@ interface FirstLines {
   back?: number
   /** The time is before one that came no later than the same client's last row. */
   conflict?: number
+  /** A call has the time of another client's answer above it. */
+  tie?: number
   /** The `:index` does not grow. */
   index?: number
   untimed?: number
+  unnumbered?: number
 }
 
 export const timeNames = { time: ['t', 'ts', 'timestamp', 'at', 'time_ns', 'time_ms', 'nanos'] }
 
+export const createRowOrder = (): RowOrder => new RowOrder()
+
 /**
- * Jepsen takes the time just before it appends a row, so a row may be a little late, but never by more than the next
- * row of its process. Files of different clients that were joined are ordered by their times.
+ * Finds the order of a Jepsen history's rows. In a log, and where `:index` grows, it is that of the lines, because a
+ * clock can step back. Otherwise files of different clients that were joined are ordered by their times. Jepsen takes
+ * the time just before it appends a row, so a row may be a little late, but never by more than the next row of its process.
  */
-export function createRowOrder(): RowOrder {
-  const times: (Time | null)[] = []
+class RowOrder {
+  private readonly times: Time[] = []
+  private readonly indexes: number[] = []
   /** Of each client's last row: its part of the file, and the latest time up to it. */
-  const clients = new Map<string, { part: number; latest: Time }>()
-  let timeField: string | undefined
-  let latest: Time = -Infinity
-  let previous: Time = -Infinity
-  let previousIndex = -Infinity
+  private readonly clients = new Map<string, { part: number; latest: Time }>()
+  private readonly first: FirstLines = {}
+  private readonly files = new JoinedFiles()
+  private rows = 0
+  private isLog = false
+  private timeField: string | undefined
+  private latest: Time = -Infinity
+  private lastAnswer: { client: string; time: Time } | undefined
   /** A new part begins wherever time goes back. */
-  let part = 0
+  private part = 0
   /** True while each client's rows are all in one part, as in files of different clients that were joined. */
-  let isJoined = true
-  const first: FirstLines = {}
-  return {
-    add({ fields, line }, client) {
-      timeField ??= timeFieldOf(fields)
-      const { index, [timeField]: written = fields.time } = fields
-      if (typeof index === 'number' && index >= 0 && index <= previousIndex) first.index ??= line
-      if (typeof index === 'number') previousIndex = index
-      const time = timeOf(written)
-      if (time === null && written != null && timeField === 'time')
-        refuse(line, 'This time is neither a number nor a date such as 2024-03-05T10:00:00.123Z.')
-      if (time === null) {
-        first.untimed ??= line
-        return times.push(null)
-      }
-      if (time < previous) {
-        part++
-        first.back ??= line
-      }
-      const last = clients.get(client)
-      if (last !== undefined && last.part !== part) isJoined = false
-      if (last !== undefined && time < last.latest) first.conflict ??= line
-      previous = time
-      if (time > latest) latest = time
-      clients.set(client, { part, latest })
-      return times.push(time)
-    },
-    end(notes) {
-      if (first.back !== undefined && isJoined && first.untimed === undefined) {
-        notes.push(
-          `Time goes back at line ${first.back}, as in files that were joined. So the operations were ordered by their times, which must come from one clock.`,
-        )
-        return ranksOf(times as Time[])
-      }
-      if (first.back !== undefined && (first.conflict !== undefined || isJoined))
-        refuse(
-          first.conflict ?? first.back,
-          'Time goes back here, so the order of the operations is not known. Sort the lines of one run by time. If they are in their true order, remove the times.',
-        )
-      const doTimesProveOrder = first.untimed === undefined && first.back === undefined
-      if (first.index !== undefined && !doTimesProveOrder)
-        refuse(
-          first.index,
-          'The :index does not grow here, so the order of the operations is not known. Sort the lines of one run by :index. If it means something else, remove it.',
-        )
-      if (first.back !== undefined)
-        notes.push(
-          `Time goes back a little, first at line ${first.back}. The order of the lines counts.`,
-        )
-      return null
-    },
+  private areClientsApart = true
+  private isSorted = false
+
+  /** Takes the next row of a client. Returns its position, from 1. */
+  add(row: Row, client: string): number {
+    const { fields, line } = row
+    this.isLog = row.isLogged === true
+    this.files.add(row, client)
+    const index = indexOf(row)
+    if (index === null) this.first.unnumbered ??= line
+    else {
+      if (index <= (this.indexes.at(-1) ?? -1)) this.first.index ??= line
+      this.indexes.push(index)
+    }
+    this.timeField ??= timeFieldOf(fields)
+    const { [this.timeField]: written = fields.time } = fields
+    const time = timeOf(written)
+    if (time === null && written != null && this.timeField === 'time')
+      refuse(line, 'This time is neither a number nor a date such as 2024-03-05T10:00:00.123Z.')
+    if (time === null) this.first.untimed ??= line
+    else this.addTime(row, client, time)
+    return ++this.rows
   }
+
+  private addTime({ fields, line }: Row, client: string, time: Time): void {
+    const { first, lastAnswer } = this
+    if (time < (this.times.at(-1) ?? time)) {
+      this.part++
+      first.back ??= line
+    }
+    const last = this.clients.get(client)
+    if (last !== undefined && last.part !== this.part) this.areClientsApart = false
+    if (last !== undefined && time < last.latest) first.conflict ??= line
+    const type = nameOf(fields.type)
+    if (type === 'invoke' && time === lastAnswer?.time && client !== lastAnswer.client)
+      first.tie ??= line
+    if (type === 'ok') this.lastAnswer = { client, time }
+    if (time > this.latest) this.latest = time
+    this.clients.set(client, { part: this.part, latest: this.latest })
+    this.times.push(time)
+  }
+
+  /** Null if the order of the file counts. Otherwise the true position of each position. Throws if neither is known. */
+  end(notes: string[]): Reordering | null {
+    const { back, conflict, index, untimed } = this.first
+    if (this.isLog || this.doesIndexGrow()) {
+      if (back !== undefined)
+        notes.push(`Time goes back, first at line ${back}. The order of the lines counts.`)
+      return null
+    }
+    if (back !== undefined && this.areClientsApart && untimed === undefined) {
+      notes.push(
+        `Time goes back at line ${back}, as in files that were joined. So the operations were ordered by their times, which must come from one clock.`,
+      )
+      this.isSorted = true
+      return ranksOf(this.times)
+    }
+    if (back !== undefined && (conflict !== undefined || this.areClientsApart))
+      refuse(
+        conflict ?? back,
+        'Time goes back here, so the order of the operations is not known. If the lines are in their true order, number them with :index or remove the times. If not, sort the lines of one run by time.',
+      )
+    if (index !== undefined && (untimed !== undefined || back !== undefined))
+      refuse(
+        index,
+        'The :index does not grow here, so the order of the operations is not known. Sort the lines of one run by :index. If it means something else, remove it.',
+      )
+    if (back !== undefined)
+      notes.push(`Time goes back a little, first at line ${back}. The order of the lines counts.`)
+    return null
+  }
+
+  /**
+   * Takes the history in the order that `end` gave, and adds what it assumes. Throws if the file suggests another
+   * order as well, and the verdict depends on the choice.
+   */
+  confirm(history: History): History {
+    this.checkIndexAgainstTime(history)
+    if (this.isSorted || this.isConfirmed()) return { ...history, assumes: [] }
+    this.checkJoinedFiles(history)
+    return { ...history, assumes: ['lines-in-order'] }
+  }
+
+  private doesIndexGrow(): boolean {
+    return this.first.index === undefined && this.first.unnumbered === undefined
+  }
+
+  private isConfirmed(): boolean {
+    const { back, untimed, tie } = this.first
+    // Files may have been numbered after they were joined.
+    if (this.doesIndexGrow()) return back === undefined || !this.areClientsApart
+    return back === undefined && untimed === undefined && (this.isLog || tie === undefined)
+  }
+
+  private checkIndexAgainstTime(history: History): void {
+    const { index, unnumbered } = this.first
+    // An index that repeats counts something else, such as the rows of one client.
+    if (index === undefined || unnumbered !== undefined || new Set(this.indexes).size < this.rows)
+      return
+    const positionOf: Reordering = this.isSorted ? ranksOf(this.times) : (position) => position
+    // Rows with equal times share a position, which then stands for a range of indexes.
+    const [lowest, highest] = [new Map<number, number>(), new Map<number, number>()]
+    for (const [i, each] of this.indexes.entries()) {
+      const at = positionOf(i + 1)
+      lowest.set(at, Math.min(each, lowest.get(at) ?? each))
+      highest.set(at, Math.max(each, highest.get(at) ?? each))
+    }
+    if (
+      changesVerdict(
+        history,
+        (at) => lowest.get(at) ?? 0,
+        (at) => highest.get(at) ?? 0,
+      )
+    )
+      refuse(
+        index,
+        'The :index and the times give different orders, and the verdict depends on which is right. Sort the lines by :index, or remove it.',
+      )
+  }
+
+  private checkJoinedFiles(history: History): void {
+    const line = this.files.secondFile()
+    if (line === undefined) return
+    const { times, first } = this
+    const problem = 'The lines come one process after the other, as in files that were joined'
+    if (first.back !== undefined && first.untimed === undefined) {
+      // A clock that steps back once looks the same, unless both processes go on through the same time.
+      const isOneStep = this.part === 1 && (times.at(-1) ?? 0) < (times[0] ?? 0)
+      if (this.areClientsApart && !isOneStep && changesVerdict(history, ranksOf(times)))
+        refuse(
+          first.back,
+          `${problem}, and their times give another verdict. If the clock stepped back here, remove the times. If not, sort the lines by time, without :index.`,
+        )
+      return
+    }
+    const hasTimes = first.untimed === undefined && this.latest !== times[0]
+    if (this.isLog || hasTimes) return
+    if (checkLinearizability(history).type === 'illegal' && !isIllegalInAnyOrder(history))
+      refuse(
+        line,
+        `${problem}, so their order is not known. Give each row a field "time" from one clock. If the lines are in their true order, number them in a field "index".`,
+      )
+  }
+}
+
+/** False also if the other order is impossible, because it has an answer before its call. */
+function changesVerdict(history: History, ofCall: Reordering, ofAnswer = ofCall): boolean {
+  const operations = history.operations.map((each) => ({
+    ...each,
+    invokedAt: ofCall(each.invokedAt),
+    response: each.response && { ...each.response, at: ofAnswer(each.response.at) },
+  }))
+  if (operations.some(({ invokedAt, response }) => response !== null && response.at < invokedAt))
+    return false
+  return (
+    checkLinearizability({ ...history, operations }).type !== checkLinearizability(history).type
+  )
 }
 
 function timeFieldOf(fields: Row['fields']): string {

@@ -9,6 +9,10 @@ export interface Row {
   readonly line: number
   /** How much of the file is read with it, from 0 to 1. */
   readonly done: number
+  /** Whether it is a line of a log, which one process writes in order. */
+  readonly isLogged?: boolean
+  /** A line before it which says that output was cut. */
+  readonly cutLine?: number | undefined
 }
 
 export function refuse(line: number, problem: string): never {
@@ -23,6 +27,32 @@ export function nameOf(value: unknown): string | null {
     : null
 }
 
+/** Null without an `:index`, for which Jepsen also writes -1. */
+export function indexOf({ fields: { index } }: Row): number | null {
+  if (typeof index === 'string' && /^\d+$/.test(index)) return Number(index)
+  return typeof index === 'number' && index >= 0 ? index : null
+}
+
+const removed =
+  '(truncated|omitted|skipped|skipping|dropped|suppressed|removed|elided|cut|snip(ped)?)'
+const cutNotices = [
+  `\\b(output|log|lines?|bytes|characters|messages) ((was|were|is|has|have|been) )*${removed}\\b`,
+  `\\b${removed}:? [\\d,.]+ ?(lines|bytes|characters|messages|[km]i?b)\\b`,
+  `\\d more lines\\b`,
+  `^\\W*${removed}\\W*$`,
+  `^[[(<;# ]*(\\.{3}|…)[\\])> ]*$`,
+]
+const cutNotice = new RegExp(cutNotices.join('|'), 'i')
+
+/** Whether a line is what CI or a person leaves in place of others. A database's error about its own log is not. */
+export function isCutNotice(line: string): boolean {
+  return (
+    line.length < 500 &&
+    cutNotice.test(line) &&
+    !/\w(Exception|Error)\b|\braft\b|\bindex\b/.test(line)
+  )
+}
+
 /** Whether a text has EDN or JSON forms, rather than the lines of `history.txt` or of a log. */
 export function hasForms(text: string): boolean {
   const head = text
@@ -30,7 +60,8 @@ export function hasForms(text: string): boolean {
     .replaceAll(/^[ \t]*;.*/gm, '')
     .trimStart()
   const isJsonLog = /^\{.*"logger_name"\s*:/.test(head)
-  if (isJsonLog) return false
+  const hasTimeInBrackets = /^\[\s*\d[\d\s:.,TZ+-]*\]/.test(head)
+  if (isJsonLog || hasTimeInBrackets) return false
   // A map, a list, a record or a discarded form; or a vector of forms or of one row. A log line may begin with `[` too.
   return /^($|[{(]|#[\w.]+\s*\{|#_|\[\s*($|[{[(\]#]|[^\s\],]+[\s,]+["':]+(invoke|ok|fail|info)\b))/.test(
     head,
@@ -47,17 +78,27 @@ export function* rowsInForms(text: string): Generator<Row> {
   // Without a list, the rows end with the text, where `peek` gives ''.
   const closer = isList ? listCloser : ''
   if (isList) reader.at++
+  let lastEnd = 0
   for (let char = reader.peek(); char !== closer; char = reader.peek()) {
     const line = reader.currentLine()
     if (char === '') refuse(listLine, 'This list is not closed. Is the file cut off?')
     if (!'{[(#'.includes(char)) refuse(line, `An operation in braces was expected, not “${char}”.`)
+    const cutLine = cutLineIn(text.slice(lastEnd, reader.at), line)
     jsonStart.lastIndex = reader.at
     const form = jsonStart.test(text) ? readJson(text, reader, line) : reader.read()
-    yield { fields: fieldsOf(form, line), line, done: reader.at / text.length }
+    lastEnd = reader.at
+    yield { fields: fieldsOf(form, line), line, done: reader.at / text.length, cutLine }
   }
   reader.at++
   if (isList && reader.peek() !== '')
     refuse(reader.currentLine(), 'A history is one list of operations. Join the lists into one.')
+}
+
+/** Looks through the last comments before the row in `line`. */
+function cutLineIn(between: string, line: number): number | undefined {
+  if (!between.includes(';')) return undefined
+  const distance = between.slice(-10_000).split('\n').reverse().findIndex(isCutNotice)
+  return distance < 0 ? undefined : line - distance
 }
 
 const jsonStart = /\{\s*"/y
@@ -65,6 +106,10 @@ const jsonStart = /\{\s*"/y
 function fieldsOf(form: unknown, line: number): Row['fields'] {
   if (typeof form !== 'object' || form === null)
     refuse(line, 'An operation in braces was expected.')
+  if ('client' in form && 'f' in form && !('process' in form)) {
+    const { client, ...others } = form
+    return { ...others, process: client }
+  }
   if (!Array.isArray(form)) return form as Row['fields']
   const [process, type, f, value, error]: readonly unknown[] = form
   const maxLength = nameOf(type) === 'invoke' ? 4 : 5

@@ -1,6 +1,6 @@
 import { parseJson } from '../../core/lib/json'
 import { EdnReader } from './edn'
-import { refuse, type Row } from './rows'
+import { isCutNotice, refuse, type Row } from './rows'
 
 /** Process, type, function, value and perhaps an error, as Jepsen's `op->str` prints them. */
 const rowPattern = /^("[^"]*"|\S+)\s+:(invoke|ok|fail|info)\s+(\S+)\s+(.+)$/s
@@ -8,6 +8,7 @@ const rowPattern = /^("[^"]*"|\S+)\s+:(invoke|ok|fail|info)\s+(\S+)\s+(.+)$/s
 const logPrefix = /^(?:.{0,300}?\s)?jepsen\.([\w.-]*\w)(?: -|:)?\s+/
 const logLevel = /^.{0,100}(INFO|WARN|ERROR|DEBUG)\b.{0,200}\sjepsen\.\w|"logger_name"\s*:/m
 const timestamp = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d([.,]\d+)?/
+const timeInBrackets = /^\[\s*(\d[\d\s:.,TZ+-]{0,40})\]\s*/
 const operationWords = /\S\s+:?(invoke|ok|fail|info)\s+:?(read|write|cas|get|put|append)(\s|$)/i
 const operationKeywords = /\s:(invoke|ok|fail|info)\s+:(read|write|cas|get|put|append)(\s|$)/
 const rowStart = /^(\d+\s*$|(\d+|:nemesis)\s+:|\S+\t:)/
@@ -26,8 +27,9 @@ export function* rowsInText(text: string, notes: string[]): Generator<Row> {
   let isInError = false
   /** The line of a log at which the operations of its test have ended. */
   let endLine: number | null = null
+  let cutLine: number | undefined
   for (const { content, line, done } of linesOf(text)) {
-    const { logger, message, time } = splitLogLine(content)
+    const { logger, message, time } = withoutBracketedTime(splitLogLine(content))
     const match = rowPattern.exec(message)
     if (match !== null && (logger !== null || !isLog)) {
       if (endLine !== null)
@@ -38,11 +40,20 @@ export function* rowsInText(text: string, notes: string[]): Generator<Row> {
       const fields = fieldsOf(match, line)
       isInError = fields.error !== undefined || fields.process === ':nemesis'
       rows++
-      yield { fields: time === undefined ? fields : { ...fields, time }, line, done }
+      yield {
+        fields: time === undefined ? fields : { ...fields, time },
+        line,
+        done,
+        isLogged: isLog,
+        cutLine,
+      }
       continue
     }
     if (rows > 0 && logger === 'core' && /^(Run complete|Analyzing|Running test)/.test(message))
       endLine ??= line
+    if (logger === null && isCutNotice(content)) cutLine ??= line
+    // What was cut from the setup held no operations.
+    if (rows === 0 && /^(Running test|Relative time begins)/.test(message)) cutLine = undefined
     const isLikeRow = resemblesRow(message, logger, isLog)
     const isComment = /^([;#]|\/\/|:?process\s+:?type\s+:?f\s+:?value\b)/.test(content)
     // The analysis at the end of a log may print operations again.
@@ -85,12 +96,24 @@ function* linesOf(text: string): Generator<{ content: string; line: number; done
   }
 }
 
-/** The logger's name is without `jepsen.`, and null for a line that is not Jepsen's. */
-function splitLogLine(content: string): {
-  logger: string | null
-  message: string
-  time?: string | undefined
-} {
+interface LogLine {
+  /** Without `jepsen.`, and null for a line that is not Jepsen's. */
+  readonly logger: string | null
+  readonly message: string
+  readonly time?: string | undefined
+}
+
+/** Some forks of Jepsen print `[ 1350999542 ]` before each operation. */
+function withoutBracketedTime(logLine: LogLine): LogLine {
+  const [whole, inner = ''] = timeInBrackets.exec(logLine.message) ?? []
+  if (whole === undefined) return logLine
+  const written = inner.trim()
+  const isReadable = /^\d+(\.\d+)?$/.test(written) || timestamp.test(written)
+  const time = logLine.time ?? (isReadable ? written : undefined)
+  return { ...logLine, message: logLine.message.slice(whole.length), time }
+}
+
+function splitLogLine(content: string): LogLine {
   if (content.startsWith('{"')) {
     const json: Readonly<Record<string, unknown>> = { ...(parseJson(content) as object) }
     const { logger_name: logger, message } = json
@@ -99,7 +122,9 @@ function splitLogLine(content: string): {
     return { logger: null, message: content.replaceAll('\\t', '\t') }
   }
   // The text of an error may name a class of Jepsen, too.
-  const prefix = rowPattern.test(content) ? null : logPrefix.exec(content)
+  const prefix = rowPattern.test(content.replace(timeInBrackets, ''))
+    ? null
+    : logPrefix.exec(content)
   if (prefix === null) return { logger: null, message: content }
   const [whole, logger = ''] = prefix
   return { logger, message: content.slice(whole.length), time: timestamp.exec(whole)?.[0] }

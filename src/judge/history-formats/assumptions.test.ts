@@ -1,0 +1,175 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+
+import { CannotJudge } from '../../core/lib/cannot-judge'
+import { explainHistory } from '../linearizability/explain-history'
+import { readHistory } from './read-history'
+
+type Fields = Readonly<Record<string, string | number | null>>
+
+const call = (process: number, f: string, value: number | null): Fields[] =>
+  ['invoke', 'ok'].map((type) => ({ process, type, f, value }))
+const withField = (name: string, values: readonly number[], rows: readonly Fields[]): Fields[] =>
+  rows.map((row, i) => ({ ...row, [name]: values[i] ?? null }))
+
+const json = (row: Fields) => JSON.stringify(row)
+const word = (value: Fields[string] = null) =>
+  typeof value === 'string' ? `:${value}` : `${value ?? 'nil'}`
+const edn = (row: Fields) =>
+  `{${Object.entries(row)
+    .flat()
+    .map((each) => word(each))
+    .join(' ')}}`
+const text = ({ process, type, f, value }: Fields) =>
+  [process, type, f, value].map((each) => word(each)).join('\t')
+const log = (row: Fields) =>
+  `2024-06-01 08:00:00,${String(row['time'] ?? 0).padStart(3, '0')} INFO [worker] jepsen.util: ${text(row)}`
+
+/** The verdict with its assumptions, or the refusal. */
+function resultOf(lines: readonly string[], path = ''): string {
+  try {
+    const { verdict, assumes = [] } = explainHistory(readHistory(lines.join('\n'), { path }))
+    return [verdict, ...assumes].join(' ')
+  } catch (error) {
+    if (!(error instanceof CannotJudge)) throw error
+    return error.message
+  }
+}
+
+const stale = [...call(0, 'write', 8), ...call(1, 'read', null)]
+const fresh = [...call(0, 'write', 8), ...call(1, 'read', 8)]
+const both = 'illegal no-missing-lines lines-in-order'
+
+describe.each(Object.entries({ log, edn }))('a clock that steps back in %s', (_, print) => {
+  it.each([[[70, 80, 10, 20]], [[10, 20, 31, 30]], [[70, 10, 20, 30]]])(
+    'as %j leaves the order of the lines',
+    (times) => {
+      const result = (rows: Fields[]) =>
+        resultOf(withField('index', [0, 1, 2, 3], withField('time', times, rows)).map(print))
+      expect(result(fresh)).toBe('linearizable')
+      expect(result(stale)).toMatch(/^illegal/)
+    },
+  )
+})
+
+it.each([
+  [[], [], both],
+  [[], [5, 5, 5, 5], both],
+  [[], [1, 2, 3, 4], 'illegal no-missing-lines'],
+  [[0, 1, 2, 3], [], 'illegal'],
+  [[0, 1, 2], [], both],
+  [[1, 2, 3, 4], [], 'illegal no-missing-lines'],
+  [[0, 1, 0, 1], [1, 2, 3, 4], 'illegal no-missing-lines'],
+  [[0, 1, 6, 7], [], 'unknown'],
+  [[40, 41, 42, 43], [], 'unknown'],
+  [[2, 3, 0, 1], [1, 2, 3, 4], expect.stringContaining('different orders')],
+])('a stale read with the indexes %j and times %j is %s', (indexes, times, result) => {
+  expect(resultOf(withField('index', indexes, withField('time', times, stale)).map(edn))).toEqual(
+    result,
+  )
+})
+
+it('takes neither the nemesis nor the other keys of a run for a gap', () => {
+  const lines = withField('index', [0, 1, 3, 4], stale).map(edn)
+  expect(readHistory(lines.join('\n')).gap).toContain('jumps from 1 to 3 in line 3')
+  expect(resultOf(lines.toSpliced(2, 0, edn({ process: 'nemesis', index: 2 })))).toBe('illegal')
+  expect(resultOf(lines, 'run/independent/4/history.edn')).toBe('illegal no-missing-lines')
+})
+
+it.each([
+  ['... 310 lines omitted ...', 'unknown'],
+  ['[Output was truncated]', 'unknown'],
+  ['Skipping 2,048 KB.. Full Log', 'unknown'],
+  ['[...]', 'unknown'],
+  ['... 12 common frames omitted', 'illegal'],
+  ['java.io.IOException: log truncated', 'illegal'],
+])('a stale read after the line %j is %s', (line, verdict) => {
+  expect(resultOf(stale.map(log).toSpliced(2, 0, line))).toContain(verdict)
+  expect(resultOf(stale.map(edn).toSpliced(2, 0, `; ${line}`))).toContain(verdict)
+  expect(resultOf([...stale.map(log), line])).toContain('illegal')
+})
+
+describe('the files of two clients, joined', () => {
+  const joined = (...reads: number[]) => [
+    ...[1, 2].flatMap((value) => call(0, 'write', value)),
+    ...reads.flatMap((value) => call(1, 'read', value)),
+  ]
+  const times = [1, 2, 5, 6, 3, 4, 7, 8]
+
+  it.each([
+    ['no times', joined(1, 2)],
+    ['times that are not read', withField('wallClock', times, joined(1))],
+    [
+      'an index that was added later',
+      withField('index', [...times.keys()], withField('time', times, joined(1, 2))),
+    ],
+  ])('are not accused with %s', (_, rows) => {
+    expect(resultOf(rows.map(json))).toMatch(/^Line 5: .*joined/)
+  })
+
+  it('are accused if no order could help', () => {
+    expect(resultOf(joined(2, 1).map(json))).toBe(both)
+  })
+})
+
+/** At each turn a process calls or returns. An operation takes effect at its call. */
+function correctRows(turns: readonly (readonly [process: number, isWrite: boolean])[]): Fields[] {
+  const open = new Map<number, Fields>()
+  let value: number | null = null
+  return turns.map(([process, isWrite], time) => {
+    const called = open.get(process)
+    if (open.delete(process)) return { ...called, type: 'ok', time, since: called?.['time'] ?? 0 }
+    if (isWrite) value = time
+    const row = { process, type: 'invoke', f: isWrite ? 'write' : 'read', value, time }
+    open.set(process, row)
+    return row
+  })
+}
+
+function own({ process, f, value, time }: Fields, _: number, rows: readonly Fields[]): string {
+  const at = rows.find(({ since }) => since === time)?.['time']
+  const seen =
+    f === 'read'
+      ? { type: 'outcome', outcome: { type: 'ok', value } }
+      : { type: 'kind', kind: 'ok' }
+  const operation = { type: f === 'read' ? 'get' : 'put', key: 'x', value }
+  return JSON.stringify({
+    client: process,
+    operation,
+    invokedAt: time,
+    response: at === undefined ? null : { at, seen },
+  })
+}
+
+const formats: Readonly<Record<string, typeof own>> = {
+  edn,
+  json,
+  text,
+  log,
+  vectors: (row) => `[${text(row)}]`,
+  'edn with :index': (row, index) => edn({ ...row, index }),
+  'json with index': (row, index) => json({ ...row, index }),
+  'our own format': (row, i, rows) => (row['type'] === 'invoke' ? own(row, i, rows) : ''),
+}
+
+it.each(Object.entries(formats))(
+  'a correct history in %s that lost any lines is never accused without an assumption',
+  (_, print) => {
+    const anyTurns = fc.array(fc.tuple(fc.nat(2), fc.boolean()), { minLength: 12, maxLength: 20 })
+    let unexplained = 0
+    fc.assert(
+      fc.property(anyTurns, fc.array(fc.nat(19)), fc.boolean(), (turns, lost, isWholeCall) => {
+        const rows = correctRows(turns)
+        const lines = rows.map(print)
+        expect(resultOf(lines)).toMatch(/^(linearizable|empty)$/)
+        const result = resultOf(
+          lines.filter((_, i) => !lost.includes(isWholeCall ? Number(rows[i]?.['since'] ?? i) : i)),
+        )
+        if (result.startsWith('illegal')) expect(result).toContain('no-missing-lines')
+        if (/^(illegal|unknown)/.test(result)) unexplained++
+      }),
+      { seed: 1, numRuns: 200 },
+    )
+    expect(unexplained).toBeGreaterThan(10)
+  },
+)

@@ -1,0 +1,52 @@
+import type { History } from '../linearizability/history'
+import { indexOf, type Row } from './rows'
+
+/** Watches a Jepsen history for signs that it is whole, or that lines are missing. */
+export class MissingLines {
+  private readonly indexes: number[] = []
+  /** The line of each index. */
+  private readonly lines: number[] = []
+  private unnumbered = 0
+  private cutLine: number | undefined
+
+  /** Takes every row, because those of the nemesis are numbered too. */
+  add(row: Row): void {
+    this.cutLine ??= row.cutLine
+    const index = indexOf(row)
+    if (index === null) this.unnumbered++
+    else {
+      this.indexes.push(index)
+      this.lines.push(row.line)
+    }
+  }
+
+  /**
+   * Adds what the history assumes, and its gap. Lines that are missing at the end do no harm, because every prefix
+   * of a linearizable history is linearizable. If `isOneKey`, the other keys explain the holes in `:index`.
+   */
+  end(history: History, isOneKey: boolean): History {
+    const sorted = Float64Array.from(this.indexes).sort()
+    if (this.unnumbered === 0 && sorted.every((index, i) => index === i)) return history
+    const assumes = ['no-missing-lines' as const, ...(history.assumes ?? [])]
+    if (this.cutLine !== undefined) {
+      const gap = `Line ${this.cutLine} says that lines are missing. Check the whole file, or the run's history.edn.`
+      return { ...history, assumes, gap }
+    }
+    const hole = isOneKey ? null : this.describeHole(sorted)
+    if (hole === null) return { ...history, assumes }
+    const gap = `${hole}, so lines are missing. Check the whole history. If only other keys or the nemesis were left out, remove :index.`
+    return { ...history, assumes, gap }
+  }
+
+  private describeHole(sorted: Float64Array): string | null {
+    // An index that repeats does not number the rows.
+    if (sorted.some((index, i) => index === sorted[i - 1])) return null
+    // Some recorders count from 1.
+    const start = sorted[0] === 0 ? 0 : 1
+    const at = sorted.findIndex((index, i) => index > start + i + this.unnumbered)
+    const index = sorted[at]
+    if (index === undefined) return null
+    const change = at === 0 ? 'begins at' : `jumps from ${sorted[at - 1]} to`
+    return `The :index ${change} ${index} in line ${this.lines[this.indexes.indexOf(index)]}`
+  }
+}
