@@ -35,6 +35,8 @@ const writers: Readonly<Record<string, (lines: readonly Line[]) => string>> = {
     lines.map((line, i) => `[${i}] ${row(line)}`).join('\n'),
   'a log with times in brackets': (lines) =>
     lines.map((line, i) => `INFO  jepsen.util - [ ${i} ] ${row(line)}`).join('\n'),
+  'text with quoted cells': (lines) =>
+    lines.map((line) => `"${row(line).replaceAll('"', '""').replaceAll('\t', '"\t"')}"`).join('\n'),
   'a log': (lines) => lines.map((line) => `INFO  jepsen.util - ${row(line)}`).join('\n'),
 }
 
@@ -129,6 +131,13 @@ describe('a Jepsen history', () => {
     const read = () => readHistory(`${map([0, 'invoke', 'read', null])}\n${second}`)
     expect(read).toThrow(/^Line 2: /)
     expect(read).toThrow(reason)
+  })
+
+  it.each([
+    ['0;:invoke;:read;nil', 'Separate them by tabs'],
+    ['My run\n0 :invoke :read nil', 'Correct the line or remove it'],
+  ])('in the text %j is refused with the cause', (text, advice) => {
+    expect(() => readHistory(text)).toThrow(advice)
   })
 
   it('in text is refused with half a line', () => {

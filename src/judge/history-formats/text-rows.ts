@@ -29,7 +29,7 @@ export function* rowsInText(text: string, notes: string[]): Generator<Row> {
   let endLine: number | null = null
   let cutLine: number | undefined
   for (const { content, line, done } of linesOf(text)) {
-    const { logger, message, time } = withoutBracketedTime(splitLogLine(content))
+    const { logger, message, time } = withoutBracketedTime(splitLogLine(withoutCellQuotes(content)))
     const match = rowPattern.exec(message)
     if (match !== null && (logger !== null || !isLog)) {
       if (endLine !== null)
@@ -60,7 +60,7 @@ export function* rowsInText(text: string, notes: string[]): Generator<Row> {
     const isAfterTest = endLine !== null
     const isOtherText = !isLikeRow && (isLog || isInError)
     if (!isComment && !isAfterTest && !isOtherText)
-      refuse(line, rows === 0 && !isLikeRow ? notAHistory : notARow)
+      refuse(line, problemOf(content, rows > 0 || isLikeRow || operationKeywords.test(head)))
     skipped++
     firstSkipped ||= line
   }
@@ -68,6 +68,18 @@ export function* rowsInText(text: string, notes: string[]): Generator<Row> {
     notes.push(
       `Lines that are no operations were skipped: ${skipped}, from line ${firstSkipped} on.`,
     )
+}
+
+function problemOf(content: string, isHistory: boolean): string {
+  if (/^[^\s,;]+[,;]"?:(invoke|ok|fail|info)"?[,;]/.test(content))
+    return 'These columns are separated by commas or semicolons. Separate them by tabs.'
+  return isHistory ? notARow : notAHistory
+}
+
+/** A spreadsheet may put every cell in quotes, and double those inside. */
+function withoutCellQuotes(content: string): string {
+  if (!/^"[^\t]*"\t":(invoke|ok|fail|info)"\t".*"$/.test(content)) return content
+  return content.slice(1, -1).replaceAll('"\t"', '\t').replaceAll('""', '"')
 }
 
 function resemblesRow(message: string, logger: string | null, isLog: boolean): boolean {
