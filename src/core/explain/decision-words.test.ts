@@ -107,7 +107,14 @@ const table: readonly (readonly [string, string | null, ServerDecision])[] = [
   [
     'ignores S3’s vote: it does not vote in this configuration',
     '§6',
-    { type: 'voteIgnored', from: S3, because: 'notVoter', term: t(3) },
+    {
+      type: 'voteIgnored',
+      granted: true,
+      isPreVote: false,
+      from: S3,
+      because: 'notVoter',
+      term: t(3),
+    },
   ],
   [
     'has heard from 2 of 5 voters since its last check',

@@ -152,26 +152,28 @@ function voteCounted(
   decision: DecisionOf<'voteCounted'>,
   { isJoint, rules }: SentenceContext,
 ): Phrase {
-  const { from, granted, voters, isPreVote } = decision
-  const needs = neededWords(rules, voters, isJoint)
-  const word = granted ? 'vote' : 'refusal'
-  return isPreVote
-    ? phrase(`counts ${from}’s pre-${word}: ${votes(decision)}, needs ${needs}`, 'thesis §9.6')
-    : phrase(
-        `counts ${from}’s ${word}: ${votes(decision)}, needs ${needs}`,
-        isJoint ? '§6' : '§5.2',
-      )
+  return phrase(
+    `counts ${answer(decision)}: ${votes(decision)}, needs ${neededWords(rules, decision.voters, isJoint)}`,
+    decision.isPreVote ? 'thesis §9.6' : isJoint ? '§6' : '§5.2',
+  )
 }
 
-function voteIgnored({ from, term, because }: DecisionOf<'voteIgnored'>): Phrase {
-  switch (because) {
+function voteIgnored(decision: DecisionOf<'voteIgnored'>): Phrase {
+  const ignores = `ignores ${answer(decision)}`
+  switch (decision.because) {
     case 'olderTerm':
-      return phrase(`ignores ${from}’s vote: it is of term ${term}`, '§5.1')
+      return phrase(`${ignores}: it is of term ${decision.term}`, '§5.1')
     case 'notCandidate':
-      return phrase(`ignores ${from}’s vote: the election is over`, '§5.2')
+      return decision.isPreVote
+        ? phrase(`${ignores}: the pre-vote is over`, 'thesis §9.6')
+        : phrase(`${ignores}: the election is over`, '§5.2')
     case 'notVoter':
-      return phrase(`ignores ${from}’s vote: it does not vote in this configuration`, '§6')
+      return phrase(`${ignores}: it does not vote in this configuration`, '§6')
   }
+}
+
+function answer({ from, granted, isPreVote }: DecisionOf<'voteCounted' | 'voteIgnored'>): string {
+  return `${from}’s ${isPreVote ? 'pre-' : ''}${granted ? 'vote' : 'refusal'}`
 }
 
 function votes({ votes: n, voters }: { readonly votes: number; readonly voters: number }): string {

@@ -152,11 +152,25 @@ const table: readonly (readonly [string, ServerDecision])[] = [
   ],
   [
     'S2 ignores S3’s vote: it is of term 3 (§5.1).',
-    { type: 'voteIgnored', from: S3, because: 'olderTerm', term: t(3) },
+    {
+      type: 'voteIgnored',
+      granted: true,
+      isPreVote: false,
+      from: S3,
+      because: 'olderTerm',
+      term: t(3),
+    },
   ],
   [
     'S2 ignores S3’s vote: the election is over (§5.2).',
-    { type: 'voteIgnored', from: S3, because: 'notCandidate', term: t(3) },
+    {
+      type: 'voteIgnored',
+      granted: true,
+      isPreVote: false,
+      from: S3,
+      because: 'notCandidate',
+      term: t(3),
+    },
   ],
   [
     'S2 appends 3 entries from S1: its log now ends at index 11 (§5.3).',

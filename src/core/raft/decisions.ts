@@ -73,6 +73,8 @@ export type Decision =
       readonly type: 'voteIgnored'
       readonly from: ServerId
       readonly because: 'olderTerm' | 'notCandidate' | 'notVoter'
+      readonly granted: boolean
+      readonly isPreVote: boolean
       readonly term: Term
     }
   | {

@@ -136,7 +136,16 @@ describe('a candidate', () => {
 
   it('tells a vote that comes too late from one that counts', () => {
     const late = step(leaderOf({ currentTerm: 2 }), receive(voteFrom(s3, 2))).decisions
-    expect(late).toEqual([{ type: 'voteIgnored', from: s3, because: 'notCandidate', term: 2 }])
+    expect(late).toEqual([
+      {
+        type: 'voteIgnored',
+        granted: true,
+        isPreVote: false,
+        from: s3,
+        because: 'notCandidate',
+        term: 2,
+      },
+    ])
   })
 })
 

@@ -44,18 +44,10 @@ function becomeCandidate(t: Transition): DraftCandidate {
 export function onRequestVoteResponse(t: Transition, message: RequestVoteResponse): void {
   const { node } = t
   const { from, voteGranted: granted } = message
-  if (node.rules.countOwnTermsVotesOnly && message.term !== node.currentTerm) {
-    t.decisions.push({ type: 'voteIgnored', from, because: 'olderTerm', term: message.term })
-    return
-  }
-  if (node.role.type !== 'candidate') {
-    t.decisions.push({ type: 'voteIgnored', from, because: 'notCandidate', term: message.term })
-    return
-  }
-  if (!isVoter(currentConfiguration(node), from)) {
-    t.decisions.push({ type: 'voteIgnored', from, because: 'notVoter', term: message.term })
-    return
-  }
+  if (node.rules.countOwnTermsVotesOnly && message.term !== node.currentTerm)
+    return ignoreVote(t, message, 'olderTerm')
+  if (node.role.type !== 'candidate') return ignoreVote(t, message, 'notCandidate')
+  if (!isVoter(currentConfiguration(node), from)) return ignoreVote(t, message, 'notVoter')
   node.role.votes[from] ||= granted
   const counted = { from, granted, term: node.currentTerm, isPreVote: false }
   t.decisions.push({
@@ -154,18 +146,9 @@ export function onPreVoteResponse(t: Transition, response: PreVoteResponse): voi
   const { node } = t
   const { from, voteGranted: granted } = response
   const asked = term(node.currentTerm + 1)
-  if (node.role.type !== 'preCandidate') {
-    t.decisions.push({ type: 'voteIgnored', from, because: 'notCandidate', term: response.term })
-    return
-  }
-  if (granted && response.term !== asked) {
-    t.decisions.push({ type: 'voteIgnored', from, because: 'olderTerm', term: response.term })
-    return
-  }
-  if (!isVoter(currentConfiguration(node), from)) {
-    t.decisions.push({ type: 'voteIgnored', from, because: 'notVoter', term: response.term })
-    return
-  }
+  if (node.role.type !== 'preCandidate') return ignoreVote(t, response, 'notCandidate')
+  if (granted && response.term !== asked) return ignoreVote(t, response, 'olderTerm')
+  if (!isVoter(currentConfiguration(node), from)) return ignoreVote(t, response, 'notVoter')
   node.role.votes[from] ||= granted
   const counted = { from, granted, term: asked, isPreVote: true }
   t.decisions.push({
@@ -174,6 +157,21 @@ export function onPreVoteResponse(t: Transition, response: PreVoteResponse): voi
     ...countVotes(currentConfiguration(node), node.role.votes),
   })
   campaignIfPreVoteWon(t, node.role)
+}
+
+function ignoreVote(
+  t: Transition,
+  response: RequestVoteResponse | PreVoteResponse,
+  because: 'olderTerm' | 'notCandidate' | 'notVoter',
+): void {
+  t.decisions.push({
+    type: 'voteIgnored',
+    from: response.from,
+    granted: response.voteGranted,
+    term: response.term,
+    isPreVote: response.type === 'PreVoteResponse',
+    because,
+  })
 }
 
 function campaignIfPreVoteWon(t: Transition, { votes }: DraftPreCandidate): void {
