@@ -46,6 +46,7 @@ export class Clients {
   #lastWriteId = 0
   #lastWriteAt = performance.now()
   #timeouts = 0
+  #hasAnswer = false
   #lastError: Body | null = null
   #unreadKeys: readonly number[] = []
 
@@ -85,8 +86,11 @@ export class Clients {
     client.pending = null
     this.#ports.schedule(() => this.#request(name, client), this.#dice.integer(5, 100))
     const isError = reply['type'] === 'error'
-    if (isError) this.#lastError = reply
-    else {
+    // An absent key and a failed comparison are ordinary answers.
+    const isHarmless = request.type !== 'write' && (reply['code'] === 20 || reply['code'] === 22)
+    this.#hasAnswer = true
+    if (isError && !isHarmless) this.#lastError = reply
+    if (!isError) {
       this.acknowledged++
       this.#neverSucceeded.delete(request.type)
     }
@@ -123,7 +127,7 @@ export class Clients {
   describeErrors(): string {
     if (this.#lastError !== null)
       return `The last error was ${excerpt(JSON.stringify(this.#lastError))}`
-    if (this.acknowledged > 0) return 'The requests got no answer.'
+    if (this.#hasAnswer) return 'The requests got no answer.'
     return 'No request got an answer. Does the node keep reading its standard input, and flush its standard output?'
   }
 

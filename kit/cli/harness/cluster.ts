@@ -14,7 +14,8 @@ import type { TrafficMonitor } from './traffic-monitor'
 
 /** Why a run ended early, other than by a forbidden message. */
 export interface Problem {
-  readonly kind: 'start' | 'node' | 'progress' | 'trace' | 'interrupted'
+  /** A `stall` is a lack of progress that was too short to count as a failure. */
+  readonly kind: 'start' | 'node' | 'progress' | 'stall' | 'trace' | 'interrupted'
   readonly text: string
   readonly node?: string
 }
@@ -125,6 +126,15 @@ export class Cluster {
     return this.#recorder.isReadable()
   }
 
+  /** A sentence with a space before it, which quotes an exception of one of the nodes; empty if they had none. */
+  describeException(nodes = this.nodes): string {
+    for (const node of nodes) {
+      const exception = this.processes.get(node)?.lastException()
+      if (exception !== undefined) return ` ${node}.log has "${exception}".`
+    }
+    return ''
+  }
+
   failNode(node: string, reason: string): void {
     this.stop({ kind: this.#started.has(node) ? 'node' : 'start', node, text: `${node} ${reason}` })
   }
@@ -164,7 +174,7 @@ export class Cluster {
       onExit: (reason) => {
         if (!isUp()) return
         this.#record('crash', { node })
-        this.failNode(node, reason)
+        this.failNode(node, `${reason}${this.describeException([node])}`)
       },
     })
     this.processes.set(node, started)

@@ -11,6 +11,7 @@ import { cli, tempFolder } from '../testing/cli'
 import { Cluster } from './cluster'
 import { Nemesis } from './nemesis'
 import { Network } from './network'
+import { lastExceptionIn } from './node-process'
 import { checkReply, maelstromObjection, parseOutput, withId, type Body } from './protocol'
 import { createRecorder, createRunFolder } from './recorder'
 import { reportOf, type Run } from './report'
@@ -249,13 +250,31 @@ it.each([
   },
 )
 
+it.each([
+  ['Exception in thread "main" java.lang.NullPointerException', true],
+  ["KeyError: 'term'", true],
+  ['Error: oops', true],
+  ["raft.rb:3:in 'vote': undefined method for nil (NoMethodError)", true],
+  ['panic: runtime error: index out of range', true],
+  ["thread 'main' panicked at src/main.rs:2:5:", true],
+  ['Sent {"type":"error","text":"RPCError: not a leader"}', false],
+  ['replying with error 22', false],
+])('%s is an exception: %s', (line, isException) => {
+  expect(lastExceptionIn(`started\n${line}\r\n  at main\n`)).toBe(isException ? line : undefined)
+})
+
 describe('the result', () => {
   const unread = judgeTrace('{"ev":"start","nodes":["n1","n2"]}\n')
   const clean: Run = {
     seed: 1,
     folder,
     problem: null,
-    traffic: { ...unread, result: 'nothing forbidden', read: { ...unread.read, leaders: 1 } },
+    traffic: {
+      ...unread,
+      result: 'nothing forbidden',
+      problems: [],
+      read: { ...unread.read, leaders: 1 },
+    },
     history: { initial: emptyMap(), operations: [] },
     search: { orders: [], wrong: [], undecided: [] },
     requests: 1,
@@ -276,6 +295,21 @@ describe('the result', () => {
         expect.stringContaining('never replaced'),
       ]),
     )
+  })
+
+  it.each<[Partial<Run>, string]>([
+    [{}, 'Passed: Nothing forbidden was sent in this run, and its history is linearizable.'],
+    [
+      { traffic: unread, problem: { kind: 'start', text: 'n1 died.\n  | oops' } },
+      'No verdict: n1 died.',
+    ],
+    [{ traffic: unread, problem: { kind: 'node', text: 'n1 died.' } }, 'Failed: n1 died.'],
+    [{ traffic: unread, problem: { kind: 'progress', text: 'No write.' } }, 'Failed: No write.'],
+    [{ problem: { kind: 'interrupted', text: 'SIGINT.' } }, 'No verdict: SIGINT.'],
+  ])('ending %# comes first and last, without advice on mappings', (change, verdict) => {
+    const { lines } = reportOf({ ...clean, ...change })
+    expect([lines[0], lines.at(-1)?.split('\n')[0]]).toEqual([verdict, verdict])
+    expect(lines.join()).not.toContain('mapping')
   })
 
   it('warns of far more leaders than faults', () => {
@@ -306,6 +340,7 @@ describe('the result', () => {
       { requestedFaults: ['reorder', 'partition'], faults: { ...clean.faults, reorder: 9 } },
       2,
     ],
+    ['a short stall', { problem: { kind: 'stall', text: '' } }, 2],
     ['a full trace', { problem: { kind: 'trace', text: '' } }, 2],
     ['no progress', { problem: { kind: 'progress', text: '' } }, 1],
   ])('%s', (_, change, exitCode) => {

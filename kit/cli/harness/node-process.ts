@@ -9,6 +9,8 @@ export interface NodeProcess extends Pick<ProcessGroup, 'signal' | 'kill'> {
   write(line: string): void
   /** Its last output, as lines to put under a message about it. */
   lastOutput(): readonly string[]
+  /** The latest line of its standard error that looks like an exception or a panic. */
+  lastException(): string | undefined
   /** Remarks on the amount of its output, to follow its name. */
   warnings(): readonly string[]
 }
@@ -75,6 +77,7 @@ export async function startNodeProcess(
       ...quoted('Its standard output ends without a newline:', stdout.rest()),
       ...quoted('Its standard error ends with:', stderr.tail()),
     ],
+    lastException: stderr.lastException,
     warnings: () => [
       ...stdout.warnings(),
       ...(stderr.isTruncated()
@@ -131,17 +134,30 @@ function createLineReader(onLine: (line: string) => void) {
   }
 }
 
+/** How the JVM, .NET, Python, JavaScript, Ruby, Go, Rust and C++ name an exception. A logged JSON message is none. */
+const exceptionPattern =
+  /^[^{]*?(?:\w(?:Error|Exception)(?:: | \[|\)?$)|Exception in thread|panicked at)|^(?:Error|Exception|panic|fatal error)(?:: | \[)|^terminate called/
+
+export function lastExceptionIn(text: string): string | undefined {
+  const line = text.split(/\r?\n/).findLast((each) => exceptionPattern.test(each))
+  return line && excerpt(line.trim())
+}
+
 function createLog(path: string) {
   // A restarted node continues its log.
   appendFileSync(path, '')
   let room = maxLogMegabytes * 1e6 - statSync(path).size
   let tail = Buffer.alloc(0)
+  let exception: string | undefined
   return {
     tail: () => tail.toString(),
+    lastException: () => exception,
     isTruncated: () => room < 0,
     push(chunk: Buffer): void {
       if (room > 0) appendFileSync(path, chunk.subarray(0, room))
       room -= chunk.length
+      const unfinished = tail.subarray(tail.lastIndexOf('\n') + 1)
+      exception = lastExceptionIn(Buffer.concat([unfinished, chunk]).toString()) ?? exception
       tail = Buffer.concat([tail, chunk.subarray(-8192)]).subarray(-8192)
     },
   }

@@ -1,6 +1,9 @@
 import type { Cluster } from './cluster'
 import { Nemesis, type Plan } from './nemesis'
 
+/** A run with unreadable traffic can't pass. It waits for progress only this much longer than its first write took. */
+const unreadableWaitSeconds = 5
+
 /**
  * Takes a cluster through a run: its start, a first write, faults, and recovery. Phases wait for acknowledged writes, so
  * they suit fast and slow nodes alike. Faults are left out if the traffic can't be read. Once the cluster has stopped, the remaining ones end at once.
@@ -14,10 +17,16 @@ export async function runPhases(
   const { timeoutSeconds } = cluster.options
   const timeoutMs = timeoutSeconds * 1000
   const within = `within ${timeoutSeconds} s (--timeout)`
+  let waitSeconds = timeoutSeconds
 
   async function expectProgress(condition: () => boolean, failure: string): Promise<void> {
-    if (!(await cluster.waitFor(condition, timeoutMs)))
-      cluster.stop({ kind: 'progress', text: `${failure} ${within}. ${clients.describeErrors()}` })
+    if (await cluster.waitFor(condition, waitSeconds * 1000)) return
+    const isShort = waitSeconds < timeoutSeconds
+    const exception = cluster.describeException()
+    cluster.stop({
+      kind: isShort && exception === '' ? 'stall' : 'progress',
+      text: `${failure} ${isShort ? `within ${waitSeconds} s` : within}.${exception} ${clients.describeErrors()}`,
+    })
   }
 
   onPhase('waiting for init_ok')
@@ -25,8 +34,10 @@ export async function runPhases(
 
   onPhase('waiting for the first write')
   const hasFirstWrite = clients.watchWrites()
+  const began = performance.now()
   clients.start()
   await expectProgress(hasFirstWrite, 'No write was acknowledged, even without faults,')
+  const firstWriteSeconds = Math.ceil((performance.now() - began) / 1000)
 
   onPhase(`testing for ${plan.seconds} s`)
   network.faults = plan.faults
@@ -35,6 +46,10 @@ export async function runPhases(
   // Within a second each kind of message is sent, so a draft of a mapping is complete.
   await cluster.waitFor(() => false, 1000)
   if (!cluster.isStopped && cluster.isTrafficReadable()) await nemesis.run()
+  else {
+    network.faults = []
+    waitSeconds = Math.min(timeoutSeconds, firstWriteSeconds + unreadableWaitSeconds)
+  }
   await expectProgress(hasFurtherWrite, 'After the first write, no other was acknowledged')
 
   onPhase('waiting for recovery')
@@ -53,7 +68,7 @@ export async function runPhases(
   if (silent !== undefined)
     cluster.failNode(
       silent,
-      `sent nothing ${within} after the faults had ended. Is it deadlocked, or no longer reading its standard input?`,
+      `sent nothing ${within} after the faults had ended. Is it deadlocked, or no longer reading its standard input?${cluster.describeException([silent])}`,
     )
   if (!cluster.isStopped) for (const text of clients.warnings()) cluster.warnings.add(text)
 }

@@ -61,18 +61,27 @@ export function reportOf(run: Run): Report {
     ...(result === 'passed' ? coverageWarnings(run) : []),
     ...(isLossExcused ? [excusedLoss] : []),
   ]
+  const isWrongAnswer = clients.verdict === 'illegal'
+  // A stall has no verdict because the traffic is unreadable.
+  const needsMapping =
+    traffic.result === 'cannot be judged' &&
+    !isWrongAnswer &&
+    (run.problem === null || run.problem.kind === 'stall')
+  const [cause, ...details] = causeLines(run, clients, reason, needsMapping)
+  const isSentenceSaid = isWrongAnswer && traffic.finding === null
   const checks = [
-    ...verdictLines(traffic),
+    ...details,
     '',
-    `Clients: ${run.acknowledged} of ${run.requests} requests succeeded. ${clients.sentence}`,
+    `Clients: ${run.acknowledged} of ${run.requests} requests succeeded.${isSentenceSaid ? '' : ` ${clients.sentence}`}`,
     ...coverageLines(run),
   ]
   return {
     exitCode,
     lines: [
+      `${label}: ${cause}`,
       ...(run.problem?.kind === 'start' && traffic.finding === null ? [] : checks),
       `Saved in ${run.folder}: ${traceFile}, ${historyFile} and each node's standard error.`,
-      ...(traffic.result === 'cannot be judged' && run.acknowledged > 0 ? [reuseHint(run)] : []),
+      ...(needsMapping ? [reuseHint(run)] : []),
       '',
       ...warnings.map((text) => `Warning: ${text}`),
       ...(run.problem === null || run.problem.text === reason ? [] : [run.problem.text]),
@@ -94,6 +103,24 @@ export function reportOf(run: Run): Report {
       },
     },
   }
+}
+
+/** One line for what decided the result, and then what is known of the traffic. */
+function causeLines(
+  { traffic, problem }: Run,
+  clients: ExplainedHistory,
+  reason: string,
+  needsMapping: boolean,
+): readonly string[] {
+  const lines = verdictLines(traffic)
+  if (traffic.finding !== null || (needsMapping && problem === null)) return lines
+  const cause =
+    clients.verdict === 'illegal'
+      ? `Not linearizable: ${clients.sentence}`
+      : reason.replace(/\n.*/s, '')
+  if (traffic.result === 'cannot be judged' && !needsMapping)
+    return [cause, '', 'Between the nodes: The traffic could not be judged.']
+  return [cause, '', `Between the nodes: ${lines[0]}`, ...lines.slice(1)]
 }
 
 function coverageLines({ faults, coverage, traffic, seed }: Run): readonly string[] {

@@ -210,6 +210,41 @@ it('serve survives bad ranges, and a file that has vanished', async ({
   expect(await get('digits.txt', 'bytes=2-4')).toBe('206 234')
 })
 
+describe.concurrent('the first line', () => {
+  const stalls = (action: string) => `
+    if (body.type !== 'write') return
+    if (!store.hasWritten) reply({ type: 'write_ok' })
+    store.hasWritten = true
+    ${action}`
+
+  it.for([
+    [
+      /^Failed: Not linearizable: .* read /,
+      "reply({ type: body.type + '_ok', value: null })",
+      false,
+    ],
+    [/^Failed: n\d exited with code 1\..* has "Error: oops"/, "throw new Error('oops')", false],
+    [/^Failed: After .* n\d\.log has "KeyError: 7"/, stalls("console.error('KeyError: 7')"), false],
+    [/^No verdict: After .* within \d+ s\. The requests got no answer/, stalls(''), true],
+    [/^No verdict: This trace cannot be judged/, centralStore, true],
+  ] as const)('is %s', async ([first, script, needsMapping], { expect }) => {
+    const run = start(
+      'test',
+      '--out',
+      folder,
+      '--nodes',
+      '2',
+      '--timeout',
+      '250',
+      '--',
+      ...scriptedNode(script),
+    )
+    await run.ended
+    expect(run.output.stdout).toMatch(first)
+    expect(run.output.stdout.includes('--mapping')).toBe(needsMapping)
+  })
+})
+
 describe.concurrent('a node that misbehaves', () => {
   it.for([
     ['exited with code 1', "throw new Error('oops')"],
