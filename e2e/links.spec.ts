@@ -20,7 +20,7 @@ test('a scenario written into an address runs, and the own cluster waits', async
   await raft.openWithLeader()
   await raft.put('mine', '1')
   await share.follow(`${raft.page.url()}#/scenario?text=${splitVote}&note=Nobody%20wins.`)
-  await expect(scenario.state).toHaveText('Done: all expectations are met.')
+  await expect(scenario.state).toHaveText('Done: it has no expectations.')
   await expect(view.text('Nobody wins.').first()).toBeVisible()
   await raft.until(({ servers }) => servers.length === 4 && servers[0]?.role === 'candidate', null)
 

@@ -53,7 +53,9 @@ describe('the exit code and the output of', () => {
   })
 
   it('a replay', async () => {
-    expect((await cli('replay', recorded)).stdout).toMatch(/^\d+ events were computed again\./)
+    expect((await cli('replay', recorded)).stdout).toMatch(
+      /^Passed: .*\n\d+ events were computed again\./,
+    )
   })
 
   it('run, given a recording', async () => {

@@ -51,15 +51,12 @@ export const fuzz: Command<FuzzOptions> = {
     const change = Object.fromEntries(rules.map((name) => [name, false]))
     const task = { fuzzers, change, ...(seeds ?? { from: 1, to: 1000 }) }
     const { totals, coverage, failed } = await search(task, jobs)
-    if (!json) {
-      print(summaryOf(totals))
-      if (failed === null)
-        print(`${fuzzers.includes('timed') ? coverageText(coverage) : ''}No failure was found.`)
-      else
-        print(
-          `\nSeed ${failed.seed} fails in the ${failed.fuzzer} fuzzer: ${failed.what}: ${failed.detail}`,
-        )
-    }
+    if (!json)
+      print(
+        failed === null
+          ? `Passed: ${summaryOf(totals)}\n${fuzzers.includes('timed') ? coverageText(coverage) : ''}No failure was found.`
+          : `Seed ${failed.seed} fails in the ${failed.fuzzer} fuzzer: ${failed.what}: ${failed.detail}\n${summaryOf(totals)}`,
+      )
     const failure =
       failed && (await saveFailure(failed, change, join(options.out, `seed-${failed.seed}`)))
     if (json) printJson({ ...totals, failure })

@@ -37,26 +37,33 @@ export async function replayReport(input: Input, events = false): Promise<Report
     .map((each) => ({ ...each, detail: `In the other branch: ${each.detail}` }))
   const { failure } = run
   const violations = [...main.violations, ...onlyThere, ...oracleViolations(run, input)]
-  const complaints = damage.concat(main.unknown ?? other?.unknown ?? [])
+  const unknown = main.unknown ?? other?.unknown ?? []
+  const complaints = damage.concat(unknown)
+  const causes = damage.concat(
+    violations.map(
+      ({ event, invariant, detail }) => `At event ${event}, ${invariant} is broken: ${detail}`,
+    ),
+    failure ?? [],
+    unknown,
+  )
   const sentences = events
     ? stepsOf(run, input).map(
         (step) => `${step.event} ${describeStep({ ...step, isTranscript: true })}`,
       )
     : undefined
-  const hasFailed = complaints.length + violations.length > 0 || failure !== undefined
+  const hasFailed = causes.length > 0
   if (lacksHash && !hasFailed) throw missingHash()
   return {
     exitCode: hasFailed ? 1 : 0,
     lines: [
+      ...(hasFailed
+        ? causes
+        : ['Passed: the run replays as it was recorded, and breaks no invariant.']),
       ...(sentences ?? []),
       `${run.records.length} events were computed again.`,
-      ...complaints,
-      ...violations.map(
-        ({ event, invariant, detail }) => `At event ${event}, ${invariant} is broken: ${detail}`,
-      ),
-    ]
-      .concat(failure ?? [])
-      .map((line) => printable(line, Infinity)),
+      // The events push the first lines off the screen.
+      ...(events ? causes : []),
+    ].map((line) => printable(line, Infinity)),
     json: { events: run.records.length, complaints, violations, failure, sentences },
   }
 }

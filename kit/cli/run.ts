@@ -1,7 +1,11 @@
+import { Option } from 'commander'
+
+import { count } from '../../src/core/explain/words'
+import { printable } from '../../src/core/lib/printable'
 import type { Violation } from '../../src/core/invariants/checker'
 import { openSimulatedCluster } from '../../src/runtime/cluster/simulated/simulated-cluster'
 import { parseScenario } from '../../src/runtime/scenario/language/parse'
-import type { Scenario } from '../../src/runtime/scenario/language/syntax'
+import type { Scenario, ScenarioLine } from '../../src/runtime/scenario/language/syntax'
 import { goalOf } from '../../src/course/lesson/lesson'
 import { progressIn } from '../../src/course/lesson/puzzle'
 import { scenarioHeader } from '../../src/runtime/scenario/run/first-world'
@@ -10,52 +14,108 @@ import {
   type ScenarioFailure,
   type ScenarioRun,
 } from '../../src/runtime/scenario/run/run'
-import { transcriptText } from '../../src/runtime/scenario/run/transcript'
+import {
+  transcriptOf,
+  transcriptText,
+  type TranscriptLine,
+} from '../../src/runtime/scenario/run/transcript'
 import { evaluatePredicate } from '../../src/core/world/predicate/predicate-holds'
 import type { RunHeader, WorldRecord } from '../../src/core/world/record'
 import type { RecordedStep } from '../../src/core/world/recorded-step'
 import type { World } from '../../src/core/world/world'
 import type { Command } from './command'
-import { reportEach, type Input } from './input'
+import { reportEach, type Input, type Report } from './input'
+import { print } from './output'
 import { checkRun, replayReport } from './replay'
 
-export const run: Command = {
+export const run: Command<{ verbose?: true }> = {
   name: 'run',
   about: 'runs scenarios, and says which expectations fail',
   files: 'scenarios or runs',
-  options: [],
-  run: ({ json }, files) =>
-    reportEach(
+  options: [new Option('--verbose', 'also print bookkeeping, such as time and disk writes')],
+  async run({ json, verbose = false }, files) {
+    const reports: ScenarioReport[] = []
+    const exitCode = await reportEach(
       files,
       { json, isAlwaysList: true, reads: ['scenario', 'run', 'empty'] },
       async (input) => {
-        if (input.kind === 'run' || /^\s*[{<]/.test(input.text)) return replayReport(input)
-        const { transcript, failures, violations } = await runText(input)
-        // Scenarios break invariants on purpose, so only expectations and goals decide the exit code.
-        const notes = violations.map(
-          ({ invariant, detail }) => `# This scenario breaks ${invariant}: ${detail}`,
-        )
-        return {
-          exitCode: failures.length > 0 ? 1 : 0,
-          lines: transcript.length > 0 ? [transcriptText(transcript), ...notes] : [],
-          errors: failures.map(
-            ({ line, column, sentence }) => `${input.name}:${line}:${column}: ${sentence}`,
-          ),
-          json: { transcript, failures, violations },
-        }
+        const isRecorded = input.kind === 'run' || /^\s*[{<]/.test(input.text)
+        const report = await (isRecorded ? replayReport(input) : scenarioReport(input, verbose))
+        reports.push(report)
+        return report
       },
-    ),
+    )
+    const failed = files.length - reports.filter((each) => each.exitCode === 0).length
+    const total =
+      failed > 0
+        ? `Failed: ${failed} of ${files.length} files.`
+        : `Done: none of ${files.length} files failed.`
+    const closing = files.length > 1 ? total : reports[0]?.verdict
+    if (!json && closing !== undefined) print(`\n${closing}`)
+    return exitCode
+  },
+}
+
+interface ScenarioReport extends Report {
+  /** The first line, if a transcript follows it. */
+  readonly verdict?: string
+}
+
+async function scenarioReport(input: Input, isVerbose: boolean): Promise<ScenarioReport> {
+  const parsed = parseScenario(input.text)
+  const located = ({ line, column, sentence }: ScenarioFailure) =>
+    `${input.name}:${line}:${column}: ${sentence}`
+  if (parsed.type === 'bad') {
+    const json = { transcript: [], failures: parsed.errors, violations: [] }
+    return { exitCode: 1, lines: [], errors: parsed.errors.map(located), json }
+  }
+  const outcome = await runChecked(parsed.scenario, input)
+  const { transcript, shortTranscript, failures, violations } = outcome
+  const verdict = printable(verdictOf(parsed.scenario, outcome), Infinity)
+  return {
+    // Scenarios break invariants on purpose, so only expectations and goals decide the exit code.
+    exitCode: failures.length > 0 ? 1 : 0,
+    verdict,
+    lines: [
+      verdict,
+      '',
+      transcriptText(isVerbose ? transcript : shortTranscript),
+      ...violations.map(
+        ({ invariant, detail }) => `# This scenario breaks ${invariant}: ${detail}`,
+      ),
+    ],
+    errors: failures.map(located),
+    json: { transcript, failures, violations },
+  }
+}
+
+function verdictOf(scenario: Scenario, { failures, violations }: Outcome): string {
+  const [first, ...others] = failures
+  if (first !== undefined) {
+    const more = others.length > 0 ? ` (${count(others.length, 'more failure')})` : ''
+    return `Failed at line ${first.line}: ${first.sentence}${more}`
+  }
+  const { length } = scenario.lines.flatMap(({ statement }) =>
+    statement?.type === 'expect' ? statement.expectations : [],
+  )
+  const met = [
+    ...(length > 0 ? [`${count(length, 'expectation is', 'expectations are')} met`] : []),
+    ...(goalOf(scenario) === null ? [] : ['the goal is reached']),
+  ]
+  const result =
+    met.length > 0 ? `Passed: ${met.join(', and ')}.` : 'Done: the scenario has no expectations.'
+  const broken = violations.map(({ invariant }) => invariant).join(', ')
+  return broken === '' ? result : `${result} The run breaks ${broken}.`
 }
 
 interface Outcome extends Pick<ScenarioRun, 'transcript' | 'failures'> {
+  /** The transcript without bookkeeping. */
+  readonly shortTranscript: readonly TranscriptLine[]
   /** Each invariant that broke in any of its forks, whether or not a line asks for it. */
   readonly violations: readonly Violation[]
 }
 
-async function runText(input: Input): Promise<Outcome> {
-  const parsed = parseScenario(input.text)
-  if (parsed.type === 'bad') return { transcript: [], failures: parsed.errors, violations: [] }
-  const { scenario } = parsed
+async function runChecked(scenario: Scenario, input: Input): Promise<Outcome> {
   const cluster = openSimulatedCluster(scenarioHeader)
   const forks: { readonly header: RunHeader; readonly records: WorldRecord[] }[] = []
   let world: World | null = null
@@ -70,9 +130,11 @@ async function runText(input: Input): Promise<Outcome> {
     if (event.type === 'records')
       forks.at(-1)?.records.push(...event.steps.map(({ record }) => record))
   })
+  const shortTranscript: TranscriptLine[] = []
   const result = await runScenario(scenario, cluster, {
     before: async () => true,
-    after(line) {
+    after(line, { steps }) {
+      shortTranscript.push(withoutBookkeeping(line, steps))
       input.progress('running', line.number / scenario.lines.length)
       if (line === firstSay && world !== null) solution = { start: world, steps: [] }
     },
@@ -81,7 +143,27 @@ async function runText(input: Input): Promise<Outcome> {
   const violations = forks
     .flatMap((fork) => checkRun({ ...fork, stood: [] }, input).violations)
     .filter((each, i, all) => all.findIndex(({ invariant }) => invariant === each.invariant) === i)
-  return { ...result, failures: [...result.failures, ...missed], violations }
+  return { ...result, shortTranscript, failures: [...result.failures, ...missed], violations }
+}
+
+/** The messages that a step of bookkeeping sends are kept. They follow the step's own sentence. */
+function withoutBookkeeping(line: ScenarioLine, steps: readonly RecordedStep[]): TranscriptLine {
+  const followed = steps.flatMap((step) =>
+    transcriptOf(line, [step]).followed.slice(isBookkeeping(step) ? 1 : 0),
+  )
+  return { ...transcriptOf(line, []), followed }
+}
+
+const bookkeepingInputs = new Set(['links', 'configure', 'stored', 'restartTimers', 'wake'])
+
+function isBookkeeping({ record, applied }: RecordedStep): boolean {
+  if (record.type !== 'step') return record.type === 'advance'
+  const { decisions, sent, lost, world } = applied
+  if (world.servers[record.server]?.failure != null) return false
+  if (!record.inputs.every(({ type }) => bookkeepingInputs.has(type))) return false
+  // Heartbeats are sent without a decision.
+  if (decisions.length === 0) return sent.length + lost.length === 0
+  return decisions.every(({ type }) => type === 'stored' || type === 'timersRestarted')
 }
 
 interface Solution {

@@ -59,7 +59,9 @@ describe('fuzz --mutants', () => {
     const { exitCode, stdout } = await fuzz(
       '--mutants --seeds 1 --rule majorityCommits countOwnTermsVotesOnly',
     )
-    expect(stdout).toMatch(/^majorityCommits +timed: seed 1, .* s, Durability/)
+    expect(stdout).toMatch(
+      /^Failed: 1 of 2 mutants were found\.\nmajorityCommits +timed: seed 1, .* s, Durability/,
+    )
     expect(stdout).toContain('Not found: countOwnTermsVotesOnly.')
     expect(exitCode).toBe(1)
   })

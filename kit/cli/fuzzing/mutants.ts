@@ -1,6 +1,6 @@
 import type { Rules } from '../../../src/core/raft/index'
 import { ruleScenarios } from '../../../src/runtime/scenario/rules/rule-scenarios'
-import { print, printJson } from '../output'
+import { print, printJson, startProgress } from '../output'
 import type { FuzzerName } from './fuzzers'
 import { failureOfLastLine } from './scenario-failures'
 import { search, type Seeds } from './search'
@@ -44,19 +44,25 @@ export async function reportMutants(
   options: MutantOptions,
 ): Promise<number> {
   const mutants = []
+  const showProgress = startProgress()
   for (const rule of rules) {
+    showProgress(`Rule ${mutants.length + 1} of ${rules.length}: ${rule}`)
     const attempts = await attemptsFor(rule, options)
     mutants.push({ rule, isFound: attempts.some(({ what }) => what !== null), attempts })
-    if (!options.json) print(`${rule.padEnd(29)}${attempts.map(cellOf).join('').trimEnd()}`)
   }
   const missed = mutants.filter(({ isFound }) => !isFound).map(({ rule }) => rule)
   if (options.json) printJson({ mutants })
-  else
+  else {
+    const found = `${rules.length - missed.length} of ${rules.length}`
+    print(`${missed.length > 0 ? 'Failed' : 'Passed'}: ${found} mutants were found.`)
+    for (const { rule, attempts } of mutants)
+      print(`${rule.padEnd(29)}${attempts.map(cellOf).join('').trimEnd()}`)
     print(
       missed.length > 0
         ? `Not found: ${missed.join(', ')}.`
-        : `Found: ${rules.length} of ${rules.length}. Times are CPU time.`,
+        : `Found: ${found}. Times are CPU time.`,
     )
+  }
   return missed.length > 0 ? 1 : 0
 }
 

@@ -75,7 +75,9 @@ it('a fork leaves the address of its link', async () => {
 
 it('a fork that a linked scenario makes keeps the link', async () => {
   const { cluster, address } = await openLink('#/scenario?text=')
-  scenarioRunStore.setState({ run: { status: 'running', next: 1, lines: [], failures: [] } })
+  scenarioRunStore.setState({
+    run: { status: 'running', next: 1, lines: [], failures: [], hasExpectations: false },
+  })
   await cluster.fork()
   expect(address()).toBe('#/scenario?text=')
 })

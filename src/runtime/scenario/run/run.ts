@@ -93,6 +93,7 @@ export interface ScenarioFailure {
 interface TakenLine {
   /** The line with its effects. */
   readonly transcript: TranscriptLine
+  readonly steps: readonly RecordedStep[]
   readonly failures: readonly ScenarioFailure[]
   /** Whether the run ends here. */
   readonly isEnd: boolean
@@ -194,6 +195,7 @@ async function take(run: Run, line: ScenarioLine): Promise<TakenLine> {
   }
   return {
     transcript: transcriptOf(line, run.steps),
+    steps: run.steps,
     failures: run.failures.map(atLeastFirstColumn),
     isEnd: run.failures.some(({ column }) => column === 0),
   }

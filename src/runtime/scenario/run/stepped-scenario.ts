@@ -13,6 +13,7 @@ export interface SteppedState {
   readonly next: number | null
   readonly lines: readonly DoneLine[]
   readonly failures: readonly ScenarioFailure[]
+  readonly hasExpectations: boolean
 }
 
 /**
@@ -54,7 +55,13 @@ export function startSteppedScenario(options: SteppedOptions): SteppedScenario {
   /** The number of further lines that may run. */
   let wanted = isFree ? 0 : 1
   let open: (() => void) | null = null
-  let state: SteppedState = { status: 'running', next: null, lines: [], failures: [] }
+  let state: SteppedState = {
+    status: 'running',
+    next: null,
+    lines: [],
+    failures: [],
+    hasExpectations: scenario.lines.some(({ statement }) => statement?.type === 'expect'),
+  }
 
   function change(changed: Partial<SteppedState>): void {
     state = { ...state, ...changed }

@@ -4,6 +4,11 @@ import { stateOf, stateWords } from './scenario-state'
 
 const failure = { line: 2, column: 1, sentence: 'Expected 9, saw 1.' }
 
+it('a scenario without expectations has met none', () => {
+  const run = { status: 'done', next: null, failures: [], hasExpectations: false } as const
+  expect(stateWords(run, 0, 'test')).toBe('Done: it has no expectations.')
+})
+
 it.each([
   [null, 0, 0, 'ready', 'test: starts a new run, paused.'],
   [null, 0, 1, 'wrong', 'The text has 1 error.'],
@@ -19,7 +24,7 @@ it.each([
   'a run that is %s with %i failures and %i errors is %s: %s',
   (status, failed, errors, state, words) => {
     const failures = Array.from({ length: failed }, () => failure)
-    const run = status === null ? null : { status, next: 4, failures }
+    const run = status === null ? null : { status, next: 4, failures, hasExpectations: true }
     expect([stateOf(run, errors), stateWords(run, errors, 'test')]).toEqual([state, words])
   },
 )

@@ -1,7 +1,7 @@
 import { count } from '../../../core/explain/words'
 import type { SteppedState } from '../../../runtime/scenario/run/stepped-scenario'
 
-type Run = Pick<SteppedState, 'status' | 'next' | 'failures'>
+type Run = Pick<SteppedState, 'status' | 'next' | 'failures' | 'hasExpectations'>
 
 /** The state in one word, for the style sheet. `errors` is the number of errors in the text. */
 export function stateOf(run: Run | null, errors: number): string {
@@ -21,6 +21,7 @@ export function stateWords(run: Run | null, errors: number, name: string): strin
     case 'waiting':
       return `Line ${run.next} is next.${held}`
     case 'done':
+      if (!run.hasExpectations) return 'Done: it has no expectations.'
       return failures === 0 ? 'Done: all expectations are met.' : `Done.${held}`
     case 'failed':
       return 'Failed: a line could not be executed.'
