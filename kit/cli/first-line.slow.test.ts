@@ -25,7 +25,7 @@ it('run ends with a failure, even if its last file passes', async () => {
 })
 
 it('run leaves out bookkeeping and nothing else, unless it is asked for', async () => {
-  const path = scenario(`${election}cut S1>S3\nrun 200ms`)
+  const path = scenario(`seed 1\n${election}cut S1>S3\nrun 200ms`)
   const bookkeeping = /^ +(Time moves on|S\d (has write|uses the network|wakes up)).*\n/gm
   const { stdout } = await cli('run', '--verbose', path)
   expect(stdout).toMatch(/has write.*uses the network.*Time moves on/s)
