@@ -40,7 +40,8 @@ export function wrongInput(kind: InputKind, accepted: readonly InputKind[]): str
   return kind === 'unknown' || accepted.includes(kind) ? null : kinds[kind]
 }
 
-const event = /[{,]\s{0,80}\\?"ev\\?"\s*:\s*\\?"(start|send|recv|boot|crash|apply)\\?"/i
+const event =
+  /(^|[{,])\s{0,80}\\?["']ev\\?["']\s*:\s*\\?["'](start|send|recv|boot|crash|apply)\\?["']/i
 const invocation = /"invokedAt"\s*:|"type"\s*:\s*":?invoke"|[\s[]:invoke[\s,}]/i
 
 /** Values and comments may hold any text, so the first line that shows a kind decides. */

@@ -1,7 +1,7 @@
 import { printable } from '../../core/lib/printable'
 import type { Doubt } from './doubt'
 import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
-import type { Mapping } from './mapping'
+import { mappedNames, type Mapping } from './mapping'
 import { type Field, normalize } from './spellings'
 import { isObject, type JsonObject, type SendEvent } from './trace'
 
@@ -151,17 +151,36 @@ export function mergeDrafts(mapping: JsonObject, parts: readonly JsonObject[]): 
       const lacksYes =
         typeof mapped === 'string' && isObject(value) && value.field === `<${mapped}>`
       if (lacksYes) merged = { ...merged, [key]: { ...value, field: mapped } }
-      else if (mapped === undefined) merged = { ...merged, [key]: value }
+      else if (mapped === undefined || hasSeveralNames(value)) merged = { ...merged, [key]: value }
     }
   }
   return merged === mapping ? null : merged
+}
+
+/** Such a part has the mapping's own names too, and so replaces them. */
+const hasSeveralNames = (part: unknown): boolean =>
+  Array.isArray(isObject(part) ? (part.field ?? part.firstOf) : part)
+
+/** The part of a mapping that puts guesses before the names that a field has already. */
+export function draftNames(
+  field: Field,
+  guesses: readonly string[],
+  mapping: Mapping,
+  needsRank = false,
+): JsonObject {
+  const { yes, isRanked } = mapping.fields.get(field) ?? {}
+  const names = [...new Set([...guesses, ...mappedNames(field, mapping)])]
+  if (needsRank || isRanked)
+    return { [field]: { firstOf: names, ...(yes !== undefined && { yes }) } }
+  if (yes !== undefined) return { [field]: { field: names, yes } }
+  return { [field]: names.length === 1 ? names[0] : names }
 }
 
 /** The leaves that may hold one of Raft's fields. A `t` is the time at the top of a body, but may be a term further inside. */
 export const contentOf = (body: JsonObject): readonly Leaf[] =>
   leavesOf(body).filter(({ key, path }) => !isRoutingKey(key) || (key === 't' && path !== key))
 
-function placeholder(candidates: readonly Leaf[]): string {
+export function placeholder(candidates: readonly Pick<Leaf, 'path'>[]): string {
   const paths = candidates.slice(0, maxListed.alternatives).map(({ path }) => path)
   return `<${printable(paths.join(' or '), 200) || 'field'}>`
 }

@@ -26,14 +26,24 @@ const knownKeys = new Map(
     (key) => [normalize(key), key],
   ),
 )
-const knownKeyOf = memoize((key) => knownKeys.get(normalize(key)) ?? key)
+const otherNames = new Map([
+  ['from', 'src'],
+  ['to', 'dest'],
+  ['dst', 'dest'],
+])
+const knownKeyOf = memoize(
+  (key) => knownKeys.get(normalize(key)) ?? otherNames.get(normalize(key)) ?? key,
+)
 
-/** An event with its keys spelt as the format does: `members_change` is `membersChange`, and `ID` is `id`. */
+/** An event with its keys spelt as the format does: `members_change` is `membersChange`, `ID` is `id`, and `dst` is `dest`. */
 export function withKnownKeys(json: JsonObject): JsonObject {
   let respelt = json
   for (const key in json) {
     const known = knownKeyOf(key)
-    if (known !== key && !(known in json)) respelt = { ...respelt, [known]: json[key] }
+    if (known === key || known in json) continue
+    // `Src` wins over `from`, whatever their order.
+    if (!(known in respelt && otherNames.has(normalize(key))))
+      respelt = { ...respelt, [known]: json[key] }
   }
   return respelt
 }

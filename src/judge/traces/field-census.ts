@@ -1,5 +1,7 @@
 import { nearWord } from '../../core/lib/near-word'
 import { printable } from '../../core/lib/printable'
+import { isMarkedReply } from './directions'
+import { Disagreements } from './disagreements'
 import { type Doubt, indexRules } from './doubt'
 import {
   candidatesFor,
@@ -9,17 +11,19 @@ import {
   type Excerpt,
   excerptOf,
   draftField,
+  draftNames,
   draftType,
   expectationOf,
   explainEntries,
   isAnswer,
+  placeholder,
 } from './draft-mapping'
-import { integer, type Leaf, leavesOf, mappedValue } from './fields'
+import { fieldsOf, firstFilled, integer, isFilled, type Leaf, leavesOf } from './fields'
 import { type Knowledge, put } from './knowledge'
-import { type Mapping, meaningOf, parseMapping } from './mapping'
+import { mappedNames, type Mapping, meaningOf, parseMapping } from './mapping'
 import { isLeftOut, readMessage } from './read-message'
 import { type Field, fieldsOfKey, kindOfName, normalize } from './spellings'
-import type { JsonObject, SendEvent, Reading, FieldState } from './trace'
+import { isReply, type JsonObject, type SendEvent, type Reading, type FieldState } from './trace'
 import type { Verdict } from './verdict'
 
 /** How one field appears in the messages that need it. */
@@ -35,6 +39,8 @@ interface Usage {
   readonly first: Excerpt
   /** Values that were not read, in messages without the field. By path. */
   readonly unread: Map<string, Leaf & { readonly values: Set<unknown>; readonly excerpt: Excerpt }>
+  /** For each sort of message that lacks the field, the paths that may hold it. By their placeholder. */
+  readonly guesses: Map<string, readonly string[]>
   /** Paths that occur beside the field, and so are something else. */
   readonly beside: Set<string>
   /** True while every message that leaves the field out has one of etcd's names. */
@@ -58,12 +64,16 @@ export class FieldCensus {
   private readonly others = new Map<string, Doubt>()
   /** The mapping's paths and names that have not occurred, each with a doubt if a similar one has. */
   private readonly unseen = new Map<string, Doubt | null>()
+  private readonly disagreements = new Disagreements()
+  /** The first message that may be a request or a reply. */
+  private undirected: Excerpt | null = null
+  private hasMarkedReply = false
   private firstPrevLogIndex: number | null = null
 
   constructor(mapping: Mapping) {
     this.mapping = mapping
-    for (const [field, { path }] of mapping.fields)
-      if (path?.length && !field.startsWith('entry')) this.unseen.set(field, null)
+    for (const [field, { paths }] of mapping.fields)
+      if (paths[0]?.length && !field.startsWith('entry')) this.unseen.set(field, null)
     for (const name of mapping.types.keys()) this.unseen.set(`types.${name}`, null)
   }
 
@@ -73,6 +83,10 @@ export class FieldCensus {
     const { reading } = event
     if (reading.missing.includes('types')) return this.takeUnknownKind(event, run)
     this.takeFields(event, reading, run)
+    this.findReplyTerm(event)
+    this.disagreements.take(event, this.mapping)
+    if (reading.isDirectionGuessed) this.undirected ??= excerptOf(event)
+    this.hasMarkedReply ||= isMarkedReply(reading, event.request, this.mapping)
   }
 
   doubts(): Doubt[] {
@@ -87,6 +101,8 @@ export class FieldCensus {
     return [
       ...[...this.unseen.values()].filter((doubt) => doubt !== null),
       ...this.others.values(),
+      ...this.doubtDirection(),
+      ...this.disagreements.doubts(this.mapping),
       ...usages.flatMap(([field, usage]) =>
         usage.missingIn === null
           ? this.doubtAssumed(field, usage)
@@ -107,6 +123,37 @@ export class FieldCensus {
       remarks.push({ name: 'never-occurs', text })
     }
     return remarks
+  }
+
+  private doubtDirection(): Doubt[] {
+    const { undirected } = this
+    if (undirected === null || this.hasMarkedReply) return []
+    const text = 'may be a request or a reply. Give replies "re", or a name of their own.'
+    return [
+      { ...about(undirected, text), undermines: 'all', from: undirected.line, allowsPass: true },
+    ]
+  }
+
+  /** A reply needs no term. But if requests have their own names for it, a number with a similar name is probably the reply's. */
+  private findReplyTerm(event: SendEvent): void {
+    const { mapping, usages } = this
+    const { message, body, name } = event.reading
+    const usage = usages.get('term')
+    if (usage === undefined) return
+    if (message.kind === 'other') {
+      // Without its term and its request, a reply is not recognized.
+      if (name !== '' || typeof fieldsOf(body, mapping).success !== 'boolean') return
+    } else {
+      const hasOwnNames = usage.missingIn !== null || mapping.fields.has('term')
+      if (!hasOwnNames || !isReply(message) || ('term' in message && message.term !== null)) return
+    }
+    const terms = candidatesFor('term', contentOf(event.body)).filter(
+      ({ key, path, value }) =>
+        isFilled(value) && expectationOf('term').hint.test(key) && !termOfEntry.test(path),
+    )
+    if (terms.length === 0) return
+    usage.missingIn ??= excerptOf(event)
+    noteGuess(usage, terms)
   }
 
   private takeFields(event: SendEvent, reading: Reading, run: Knowledge): void {
@@ -148,8 +195,19 @@ export class FieldCensus {
     return run.late || run.base > 0 || (field.startsWith('last') ? hasEntries : isAcknowledged)
   }
 
-  private noteUnread(field: Field, usage: Usage, event: SendEvent, { states }: Reading): void {
+  private noteUnread(
+    field: Field,
+    usage: Usage,
+    event: SendEvent,
+    { states, missing }: Reading,
+  ): void {
     const leaves = contentOf(event.body).filter((leaf) => !this.isOtherField(leaf, field, states))
+    if (missing.includes(field) && states[field] === 'absent') {
+      const likely = leaves.filter(
+        ({ path, value }) => field !== 'term' || (isFilled(value) && !termOfEntry.test(path)),
+      )
+      noteGuess(usage, candidatesFor(field, likely))
+    }
     // The name may be the answer, as in vote_granted.
     const { name } = event.sent
     if (isAnswer(field) && name !== '')
@@ -173,7 +231,12 @@ export class FieldCensus {
   /** Whether a leaf is one of the message's other fields, and so can't hold `field`. */
   private isOtherField({ key, path }: Leaf, field: Field, states: Reading['states']): boolean {
     for (const [other, mapped] of this.mapping.fields)
-      if (other !== field && other in states && mapped.path?.join('.') === path) return true
+      if (
+        other !== field &&
+        other in states &&
+        mapped.paths.some((each) => each.join('.') === path)
+      )
+        return true
     // etcd's `index` and `logTerm` stand for several fields, each of one type.
     if (key === 'index' && !field.endsWith('Index')) return true
     if (key === 'logterm' && !field.endsWith('Term')) return true
@@ -186,7 +249,12 @@ export class FieldCensus {
   /** A message with a list is probably AppendEntries. The draft then has its fields too. */
   private takeUnknownKind(event: SendEvent, run: Knowledge): void {
     const { sent, body, line } = event
-    const hasList = leavesOf(body).some(({ value }) => Array.isArray(value))
+    const { family } = kindOfName(sent.name)
+    // One structure for all messages has the list in each of them.
+    const isShared = family !== 'append' && fieldsOf(body, this.mapping).success !== undefined
+    const hasList = leavesOf(body).some(
+      ({ value }) => Array.isArray(value) && (!isShared || value.length > 0),
+    )
     const id = `types.${sent.name}`
     if (this.others.has(id) || this.others.size >= maxKept.doubts) return
     const draft = draftType(event, this.mapping, hasList ? 'AppendEntries' : undefined)
@@ -208,10 +276,11 @@ export class FieldCensus {
   private findMapped({ sent, body, reading, line }: SendEvent): void {
     const { mapping, unseen } = this
     for (const [key, doubt] of unseen) {
-      const path = mapping.fields.get(key as Field)?.path
+      const paths = mapping.fields.get(key as Field)?.paths ?? []
+      const [path] = paths
       const mapped = path?.join('.') ?? key.slice('types.'.length)
       const isSeen = path
-        ? mappedValue(path, body, reading.body) !== undefined || path.join() === 'type'
+        ? firstFilled(paths, body, reading.body) !== undefined || path.join() === 'type'
         : normalize(mapped) === normalize(sent.name)
       if (isSeen) unseen.delete(key)
       if (isSeen || doubt !== null || mapped.length < minLengthForTypo) continue
@@ -228,12 +297,14 @@ export class FieldCensus {
   }
 
   private explainMissing(field: Field, usage: Usage, message: Excerpt, omits: boolean): Doubt {
-    const path = this.mapping.fields.get(field)?.path
-    const draft = omits ? { omitsZero: true } : draftOf(field, usage)
+    const names = mappedNames(field, this.mapping)
+    const list = this.draftList(field, usage)
+    const draft = omits ? { omitsZero: true } : (list ?? draftOf(field, usage))
     let advice = ''
     if (omits) advice = ' If fields that are 0 or false are left out, use omitsZero.'
-    else if (path)
-      advice = ` The mapping reads it from "${printable(path.join('.'), 60)}": check that, and the type of its value.`
+    else if (list !== null) advice = ' If it has several names, list them in the mapping.'
+    else if (names.length > 0)
+      advice = ` The mapping reads it from "${printable(names.join('" or "'), 60)}": check that, and the type of its value.`
     else if (draft === null) {
       const mayBeNull = field !== 'term' && !isAnswer(field)
       advice = ` Write it in every such message${mayBeNull ? ', as null if there is no entry' : ''}.`
@@ -244,6 +315,21 @@ export class FieldCensus {
       from: message.line,
       draft,
     }
+  }
+
+  /** The part of a mapping for a field that no single name finds in all messages. Otherwise null. */
+  private draftList(field: Field, { guesses, unread }: Usage): JsonObject | null {
+    const { mapping } = this
+    const [first, ...others] = guesses.values()
+    if (first === undefined || this.unseen.has(field)) return null
+    if (mappedNames(field, mapping).length === 0) {
+      const hasCommonName = first.some(
+        (path) => unread.has(path) && others.every((paths) => paths.includes(path)),
+      )
+      const needsYes = isAnswer(field) && typeof unread.get(first[0] ?? '')?.value !== 'boolean'
+      if (hasCommonName || needsYes) return null
+    }
+    return draftNames(field, [...guesses.keys()], mapping)
   }
 
   /** Taking a left-out field as 0 is safe only if other messages have the field when it is not 0. */
@@ -285,6 +371,17 @@ export class FieldCensus {
   }
 }
 
+/** Names for the term of an entry, which is not the sender's term. */
+const termOfEntry = /conflict|log|last|prev|entry|snap|hint|match|first|^x_?term/i
+
+function noteGuess({ guesses }: Usage, candidates: readonly Leaf[]): void {
+  if (candidates.length > 0 && guesses.size < maxKept.paths)
+    guesses.set(
+      placeholder(candidates),
+      candidates.map(({ path }) => path),
+    )
+}
+
 /** Before any entry is sent, a candidate's log is empty, so its lastLogIndex and lastLogTerm are rightly 0. */
 function isOfEmptyLog(field: Field, { riskedIn }: Usage): boolean {
   return field.startsWith('lastLog') && riskedIn === null
@@ -319,6 +416,7 @@ const newUsage = (first: Excerpt): Usage => ({
   riskedIn: null,
   first,
   unread: new Map(),
+  guesses: new Map(),
   beside: new Set(),
   isEtcd: true,
 })

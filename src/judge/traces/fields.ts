@@ -4,24 +4,52 @@ import { isObject, type JsonObject } from './trace'
 
 export type Fields = Partial<Record<Field, unknown>>
 
-/** The values of a message or an entry under the paper's names. A mapping's paths start at `root`, or else at `value`. */
-export function fieldsOf(value: unknown, mapping: Mapping, root = value): Fields {
+/**
+ * The values of a message or an entry under the paper's names. A mapping's paths start at `root`, or else at `value`.
+ * The fields that may be there under two names are added to `repeated`.
+ */
+export function fieldsOf(
+  value: unknown,
+  mapping: Mapping,
+  root = value,
+  repeated?: Field[],
+): Fields {
   const fields: Fields = {}
   if (isObject(value)) {
     const ranks: Partial<Record<Field, number>> = {}
     for (const key in value)
       for (const { field, rank } of fieldsOfKey(key)) {
+        if (ranks[field] !== undefined) repeated?.push(field)
         if (rank >= (ranks[field] ?? Infinity)) continue
         ranks[field] = rank
         fields[field] = value[key]
       }
   }
-  for (const [field, { path }] of mapping.fields) {
-    const mapped = path === null ? undefined : mappedValue(path, root, value)
-    if (path === null || mapped !== undefined) fields[field] = mapped
+  for (const [field, { paths }] of mapping.fields) {
+    const mapped = firstFilled(paths, root, value)
+    if (paths.length === 0 || mapped !== undefined) fields[field] = mapped
+    if (paths.length > 1) repeated?.push(field)
   }
   return fields
 }
+
+/** One structure for all messages has all the names, with zeros in those that a message doesn't use. */
+export function firstFilled(
+  paths: readonly (readonly string[])[],
+  root: unknown,
+  inner: unknown,
+): unknown {
+  let zero: unknown
+  for (const path of paths) {
+    const value = mappedValue(path, root, inner)
+    if (isFilled(value)) return value
+    if (value !== undefined) zero ??= value
+  }
+  return zero
+}
+
+export const isFilled = (value: unknown): boolean =>
+  Array.isArray(value) ? value.length > 0 : Boolean(value) && value !== '0'
 
 export function mappedValue(path: readonly string[], root: unknown, inner: unknown): unknown {
   const value = valueAt(root, path)

@@ -2,19 +2,32 @@ import { printable } from '../../core/lib/printable'
 import { isObject, type JsonObject } from './trace'
 
 /**
- * The JSON objects on a line, whatever text is before, between or after them. `isDamaged` says that the
+ * The JSON objects and Python dicts on a line, whatever text is before, between or after them. A quoted value of logfmt
+ * that has an event becomes `{msg}`, as from a JSON logger. `isDamaged` says that the
  * remaining text has a piece of an event. Takes linear time.
  */
 export function objectsOnLine(line: string): { objects: JsonObject[]; isDamaged: boolean } {
   const whole = line.startsWith('{"') ? parseObject(line) : null
   if (whole !== null) return { objects: [whole], isDamaged: false }
   const objects: JsonObject[] = []
-  const opening = /\{\s*"/g
+  const opening = /\{\s*"|\{\s*'\w+':|="(?=[^"]*\\"\w+\\"\s*:)/g
   let rest = ''
   let from = 0
+  let searchedTo = 0
   for (let match = opening.exec(line); match !== null; match = opening.exec(line)) {
-    const end = endOfObject(line, match.index)
-    const object = parseObject(line.slice(match.index, end))
+    const isQuoted = match[0] === '="'
+    const end = isQuoted ? endOfString(line, match.index + 1) + 1 : endOfObject(line, match.index)
+    const text = line.slice(match.index, end)
+    const object = isQuoted
+      ? parseLogfmtValue(text.slice(1))
+      : (parseObject(text) ?? parseDict(text))
+    // A dict of other output may have an event's JSON inside.
+    const holdsJson = match[0].endsWith(':') && object?.ev === undefined && text.includes('"ev"')
+    if (holdsJson && match.index >= searchedTo) {
+      searchedTo = end
+      opening.lastIndex = match.index + Math.max(1, text.search(/\{\s*"|$/))
+      continue
+    }
     opening.lastIndex = end
     if (object === null) continue
     objects.push(object)
@@ -28,19 +41,69 @@ export function objectsOnLine(line: string): { objects: JsonObject[]; isDamaged:
 const eventPiece =
   /"ev\\?"\s*:|[{,]\s?['“]?ev['”]?\s?:\s*['"“]|"body"\s*:\s*\{|^\s*\{\s*"(t"|id"|node"|\w*"?\s*$)|"(id|t)":\s*\d+\}/
 
-function endOfObject(line: string, start: number): number {
-  let depth = 0
-  for (let at = start; at < line.length; at++) {
-    if (line[at] === '"') at = endOfString(line, at)
-    else if (line[at] === '{') depth++
-    else if (line[at] === '}' && --depth === 0) return at + 1
+function parseLogfmtValue(quoted: string): JsonObject | null {
+  return /"ev\\"/i.test(quoted) ? parseObject(`{"msg":${jsonString(quoted)}}`) : null
+}
+
+const pythonWords: Readonly<Record<string, string>> = {
+  True: 'true',
+  False: 'false',
+  None: 'null',
+  '(': '[',
+  ')': ']',
+  ',)': ']',
+}
+
+/** Reads Python's `repr` of a dict of plain values. Null for any other text. */
+function parseDict(text: string): JsonObject | null {
+  const token = /b?["']|True|False|None|\(|,?\)|-?\d+:?/g
+  let json = ''
+  let from = 0
+  for (let match = token.exec(text); match !== null; match = token.exec(text)) {
+    const [found] = match
+    json += text.slice(from, match.index)
+    if (/["']/.test(found)) {
+      const start = token.lastIndex - 1
+      token.lastIndex = endOfString(text, start) + 1
+      json += jsonString(text.slice(start, token.lastIndex))
+    } else json += found.endsWith(':') ? `"${found.slice(0, -1)}":` : (pythonWords[found] ?? found)
+    from = token.lastIndex
   }
-  return line.length
+  return parseObject(json + text.slice(from))
+}
+
+/** A string literal of Python or Go, as JSON. */
+function jsonString(literal: string): string {
+  const content = literal
+    .slice(1, -1)
+    .replaceAll(/\\U00(?:0[\da-f]|10)[\da-f]{4}|\\.|"/g, (found) => {
+      if (found.length > 2) return String.fromCodePoint(Number.parseInt(found.slice(2), 16))
+      return { '"': '\\"', "\\'": "'", '\\x': '\\u00' }[found] ?? found
+    })
+  return `"${content}"`
+}
+
+const endOfObject = (line: string, start: number): number => closeBraces(line, start, 0).end
+
+/** Reads on from `start`, inside `depth` braces, until all are closed or the line ends. */
+export function closeBraces(
+  line: string,
+  start: number,
+  depth: number,
+): { end: number; open: number } {
+  let open = depth
+  for (let at = start; at < line.length; at++) {
+    if (line[at] === '"' || line[at] === "'") at = endOfString(line, at)
+    else if (line[at] === '{') open++
+    else if (line[at] === '}' && --open === 0) return { end: at + 1, open }
+  }
+  return { end: line.length, open }
 }
 
 function endOfString(line: string, start: number): number {
+  const quote = line[start]
   let at = start + 1
-  while (at < line.length && line[at] !== '"') at += line[at] === '\\' ? 2 : 1
+  while (at < line.length && line[at] !== quote) at += line[at] === '\\' ? 2 : 1
   return at
 }
 

@@ -1,5 +1,5 @@
 import { CannotJudge } from '../../core/lib/cannot-judge'
-import { objectsOnLine } from './json-lines'
+import { closeBraces, objectsOnLine } from './json-lines'
 import { normalize } from './spellings'
 import { isObject, type JsonObject, traceLimits } from './trace'
 
@@ -7,6 +7,8 @@ import { isObject, type JsonObject, traceLimits } from './trace'
 const maxDepth = 3
 /** With more unfinished lines of different streams, all are read as they are. */
 const maxPartialOutputs = 8
+
+const eventKey = /["']ev\\?["']\s*:/i
 
 /** What a `LineReader` finds. Lines count from 1. */
 export interface LineListener {
@@ -17,12 +19,17 @@ export interface LineListener {
 
 /**
  * Finds the events in a text that arrives in pieces of any size. They may have other output around them, or be inside
- * the JSON of a logger or of `go test -json`. Throws CannotJudge for a line that is too long.
+ * the JSON of a logger or of `go test -json`. A pretty-printed event has the line where it begins.
+ * Throws CannotJudge for a line that is too long.
  */
 export class LineReader {
   lines = 0
   private readonly listener: LineListener
   private partialLine = ''
+  /** The line where the text that is being read begins. */
+  private line = 0
+  /** The lines so far of a pretty-printed object. */
+  private block: { texts: string[]; length: number; open: number; hasEvent: boolean } | null = null
   private endedWithReturn = false
   /** A line that is cut off. It counts as damage only if an event of the same run follows, because a killed process leaves half a last line. */
   private halfLine: number | null = null
@@ -47,6 +54,7 @@ export class LineReader {
 
   end(): void {
     if (this.partialLine !== '') this.endLine(false)
+    this.abandonBlock()
     this.endOutput()
     this.forgiveHalfLine()
   }
@@ -55,17 +63,58 @@ export class LineReader {
     const text = this.partialLine
     this.partialLine = ''
     this.lines++
-    this.readText(text, hasNewline, 0)
+    const rest = this.continueBlock(text)
+    if (rest === null) return
+    this.line = this.lines
+    // A line of JSON lines that is not closed was cut off.
+    const mayBegin = !rest.startsWith('{"') && /^[\s[,]*\{\s*(["']|$)/.test(rest)
+    const open = mayBegin ? closeBraces(rest, 0, 0).open : 0
+    if (open > 0)
+      this.block = { texts: [rest], length: rest.length, open, hasEvent: eventKey.test(rest) }
+    else this.readText(rest, hasNewline, 0)
+  }
+
+  /** Returns the part of a line that is after the block, or null if the block goes on. */
+  private continueBlock(text: string): string | null {
+    const { block } = this
+    if (block === null) return text
+    const { end, open } = closeBraces(text, 0, block.open)
+    const inside = text.slice(0, end)
+    const hasEvent = eventKey.test(inside)
+    block.length += end + 1
+    const isAnotherEvent = hasEvent && block.hasEvent && /^[\s,]*\{/.test(text)
+    if (isAnotherEvent || block.length > traceLimits.lineLength) {
+      this.abandonBlock()
+      return text
+    }
+    block.texts.push(inside)
+    block.open = open
+    block.hasEvent ||= hasEvent
+    if (open > 0) return null
+    const [json] = objectsOnLine(block.texts.join(' ')).objects
+    if (json !== undefined && this.readObject(json, 0)) this.block = null
+    else this.abandonBlock()
+    return text.slice(end)
+  }
+
+  /** The block is no event, so each of its lines is read alone. */
+  private abandonBlock(): void {
+    const texts = this.block?.texts ?? []
+    this.block = null
+    for (const [at, text] of texts.entries()) {
+      if (at > 0) this.line++
+      this.readText(text, true, 0)
+    }
   }
 
   private readText(text: string, hasNewline: boolean, depth: number): void {
     const { objects, isDamaged } = objectsOnLine(text)
-    let isUsed = isDamaged || text.trim() === ''
+    let isUsed = isDamaged || /^[\s[\],]*$/.test(text)
     for (const json of objects) if (this.readObject(json, depth)) isUsed = true
     if (!isUsed) this.listener.skip('lines of other output')
     if (!isDamaged) return
     this.reportHalfLine()
-    this.halfLine = this.lines
+    this.halfLine = this.line
     // A line that ends like a whole object was not cut off by a kill, so it is damaged in any case.
     const count = (brace: string): number => text.split(brace).length
     const isClosed = count('}') > 1 && count('}') >= count('{')
@@ -78,7 +127,7 @@ export class LineReader {
     if (event !== null) {
       if (normalize(String(event.ev)) === 'start') this.forgiveHalfLine()
       this.reportHalfLine()
-      this.listener.event(event, this.lines)
+      this.listener.event(event, this.line)
       return true
     }
     if (depth >= maxDepth) return false
@@ -89,7 +138,7 @@ export class LineReader {
     }
     let isUsed = false
     for (const value of Object.values(json)) {
-      if (typeof value === 'string' && /"ev\\?"\s*:/i.test(value)) {
+      if (typeof value === 'string' && eventKey.test(value)) {
         this.readText(value, true, depth + 1)
         isUsed = true
       } else if (isObject(value) && 'ev' in value) {

@@ -18,8 +18,10 @@ export interface Mapping {
 }
 
 interface FieldMapping {
-  /** null if the field must not be read. */
-  readonly path: readonly string[] | null
+  /** Empty if the field must not be read. Of several, the first that is filled in counts. */
+  readonly paths: readonly (readonly string[])[]
+  /** The author has put the paths in order with `firstOf`, so their values may differ. */
+  readonly isRanked?: boolean
   /** The value that means yes. */
   readonly yes?: unknown
 }
@@ -35,10 +37,12 @@ export function parseMapping(parsed: unknown): Mapping {
     throw mappingError('firstIndex', 'must be the number 0 or 1')
   if (!isObject(types))
     throw mappingError('types', 'must be an object, such as {"AE": "AppendEntries"}')
+  const typePaths = parseField('type', type ?? null).paths
+  if (typePaths.length > 1) throw mappingError('type', "must be one field's name")
   return {
     fields: new Map(Object.entries(fields).map(([key, to]) => [key as Field, parseField(key, to)])),
     types: new Map(Object.entries(types).map(([name, to]) => [name, parseType(name, to)])),
-    typePath: type === undefined ? null : parseField('type', type).path,
+    typePath: typePaths[0] ?? null,
     firstIndex,
     omitsZero,
     json,
@@ -56,6 +60,18 @@ export function mappedType(name: string, { types }: Mapping): string | null {
 export const meaningOf = (name: string, mapping: Mapping): string =>
   mappedType(name, mapping) ?? name
 
+/** Whether `types` has a name for the replies to the requests of this name. */
+export function hasReplyName(name: string, mapping: Mapping): boolean {
+  const { family } = kindOfName(meaningOf(name, mapping))
+  for (const to of mapping.types.values())
+    if (kindOfName(to).isReply && kindOfName(to).family === family) return true
+  return false
+}
+
+/** The names that a mapping gives for a field. */
+export const mappedNames = (field: Field, { fields }: Mapping): readonly string[] =>
+  fields.get(field)?.paths.map((path) => path.join('.')) ?? []
+
 const keys = [...Object.keys(spellings), 'type', 'types', 'firstIndex', 'omitsZero']
 
 function keyNamed(key: string): string {
@@ -64,6 +80,7 @@ function keyNamed(key: string): string {
   const meant = meantField(key, {
     ...Object.fromEntries(keys.map((each) => [each, []])),
     ...Object.fromEntries(Object.entries(spellings).map(([to, names]) => [to, names.split(' ')])),
+    nextIndex: ['nextIdx'],
     type: ['typeField', 'typeKey', 'msgType', 'messageType', 'kind'],
   })
   throw mappingError(
@@ -75,18 +92,24 @@ function keyNamed(key: string): string {
 }
 
 function parseField(key: string, value: unknown): FieldMapping {
-  if (value === null) return { path: null }
-  const { field, yes, ...rest }: JsonObject = isObject(value) ? value : { field: value }
-  if ([field, yes].some(isPlaceholder))
+  if (value === null) return { paths: [] }
+  const { field, firstOf, yes, ...rest }: JsonObject = isObject(value) ? value : { field: value }
+  const names = [field ?? firstOf].flat()
+  if ([...names, yes].some(isPlaceholder))
     throw mappingError(key, 'still has a <placeholder> to fill in')
   const isAnswer = key === 'success' || key === 'voteGranted' || key === 'preVote'
-  const isPath = (typeof field === 'string' && field !== '') || typeof field === 'number'
+  const isRanked = firstOf !== undefined
+  const hasPaths = names.length > 0 && names.every(isPath) && !(isRanked && field !== undefined)
   const isYesValid = yes === undefined || (isAnswer && (yes === null || typeof yes !== 'object'))
-  if (isPath && isYesValid && Object.keys(rest).length === 0)
-    return { path: field === '.' ? [] : String(field).split('.'), yes }
+  if (hasPaths && isYesValid && Object.keys(rest).length === 0)
+    return {
+      paths: [...new Set(names.map(String))].map((name) => (name === '.' ? [] : name.split('.'))),
+      isRanked,
+      yes,
+    }
   throw mappingError(
     key,
-    `must be a field's name${isAnswer ? ', or like {"field": "Err", "yes": 1}' : ''}`,
+    `must be a field's name or a list of names${isAnswer ? ', or like {"field": "Err", "yes": 1}' : ''}`,
   )
 }
 
@@ -97,6 +120,9 @@ function parseType(name: string, to: unknown): string {
     'must be RequestVote, AppendEntries, InstallSnapshot or Heartbeat, one of them with Reply, PreVote or ignore',
   )
 }
+
+const isPath = (name: unknown): boolean =>
+  (typeof name === 'string' && name !== '') || typeof name === 'number'
 
 const isPlaceholder = (value: unknown): boolean => typeof value === 'string' && /^<.*>$/.test(value)
 

@@ -1,7 +1,16 @@
 import { innerViews, type View } from './envelope'
-import { type Fields, fieldsOf, flagOf, integer, leavesOf, mappedValue, valueAt } from './fields'
+import {
+  type Fields,
+  fieldsOf,
+  firstFilled,
+  flagOf,
+  integer,
+  isRoutingKey,
+  leavesOf,
+  valueAt,
+} from './fields'
 import { canonicalCommand } from './json-lines'
-import { mappedType, type Mapping } from './mapping'
+import { hasReplyName, mappedType, type Mapping } from './mapping'
 import { type Field, fieldsOfKey, kindOfName, type NameKind } from './spellings'
 import type { JsonObject, Message, TraceEntry, FieldState, Reading } from './trace'
 
@@ -80,7 +89,8 @@ function readView(view: View, context: Context): Reading {
   const { name, body, inner, hasTwoTerms } = view
   const { root, request, mapping, noEntry } = context
   const named = kindOfName(mappedType(name, mapping) ?? name)
-  const fields = fieldsOf(body, mapping, root)
+  const repeated: Field[] = []
+  const fields = fieldsOf(body, mapping, root, repeated)
   const omitsZero = named.isEtcd || mapping.omitsZero
   const states: Draft['states'] = {}
   const missing: string[] = []
@@ -105,6 +115,8 @@ function readView(view: View, context: Context): Reading {
     states,
     missing,
     isEtcd: named.isEtcd,
+    repeated,
+    answerInRequest: message.kind in replyKinds ? answerIn(draft, message.kind) : null,
   }
 }
 
@@ -147,19 +159,13 @@ function kindOf(draft: Draft): Kind {
   const isNamedReply = isAnswerInName && (expectedReply !== undefined || !isLikeRequest)
   const hasAnswer =
     answers.length > 0 || (isNamedReply && family !== 'heartbeat' && !has('lastIncludedIndex'))
+  if (isMapped && !isReply && asRequest !== undefined)
+    return mappedKindOf(draft, asRequest, hasAnswer)
   // An implementation with one structure for all messages writes the fields of a request and of a reply. Only the name can tell.
   const isUnion =
     hasAnswer && has('prevLogTerm') && has('leaderCommit') && expectedReply === undefined
-  if (isUnion && !isReply) {
-    const isNameTrusted = isMapped || isEtcd
-    return isNameTrusted && asRequest !== undefined ? asRequest : 'unreadable'
-  }
-  // The mapping's `types` calls it a request. That decides, unless it is a reply that has its request's name.
-  if (isMapped && !isReply && asRequest !== undefined && request?.kind !== 'PreVote') {
-    const isAnswer = expectedReply === asReply || (hasAnswer && !has('lastLogTerm') && !hasPrevious)
-    const hasEntries = Array.isArray(fields.entries) && fields.entries.length > 0
-    if (!isAnswer) return hasEntries && family === 'heartbeat' ? 'AppendEntries' : asRequest
-  }
+  if (isUnion && !isReply && request?.kind !== 'PreVote')
+    return isEtcd && asRequest !== undefined ? asRequest : 'unreadable'
   if (hasAnswer || isReply) {
     if (request?.kind === 'PreVote') return 'PreVote'
     if (expectedReply !== undefined) return expectedReply
@@ -170,8 +176,54 @@ function kindOf(draft: Draft): Kind {
     return answers.includes('success') ? 'AppendEntriesReply' : 'unreadable'
   }
   const nameFitsReply = family === null || asReply === expectedReply
-  if (expectedReply !== undefined && nameFitsReply && !has('prevLogTerm')) return expectedReply
+  const isEcho = request?.kind === 'AppendEntries' && request.prevLogIndex === fields.prevLogIndex
+  if (expectedReply !== undefined && nameFitsReply && (isEcho || !has('prevLogTerm')))
+    return expectedReply
   return requestKindOf(draft)
+}
+
+/** The mapping's `types` calls the message a request. That decides, unless it is a reply that has its request's name. */
+function mappedKindOf(draft: Draft, named: Kind, hasAnswer: boolean): Kind {
+  const { name, body, fields, request, mapping } = draft
+  const hasEntries = Array.isArray(fields.entries) && fields.entries.length > 0
+  const kind = named === 'Heartbeat' && hasEntries ? 'AppendEntries' : named
+  const isAccepted = answerIn(draft, kind) === true
+  const isLikeRequest = hasRequestFields(draft, kind)
+  if (hasReplyName(name, mapping) && !isAccepted && (isLikeRequest || request === null)) return kind
+  if (request?.kind === 'PreVote' && kind === 'RequestVote' && hasAnswer) return 'PreVote'
+  const expectedReply = request === null ? undefined : replyKinds[request.kind]
+  const isSameRpc =
+    request?.kind === named || (named === 'Heartbeat' && request?.kind === 'AppendEntries')
+  if (expectedReply !== undefined && isSameRpc) return expectedReply
+  if (isLikeRequest) return kind
+  if (hasAnswer)
+    return (
+      expectedReply ?? (kind === 'Heartbeat' ? 'AppendEntriesReply' : (replyKinds[kind] ?? kind))
+    )
+  const isBareTerm =
+    kind === 'InstallSnapshot' &&
+    leavesOf(body).filter(({ key }) => !isRoutingKey(key)).length === 1
+  return isBareTerm ? 'InstallSnapshotReply' : kind
+}
+
+function hasRequestFields(draft: Draft, kind: Kind): boolean {
+  const { body, fields } = draft
+  if (kind === 'Heartbeat' && answerIn(draft, kind) !== true) return true
+  const positions = [fields.lastLogTerm, fields.prevLogIndex, fields.prevLogTerm]
+  if (kind === 'InstallSnapshot')
+    positions.push(fields.lastIncludedIndex, valueAt(body, ['snapshot']))
+  return positions.some((value) => value !== undefined) || valueAt(body, ['logterm']) !== undefined
+}
+
+/** What the message would answer if it were the reply to a request of this kind. A zero is no yes, since it may only fill the field. */
+function answerIn(draft: Draft, kind: Message['kind']): boolean | null {
+  const { fields, mapping } = draft
+  const field =
+    kind === 'RequestVote' && fields.voteGranted !== undefined ? 'voteGranted' : 'success'
+  const value = fields[field]
+  if (value === undefined) return fields.reject === undefined ? null : false
+  const isAccepted = Boolean(value) && isYes(value, mapping.fields.get(field)?.yes ?? true)
+  return !isAccepted && isInName(draft, field) ? null : isAccepted
 }
 
 function requestKindOf({ body, fields, named: { family }, request }: Draft): Kind {
@@ -207,7 +259,8 @@ function isPreVote(draft: Draft): boolean {
 /** A request for votes that says in some other way that it may be a pre-vote must not count as a real one. */
 function readVoteRequest(draft: Draft): Message {
   const { root, fields, mapping } = draft
-  const isSettled = fields.preVote !== undefined || mapping.fields.get('preVote')?.path === null
+  const isSettled =
+    fields.preVote !== undefined || mapping.fields.get('preVote')?.paths.length === 0
   for (const { key, value } of isSettled ? [] : leavesOf(root)) {
     const isNamed = typeof value === 'string' && /^(campaign)?pre.?(vote|elect)/i.test(value)
     const isFlag = /pre(vot|elect|cand)|^(is)?(pre|dryrun|probe|trial)$/.test(key)
@@ -224,8 +277,8 @@ function readVoteRequest(draft: Draft): Message {
 
 /** Whether the mapping takes an answer from the message's name. */
 function isInName({ mapping }: Draft, field: Field): boolean {
-  const path = mapping.fields.get(field)?.path
-  return path != null && path.join('.') === (mapping.typePath?.join('.') ?? 'type')
+  const paths = mapping.fields.get(field)?.paths
+  return paths?.length === 1 && paths[0]?.join('.') === (mapping.typePath?.join('.') ?? 'type')
 }
 
 const isYes = (value: unknown, yes: unknown): boolean =>
@@ -247,11 +300,15 @@ function readKind(draft: Draft, kind: Kind): Message {
     case 'InstallSnapshot':
       return readSnapshot(draft)
     case 'InstallSnapshotReply':
-      return { kind, term: integer(fields.term), matchIndex: integer(fields.matchIndex) }
+      return {
+        kind,
+        term: integer(fields.term),
+        matchIndex: mappedMatchIndex(draft) ?? integer(fields.matchIndex),
+      }
     case 'Heartbeat':
       return { kind, term: required(draft, 'term'), leaderCommit: integer(fields.leaderCommit) }
     case 'HeartbeatReply':
-      return { kind, term: integer(fields.term) }
+      return { kind, term: integer(fields.term), matchIndex: mappedMatchIndex(draft) }
     case 'unreadable':
       return { kind, missing: [] }
     default:
@@ -324,16 +381,30 @@ function readAppendReply(draft: Draft): Message {
   const { body, fields, named, mapping } = draft
   const term = integer(fields.term)
   const success = answer(draft, 'success')
-  const matchIndex = integer(
+  const mapped = success ? mappedMatchIndex(draft) : null
+  if (mapped !== null) {
+    const isMatchAmbiguous = mapped !== integer(fields.matchIndex)
+    return { kind: 'AppendEntriesReply', term, success, matchIndex: mapped, isMatchAmbiguous }
+  }
+  const written = integer(
     mapping.fields.has('matchIndex')
       ? fields.matchIndex
       : (fields.matchIndex ?? valueAt(body, ['index']) ?? valueAt(body, ['lastlogidx'])),
   )
+  // In a structure that requests use too, a 0 may only fill the field.
+  const matchIndex = written === 0 && fields.prevLogTerm !== undefined ? null : written
   // etcd tells a deposed leader the new term with an empty MsgAppResp, which accepts nothing.
   const isEtcd = named.isEtcd && fields.success === undefined
   if (isEtcd && success && (matchIndex ?? 0) === 0) return { kind: 'HeartbeatReply', term }
   const isMatchAmbiguous = fields.matchIndex === undefined && !isEtcd
   return { kind: 'AppendEntriesReply', term, success, matchIndex, isMatchAmbiguous }
+}
+
+/** The index that a reply acknowledges in a field that the mapping names. A nextIndex of 0 was not filled in. */
+function mappedMatchIndex({ fields, mapping }: Draft): number | null {
+  const matchIndex = mapping.fields.has('matchIndex') ? integer(fields.matchIndex) : null
+  const nextIndex = integer(fields.nextIndex) ?? 0
+  return !matchIndex && nextIndex > 0 ? nextIndex - 1 : matchIndex
 }
 
 function readSnapshot(draft: Draft): Message {
@@ -353,19 +424,19 @@ type AnswerField = 'success' | 'voteGranted'
 
 /** Reads the yes or no of a reply. A number is no answer without a mapping: some implementations write 0 for yes, others 1. */
 function answer(draft: Draft, field: AnswerField): boolean {
-  const { path = null, yes } = draft.mapping.fields.get(field) ?? {}
-  const isMapped = path !== null && yes !== undefined
-  return isMapped ? mappedAnswer(draft, field, path, yes) : booleanAnswer(draft, field)
+  const { paths = [], yes } = draft.mapping.fields.get(field) ?? {}
+  const isMapped = paths.length > 0 && yes !== undefined
+  return isMapped ? mappedAnswer(draft, field, paths, yes) : booleanAnswer(draft, field)
 }
 
 /** The mapping says where the answer is, and which value means yes. */
 function mappedAnswer(
   draft: Draft,
   field: AnswerField,
-  path: readonly string[],
+  paths: readonly (readonly string[])[],
   yes: unknown,
 ): boolean {
-  const value = isInName(draft, field) ? draft.name : mappedValue(path, draft.root, draft.body)
+  const value = isInName(draft, field) ? draft.name : firstFilled(paths, draft.root, draft.body)
   // If null means yes, as for an error, then any other value means no.
   const isComparable =
     typeof value === typeof yes || value === null || (yes === null && value !== undefined)

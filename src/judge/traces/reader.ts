@@ -1,5 +1,6 @@
 import { CannotJudge } from '../../core/lib/cannot-judge'
 import { termOf } from './delivery'
+import { Directions } from './directions'
 import { bodyOf, messageName } from './envelope'
 import { eventFlag, meantEvent, readStart, timeOf, withKnownKeys } from './event-keys'
 import { integer, nameOf } from './fields'
@@ -213,7 +214,11 @@ export class TraceReader {
     const knownFirstIndex = mapping.firstIndex ?? firstIndex.value
     const guessedFirstIndex = mapping.omitsZero ? 1 : firstIndex.guess
     const noEntry = (knownFirstIndex ?? guessedFirstIndex) - 1
-    const reading = readMessage(outerName, body, request?.message ?? null, mapping, noEntry)
+    const reading = run.directions.read(
+      { src, dest, name: outerName, body, re: json.re, request },
+      mapping,
+      noEntry,
+    )
     if (knownFirstIndex === null && firstIndex.guessedAt === null && hasNullIndex(reading)) {
       this.waiting.push(() => this.takeEvent(json, line))
       this.lookAhead(json)
@@ -366,6 +371,7 @@ const newRun = () => ({
   lastSeq: null as number | null,
   hasFixedMembers: false,
   messages: 0,
+  directions: new Directions(),
   names: new Map<string, string>(),
   servers: new Set<string>(),
   byId: new Map<Id, Sent>(),

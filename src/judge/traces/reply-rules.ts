@@ -17,7 +17,8 @@ export function checkReply(run: Knowledge, reply: Transit, request: Transit | nu
   const { sent, message } = reply
   const server = run.server(sent.src)
   const isYes = saysYes(message)
-  if (isYes || message.kind === 'InstallSnapshotReply')
+  const namesIndex = message.kind === 'HeartbeatReply' && message.matchIndex != null
+  if (isYes || namesIndex || message.kind === 'InstallSnapshotReply')
     reply.credits = creditsOf(run, reply, request)
   if (reply.isZombie || request?.isZombie === true) return
   if (request !== null) checkRequestTerm(run, reply, request, isYes)

@@ -7,12 +7,15 @@ export const spellings = {
   prevLogIndex:
     'prevlogindex prevlogidx previouslogindex prelogindex previndex previdx prevlogentry prevlog',
   prevLogTerm: 'prevlogterm previouslogterm prelogterm prevterm',
-  entries: 'entries logentries logs log entrycount entriescount numentries nentries',
+  entries:
+    'entries logentries logs log entrycount entriescount numentries nentries entrieslen entrieslength lenentries',
   leaderCommit:
     'leadercommit leadercommitindex leadercommitidx commitindex committedindex commitidx commitedlogs commit',
   success: 'success sucess succeeded accepted ok res',
   reject: 'reject rejected',
   matchIndex: 'matchindex matchidx lastappended',
+  /** Only read if a mapping names it, because it may be no more than a hint. */
+  nextIndex: '',
   lastIncludedIndex:
     'lastincludedindex lastincludedlogindex lastincludeindex lastincludedidx snapshotindex',
   lastIncludedTerm: 'lastincludedterm lastincludedlogterm lastincludeterm snapshotterm',
@@ -65,7 +68,7 @@ export const kindOfName = memoize((name): NameKind => {
 export const fieldsOfKey = memoize((key) =>
   (Object.keys(spellings) as Field[])
     .map((field) => ({ field, rank: spellings[field].split(' ').indexOf(normalize(key)) }))
-    .filter(({ rank }) => rank >= 0),
+    .filter(({ rank }) => rank >= 0 && normalize(key) !== ''),
 )
 
 export function memoize<T>(compute: (key: string) => T): (key: string) => T {

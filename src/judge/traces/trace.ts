@@ -162,7 +162,11 @@ export type Message =
     }
   /** A leader's message that names no position in the log, as in etcd. */
   | { readonly kind: 'Heartbeat'; readonly term: number; readonly leaderCommit: number | null }
-  | { readonly kind: 'HeartbeatReply'; readonly term: number | null }
+  | {
+      readonly kind: 'HeartbeatReply'
+      readonly term: number | null
+      readonly matchIndex?: number | null
+    }
   /** `client`: from or to a client. `other`: between servers, but not of Figure 2. */
   | { readonly kind: 'PreVote' | 'client' | 'other' }
   /** From an instance that was killed. It proves nothing, but its delivery may excuse the receiver. */
@@ -237,4 +241,10 @@ export interface Reading {
   /** The keys of a mapping that are needed to read it. */
   readonly missing: readonly string[]
   readonly isEtcd: boolean
+  /** The fields that it may have under two names. */
+  readonly repeated: readonly Field[]
+  /** The yes or no in a message that is read as a request. Null if it has no such field. */
+  readonly answerInRequest: boolean | null
+  /** Nothing in it tells whether it is a request or a reply. */
+  readonly isDirectionGuessed?: boolean
 }
