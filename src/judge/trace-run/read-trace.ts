@@ -27,6 +27,8 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
   let current = newObservation()
   const runs = [current]
   const clients = new TraceClients()
+  /** The step at which each finding was made. Its line may have many events. */
+  const foundAt = new Map<Finding | null, number | undefined>()
   const judge = new TraceJudge({
     mapping,
     onEvent(event, knowledge) {
@@ -35,6 +37,7 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
         runs.push(current)
       }
       observe(current, event, knowledge)
+      if (!foundAt.has(judge.finding)) foundAt.set(judge.finding, current.steps.at(-1)?.event)
       clients.take(event, knowledge, current.steps.at(-1)?.event ?? event.line)
       if (current.servers.size > pageLimits.servers) throw tooLarge(`${pageLimits.servers} servers`)
     },
@@ -54,7 +57,7 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
   if (refusal !== null) throw new RequestError(refusal)
   const { finding } = verdict
   const shown = runToShow(runs, finding) ?? current
-  if (finding !== null) markFinding(shown, finding)
+  if (finding !== null) markFinding(shown, finding, foundAt.get(finding))
   const { steps, moves, firstIndex } = shown
   const messages = [...shown.messages.values()]
   // As for the judge: without any `recv`, a message is delivered when it is sent.
@@ -104,9 +107,10 @@ export function readMapping(text: string): Mapping {
   }
 }
 
-function markFinding({ steps }: Observation, { line, node, proof }: Finding): void {
+function markFinding({ steps }: Observation, { line, node, proof }: Finding, foundAt = 0): void {
   const proofLines = new Set(proof.map((each) => each.line))
   for (const step of steps) {
+    if (lineOf(foundAt) === line && lineOf(step.event) === line && step.event !== foundAt) continue
     if (lineOf(step.event) === line && step.node === node && step.type !== 'recv')
       step.mark = 'forbidden'
     else if (proofLines.has(lineOf(step.event))) step.mark = 'proof'

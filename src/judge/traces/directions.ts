@@ -59,6 +59,7 @@ export class Directions {
     if ((re ?? body.in_reply_to) !== 0) return false
     if (request === null) this.fillsIdWithZero = true
     if (request === null || !this.fillsIdWithZero || saysYes(message)) return false
+    if (message.kind === 'unreadable') return this.hasMarkedReply
     return (termOf(message) ?? 0) > (termOf(request.message) ?? 0) && this.hasMarkedReply
   }
 

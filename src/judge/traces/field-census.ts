@@ -23,7 +23,7 @@ import { type Knowledge, put } from './knowledge'
 import { mappedNames, type Mapping, meaningOf, parseMapping } from './mapping'
 import { isLeftOut, readMessage } from './read-message'
 import { type Field, fieldsOfKey, kindOfName, normalize } from './spellings'
-import { isReply, type JsonObject, type SendEvent, type Reading, type FieldState } from './trace'
+import type { JsonObject, SendEvent, Reading, FieldState } from './trace'
 import type { Verdict } from './verdict'
 
 /** How one field appears in the messages that need it. */
@@ -83,7 +83,7 @@ export class FieldCensus {
     const { reading } = event
     if (reading.missing.includes('types')) return this.takeUnknownKind(event, run)
     this.takeFields(event, reading, run)
-    this.findReplyTerm(event)
+    this.findUnreadTerm(event)
     this.disagreements.take(event, this.mapping)
     if (reading.isDirectionGuessed) this.undirected ??= excerptOf(event)
     this.hasMarkedReply ||= isMarkedReply(reading, event.request, this.mapping)
@@ -134,18 +134,22 @@ export class FieldCensus {
     ]
   }
 
-  /** A reply needs no term. But if requests have their own names for it, a number with a similar name is probably the reply's. */
-  private findReplyTerm(event: SendEvent): void {
+  /**
+   * A reply needs no term, and a 0 may only fill a structure. But if other messages have their own names for the term,
+   * a number with a similar name is probably the term of this one.
+   */
+  private findUnreadTerm(event: SendEvent): void {
     const { mapping, usages } = this
     const { message, body, name } = event.reading
     const usage = usages.get('term')
     if (usage === undefined) return
     if (message.kind === 'other') {
-      // Without its term and its request, a reply is not recognized.
-      if (name !== '' || typeof fieldsOf(body, mapping).success !== 'boolean') return
+      // Without its term, a heartbeat is not recognized, nor is a reply without a name.
+      const isBareReply = name === '' && typeof fieldsOf(body, mapping).success === 'boolean'
+      if (!isBareReply && kindOfName(meaningOf(name, mapping)).family !== 'heartbeat') return
     } else {
       const hasOwnNames = usage.missingIn !== null || mapping.fields.has('term')
-      if (!hasOwnNames || !isReply(message) || ('term' in message && message.term !== null)) return
+      if (!hasOwnNames || !('term' in message) || isFilled(message.term)) return
     }
     const terms = candidatesFor('term', contentOf(event.body)).filter(
       ({ key, path, value }) =>

@@ -18,11 +18,11 @@ export function objectsOnLine(line: string): { objects: JsonObject[]; isDamaged:
     const isQuoted = match[0] === '="'
     const end = isQuoted ? endOfString(line, match.index + 1) + 1 : endOfObject(line, match.index)
     const text = line.slice(match.index, end)
-    const object = isQuoted
-      ? parseLogfmtValue(text.slice(1))
-      : (parseObject(text) ?? parseDict(text))
+    const isDict = match[0].endsWith(':')
+    const parse = isDict ? parseDict : parseObject
+    const object = isQuoted ? parseLogfmtValue(text.slice(1)) : parse(text)
     // A dict of other output may have an event's JSON inside.
-    const holdsJson = match[0].endsWith(':') && object?.ev === undefined && text.includes('"ev"')
+    const holdsJson = isDict && object?.ev === undefined && text.includes('"ev"')
     if (holdsJson && match.index >= searchedTo) {
       searchedTo = end
       opening.lastIndex = match.index + Math.max(1, text.search(/\{\s*"|$/))

@@ -117,6 +117,7 @@ describe('requests and replies with one structure', () => {
       for (let request = 5; request < correct.length; request += 4) {
         const { finding, later } = judge(correct.toSpliced(request, 2))
         expect([finding, ...later].map((each) => each?.rule)).not.toContain('two-leaders')
+        expect(finding?.node).not.toBe(correct[request]?.dest)
       }
     },
   )
@@ -163,10 +164,7 @@ describe('drafts lead to the verdict', () => {
         judgeTrace(write(false), parseMapping(mapping)).draftMapping ?? mapping,
       )
       mapping = JSON.parse(
-        draft
-          .replaceAll(wrongGuess, '')
-          .replaceAll(/<(?:RequestVote, [^>]*)>/g, 'Heartbeat')
-          .replaceAll(/<(\w+)[^>]*>/g, '$1'),
+        draft.replaceAll(wrongGuess, '').replaceAll(/<(\w+)[^>]*>/g, '$1'),
       ) as object
     }
     expectRightVerdicts(write, mapping)
@@ -196,7 +194,7 @@ describe('drafts lead to the verdict', () => {
 
   it('and none is needed if the second field is zero or means something else', () => {
     expectRightVerdicts((isEarly) =>
-      textOf(rewritten(isEarly, (body) => ({ ...body, leaderTerm: 0, numEntries: 0 }))),
+      textOf(rewritten(isEarly, (body) => ({ ...body, leaderTerm: 0, commit: 0 }))),
     )
     expect(judgeTrace(textOf(rewritten(false, (body) => ({ ...body, log: 7 })))).result).toBe(
       'nothing forbidden',

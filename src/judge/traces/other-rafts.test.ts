@@ -287,7 +287,7 @@ describe('cannot be judged', () => {
       'Line 18: the event is not valid JSON',
       () => `${textOf(run())}{"ev":"send","id":99,"body":{"term":1},}`,
     ],
-    ['Line 18: the event is not valid JSON', () => `${textOf(run())}{'ev': 'recv', 'id': 2}\n`],
+    ['Line 18: the event is not valid JSON', () => `${textOf(run())}{ev: 'recv', id: 2}\n`],
   ])('%s', (problem, write, mapping = {}) => {
     for (const isEarly of [false, true]) {
       const verdict = judgeTrace(write(isEarly), parseMapping(mapping))

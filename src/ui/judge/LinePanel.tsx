@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 
 import { lineOf, type Mark } from '../../judge/trace-run/trace-run'
 import { clip, describeStep } from '../../judge/trace-run/trace-words'
+import { closeBraces } from '../../judge/traces/json-lines'
 import styles from './Trace.module.css'
 import type { CursorProps } from './use-cursor'
 
@@ -13,7 +14,7 @@ export function LinePanel({ cursor }: CursorProps) {
   const { event, message } = step
   const text = (at: number) => (
     <pre tabIndex={0} role="group" aria-label={`Text of line ${lineOf(at)}`}>
-      {clip(run.lines[lineOf(at) - 1] ?? '', maxLineLength)
+      {clip(textFrom(run.lines, lineOf(at)), maxLineLength)
         .split(/(?<=[,{])(?=")/u)
         .flatMap((field, i) => [field, <wbr key={i} />])}
     </pre>
@@ -59,6 +60,18 @@ export function LinePanel({ cursor }: CursorProps) {
       </ol>
     </div>
   )
+}
+
+/** A line, with the rest of a pretty-printed event that begins there. */
+function textFrom(lines: readonly string[], line: number): string {
+  let text = lines[line - 1] ?? ''
+  let open = text.trimEnd().endsWith('{') ? 1 : 0
+  for (let at = line; open > 0 && at < lines.length && text.length < maxLineLength; at++) {
+    const next = lines[at] ?? ''
+    open = closeBraces(next, 0, open).open
+    text += `\n${next}`
+  }
+  return text
 }
 
 interface LineButtonProps extends CursorProps {
