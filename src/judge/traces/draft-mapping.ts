@@ -2,7 +2,7 @@ import { printable } from '../../core/lib/printable'
 import type { Doubt } from './doubt'
 import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
 import { mappedNames, type Mapping } from './mapping'
-import { type Field, normalize } from './spellings'
+import { type Field, kindOfName, normalize } from './spellings'
 import { isObject, type JsonObject, type SendEvent } from './trace'
 
 const maxListed = { alternatives: 6, fields: 12 } as const
@@ -40,7 +40,10 @@ export function draftType(
   )
   if (sent.name === '')
     return mapping.typePath === null && texts.length > 0 ? { type: placeholder(texts) } : null
-  const kinds = 'RequestVote, AppendEntries, InstallSnapshot, one of them with Reply, or ignore'
+  const kinds =
+    kindOfName(sent.name).family === 'heartbeat'
+      ? 'Heartbeat, AppendEntries, one of them with Reply, or ignore'
+      : 'RequestVote, AppendEntries, InstallSnapshot, one of them with Reply, or ignore'
   return { types: { [sent.name]: `<${guess ?? kinds}>` } }
 }
 

@@ -31,7 +31,9 @@ export function parseMapping(parsed: unknown): Mapping {
   if (!isObject(parsed))
     throw new CannotJudge(null, 'A mapping is a JSON object, such as {"success": "ok"}.')
   const json = Object.fromEntries(Object.entries(parsed).map(([key, to]) => [keyNamed(key), to]))
-  const { type, types = {}, omitsZero = false, firstIndex = null, ...fields } = json
+  const { type, types = {}, omitsZero = false, firstIndex: first = null, ...fields } = json
+  // The draft's placeholder is in quotes, which may stay.
+  const firstIndex = first === '0' || first === '1' ? Number(first) : first
   if (typeof omitsZero !== 'boolean') throw mappingError('omitsZero', 'must be true or false')
   if (firstIndex !== null && firstIndex !== 0 && firstIndex !== 1)
     throw mappingError('firstIndex', 'must be the number 0 or 1')

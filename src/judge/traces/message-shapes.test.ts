@@ -117,7 +117,9 @@ describe('requests and replies with one structure', () => {
       for (let request = 5; request < correct.length; request += 4) {
         const { finding, later } = judge(correct.toSpliced(request, 2))
         expect([finding, ...later].map((each) => each?.rule)).not.toContain('two-leaders')
-        expect(finding?.node).not.toBe(correct[request]?.dest)
+        // The follower may seem to lack the entries of the missing request, but breaks no rule for leaders.
+        const accused = finding?.rule === 'accepts-mismatch' ? null : finding?.node
+        expect(accused).not.toBe(correct[request]?.dest)
       }
     },
   )
@@ -178,6 +180,10 @@ describe('drafts lead to the verdict', () => {
     })
   })
 
+  it('also if firstIndex keeps its quotes', () => {
+    expect(parseMapping({ firstIndex: '1' }).firstIndex).toBe(1)
+  })
+
   it('ranks mapped names that disagree', () => {
     const write = (isEarly: boolean): string =>
       textOf(
@@ -196,9 +202,11 @@ describe('drafts lead to the verdict', () => {
     expectRightVerdicts((isEarly) =>
       textOf(rewritten(isEarly, (body) => ({ ...body, leaderTerm: 0, commit: 0 }))),
     )
-    expect(judgeTrace(textOf(rewritten(false, (body) => ({ ...body, log: 7 })))).result).toBe(
-      'nothing forbidden',
-    )
+    expect(
+      judgeTrace(
+        textOf(rewritten(false, (body) => ('entries' in body ? { ...body, log: 7 } : body))),
+      ).result,
+    ).toBe('nothing forbidden')
   })
 
   it.each([{ term: [] }, { term: ['a', null] }, { term: ['a', '<b>'] }, { type: ['a', 'b'] }])(
