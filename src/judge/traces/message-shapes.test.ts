@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { kindOfInput } from '../input-kind'
 import { judgeTrace } from './judge'
 import { parseMapping } from './mapping'
+import { TraceReader } from './reader'
 import { TraceBuilder } from './testing/trace-builder'
 import { isObject, type JsonObject } from './trace'
 
@@ -89,7 +90,7 @@ describe('requests and replies with one structure', () => {
       isObject(line.body)
         ? { ...line, body: { ...line.body, msg_id: line.id, in_reply_to: re } }
         : line,
-    'no reply ids': ({ re: _, ...line }) => line,
+    'no reply ids': (line) => ({ ...line, re: undefined }),
   }
   const shapes = Object.entries(structures).flatMap(([structure, fill]) =>
     Object.entries(ids).flatMap(([id, pair]) =>
@@ -115,11 +116,12 @@ describe('requests and replies with one structure', () => {
         expect(judge(write(true)).problems.join()).toContain('Give replies "re"')
       } else expectRightVerdicts((isEarly) => textOf(write(isEarly)), { types })
       for (let request = 5; request < correct.length; request += 4) {
-        const { finding, later } = judge(correct.toSpliced(request, 2))
-        expect([finding, ...later].map((each) => each?.rule)).not.toContain('two-leaders')
-        // The follower may seem to lack the entries of the missing request, but breaks no rule for leaders.
-        const accused = finding?.rule === 'accepts-mismatch' ? null : finding?.node
-        expect(accused).not.toBe(correct[request]?.dest)
+        const kinds = new Map<number, string>()
+        const reader = new TraceReader((event) => {
+          if (event.ev === 'send') kinds.set(event.line, event.sent.message.kind)
+        }, parseMapping({ types }))
+        reader.write(textOf(correct.toSpliced(request, 2)))
+        expect(kinds.get(request + 1), `without line ${request + 1}`).toMatch(/Reply$/)
       }
     },
   )
@@ -228,7 +230,7 @@ describe.each<JsonObject>([
     [{ matchIndex: 'at' }, 2],
     [{ nextIndex: 'at' }, 2, 'commit-without-majority'],
     [{ nextIndex: 'at' }, 0, 'commit-without-majority'],
-  ])('%j of %d', (mapping, at, rule = undefined) => {
+  ])('%j of %d', (mapping, at, rule) => {
     const t = new TraceBuilder({ mapping })
     for (const voter of ['b', 'c']) t.elect('a', voter, 1)
     t.accept(t.append('a', 'b', 1))

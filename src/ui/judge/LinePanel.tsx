@@ -69,7 +69,7 @@ function textFrom(lines: readonly string[], line: number): string {
   for (let at = line; open > 0 && at < lines.length && text.length < maxLineLength; at++) {
     const next = lines[at] ?? ''
     open = closeBraces(next, 0, open).open
-    text += `\n${next}`
+    text += ` ${next.trim()}`
   }
   return text
 }
