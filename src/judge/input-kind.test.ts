@@ -6,6 +6,9 @@ const event = '{"ev":"send","id":1,"src":"a","dest":"b","body":{"term":1}}'
 
 it.each([
   ['trace', event],
+  ['trace', event.replaceAll('"', "'")],
+  ['trace', `level=info msg=${JSON.stringify(event)}`],
+  ['trace', JSON.stringify([JSON.parse(event)], null, 2)],
   ['trace', `=== RUN TestElection\n    raft_test.go:31: ${event}`],
   ['trace', `cluster is up\nINFO ${event}`],
   ['trace', `\x1b[32m{"level":"info","process":7}\n${event}`],

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 
-import { kindOfInput } from '../input-kind'
 import { judgeTrace } from './judge'
 import { parseMapping } from './mapping'
 import { TraceReader } from './reader'
@@ -283,7 +282,6 @@ describe('reads events', () => {
     ['as jq prints them', (lines) => textOf(lines, pretty)],
     ['after a brace in other output', (lines) => `{\n${textOf(lines)}`],
   ])('%s', (_, write) => {
-    expect(kindOfInput(write(run()))).toBe('trace')
     expectRightVerdicts((isEarly) => write(rewritten(isEarly)))
   })
 
