@@ -2,14 +2,16 @@ import { Option } from 'commander'
 
 import { readHistory } from '../../src/judge/history-formats/read-history'
 import {
+  countCalls,
+  describeCalls,
   explainKeys,
+  headlineOf,
   isAnswered,
   searchKeys,
+  sentenceWithAdvice,
 } from '../../src/judge/linearizability/explain-history'
 import type { History } from '../../src/judge/linearizability/history'
-import { describeKeys } from '../../src/judge/linearizability/linearizability-words'
 import { historyOfRun } from '../../src/playground/debug/sharing/run-history'
-import { count } from '../../src/core/explain/words'
 import { CannotJudge } from '../../src/core/lib/cannot-judge'
 import { emptyMap } from '../../src/core/lib/persistent-map'
 import { printable } from '../../src/core/lib/printable'
@@ -63,7 +65,7 @@ function checkHistories({ histories, complaints }: Contents, input: Input): Repo
   return {
     exitCode: 1,
     lines: [sentence, ...complaints],
-    json: { type: 'unknown', keys: [], sentence },
+    json: { type: 'unknown', keys: [], sentence, assumes: [] },
   }
 }
 
@@ -77,16 +79,15 @@ function checkHistory(
 ): Report & { readonly json: { readonly type: string; readonly sentence: string } } {
   if (!hasRoomToSearch(history)) throw tooLarge()
   const results = searchKeys(history, (used) => progress('searching', used))
-  const { verdict: type, notes = [], ...explained } = explainKeys(history, results)
-  const sentence = prefix + explained.sentence
+  const explained = explainKeys(history, results)
+  const { verdict: type, notes = [], assumes = [], gap } = explained
+  const sentence = prefix + sentenceWithAdvice(explained, 'commandLine')
   const { length: answered } = history.operations.filter(isAnswered)
   const keys = type === 'illegal' ? results.wrong.map(({ key }) => key) : results.undecided
-  const summary =
-    type === 'illegal'
-      ? `No order explains what clients saw of ${describeKeys(keys)}.`
-      : `Read: ${count(history.operations.length, 'operation')}, ${answered} of them answered.`
-  const json = { type, ...results.wrong[0], keys, answered, sentence, notes }
-  return { exitCode: exitCodes[type], lines: [sentence, ...notes, summary], json }
+  const counts = countCalls(history)
+  const json = { type, ...results.wrong[0], keys, answered, counts, sentence, assumes, gap, notes }
+  const lines = [headlineOf(explained) + sentence, ...notes, `${describeCalls(history)}.`]
+  return { exitCode: gap === undefined ? exitCodes[type] : 2, lines, json }
 }
 
 async function historiesIn(input: Input, initial: string | undefined): Promise<Contents> {

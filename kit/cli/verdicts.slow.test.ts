@@ -27,7 +27,7 @@ describe('the sample files', () => {
   })
 
   it.each(cases(/\.bad\./))('%s is not linearizable', async (path) => {
-    expect(await cli('check', path)).toMatchObject(result(1, 'No order explains'))
+    expect(await cli('check', path)).toMatchObject(result(1, 'Not linearizable: '))
   })
 
   it.each(cases(/\.refuse\./))('%s is malformed', async (path) => {

@@ -43,7 +43,7 @@ it.each([
   expect([exitCode, shrunk.what]).toEqual([1, what])
   expect(shrunk.events).toBeLessThan(200)
   expect(JSON.parse((await cli('replay', '--json', runFile)).stdout).complaints).toEqual([])
-  const finding = judge === 'check' ? /^No order explains/m : `${what} is broken`
+  const finding = judge === 'check' ? /^Not linearizable: /m : `${what} is broken`
   expect(await cli(judge, runFile)).toMatchObject({
     exitCode: 1,
     stdout: expect.stringMatching(finding),

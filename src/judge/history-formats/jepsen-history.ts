@@ -5,6 +5,7 @@ import { brief } from '../../core/lib/near-word'
 import { emptyMap } from '../../core/lib/persistent-map'
 import type { History, HistoryOperation, Observation } from '../linearizability/history'
 import { EdnReader, isCollection, printEdn } from './edn'
+import { faultsOf, type NemesisRow } from './nemesis'
 import { createRowOrder } from './row-order'
 import { nameOf, refuse, type Row } from './rows'
 import { createUnreadFields, jepsenFields } from './unread-fields'
@@ -29,34 +30,39 @@ export function readJepsenHistory(
   checkCount?: (operations: number) => void,
 ): History {
   const operations = new Set<Call['pending']>()
+  const failed: Call['pending'][] = []
+  const nemesis: NemesisRow[] = []
   const calls = new Map<string, Call>()
   const order = createRowOrder()
   const unread = createUnreadFields()
   let workload: Workload | null = null
   let count = 0
   let lastLine = 0
+  let at = 0
   for (const row of rows) {
     const { line } = row
     count++
     const place = rowLocation(row, line === lastLine ? count : null)
     lastLine = line
     const client = nameIn(row, 'process')
-    if (client === 'nemesis' && !isAnswerOfClient(row)) continue
+    if (client === 'nemesis' && !isAnswerOfClient(row)) {
+      nemesis.push({ f: nameOf(row.fields.f) ?? 'nemesis', at: at + 0.5 })
+      continue
+    }
     const type = nameIn(row, 'type')
     const f = nameIn(row, 'f')
     const call = calls.get(client)
     workload ??= workloadOf(row, isPaired)
-    const at = order.add(row, client)
+    at = order.add(row, client)
     if (type === 'invoke') {
       if (call !== undefined)
         refuse(
           line,
           `Process ${brief(client)} calls again before its call in line ${call.line} has returned.`,
         )
-      const operation = operationOf(row, workload)
-      const pending = { client: `process ${client}`, operation, invokedAt: at, response: null }
+      const pending = callOf(row, client, at, workload)
       operations.add(pending)
-      checkCount?.(operations.size)
+      checkCount?.(operations.size + failed.length)
       calls.set(client, { line, f, pending })
       unread.add(row, pending)
       continue
@@ -67,24 +73,40 @@ export function readJepsenHistory(
     if (f !== call.f) refuseOther(row, call)
     unread.add(row, null)
     calls.delete(client)
-    if (type === 'fail') operations.delete(call.pending)
+    if (type === 'fail') {
+      operations.delete(call.pending)
+      call.pending.failure = { at, place }
+      failed.push(call.pending)
+    }
     if (type === 'ok') call.pending.response = { at, seen: seenIn(row, call, workload), place }
   }
   const positionOf = order.end(notes)
-  if (positionOf !== null)
-    for (const each of operations) {
-      each.invokedAt = positionOf(each.invokedAt)
-      each.response &&= { ...each.response, at: positionOf(each.response.at) }
-    }
+  if (positionOf !== null) reposition([...operations, ...failed], positionOf)
   const history: History = {
     initial: emptyMap(),
     operations: [...operations],
+    failed,
+    // The nemesis is placed by its lines, which say nothing once the rows are sorted.
+    faults: positionOf === null ? faultsOf(nemesis) : [],
     assumed: firstValue(initial, workload),
     isRegister: workload === 'register',
     notes,
   }
   unread.end(history, notes)
   return order.confirm(history)
+}
+
+function callOf(row: Row, process: string, invokedAt: number, workload: Workload): Call['pending'] {
+  const operation = operationOf(row, workload)
+  return { client: `process ${process}`, operation, invokedAt, response: null, callLine: row.line }
+}
+
+function reposition(calls: readonly Call['pending'][], positionOf: (at: number) => number): void {
+  for (const each of calls) {
+    each.invokedAt = positionOf(each.invokedAt)
+    each.response &&= { ...each.response, at: positionOf(each.response.at) }
+    each.failure &&= { ...each.failure, at: positionOf(each.failure.at) }
+  }
 }
 
 /** `number` counts the rows. It is needed only if several are on one line. */

@@ -20,13 +20,14 @@ export interface MaelstromHistory {
 /**
  * Collects the history of Maelstrom's lin-kv clients from a trace's messages. Keys and values become their JSON.
  *
- * As in Maelstrom, a client waits for one answer at a time, from any server. An operation with a definite error is left
- * out. One with another error, or without an answer before the client's next request, has an unknown outcome. Unlike
+ * As in Maelstrom, a client waits for one answer at a time, from any server. An operation with a definite error goes to
+ * `failed`. One with another error, or without an answer before the client's next request, has an unknown outcome. Unlike
  * Maelstrom, this also keeps what errors 20 and 22 say about the key's value. A request or answer that it
  * can't read makes the history `unread`.
  */
 export function createMaelstromHistory(isServer: (name: string) => boolean): MaelstromHistory {
   const operations = new Set<Call>()
+  const failed: Call[] = []
   const pending = new Map<string, { readonly id: unknown; readonly call: Call }>()
   const requests = new Map<string, string>()
   let unread: string | undefined
@@ -55,7 +56,7 @@ export function createMaelstromHistory(isServer: (name: string) => boolean): Mae
       cannotRead(line, 'a request with the msg_id of another request of its client')
     if (earlier !== undefined) return
     requests.set(requestId, text)
-    const call = { client, operation, invokedAt: at, response: null }
+    const call = { client, operation, invokedAt: at, response: null, callLine: line }
     operations.add(call)
     pending.set(client, { id, call })
   }
@@ -69,10 +70,12 @@ export function createMaelstromHistory(isServer: (name: string) => boolean): Mae
     // After an error, the client may send the same request to another server.
     if (body['type'] === 'error') requests.delete(JSON.stringify([client, request.id]))
     const seen = observationOf(request.call.operation, body)
-    if (seen !== null)
-      request.call.response = { at, seen, ...(line !== undefined && { place: `line ${line}` }) }
-    else if (definiteErrors.has(errorCodeOf(body))) operations.delete(request.call)
-    else if (body['type'] !== 'error')
+    const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
+    if (seen !== null) request.call.response = { ...answer, seen }
+    else if (definiteErrors.has(errorCodeOf(body))) {
+      operations.delete(request.call)
+      failed.push({ ...request.call, failure: answer })
+    } else if (body['type'] !== 'error')
       cannotRead(line, "an answer that is neither lin-kv's answer to its request nor an error")
   }
 
@@ -85,6 +88,7 @@ export function createMaelstromHistory(isServer: (name: string) => boolean): Mae
     history: () => ({
       initial: emptyMap(),
       operations: [...operations],
+      failed: [...failed],
       ...(unread !== undefined && operations.size > 0 && { unread }),
     }),
   }

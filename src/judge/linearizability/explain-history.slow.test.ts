@@ -86,27 +86,27 @@ it.each([
   [
     (done(0, 'write', 1) + done(0, 'write', 2)).repeat(50) + done(1, 'read', 1),
     [99, 100],
-    'process 1 read key 7 = 1 (line 202) after process 0 was told that key 7 = 2 (line 200).',
+    'process 1 read key 7 = 1 (line 202) after process 0 was told that key 7 = 2 (line 200); 1 was written at line 198 and overwritten at line 200.',
   ],
   [
     done(0, 'write', 1) + done(1, 'read', 3),
     [1],
-    'process 1 read key 7 = 3 (line 4), which no order of the writes explains.',
+    'process 1 read key 7 = 3 (line 4), but 3 was never written.',
   ],
   [
     `${done(0, 'write', 1)}0 :invoke :write [7 2]\n${done(1, 'read', 2)}${done(2, 'read', 1)}`,
     [2, 3],
-    'process 2 read key 7 = 1 (line 7) after process 1 read key 7 = 2 (line 5).',
+    'process 2 read key 7 = 1 (line 7) after process 1 read key 7 = 2 (line 5); 1 was written at line 2 and overwritten no later than line 5.',
   ],
   [
     `0 :invoke :write [7 1]\n${done(1, 'read', 1)}${done(1, 'write', 2)}${done(2, 'read', 1)}`,
     [1, 2, 3],
-    'process 2 read key 7 = 1 (line 7), although process 1 read key 7 = 1 (line 3) and process 1 was told that key 7 = 2 (line 5).',
+    'process 2 read key 7 = 1 (line 7), although process 1 read key 7 = 1 (line 3) and process 1 was told that key 7 = 2 (line 5); 1 was read at line 3 and overwritten no later than line 5.',
   ],
   [
     `${done(0, 'write', 4)}${done(0, 'write', 1)}1 :invoke :cas [7 [4 1]]\n1 :ok :cas [7 [4 1]]`,
     [1, 2],
-    'process 1 swapped key 7 from 4 to 1 (line 6) after process 0 was told that key 7 = 1 (line 4).',
+    'process 1 swapped key 7 from 4 to 1 (line 6) after process 0 was told that key 7 = 1 (line 4); 4 was written at line 2 and overwritten at line 4.',
   ],
 ])('shrinks history %# to the fewest answers', (text, contradiction, sentence) => {
   expect(explainHistory(readHistory(text))).toMatchObject({ contradiction, sentence })

@@ -1,19 +1,21 @@
-import { definitionOf, withTexts } from '../../core/kv/operation'
-import { describeOperation } from '../../core/kv/spelling'
-import type { Assumption } from '../assumptions'
-import { endOf, findContradiction, valueAfter } from './contradiction'
+import { count, grouped } from '../../core/explain/words'
+import { definitionOf } from '../../core/kv/operation'
+import { qualify, type Assumption } from '../assumptions'
+import { endOf, findContradiction } from './contradiction'
+import { describeContradiction } from './contradiction-words'
 import { type History, type HistoryOperation, initialClient } from './history'
 import type { Longest } from './key-search'
-import { kindOf } from './kv-model'
+import { isBlind, kindOf } from './kv-model'
 import { checkKeys, type Verdict } from './linearizability'
-import { describeKeys, describeSeen, describeVerdict, shorten } from './linearizability-words'
+import { describeKeys, describeVerdict, shorten } from './linearizability-words'
+import { findValueOrigin, hasFailed, tryAsFirstValue, type FirstValueTrial } from './value-origin'
 
 /** A verdict with its evidence. Numbers are indexes into `operations`. */
-export interface ExplainedHistory {
+export interface ExplainedHistory extends Pick<History, 'failed' | 'faults'> {
   readonly operations: readonly HistoryOperation[]
-  /** `empty` if no operation was answered. */
+  /** `empty` if there is nothing to check. */
   readonly verdict: Verdict['type'] | 'empty'
-  /** The page and every command say this first. */
+  /** The page and every command say this first, after `headlineOf`. */
   readonly sentence: string
   /** More sentences: about further wrong keys, and about how a file was read. */
   readonly notes?: readonly string[]
@@ -24,6 +26,11 @@ export interface ExplainedHistory {
   readonly orders: readonly (readonly number[])[]
   /** Answers that can't all be right. The last is the one at which the history became illegal. */
   readonly contradiction: readonly number[]
+  /** The write that the sentence names in place of a proper source. The indexes of `failed` follow those of `operations`. */
+  readonly origin?: number
+  readonly firstValue?: FirstValueTrial
+  /** Why a contradiction gives the verdict `unknown`: lines are missing. */
+  readonly gap?: string
 }
 
 export function explainHistory(
@@ -57,49 +64,62 @@ export function searchKeys(history: History, onProgress?: (share: number) => voi
 /** This many wrong keys get a sentence each. */
 const maxExplained = 10
 const maxNamedKeys = 20
-/** A sentence quotes up to this many of the answers that the wrong one contradicts. */
-const maxQuotedAnswers = 3
 
 export function explainKeys(history: History, results: KeyResults): ExplainedHistory {
-  const { operations, unread, notes = [], isRegister = false } = history
+  const {
+    operations,
+    failed = [],
+    faults = [],
+    unread,
+    gap,
+    notes = [],
+    isRegister = false,
+  } = history
   const { wrong, undecided } = results
   const stuck = wrong.slice(0, maxExplained).flatMap(({ longest }) => longest.stuck ?? [])
-  const [first, ...others] = stuck.map((each) => findContradiction(history, each))
+  const [first, ...others] = stuck.map((each) => explainAnswer(history, each))
   const indexes = new Map<HistoryOperation, number>()
   for (const [i, each] of operations.entries()) indexes.set(each, i)
   const indexOf = (each: HistoryOperation): number => indexes.get(each) ?? -1
   const orders = results.orders.map((order) => order.map(indexOf))
-  const explained = { operations, notes, isRegister, orders, contradiction: [] }
+  const explained = { operations, failed, faults, notes, isRegister, orders, contradiction: [] }
   if (unread !== undefined)
     return { ...explained, verdict: 'unknown', sentence: `Not known: ${unread}` }
   const unknown =
     undecided.length > 0 ? describeVerdict({ type: 'unknown', keys: undecided }, history) : null
-  if (first !== undefined && history.gap !== undefined) {
-    const sentence = `Cannot be judged, because a missing write may explain an answer. ${history.gap}`
-    return { ...explained, verdict: 'unknown', sentence }
-  }
   if (first !== undefined) {
     const keys = wrong.slice(1).map(({ key }) => key)
     const also =
       keys.length > 0
         ? ` There are also wrong answers about ${describeKeys(keys, maxNamedKeys)}.`
         : ''
-    return {
+    const { answer, origin } = first
+    const write = origin !== null && 'write' in origin ? origin.write : null
+    const evidence = {
       ...explained,
+      notes: others.map(({ sentence }) => sentence).concat(unknown ?? [], notes),
+      contradiction: first.contradiction.map(indexOf),
+      ...(write && { origin: indexes.get(write) ?? operations.length + failed.indexOf(write) }),
+    }
+    if (gap !== undefined) {
+      const sentence = `Cannot be judged, because lines seem to be missing. ${gap} A missing write may explain what the other lines show: ${first.sentence}`
+      return { ...evidence, verdict: 'unknown', sentence, gap, notes }
+    }
+    const assumption = describeAssumption(history, answer)
+    const isUnwritten = history.assumed !== undefined && origin?.type === 'neverWritten'
+    const firstValue = assumption !== '' || isUnwritten ? tryAsFirstValue(history, answer) : null
+    return {
+      ...evidence,
       verdict: 'illegal',
       assumes: history.assumes ?? [],
-      sentence: describeContradiction(first) + describeAssumption(history, first) + also,
-      notes: others.map(describeContradiction).concat(unknown ?? [], notes),
-      contradiction: first.map(indexOf),
+      sentence: first.sentence + also + assumption,
+      ...(firstValue && { firstValue }),
     }
   }
   if (unknown !== null) return { ...explained, verdict: 'unknown', sentence: unknown }
-  if (!operations.some(isAnswered))
-    return {
-      ...explained,
-      verdict: 'empty',
-      sentence: 'Nothing to check: no operation was answered.',
-    }
+  const reason = whyNothingToCheck(history)
+  if (reason !== null)
+    return { ...explained, verdict: 'empty', sentence: `Nothing to check: ${reason}.` }
   const sentence = 'Linearizable: a single store could have given these answers.'
   return { ...explained, verdict: 'linearizable', sentence }
 }
@@ -108,24 +128,30 @@ export function isAnswered({ client, response }: HistoryOperation): boolean {
   return response !== null && client !== initialClient
 }
 
-function describeContradiction(answers: readonly HistoryOperation[]): string {
-  const last = answers.at(-1)
-  const others = answers.slice(0, -1)
-  const [first] = others
-  if (last === undefined) return ''
-  if (first === undefined) return `${describeAnswer(last)}, which no order of the writes explains.`
-  if (others.length === 1 && endOf(first) < last.invokedAt)
-    return `${describeAnswer(last)} after ${describeAnswer(first, true)}.`
-  if (others.length > maxQuotedAnswers)
-    return `${describeAnswer(last)}, which contradicts ${others.length} other answers taken together.`
-  return `${describeAnswer(last)}, although ${others.map((each) => describeAnswer(each)).join(' and ')}.`
+function whyNothingToCheck({ operations, failed = [], assumed }: History): string | null {
+  if (!operations.some(isAnswered))
+    return failed.length > 0 ? 'every call that was answered failed' : 'no operation was answered'
+  // Only a history file assumes a first value. A run or a trace is judged by more than its answers.
+  if (assumed === undefined || operations.some(tellsValue)) return null
+  return 'no answer tells a value, so any store would pass'
+}
+
+function tellsValue({ operation, response }: HistoryOperation): boolean {
+  return response !== null && (operation.type === 'cas' || !isBlind(response.seen))
+}
+
+function explainAnswer(history: History, answer: HistoryOperation) {
+  const contradiction = findContradiction(history, answer)
+  // An origin is told by its lines, and a run has none.
+  const origin = answer.response?.place === undefined ? null : findValueOrigin(history, answer)
+  const sentence = describeContradiction(answer, contradiction.slice(0, -1), origin)
+  return { answer, contradiction, origin, sentence }
 }
 
 /** If no write was complete before the blamed operation, another first value might explain it. */
-function describeAssumption(history: History, answers: readonly HistoryOperation[]): string {
+function describeAssumption(history: History, blamed: HistoryOperation): string {
   const { assumed, operations, isRegister } = history
-  const blamed = answers.at(-1)
-  if (assumed === undefined || blamed === undefined) return ''
+  if (assumed === undefined) return ''
   const { key } = blamed.operation
   const isEarlierWrite = (each: HistoryOperation): boolean =>
     each.operation.key === key &&
@@ -138,41 +164,40 @@ function describeAssumption(history: History, answers: readonly HistoryOperation
   return ` The first value of ${subject} was assumed to be ${assumed === null ? 'nil (absent)' : shorten(assumed) || '""'}.`
 }
 
-function describeAnswer(each: HistoryOperation, isPremise = false): string {
-  const place = each.response?.place
-  return describeFact(each, isPremise) + (place === undefined ? '' : ` (${place})`)
+/** What stands before the sentence of an illegal history: "Not linearizable, unless lines are missing: ". */
+export function headlineOf({ verdict, assumes }: ExplainedHistory): string {
+  return verdict === 'illegal' ? `${qualify('Not linearizable', assumes)}: ` : ''
 }
 
-/** A premise is an earlier answer that the wrong one contradicts. For it, the value that it left behind is enough. */
-function describeFact(each: HistoryOperation, isPremise: boolean): string {
-  const { operation, response } = each
-  const client = clientName(each.client)
-  const key = describeKeys([operation.key])
-  const value = valueAfter(each)
-  const show = (text: string | null): string => (text === null ? 'absent' : shorten(text) || '""')
-  const seen = response === null ? '?' : describeSeen(response.seen, 'nothing')
-  if (operation.type === 'cas' && response !== null) {
-    const swap = `${key} from ${show(operation.expected)} to ${show(operation.value)}`
-    if (value !== undefined) return `${client} swapped ${swap}`
-    const outcome = response.seen.type === 'outcome' ? response.seen.outcome : null
-    const found =
-      outcome?.type === 'mismatch' ? `, and was told that it is ${show(outcome.actual)}` : ''
-    return `${client} failed to swap ${swap}${found}`
-  }
-  if (value !== undefined) {
-    const equals = key.includes(' ') ? ' = ' : '='
-    const fact = value === null ? `${key} is absent` : `${key}${equals}${show(value)}`
-    if (each.client === initialClient) return `the run began with ${fact}`
-    if (operation.type === 'get') return `${client} read ${value === null ? 'that ' : ''}${fact}`
-    if (isPremise || response?.seen.type === 'kind') return `${client} was told that ${fact}`
-  }
-  const request = describeOperation({ ...withTexts(operation, shorten), key })
-  return value !== undefined && (operation.type === 'put' || operation.type === 'delete')
-    ? `${client} was told that ${request} replaced ${seen}`
-    : `${client} got ${seen} for ${request}`
+/** The sentence, followed by advice on how to set another first value, if the reader may suspect that. */
+export function sentenceWithAdvice(
+  { sentence, firstValue }: ExplainedHistory,
+  reader: 'commandLine' | 'page',
+): string {
+  if (firstValue === undefined) return sentence
+  const value = shorten(firstValue.value ?? 'nil') || '""'
+  const argument = /^[\w.:-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`
+  const setting =
+    reader === 'page' ? `${value} under “First value of every key”` : `--initial ${argument}`
+  return firstValue.fits
+    ? `${sentence} If it was ${value}, check again with ${setting}.`
+    : `${sentence} Checking again with ${setting} would not help.`
 }
 
-/** The page's clients have the name of their run behind a dot. */
-export function clientName(client: string): string {
-  return shorten(client.replace(/^([A-Z]\d+)\..*/s, '$1'))
+/** "188 calls: 1 succeeded, 102 failed, 85 unknown". */
+export function describeCalls(history: Pick<History, 'operations' | 'failed'>): string {
+  const { calls, succeeded, failed, unknown } = countCalls(history)
+  return `${count(calls, 'call')}: ${grouped(succeeded)} succeeded, ${grouped(failed)} failed, ${grouped(unknown)} unknown`
+}
+
+export function countCalls({ operations, failed = [] }: Pick<History, 'operations' | 'failed'>) {
+  const counts = { calls: failed.length, succeeded: 0, failed: failed.length, unknown: 0 }
+  for (const each of operations) {
+    if (each.client === initialClient) continue
+    counts.calls++
+    if (each.response === null) counts.unknown++
+    else if (hasFailed(each)) counts.failed++
+    else counts.succeeded++
+  }
+  return counts
 }

@@ -29,6 +29,16 @@ interface HistorySource {
   readonly assumes?: readonly Assumption[]
   /** Sentences about a sign that lines are missing. With it, no answer is called wrong. */
   readonly gap?: string
+  /** The calls that were reported to have had no effect. They explain and are drawn, but change no verdict. */
+  readonly failed?: readonly HistoryOperation[]
+  readonly faults?: readonly HistoryFault[]
+}
+
+/** What a test did to the system, from one position to another. */
+export interface HistoryFault {
+  readonly label: string
+  readonly start: number
+  readonly end: number
 }
 
 export function initialValueOf({ initial, assumed }: History, key: string): string | null {
@@ -44,6 +54,10 @@ export interface HistoryOperation {
    * never.
    */
   readonly response: HistoryResponse | null
+  /** Where a file has the call. */
+  readonly callLine?: number | undefined
+  /** The calls in `History.failed` have this in place of a response. */
+  readonly failure?: Omit<HistoryResponse, 'seen'>
 }
 
 interface HistoryResponse {

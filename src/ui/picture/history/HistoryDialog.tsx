@@ -1,9 +1,13 @@
 import { useEffect, useState } from 'react'
 
-import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
+import {
+  describeCalls,
+  headlineOf,
+  sentenceWithAdvice,
+  type ExplainedHistory,
+} from '../../../judge/linearizability/explain-history'
 import type { CheckProgress } from '../../../runtime/cluster/live/checker-service'
 import { explainFileInWorker } from '../../../runtime/cluster/live/checker-thread'
-import { count } from '../../../core/explain/words'
 import { reasonOf } from '../../../core/lib/reason-of'
 import { Dialog } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
@@ -36,7 +40,8 @@ export function HistoryDialog({ file, onClose }: HistoryDialogProps) {
     return () => controller.abort()
   }, [file, initial])
   const result = done?.file === file && done.initial === initial ? done.result : null
-  useSpoken(typeof result === 'string' ? '' : (result?.sentence ?? ''))
+  const history = typeof result === 'string' ? null : result
+  useSpoken(history === null ? '' : headlineOf(history) + sentenceWithAdvice(history, 'page'))
   return (
     <div className={styles.file}>
       <Dialog title={file.name} isOpen onClose={onClose}>
@@ -55,10 +60,10 @@ export function HistoryDialog({ file, onClose }: HistoryDialogProps) {
         ) : (
           <HistoryPanel
             history={result}
-            note={`${count(result.operations.length, 'operation')}, checked in this browser.`}
+            note={`${describeCalls(result)}. Checked in this browser.`}
           />
         )}
-        {(initial !== '' || (typeof result === 'object' && result?.verdict === 'illegal')) && (
+        {(initial !== '' || (history !== null && history.contradiction.length > 0)) && (
           <FirstValue value={initial} onChange={(text) => setTyped({ file, initial: text })} />
         )}
       </Dialog>

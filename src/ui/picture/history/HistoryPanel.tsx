@@ -1,6 +1,10 @@
 import { createElement, useEffect, useMemo, type MouseEvent, type ReactNode } from 'react'
 
-import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
+import {
+  headlineOf,
+  sentenceWithAdvice,
+  type ExplainedHistory,
+} from '../../../judge/linearizability/explain-history'
 import { shorten } from '../../../judge/linearizability/linearizability-words'
 import { Icon } from '../../parts/Icon'
 import type { Shape } from '../../parts/svg-file'
@@ -33,10 +37,11 @@ export function HistoryPanel(props: HistoryPanelProps) {
   const viewport = useViewport(history, bands, size?.width ?? 600, moment)
   const { chart, width, from, isScrolled, scrollTo, choose } = viewport
   const { shapes, height } = drawHistory(chart, viewport)
+  const hasContradiction = history.contradiction.length > 0
 
   useEffect(() => {
-    if (history.verdict === 'illegal' && size !== null && !isScrolled) reveal(plot.current)
-  }, [plot, size, history.verdict, isScrolled])
+    if (hasContradiction && size !== null && !isScrolled) reveal(plot.current)
+  }, [plot, size, hasContradiction, isScrolled])
 
   function showError(): void {
     choose(null)
@@ -83,7 +88,7 @@ export function HistoryPanel(props: HistoryPanelProps) {
           </p>
         ))}
       </div>
-      {history.operations.length > 0 && (
+      {history.operations.length + (history.failed?.length ?? 0) > 0 && (
         <div className={styles.tools}>
           <KeyFilter history={history} filter={viewport.filter} onChange={choose} />
           <PanAndZoom viewport={viewport} />
@@ -94,8 +99,9 @@ export function HistoryPanel(props: HistoryPanelProps) {
 }
 
 function reveal(plot: Element | null): void {
-  for (const bar of plot?.querySelectorAll('[data-contradicting=true]') ?? [])
-    bar.scrollIntoView({ block: 'nearest' })
+  for (const selector of ['[data-contradicting=true]', '[data-origin]'])
+    for (const bar of plot?.querySelectorAll(selector) ?? [])
+      bar.scrollIntoView({ block: 'nearest' })
 }
 
 interface VerdictLineProps {
@@ -103,15 +109,16 @@ interface VerdictLineProps {
   readonly onShowError: () => void
 }
 
-function VerdictLine({ history: { verdict, sentence }, onShowError }: VerdictLineProps) {
+function VerdictLine({ history, onShowError }: VerdictLineProps) {
+  const { verdict, gap } = history
   return (
     <div className={styles.verdict} data-verdict={verdict}>
       {verdict !== 'empty' && <Icon name={icons[verdict]} />}
       <p>
-        {verdict === 'illegal' && <b>Not linearizable: </b>}
-        <span data-testid="history-verdict">{sentence}</span>
+        {verdict === 'illegal' && <b>{headlineOf(history)}</b>}
+        <span data-testid="history-verdict">{sentenceWithAdvice(history, 'page')}</span>
       </p>
-      {verdict === 'illegal' && (
+      {(verdict === 'illegal' || gap !== undefined) && (
         <button type="button" className="btn" onClick={onShowError}>
           Go there
         </button>

@@ -1,6 +1,6 @@
-import { endOf } from '../../../judge/linearizability/contradiction'
 import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
 import { initialClient, type HistoryOperation } from '../../../judge/linearizability/history'
+import { returnOf } from '../../../judge/linearizability/value-origin'
 import type { Band } from './history-bands'
 
 export type HistoryFilter = 'all' | 'contradiction' | `key:${string}`
@@ -12,7 +12,7 @@ export interface Chart {
   /** Both by their first column. */
   readonly bars: readonly Bar[]
   readonly bands: readonly Band[]
-  /** The column to show at first: that of the wrong answer, or the last. */
+  /** The column to show at first: that of the wrong answer or of its later origin, or the last. */
   readonly focus: number
   /** The only key of a Jepsen register needs no name. */
   readonly isRegister: boolean
@@ -22,6 +22,8 @@ export interface Bar {
   readonly index: number
   readonly source: HistoryOperation
   readonly isContradicting: boolean
+  /** Whether the verdict names this write as the origin of the wrong value. */
+  readonly isOrigin?: boolean
   start: number
   /** Infinite without an answer. */
   end: number
@@ -35,26 +37,35 @@ export function chartOf(
   filter: HistoryFilter,
 ): Chart {
   const contradiction = new Set(history.contradiction)
-  const byIndex = history.operations.map((source, index): Bar | null => {
+  const byIndex = callsOf(history).map((source, index): Bar | null => {
     const isContradicting = contradiction.has(index)
+    const isOrigin = index === history.origin
     const isShown =
       filter === 'contradiction'
-        ? isContradicting
+        ? isContradicting || isOrigin
         : filter === 'all'
-          ? isContradicting || source.client !== initialClient
+          ? isContradicting || isOrigin || source.client !== initialClient
           : source.operation.key === filter.slice('key:'.length)
     if (!isShown) return null
     return {
       index,
       source,
       isContradicting,
+      isOrigin,
       start: source.invokedAt,
-      end: endOf(source),
+      end: returnOf(source),
       point: null,
     }
   })
   const bars = byIndex.filter((bar) => bar !== null).sort(byStart)
-  const bands = filter === 'contradiction' ? [] : given.map((band) => ({ ...band })).sort(byStart)
+  const faults = faultBands(history)
+  const shownBands =
+    filter === 'contradiction'
+      ? faults.filter(({ start, end }) =>
+          bars.some((bar) => start <= bar.start && bar.start <= end),
+        )
+      : [...given, ...faults]
+  const bands = shownBands.map((band) => ({ ...band })).sort(byStart)
   const spans = [...bands, ...bars]
   const instants = new Set<object>(bands.filter(({ start, end }) => start === end))
   // The sort is stable, so calls come before answers at the same position: they overlap.
@@ -68,8 +79,19 @@ export function chartOf(
     span[side] = side === 'end' && instants.has(span) ? span.start : positions.length - 1
   }
   for (const order of history.orders) placePoints(order.flatMap((index) => byIndex[index] ?? []))
-  const focus = byIndex[history.contradiction.at(-1) ?? -1]?.end ?? positions.length - 1
+  const wrongAt = byIndex[history.contradiction.at(-1) ?? -1]?.end ?? positions.length - 1
+  const origin = byIndex[history.origin ?? -1]
+  // One column more leaves room for the origin's label.
+  const focus = Math.max(wrongAt, origin ? origin.start + 1 : -1)
   return { positions, bars, bands, focus, isRegister: history.isRegister === true }
+}
+
+function callsOf({ operations, failed = [] }: ExplainedHistory): readonly HistoryOperation[] {
+  return operations.concat(failed)
+}
+
+function faultBands({ faults = [] }: ExplainedHistory): readonly Band[] {
+  return faults.map((fault) => ({ ...fault, term: null }))
 }
 
 function byStart(a: { readonly start: number }, b: { readonly start: number }): number {
@@ -94,16 +116,21 @@ function placePoints(order: readonly Bar[]): void {
     for (const [i, bar] of tied.entries()) bar.point = middle + 0.25 - (i + 0.5) / tied.length / 2
 }
 
-/** The widest filter with which the whole contradiction fits into so many columns. */
+/** The widest filter with which the whole contradiction and its origin fit into so many columns. */
 export function defaultFilter(
-  { operations, contradiction }: ExplainedHistory,
-  bands: readonly Band[],
+  history: ExplainedHistory,
+  given: readonly Band[],
   columns: number,
 ): HistoryFilter {
+  const { operations, contradiction, origin = -1 } = history
   const [first, last] = [contradiction[0], contradiction.at(-1)].map((i) => operations[i ?? -1])
   if (first === undefined || last === undefined) return 'all'
-  const isInside = (at: number) => at >= first.invokedAt && at <= endOf(last)
-  const inside = operations.filter((each) => isInside(each.invokedAt) || isInside(endOf(each)))
+  const calls = callsOf(history)
+  const bands = [...given, ...faultBands(history)]
+  const originAt = (calls[origin] ?? first).invokedAt
+  const [from, until] = [Math.min(first.invokedAt, originAt), Math.max(returnOf(last), originAt)]
+  const isInside = (at: number) => at >= from && at <= until
+  const inside = calls.filter((each) => isInside(each.invokedAt) || isInside(returnOf(each)))
   const room =
     columns - new Set(bands.flatMap(({ start, end }) => [start, end]).filter(isInside)).size
   if (2 * inside.length < room) return 'all'
@@ -114,9 +141,11 @@ export function defaultFilter(
 
 /**
  * A long history opens as an overview, in which faults and waiting calls stand out. A short one, or one with a
- * contradiction, opens with labels that can be read. `columns` fit at that size.
+ * contradiction, opens with labels that can be read. `columns` fit at that size. They shrink only to keep the origin in view.
  */
-export function defaultZoom({ positions, bars }: Chart, columns: number): number {
+export function defaultZoom({ positions, bars, focus }: Chart, columns: number): number {
+  const origin = bars.find((bar) => bar.isOrigin === true)
+  if (origin !== undefined) return Math.min(1, columns / (focus - origin.start + 1.5))
   const isLong = positions.length > 8 * columns
   return isLong && !bars.some((bar) => bar.isContradicting) ? 1 / 8 : 1
 }

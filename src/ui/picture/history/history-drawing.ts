@@ -1,4 +1,4 @@
-import { clientName } from '../../../judge/linearizability/explain-history'
+import { clientName } from '../../../judge/linearizability/contradiction-words'
 import type { HistoryOperation } from '../../../judge/linearizability/history'
 import { kindOf, overwrites } from '../../../judge/linearizability/kv-model'
 import { describeSeen, shorten } from '../../../judge/linearizability/linearizability-words'
@@ -39,7 +39,8 @@ export function legendOf({ bars }: Chart): string {
   const marks = bars.some((bar) => bar.isContradicting)
     ? 'No order explains the red ones.'
     : 'Dots show one legal order.'
-  return `A bar runs from call to answer, dashed without one. ${marks}`
+  const pale = bars.some(({ source }) => source.failure) ? ', pale if it failed' : ''
+  return `A bar runs from call to answer, dashed without one${pale}. ${marks}`
 }
 
 /** The width of a column at which short labels fit. */
@@ -102,7 +103,7 @@ export function drawHistory(
     shapes.unshift(shape('path', { d: `M${x(cursor) + 4} 0V${y}`, ...stroke }))
   }
   if (inside.length > bars.length) {
-    const note = `Not drawn: ${count(inside.length - bars.length, 'more open call')}`
+    const note = `Not drawn: ${count(inside.length - bars.length, inside.some(({ source }) => source.failure) ? 'more call' : 'more open call')}`
     shapes.push(shape('text', { y: (y += 22) - 6, fill: 'var(--muted)' }, note))
   }
   return { shapes, height: y }
@@ -116,8 +117,10 @@ function limitBars(bars: readonly Bar[], from: number): readonly Bar[] {
   )
   const dropped = new Set(carried.slice(0, -maxCarried))
   return bars
-    .filter((bar) => !dropped.has(bar))
-    .filter((bar, i, { length }) => bar.isContradicting || i >= length - maxBars)
+    .filter((bar) => !dropped.has(bar) || bar.isOrigin === true)
+    .filter(
+      (bar, i, { length }) => bar.isContradicting || bar.isOrigin === true || i >= length - maxBars,
+    )
 }
 
 /** Puts each item into the first row in which it can follow the last one. */
@@ -165,9 +168,9 @@ function clientLane(client: string, bars: readonly Bar[], scale: Scale): Lane {
 
 function drawBar(bar: Bar, labelEnd: number, scale: Scale): Shape {
   const { x, left, right } = scale
-  const { source, isContradicting, point } = bar
+  const { source, isContradicting, isOrigin = false, point } = bar
   const [start, end] = [x(bar.start), x(bar.end)]
-  const fill = isContradicting ? 'var(--bad)' : 'var(--text)'
+  const { text: fill, ...paint } = paintOf(bar)
   const label = labelOf(source, scale)
   const room = labelEnd - start - 4
   const text = clip(label, room) === label ? label : clipValue(labelOf(source, scale, true), room)
@@ -176,35 +179,47 @@ function drawBar(bar: Bar, labelEnd: number, scale: Scale): Shape {
   const dot = { cy: 25, r: 5, fill: 'var(--ok)', stroke: 'var(--surface)', strokeWidth: 1.5 }
   return shape(
     'g',
-    { 'data-operation': bar.index, 'data-contradicting': String(isContradicting) },
+    {
+      'data-operation': bar.index,
+      'data-contradicting': String(isContradicting),
+      ...(isOrigin && { 'data-origin': 'true' }),
+    },
     shape('title', {}, `${clientName(source.client)}: ${label}`),
     shape('rect', { ...box, height: 33, fillOpacity: 0 }),
-    source.response === null
+    source.response === null && source.failure === undefined
       ? shape('path', {
           d: `M${start} 25H${end}`,
           stroke: 'var(--border)',
           strokeWidth: 3,
           strokeDasharray: '6 4',
         })
-      : shape('rect', {
-          ...box,
-          y: 21,
-          height: 8,
-          rx: 2,
-          fill: isContradicting ? fill : 'var(--link)',
-          stroke: isContradicting ? fill : 'var(--border)',
-        }),
+      : shape('rect', { ...box, y: 21, height: 8, rx: 2, ...paint }),
     shape(
       'text',
-      { x: start, y: 15, fill, fontFamily: 'var(--mono)', fontWeight: isContradicting ? 600 : 400 },
+      {
+        x: start,
+        y: 15,
+        fill,
+        fontFamily: 'var(--mono)',
+        fontWeight: isContradicting || isOrigin ? 600 : 400,
+      },
       text,
     ),
     ...(hasPoint ? [shape('circle', { cx: x(point), ...dot })] : []),
   )
 }
 
+function paintOf({ source, isContradicting, isOrigin }: Bar) {
+  if (isContradicting) return { text: 'var(--bad)', fill: 'var(--bad)', stroke: 'var(--bad)' }
+  const paint =
+    source.failure === undefined
+      ? { text: 'var(--text)', fill: 'var(--link)', stroke: 'var(--border)' }
+      : { text: 'var(--muted)', fill: 'var(--surface)', stroke: 'var(--link)' }
+  return isOrigin === true ? { ...paint, text: 'var(--warn)', stroke: 'var(--warn)' } : paint
+}
+
 function labelOf(
-  { operation, response }: HistoryOperation,
+  { operation, response, failure }: HistoryOperation,
   { isRegister, isFile }: Scale,
   isTight = false,
 ): string {
@@ -213,6 +228,7 @@ function labelOf(
   const named = isFile ? describeOperation(short) : operationLabel(short)
   const inFull = isTight && short.type === 'get' ? short.key : named
   const asked = isRegister ? registerLabel(short, absent, isFile) : inFull
+  if (failure !== undefined) return isTight ? asked : `${asked}, failed`
   if (response === null) return `${asked}, no answer`
   const { seen } = response
   const isPlain = seen.type === 'kind' || overwrites(operation) || operation.type === 'cas'

@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest'
 
 import { plainHeader } from '../../../core/world/testing/header'
-import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
+import { readHistory } from '../../../judge/history-formats/read-history'
+import {
+  explainHistory,
+  type ExplainedHistory,
+} from '../../../judge/linearizability/explain-history'
 import type { Recorded } from '../../../playground/debug/debugger'
 import { fileColours } from '../../parts/svg-file'
 import { diverged, historySvg, runHistorySvg } from './history-svg'
@@ -34,7 +38,9 @@ it.each([
   (length, wrong, caption, bars, colour) => {
     const svg = svgOf(length, wrong)
     expect(svg).toContain(`>${caption}. `)
-    expect(svg).toContain(`fill="${fileColours[colour]}">Verdict<`)
+    expect(svg).toContain(
+      `fill="${fileColours[colour]}">${wrong.length > 0 ? 'Not linearizable: ' : ''}Verdict<`,
+    )
     expect(svg.match(/data-operation/g)).toHaveLength(bars)
   },
 )
@@ -43,4 +49,17 @@ it('gives no verdict on a run whose replay diverged', () => {
   const run: Recorded = { header: plainHeader, records: [], stood: [] }
   expect(runHistorySvg(run, false)).toContain(diverged.sentence)
   expect(runHistorySvg(run)).not.toContain(diverged.sentence)
+})
+
+const call = (request: string, result = 'ok') => `0 :invoke :${request}\n0 :${result} :${request}\n`
+const filler = call('write 1').repeat(80)
+
+it.each([
+  ['put 5, failed', call('write 5', 'fail') + filler + call('read 5')],
+  ['put 5', call('read 5') + filler + call('write 5')],
+])('draws the distant origin "%s" with the wrong answer and its fault', (label, rows) => {
+  const text = `:nemesis :info :start nil\n${rows}:nemesis :info :stop nil`
+  const svg = historySvg(explainHistory(readHistory(text)))
+  for (const each of [label, 'read → 5', 'start until stop'])
+    expect(svg).toContain(`>${each}</text>`)
 })

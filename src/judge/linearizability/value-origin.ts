@@ -1,0 +1,180 @@
+import { definitionOf } from '../../core/kv/operation'
+import { endOf, valueAfter } from './contradiction'
+import { type History, type HistoryOperation, initialValueOf } from './history'
+import { createKeySearch } from './key-search'
+import { kindOf, overwrites, type KeyState } from './kv-model'
+
+type Operations = readonly HistoryOperation[]
+
+/** Where the value in a wrong answer came from, as far as the history shows. */
+export type ValueOrigin = { readonly value: KeyState } & (
+  | { readonly type: 'neverWritten' }
+  /** Every write of the value was called after the answer. This is the first. */
+  | { readonly type: 'writtenLater'; readonly write: HistoryOperation }
+  /** The value was not written before the answer, but the same digits were, with or without quotes. */
+  | { readonly type: 'otherType'; readonly write: HistoryOperation }
+  /** All `count` writes of the value before the answer failed. */
+  | { readonly type: 'onlyFailed'; readonly write: HistoryOperation; readonly count: number }
+  /** The value has other sources too. But had this write succeeded, all answers up to the wrong one would be right. */
+  | { readonly type: 'maybeFailed'; readonly write: HistoryOperation }
+  | Overwritten
+)
+
+/** The key had the value, then had another, and only then was the wrong operation called. */
+interface Overwritten {
+  readonly type: 'overwritten'
+  /** The answer that shows the value. Null for the key's first value. */
+  readonly held: HistoryOperation | null
+  /** The first answer that shows another value after it. */
+  readonly replaced: HistoryOperation
+  /** Whether no other write can have come between the two. */
+  readonly isDirect: boolean
+}
+
+/** Each failed write that is tried costs a search. */
+const limits = { failedWrites: 6, stepsPerSearch: 20_000 } as const
+
+/** Null if the answer tells no value, or if none of the origins can be shown. */
+export function findValueOrigin(history: History, wrong: HistoryOperation): ValueOrigin | null {
+  const { key } = wrong.operation
+  const value = valueBefore(wrong)
+  const calls = [history.operations, history.failed ?? []].flatMap((list) =>
+    list.filter((each) => each.operation.key === key && each !== wrong),
+  )
+  if (value === undefined || calls.some(computesValue)) return null
+  const initial = initialValueOf(history, key)
+  const isInTime = ({ invokedAt }: HistoryOperation) => invokedAt <= endOf(wrong)
+  const writes = calls.filter((each) => writtenValue(each) === value).sort(byCall)
+  const failed = writes.filter((each) => isInTime(each) && hasFailed(each))
+  const others = calls.filter((each) => {
+    const after = valueAfter(each)
+    return after !== undefined && after !== value && endOf(each) < wrong.invokedAt
+  })
+  const lastOther = others.reduce((max, each) => Math.max(max, each.invokedAt), -Infinity)
+  // Values repeat, so some old failed write would excuse any stale read if it could take effect late.
+  const culprit = failed
+    .filter((each) => returnOf(each) >= lastOther)
+    .sort((a, b) => Number(overwrites(a.operation)) - Number(overwrites(b.operation)))
+    .slice(-limits.failedWrites)
+    .findLast((each) => searchUpTo(history, wrong, initial, each) === 'linearizable')
+  if (initial === value || writes.some((each) => isInTime(each) && !hasFailed(each))) {
+    if (culprit !== undefined && searchUpTo(history, wrong, initial) === 'illegal')
+      return { type: 'maybeFailed', value, write: culprit }
+    const holders = calls.filter((each) => valueAfter(each) === value && endOf(each) < lastOther)
+    if (holders.length === 0 && initial !== value) return null
+    const overwritten = findOverwrite(calls, holders, others)
+    return overwritten && { ...overwritten, value }
+  }
+  const twin = withOtherType(value)
+  const retyped = calls.findLast(
+    (each) => twin !== null && writtenValue(each) === twin && isInTime(each) && !hasFailed(each),
+  )
+  if (retyped !== undefined && culprit === undefined)
+    return { type: 'otherType', value, write: retyped }
+  const write = culprit ?? failed.at(-1)
+  if (write !== undefined) return { type: 'onlyFailed', value, write, count: failed.length }
+  const [later] = writes
+  return later ? { type: 'writtenLater', value, write: later } : { type: 'neverWritten', value }
+}
+
+function findOverwrite(
+  calls: Operations,
+  holders: Operations,
+  others: Operations,
+): Overwritten | null {
+  const [sortedHolders, sortedOthers] = [holders.toSorted(byAnswer), others.toSorted(byAnswer)]
+  const nextAfter = (held: HistoryOperation | null) =>
+    sortedOthers.find(({ invokedAt }) => held === null || invokedAt > endOf(held))
+  const last = sortedHolders.at(-1) ?? null
+  const replaced = nextAfter(last)
+  if (replaced === undefined) return null
+  // A write says more than a read, unless the value has been gone and come back since.
+  const write = sortedHolders.findLast(mayWrite)
+  const held = write !== undefined && nextAfter(write) === replaced ? write : last
+  const mayBeBetween = (each: HistoryOperation): boolean =>
+    each.invokedAt <= endOf(replaced) && endOf(each) >= (held?.invokedAt ?? -Infinity)
+  const isDirect =
+    mayWrite(replaced) &&
+    !calls.some(
+      (each) => each !== held && each !== replaced && mayWrite(each) && mayBeBetween(each),
+    )
+  return { type: 'overwritten', held, replaced, isDirect }
+}
+
+/** A first value that the user might try, and whether all answers up to the wrong one are right with it. */
+export interface FirstValueTrial {
+  readonly value: KeyState
+  readonly fits: boolean
+}
+
+/** Tries the value in a wrong answer as the first of its key. Null if that shows nothing. */
+export function tryAsFirstValue(history: History, wrong: HistoryOperation): FirstValueTrial | null {
+  const value = valueBefore(wrong)
+  if (value === undefined || value === initialValueOf(history, wrong.operation.key)) return null
+  const result = searchUpTo(history, wrong, value)
+  return result === 'open' ? null : { value, fits: result === 'linearizable' }
+}
+
+/** Checks a key without the answers after the wrong one. `revived` is a failed write that counts as successful. */
+function searchUpTo(
+  { operations }: History,
+  wrong: HistoryOperation,
+  initial: KeyState,
+  revived?: HistoryOperation,
+) {
+  const { key } = wrong.operation
+  const end = endOf(wrong)
+  const prefix = operations.flatMap((each) => {
+    if (each.operation.key !== key || each.invokedAt > end || each === revived) return []
+    if (endOf(each) <= end) return each
+    return mayWrite(each) ? { ...each, response: null } : []
+  })
+  if (revived !== undefined) {
+    const seen = { type: 'kind', kind: 'ok' } as const
+    prefix.push({ ...revived, response: { at: returnOf(revived), seen } })
+  }
+  return createKeySearch(key, initial, prefix).advance(limits.stepsPerSearch)
+}
+
+/** The value of the key just before an operation, or undefined if its answer doesn't tell. */
+function valueBefore({ operation, response }: HistoryOperation): KeyState | undefined {
+  if (response === null) return undefined
+  const { seen } = response
+  if (operation.type === 'cas' && kindOf(seen) === 'ok') return operation.expected
+  if (seen.type === 'kind') return undefined
+  if ('actual' in seen.outcome) return seen.outcome.actual
+  const tellsOldValue = operation.type === 'get' || overwrites(operation)
+  return tellsOldValue && seen.outcome.type === 'ok' ? seen.outcome.value : undefined
+}
+
+/** The value that a call asks to store, whatever its outcome. */
+export function writtenValue({ operation }: HistoryOperation): KeyState | undefined {
+  if (operation.type === 'put' || operation.type === 'cas') return operation.value
+  return operation.type === 'delete' ? null : undefined
+}
+
+/** After an append or an increment, a value has no single write as its origin. */
+function computesValue(each: HistoryOperation): boolean {
+  return !definitionOf(each.operation).isRead && writtenValue(each) === undefined
+}
+
+/** `4` for `"4"`, and the reverse. Null for a value that is no number. */
+function withOtherType(value: KeyState): string | null {
+  const [, quote, digits] = /^("?)(-?\d+(?:\.\d+)?)\1$/.exec(value ?? '') ?? []
+  if (digits === undefined) return null
+  return quote === '' ? `"${digits}"` : digits
+}
+
+export function hasFailed({ response, failure }: HistoryOperation): boolean {
+  return failure !== undefined || (response !== null && kindOf(response.seen) !== 'ok')
+}
+
+/** The position of a call's answer or failure. Infinite without either. */
+export function returnOf(each: HistoryOperation): number {
+  return each.failure?.at ?? endOf(each)
+}
+
+const mayWrite = (each: HistoryOperation) =>
+  !definitionOf(each.operation).isRead && !hasFailed(each)
+const byCall = (a: HistoryOperation, b: HistoryOperation) => a.invokedAt - b.invokedAt
+const byAnswer = (a: HistoryOperation, b: HistoryOperation) => endOf(a) - endOf(b)
