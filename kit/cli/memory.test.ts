@@ -130,7 +130,7 @@ describe('check', () => {
       'check',
       file(
         'many-keys.txt',
-        writes(1000, (at) => at % 10),
+        writes(1000, (at) => at % 10) + '\n0 :invoke :read [10 nil]\n0 :ok :read [10 nil]',
       ),
     )
     expect(manyKeys.exitCode).toBe(0)

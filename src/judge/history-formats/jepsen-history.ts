@@ -29,8 +29,7 @@ export function readJepsenHistory(
   notes: string[],
   checkCount?: (operations: number) => void,
 ): History {
-  const operations = new Set<Call['pending']>()
-  const failed: Call['pending'][] = []
+  const operations: Call['pending'][] = []
   const nemesis: NemesisRow[] = []
   const calls = new Map<string, Call>()
   const order = createRowOrder()
@@ -61,8 +60,8 @@ export function readJepsenHistory(
           `Process ${brief(client)} calls again before its call in line ${call.line} has returned.`,
         )
       const pending = callOf(row, client, at, workload)
-      operations.add(pending)
-      checkCount?.(operations.size + failed.length)
+      operations.push(pending)
+      checkCount?.(operations.length)
       calls.set(client, { line, f, pending })
       unread.add(row, pending)
       continue
@@ -73,21 +72,17 @@ export function readJepsenHistory(
     if (f !== call.f) refuseOther(row, call)
     unread.add(row, null)
     calls.delete(client)
-    if (type === 'fail') {
-      operations.delete(call.pending)
-      call.pending.failure = { at, place }
-      failed.push(call.pending)
-    }
+    if (type === 'fail') call.pending.failure = { at, place }
     if (type === 'ok') call.pending.response = { at, seen: seenIn(row, call, workload), place }
   }
   const positionOf = order.end(notes)
-  if (positionOf !== null) reposition([...operations, ...failed], positionOf)
+  if (positionOf !== null) reposition(operations, positionOf)
   const history: History = {
     initial: emptyMap(),
-    operations: [...operations],
-    failed,
+    operations: operations.filter(({ failure }) => failure === undefined),
+    failed: operations.filter(({ failure }) => failure !== undefined),
     // The nemesis is placed by its lines, which say nothing once the rows are sorted.
-    faults: positionOf === null ? faultsOf(nemesis) : [],
+    faults: positionOf === null ? faultsOf(nemesis, at) : [],
     assumed: firstValue(initial, workload),
     isRegister: workload === 'register',
     notes,

@@ -11,7 +11,7 @@ export interface NemesisRow {
  * The faults that the rows of a nemesis show. A fault lasts until the action that ends it by Jepsen's conventions.
  * Any other action lasts from its call to its return, because its meaning is not known.
  */
-export function faultsOf(rows: readonly NemesisRow[]): HistoryFault[] {
+export function faultsOf(rows: readonly NemesisRow[], lastPosition: number): HistoryFault[] {
   const faults: { label: string; start: number; end: number }[] = []
   /** By the action that will end them. */
   const open = new Map<string, (typeof faults)[number]>()
@@ -28,6 +28,13 @@ export function faultsOf(rows: readonly NemesisRow[]): HistoryFault[] {
     const ending = endings.get(f) ?? f.replace(/\bstart\b/, 'stop')
     if (ending !== f && !open.has(ending)) open.set(ending, fault)
   }
+  // Beside `kill`, a plain `start` starts servers, and no fault.
+  if (rows.some(({ f }) => f === 'kill')) open.delete('stop')
+  for (const [ending, fault] of open)
+    if (ending.includes('stop')) {
+      fault.label += ', never stopped'
+      fault.end = Math.max(fault.end, lastPosition)
+    }
   return faults
 }
 

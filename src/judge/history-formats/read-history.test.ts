@@ -20,7 +20,9 @@ const maps = (...lines: readonly Line[]) => lines.map(map).join('\n')
 const verdictOn = (text: string) => checkLinearizability(readHistory(text)).type
 
 const withoutPlaces = ({ operations }: History) =>
-  JSON.stringify(operations, (key, value) => (key === 'place' ? undefined : value))
+  JSON.stringify(operations, (key, value) =>
+    key === 'place' || key === 'callLine' ? undefined : value,
+  )
 
 const writers: Readonly<Record<string, (lines: readonly Line[]) => string>> = {
   'an EDN vector with comments': (lines) => `; a "{ test\n[${lines.map(map).join(' ; }\r\n')}]`,

@@ -40,7 +40,9 @@ describe.each(Object.entries(layouts))('a whole log in the layout %s', (_, log) 
 
   it('has the verdict of its operations', () => {
     expect(explain(logOf(stale))).toMatchObject({ verdict: 'illegal', contradiction: [2, 3] })
-    expect(explain(logOf(stale.slice(0, 4))).verdict).toBe('linearizable')
+    expect(explain(logOf([...stale.slice(0, 4), ...done(1, 'read', '2')])).verdict).toBe(
+      'linearizable',
+    )
   })
 
   it('is refused with half an operation, or with two tests', () => {

@@ -280,7 +280,7 @@ describe('a file', () => {
     expect(textsOf(`${verdictPanel} > :not(details), [aria-label=Line] h2`)).toMatchInlineSnapshot(`
       [
         "Not linearizable",
-        "line 20: c2 read key "x" = 1 (line 20) after c1 was told that key "x" = 2 (line 16).",
+        "line 20: c2 read key "x" = 1 (line 20) after c1 was told that key "x" = 2 (line 16); 1 was written at line 12 and overwritten at line 16.",
         "Between the servers: nothing forbidden",
         "Other runs may differ, and traffic does not show every mistake.",
         "Remarks",

@@ -59,12 +59,7 @@ export function chartOf(
   })
   const bars = byIndex.filter((bar) => bar !== null).sort(byStart)
   const faults = faultBands(history)
-  const shownBands =
-    filter === 'contradiction'
-      ? faults.filter(({ start, end }) =>
-          bars.some((bar) => start <= bar.start && bar.start <= end),
-        )
-      : [...given, ...faults]
+  const shownBands = filter === 'contradiction' ? faultsDuring(bars, faults) : [...given, ...faults]
   const bands = shownBands.map((band) => ({ ...band })).sort(byStart)
   const spans = [...bands, ...bars]
   const instants = new Set<object>(bands.filter(({ start, end }) => start === end))
@@ -91,7 +86,18 @@ function callsOf({ operations, failed = [] }: ExplainedHistory): readonly Histor
 }
 
 function faultBands({ faults = [] }: ExplainedHistory): readonly Band[] {
-  return faults.map((fault) => ({ ...fault, term: null }))
+  return faults.map((fault) => ({ ...fault, label: `nemesis: ${fault.label}`, term: null }))
+}
+
+/** More faults would push the contradiction itself out of sight. */
+const maxFaultsInContradiction = 3
+
+function faultsDuring(bars: readonly Bar[], faults: readonly Band[]): readonly Band[] {
+  const from = bars[0]?.start ?? Infinity
+  const until = bars.findLast((bar) => bar.isContradicting)?.end ?? -Infinity
+  return faults
+    .filter(({ start, end }) => start <= until && end >= from)
+    .slice(-maxFaultsInContradiction)
 }
 
 function byStart(a: { readonly start: number }, b: { readonly start: number }): number {
@@ -141,11 +147,16 @@ export function defaultFilter(
 
 /**
  * A long history opens as an overview, in which faults and waiting calls stand out. A short one, or one with a
- * contradiction, opens with labels that can be read. `columns` fit at that size. They shrink only to keep the origin in view.
+ * contradiction, opens with labels that can be read. `columns` fit at that size. They shrink only to keep a file's evidence in view.
  */
 export function defaultZoom({ positions, bars, focus }: Chart, columns: number): number {
-  const origin = bars.find((bar) => bar.isOrigin === true)
-  if (origin !== undefined) return Math.min(1, columns / (focus - origin.start + 1.5))
+  const first = bars.find((bar) => bar.isOrigin === true || bar.isContradicting)
+  const isFromFile = bars.some(({ source }) => source.response?.place !== undefined)
+  if (first !== undefined && isFromFile) {
+    // `firstColumn` leaves a tenth free after the focus.
+    const needed = 1.12 * (focus - first.start + 1)
+    return Math.min(1, Math.max(1 / 4, columns / needed))
+  }
   const isLong = positions.length > 8 * columns
   return isLong && !bars.some((bar) => bar.isContradicting) ? 1 / 8 : 1
 }

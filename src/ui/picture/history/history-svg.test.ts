@@ -60,6 +60,6 @@ it.each([
 ])('draws the distant origin "%s" with the wrong answer and its fault', (label, rows) => {
   const text = `:nemesis :info :start nil\n${rows}:nemesis :info :stop nil`
   const svg = historySvg(explainHistory(readHistory(text)))
-  for (const each of [label, 'read → 5', 'start until stop'])
+  for (const each of [label, 'read → 5', 'nemesis: start until stop'])
     expect(svg).toContain(`>${each}</text>`)
 })

@@ -109,6 +109,6 @@ it('a file is judged again with the first value that the user gives', async () =
   await app.user.type(await one('form input'), '7{Enter}')
   await becomes(() => attributesOf('[data-verdict]', 'data-verdict'), ['linearizable'])
   expect(textsOf('[aria-label=Operations] p')[0]).toMatch(
-    /^1 operation, checked in this browser\./u,
+    /^1 call: 1 succeeded, 0 failed, 0 unknown\. Checked in this browser\./u,
   )
 })
