@@ -83,9 +83,10 @@ describe('the exit code and the output of', () => {
     expect(exitCode).toBe(1)
     expect(stdout).toContain('\nNot linearizable: b was told that x=2 replaced nothing')
     expect(stdout).toContain('\n2 calls: 2 succeeded, 0 failed, 0 unknown.\n')
-    expect(JSON.parse((await cli('check', wrong, '--json')).stdout)).toMatchObject([
-      { assumes: expect.any(Array), counts: { calls: 2 } },
-    ])
+    expect(JSON.parse((await cli('check', wrong, '--json')).stdout)).toMatchObject({
+      assumes: expect.any(Array),
+      counts: { calls: 2 },
+    })
   })
 
   it('a register that begins at 0', async () => {

@@ -59,5 +59,6 @@ it('refuses a history with Windows line ends in time', () => {
 })
 
 it('checks a history that fits into the same heap', () => {
-  expect(check(rows.repeat(10_000), [smallHeap, largeYoungGeneration]).status).toBe(0)
+  const read = '0 :invoke :read nil\n0 :ok :read nil\n'
+  expect(check(read + rows.repeat(10_000), [smallHeap, largeYoungGeneration]).status).toBe(0)
 })

@@ -63,7 +63,9 @@ export function createRecorder(folder: string, nodes: readonly string[]): Record
     finish() {
       closeSync(file)
       const history = clients.history()
-      const rows = history.operations.map((each) => JSON.stringify(each))
+      const rows = history.operations.map((each) =>
+        JSON.stringify({ ...each, callLine: undefined }),
+      )
       writeFileSync(join(folder, historyFile), `[\n${rows.join(',\n')}\n]\n`)
       return { traffic: judge.end(), history }
     },
