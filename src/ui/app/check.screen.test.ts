@@ -21,7 +21,7 @@ it('Check has a sample of a history', async () => {
 it.each([
   [
     '{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value nil}',
-    /1 operation/u,
+    /1 call: 1 succeeded/u,
   ],
   ['{"ev":"start","nodes":["a","b","c"]}\n{"ev":"crash","node":"a"}', /a crashes/u],
   ['Dear diary', /Cannot be judged/u],
