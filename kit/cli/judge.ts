@@ -6,8 +6,8 @@ import { decodeStream } from '../../src/runtime/adapters/decode-text'
 import {
   type ExplainedHistory,
   explainHistory,
+  headlineOf,
 } from '../../src/judge/linearizability/explain-history'
-import { qualify } from '../../src/judge/assumptions'
 import type { History } from '../../src/judge/linearizability/history'
 import { TraceClients } from '../../src/judge/trace-run/trace-clients'
 import { noHistory, resultOf } from '../../src/judge/trace-run/trace-result'
@@ -69,10 +69,7 @@ function checkClients(clients: History | null, progress: Input['progress']): Exp
 function reportOf(verdict: Verdict, history: ExplainedHistory): Report {
   const result = resultOf(verdict.result, history.verdict)
   const { sentence, notes = [], assumes = [] } = history
-  const said =
-    history.verdict === 'illegal'
-      ? `${qualify('Not linearizable', assumes)}: ${sentence}`
-      : sentence
+  const said = headlineOf(history) + sentence
   const traffic = verdictLines(verdict)
   const hasClients = history !== noHistory || "clients' messages" in verdict.skipped
   const lines =

@@ -14,8 +14,7 @@ import type { TrafficMonitor } from './traffic-monitor'
 
 /** Why a run ended early, other than by a forbidden message. */
 export interface Problem {
-  /** A `stall` is a lack of progress that was too short to count as a failure. */
-  readonly kind: 'start' | 'node' | 'progress' | 'stall' | 'trace' | 'interrupted'
+  readonly kind: 'start' | 'node' | 'progress' | 'trace' | 'interrupted'
   readonly text: string
   readonly node?: string
 }

@@ -340,7 +340,6 @@ describe('the result', () => {
       { requestedFaults: ['reorder', 'partition'], faults: { ...clean.faults, reorder: 9 } },
       2,
     ],
-    ['a short stall', { problem: { kind: 'stall', text: '' } }, 2],
     ['a full trace', { problem: { kind: 'trace', text: '' } }, 2],
     ['no progress', { problem: { kind: 'progress', text: '' } }, 1],
   ])('%s', (_, change, exitCode) => {

@@ -1,7 +1,7 @@
 import type { Cluster } from './cluster'
 import { Nemesis, type Plan } from './nemesis'
 
-/** A run with unreadable traffic can't pass. It waits for progress only this much longer than its first write took. */
+/** A run with unreadable traffic can't pass. After an exception, it waits for progress only this much longer than its first write took. */
 const unreadableWaitSeconds = 5
 
 /**
@@ -21,12 +21,12 @@ export async function runPhases(
 
   async function expectProgress(condition: () => boolean, failure: string): Promise<void> {
     if (await cluster.waitFor(condition, waitSeconds * 1000)) return
-    const isShort = waitSeconds < timeoutSeconds
-    const exception = cluster.describeException()
-    cluster.stop({
-      kind: isShort && exception === '' ? 'stall' : 'progress',
-      text: `${failure} ${isShort ? `within ${waitSeconds} s` : within}.${exception} ${clients.describeErrors()}`,
-    })
+    // A short wait is no proof of a failure, unless a node has also printed an exception.
+    const isShort = waitSeconds < timeoutSeconds && cluster.describeException() !== ''
+    if (!isShort && (await cluster.waitFor(condition, timeoutMs - waitSeconds * 1000))) return
+    const waited = isShort ? `within ${waitSeconds} s` : within
+    const text = `${failure} ${waited}.${cluster.describeException()} ${clients.describeErrors()}`
+    cluster.stop({ kind: 'progress', text })
   }
 
   onPhase('waiting for init_ok')

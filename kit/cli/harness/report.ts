@@ -62,11 +62,8 @@ export function reportOf(run: Run): Report {
     ...(isLossExcused ? [excusedLoss] : []),
   ]
   const isWrongAnswer = clients.verdict === 'illegal'
-  // A stall has no verdict because the traffic is unreadable.
   const needsMapping =
-    traffic.result === 'cannot be judged' &&
-    !isWrongAnswer &&
-    (run.problem === null || run.problem.kind === 'stall')
+    traffic.result === 'cannot be judged' && !isWrongAnswer && run.problem === null
   const [cause, ...details] = causeLines(run, clients, reason, needsMapping)
   const isSentenceSaid = isWrongAnswer && traffic.finding === null
   const checks = [
@@ -107,18 +104,18 @@ export function reportOf(run: Run): Report {
 
 /** One line for what decided the result, and then what is known of the traffic. */
 function causeLines(
-  { traffic, problem }: Run,
+  { traffic }: Run,
   clients: ExplainedHistory,
   reason: string,
   needsMapping: boolean,
 ): readonly string[] {
   const lines = verdictLines(traffic)
-  if (traffic.finding !== null || (needsMapping && problem === null)) return lines
+  if (traffic.finding !== null || needsMapping) return lines
   const cause =
     clients.verdict === 'illegal'
       ? `Not linearizable: ${clients.sentence}`
       : reason.replace(/\n.*/s, '')
-  if (traffic.result === 'cannot be judged' && !needsMapping)
+  if (traffic.result === 'cannot be judged')
     return [cause, '', 'Between the nodes: The traffic could not be judged.']
   return [cause, '', `Between the nodes: ${lines[0]}`, ...lines.slice(1)]
 }

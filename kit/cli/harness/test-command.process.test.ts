@@ -225,7 +225,6 @@ describe.concurrent('the first line', () => {
     ],
     [/^Failed: n\d exited with code 1\..* has "Error: oops"/, "throw new Error('oops')", false],
     [/^Failed: After .* n\d\.log has "KeyError: 7"/, stalls("console.error('KeyError: 7')"), false],
-    [/^No verdict: After .* within \d+ s\. The requests got no answer/, stalls(''), true],
     [/^No verdict: This trace cannot be judged/, centralStore, true],
   ] as const)('is %s', async ([first, script, needsMapping], { expect }) => {
     const run = start(

@@ -36,6 +36,7 @@ export function readJepsenHistory(
   const unread = createUnreadFields()
   let workload: Workload | null = null
   let count = 0
+  let failures = 0
   let lastLine = 0
   let at = 0
   for (const row of rows) {
@@ -61,7 +62,7 @@ export function readJepsenHistory(
         )
       const pending = callOf(row, client, at, workload)
       operations.push(pending)
-      checkCount?.(operations.length)
+      checkCount?.(operations.length - failures)
       calls.set(client, { line, f, pending })
       unread.add(row, pending)
       continue
@@ -72,7 +73,10 @@ export function readJepsenHistory(
     if (f !== call.f) refuseOther(row, call)
     unread.add(row, null)
     calls.delete(client)
-    if (type === 'fail') call.pending.failure = { at, place }
+    if (type === 'fail') {
+      call.pending.failure = { at, place }
+      failures++
+    }
     if (type === 'ok') call.pending.response = { at, seen: seenIn(row, call, workload), place }
   }
   const positionOf = order.end(notes)

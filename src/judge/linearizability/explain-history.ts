@@ -1,6 +1,6 @@
 import { count, grouped } from '../../core/explain/words'
 import { definitionOf } from '../../core/kv/operation'
-import { qualify, type Assumption } from '../assumptions'
+import { qualify, type Assumption } from '../../core/lib/assumptions'
 import { endOf, findContradiction } from './contradiction'
 import { describeContradiction } from './contradiction-words'
 import { type History, type HistoryOperation, initialClient } from './history'
@@ -66,16 +66,12 @@ const maxExplained = 10
 const maxNamedKeys = 20
 
 export function explainKeys(history: History, results: KeyResults): ExplainedHistory {
-  const {
-    operations,
-    failed = [],
-    faults = [],
-    unread,
-    gap,
-    notes = [],
-    isRegister = false,
-  } = history
-  const { wrong, undecided } = results
+  const { operations, failed = [], faults = [], unread, notes = [], isRegister = false } = history
+  const { undecided } = results
+  const certain = results.wrong.filter(
+    ({ longest }) => gapBefore(history, longest.stuck) === undefined,
+  )
+  const wrong = certain.length > 0 ? certain : results.wrong
   const stuck = wrong.slice(0, maxExplained).flatMap(({ longest }) => longest.stuck ?? [])
   const [first, ...others] = stuck.map((each) => explainAnswer(history, each))
   const indexes = new Map<HistoryOperation, number>()
@@ -101,6 +97,7 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
       contradiction: first.contradiction.map(indexOf),
       ...(write && { origin: indexes.get(write) ?? operations.length + failed.indexOf(write) }),
     }
+    const gap = gapBefore(history, answer)
     if (gap !== undefined) {
       const sentence = `Cannot be judged, because lines seem to be missing. ${gap} A missing write may explain what the other lines show: ${first.sentence}`
       return { ...evidence, verdict: 'unknown', sentence, gap, notes }
@@ -122,6 +119,15 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
     return { ...explained, verdict: 'empty', sentence: `Nothing to check: ${reason}.` }
   const sentence = 'Linearizable: a single store could have given these answers.'
   return { ...explained, verdict: 'linearizable', sentence }
+}
+
+/** The sign of missing lines that may excuse a wrong answer. */
+function gapBefore(
+  { gap, partialGaps }: History,
+  answer: HistoryOperation | null,
+): string | undefined {
+  const at = answer === null ? Infinity : endOf(answer)
+  return gap ?? partialGaps?.find(({ from, to }) => from <= at && at <= to)?.text
 }
 
 export function isAnswered({ client, response }: HistoryOperation): boolean {

@@ -1,7 +1,7 @@
 import type { Values } from '../../core/kv/execute'
 import type { Operation, OperationReply } from '../../core/kv/operation'
 import { get } from '../../core/lib/persistent-map'
-import type { Assumption } from '../assumptions'
+import type { Assumption } from '../../core/lib/assumptions'
 
 /**
  * What clients asked of the store and what they were answered, from their point of view: no servers, logs or
@@ -29,6 +29,12 @@ interface HistorySource {
   readonly assumes?: readonly Assumption[]
   /** Sentences about a sign that lines are missing. With it, no answer is called wrong. */
   readonly gap?: string
+  /** The same for a part of the history: only the answers between these positions are excused. */
+  readonly partialGaps?: readonly {
+    readonly text: string
+    readonly from: number
+    readonly to: number
+  }[]
   /** The calls that were reported to have had no effect. They explain and are drawn, but change no verdict. */
   readonly failed?: readonly HistoryOperation[]
   readonly faults?: readonly HistoryFault[]

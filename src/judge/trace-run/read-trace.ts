@@ -28,7 +28,7 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
   const runs = [current]
   const clients = new TraceClients()
   /** The step at which each finding was made. Its line may have many events. */
-  const foundAt = new Map<Finding | null, number | undefined>()
+  const foundAt = new WeakMap<Finding, number | undefined>()
   const judge = new TraceJudge({
     mapping,
     onEvent(event, knowledge) {
@@ -37,7 +37,7 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
         runs.push(current)
       }
       observe(current, event, knowledge)
-      if (!foundAt.has(judge.finding)) foundAt.set(judge.finding, current.steps.at(-1)?.event)
+      for (const each of judge.newFindings) foundAt.set(each, current.steps.at(-1)?.event)
       clients.take(event, knowledge, current.steps.at(-1)?.event ?? event.line)
       if (current.servers.size > pageLimits.servers) throw tooLarge(`${pageLimits.servers} servers`)
     },

@@ -1,4 +1,4 @@
-import { type Assumption, wholeAndInOrder } from '../assumptions'
+import { type Assumption, wholeAndInOrder } from '../../core/lib/assumptions'
 import { createMaelstromHistory } from '../history-formats/maelstrom-history'
 import type { History, HistoryOperation } from '../linearizability/history'
 import { count } from '../../core/explain/words'
@@ -11,7 +11,10 @@ import { emptyMap } from '../../core/lib/persistent-map'
 export class TraceClients {
   private readonly runs: (readonly HistoryOperation[])[] = []
   private unread: string | undefined
-  private gap: string | undefined
+  private readonly failed: (readonly HistoryOperation[])[] = []
+  private readonly partialGaps: { text: string; from: number; to: number }[] = []
+  /** The line and the position of each answer in this run. */
+  private answers: { readonly line: number; readonly at: number }[] = []
   private readonly assumes = new Set<Assumption>()
   private skippedRuns = 0
   private knowledge: Knowledge | null = null
@@ -51,7 +54,7 @@ export class TraceClients {
   history({ isOrdered }: Verdict): History {
     this.endRun()
     const operations = isOrdered ? this.runs.flat() : []
-    const { unread, gap, skippedRuns } = this
+    const { unread, partialGaps, skippedRuns } = this
     const skipped = `Not checked: the clients of ${count(skippedRuns, 'run')} with a gap, without a beginning, or as only one server saw it.`
     const notes = skippedRuns > 0 ? [skipped] : []
     return {
@@ -59,7 +62,8 @@ export class TraceClients {
       operations,
       notes,
       assumes: [...this.assumes],
-      ...(gap !== undefined && { gap }),
+      failed: isOrdered ? this.failed.flat() : [],
+      partialGaps,
       ...(unread !== undefined && { unread }),
     }
   }
@@ -75,6 +79,7 @@ export class TraceClients {
       if (t !== null && t < this.lastAnswerTime)
         this.unread ??= `at line ${line} the time goes back, as if the logs of several clients were joined. Sort the lines by time.`
     }
+    if (!isRequest) this.answers.push({ line, at })
     this.run.add({ src, dest, body }, at, line)
   }
 
@@ -91,19 +96,29 @@ export class TraceClients {
     return this.hubs?.some((hub) => others.some((other) => other !== hub)) ?? false
   }
 
+  private noteGap(): void {
+    const sign = this.knowledge?.lacksMessages
+    const first = this.answers.find(({ line }) => line >= (sign?.from ?? 0))
+    const last = this.answers.at(-1)
+    if (sign && first && last)
+      this.partialGaps.push({ text: sign.text, from: first.at, to: last.at })
+  }
+
   /** Each run begins with an empty store, so later runs get keys of their own. */
   private endRun(): void {
-    const { operations, unread } = this.run.history()
+    const { operations, failed = [], unread } = this.run.history()
     const suffix = this.runs.length === 0 ? '' : ` of run ${this.runs.length + 1}`
     const isWhole = !this.isIncomplete && this.knowledge?.late !== true && !this.isOneView()
     if (operations.length > 0 && isWhole) {
       this.unread ??= unread
-      this.gap ??= this.knowledge?.lacksMessages
+      this.noteGap()
+      this.failed.push(withKeySuffix(failed, suffix))
       for (const each of wholeAndInOrder)
         if (!this.knowledge?.vouches.includes(each)) this.assumes.add(each)
       this.runs.push(withKeySuffix(operations, suffix))
     } else if (operations.length > 0) this.skippedRuns++
     this.run = createMaelstromHistory((name) => this.isServer(name))
+    this.answers = []
     this.clients.clear()
     this.forwarders.clear()
     this.hubs = null

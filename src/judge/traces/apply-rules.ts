@@ -1,4 +1,4 @@
-import { wholeAndInOrder } from '../assumptions'
+import { wholeAndInOrder } from '../../core/lib/assumptions'
 import { label } from './citations'
 import { contrast } from './json-lines'
 import type { Knowledge } from './knowledge'
@@ -37,7 +37,7 @@ function checkJump(
   const proof = [{ line: last.line, text: `${label(node)} applies index ${last.index}` }]
   if (index < last.index && index === run.server(node).firstApplied)
     run.report.doubt('applies-again', {
-      text: `${label(node)} applies its log from index ${index} again, as after a restart. Write a boot line when a server restarts. If it has not restarted, ${vouchAdvice}.`,
+      text: `${label(node)} applies its log from index ${index} again, as after a restart. Write a boot line before a server restarts, and each apply line at once. If the recorder does both, ${vouchAdvice}.`,
       undermines: 'no-missing-lines',
       unlessVouched: 'no-missing-lines',
       allowsPass: true,

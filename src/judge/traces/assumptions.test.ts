@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { assumptions, wholeAndInOrder } from '../assumptions'
+import { assumptions, wholeAndInOrder } from '../../core/lib/assumptions'
 import { judgeTrace } from './judge'
 import { verdictJson, verdictLines } from './report'
 import { replicated, TraceBuilder } from './testing/trace-builder'
@@ -59,6 +59,13 @@ describe('a finding says what it assumes', () => {
     expect(verdictJson(verdict)).toMatchObject({ result: 'forbidden', assumes })
   })
 
+  it('two votes may be of two runs if all servers begin anew', () => {
+    const t = replicated()
+    for (const node of ['a', 'b', 'c']) t.restart(node)
+    t.elect('c', 'b', 1)
+    expect(t.verdict().finding).toMatchObject({ rule: 'two-votes', assumes: ['no-missing-lines'] })
+  })
+
   it('refuses a misspelt assumption', () => {
     expect(() => mismatch({ vouches: ['order'] }).verdict()).toThrow('a list of no-missing-lines')
   })
@@ -103,6 +110,7 @@ describe('the file speaks against an assumption', () => {
     ['are exchanged', (n) => [1, 3, 2, 4, 5, 6][n - 1]],
     ['have a range for each side', (n) => (n % 2) * 1000 + Math.ceil(n / 2)],
     ['have a range for each server', (n) => [101, 201, 102, 202, 103, 301][n - 1]],
+    ['begin a new thousand', (n) => (n > 4 ? 1996 + n : 1000 + n)],
     ['are texts', (n) => `m${jumping(n)}`],
   ])('ids that %s are no sign', (_, idOf) => {
     expect(judgeLines(renumbered(mismatch(), idOf))).toMatchObject({
@@ -115,6 +123,9 @@ describe('the file speaks against an assumption', () => {
     const lines = replicated({ complete: true }).lines.map((line, seq) => ({ ...line, seq }))
     expect(judgeLines(lines).result).toBe('nothing forbidden')
     expect(judgeLines(lines.toSpliced(4, 1))).toMatchObject(refused('seq goes from 3 to 5'))
+    expect(judgeLines(lines.toSpliced(4, 0, ...lines.slice(4, 5)))).toMatchObject(
+      refused('from 4 to 4'),
+    )
   })
 
   it('a whole seq counts for more than ids that jump', () => {
@@ -146,6 +157,13 @@ describe('the file speaks against an assumption', () => {
     for (const t of [plain, vouched]) for (const index of [1, 2, 1]) t.apply('b', index)
     expect(plain.verdict()).toMatchObject(refused('as after a restart'))
     expect(vouched.verdict().finding?.rule).toBe('applies-out-of-order')
+  })
+
+  it('a leader seems to have a second name', () => {
+    const t = replicated()
+    t.add({ ev: 'boot', node: 'a.local' })
+    t.append('a.local', 'b', 1, [2, 1])
+    expect(t.verdict()).toMatchObject(refused('Give each server one name'))
   })
 
   it('one server never gets a reply', () => {
@@ -212,6 +230,13 @@ describe('nothing that could hide a finding is skipped in silence', () => {
   it('a state with only what has changed passes', () => {
     const partial = (vote: string | null) => (vote ? plain(vote) : { currentTerm: 1, log: [1, 1] })
     expect(clearsVote({ states: true }, partial).result).toBe('nothing forbidden')
+  })
+
+  it("a client's boot line turns no rule off", () => {
+    const t = replicated()
+    t.add({ ev: 'boot', node: 'client1' })
+    t.append('a', 'b', 1, [2, 1], [1], 3)
+    expect(t.verdict().finding?.rule).toBe('commit-without-majority')
   })
 
   it('a dying server may answer what it got before its crash', () => {

@@ -23,8 +23,13 @@ export function citeHolding({ name }: ServerFacts, holding: Holding): Citation[]
   ]
 }
 
-export const citeCrash = ({ name, crashLine }: ServerFacts, after: number): Citation[] =>
-  crashLine > after ? [{ line: crashLine, text: `${label(name)} crashes` }] : []
+export const citeCrash = (
+  { name, crashLine, isCrashImplied }: ServerFacts,
+  after: number,
+): Citation[] =>
+  crashLine > after
+    ? [{ line: crashLine, text: `${label(name)} ${isCrashImplied ? 'restarts' : 'crashes'}` }]
+    : []
 
 /** What probably made a server lose the entry at `index`: a crash, or an overtaken message. */
 export function citeLoss(server: ServerFacts, holding: Holding, index: number): Citation[] {

@@ -138,7 +138,7 @@ export function progressRemarks(run: Knowledge): Verdict['remarks'] {
 /** What may be missing from a run that passes: deliveries, or a member that may also have been down. */
 export function blindSpots(run: Knowledge): Verdict['remarks'] {
   const silent = [...run.members]
-    .filter((name) => run.servers.get(name)?.highestSent == null)
+    .filter((name) => run.servers.get(name)?.highestSent == null && run.counts.whileDown === 0)
     .map((name) => ({ name: 'silent', text: `${label(name)} never sent a message of Raft's.` }))
   const text = 'There are no recv lines, so every message counts as delivered.'
   return run.hasRecv ? silent : [...silent, { name: 'no-recv', text }]

@@ -1,4 +1,4 @@
-import type { Assumption } from '../assumptions'
+import type { Assumption } from '../../core/lib/assumptions'
 import type { JsonObject } from './trace'
 import type { RuleName } from './verdict'
 

@@ -1,4 +1,4 @@
-import { wholeAndInOrder } from '../assumptions'
+import { wholeAndInOrder } from '../../core/lib/assumptions'
 import { citeCrash, citeHolding, citeLoss, entryName, label, logEnding } from './citations'
 import {
   type Holding,

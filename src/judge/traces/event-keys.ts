@@ -5,7 +5,7 @@ import {
   refuseNearMiss,
 } from '../../core/lib/cannot-judge'
 import { nearWord } from '../../core/lib/near-word'
-import { type Assumption, assumptions } from '../assumptions'
+import { type Assumption, assumptions } from '../../core/lib/assumptions'
 import { flagOf, integer, nameOf } from './fields'
 import { memoize, normalize, spellings } from './spellings'
 import { isObject, type JsonObject, type RunSettings } from './trace'

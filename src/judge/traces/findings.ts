@@ -1,4 +1,4 @@
-import type { Assumption } from '../assumptions'
+import type { Assumption } from '../../core/lib/assumptions'
 import type { Doubt } from './doubt'
 import { stateRules } from './rule-names'
 import type { Finding, RuleName, Verdict } from './verdict'

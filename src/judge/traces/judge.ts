@@ -1,5 +1,5 @@
 import { printable } from '../../core/lib/printable'
-import { type Assumption, assumptions } from '../assumptions'
+import { type Assumption, assumptions } from '../../core/lib/assumptions'
 import { missingTraffic, progressRemarks, rulesNotApplied, blindSpots } from './coverage'
 import { type Doubt, indexRules } from './doubt'
 import { mergeDrafts } from './draft-mapping'
@@ -42,6 +42,8 @@ const maxProblemLength = 1200
 export class TraceJudge {
   /** Whether a message could not be read. No later one is accused, and the trace doesn't pass. */
   isUnreadable = false
+  /** The findings of the latest event. They may still be withdrawn. */
+  newFindings: Finding[] = []
   private readonly reader: TraceReader
   private readonly reporter: Reporter = {
     accuse: (rule, text, proof, index = null, needs = []) =>
@@ -185,6 +187,7 @@ export class TraceJudge {
     this.t = event.t
     this.actor = actorOf(event)
     this.fewestNeeds = Infinity
+    this.newFindings = []
     if (event.ev === 'start') {
       this.endRun()
       this.run = new Knowledge(event, this.reporter)
@@ -239,7 +242,9 @@ export class TraceJudge {
     // Once a message is unreadable, the others may have been misread.
     if (node === null || this.isUnreadable) return
     const listed = [...rules[rule].needs, ...ownNeeds]
-    if (indexRules.includes(rule) && !this.isIndexingCertain(index)) listed.push('no-missing-lines')
+    const mayMiscount = indexRules.includes(rule) && !this.isIndexingCertain(index)
+    const maySpanRuns = run.mayHaveBegunAgain && proof.length > 0
+    if (mayMiscount || maySpanRuns) listed.push('no-missing-lines')
     const needs = assumptions.filter((each) => listed.includes(each))
     if (needs.length >= this.fewestNeeds) return
     this.fewestNeeds = needs.length
@@ -251,6 +256,7 @@ export class TraceJudge {
     const assumes = needs.filter((each) => !run.vouches.includes(each))
     const finding = { rule, line, node, index, text: printable(text), proof: cited, assumes }
     this.findings.add(finding, needs)
+    this.newFindings.push(finding)
   }
 
   /** False if a missing line could show that the entries count otherwise, or that one near `index` is a placeholder. */
@@ -307,7 +313,7 @@ export class TraceJudge {
       run.hasGap ? { ...doubt, allowsPass: true } : doubt,
     )
     const ofLines = unsettled(missing.doubts(run), run)
-    run.lacksMessages = ofLines[0]?.text
+    run.lacksMessages = ofLines[0]
     const all = [
       ...doubts.values(),
       ...unknown.doubts(run),

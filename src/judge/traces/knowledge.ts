@@ -1,4 +1,4 @@
-import type { Assumption } from '../assumptions'
+import type { Assumption } from '../../core/lib/assumptions'
 import type { Doubt } from './doubt'
 import type { StatedLog } from './stated-log'
 import type { Message, Position, RunSettings, Sent, StateChange } from './trace'
@@ -114,6 +114,8 @@ export class ServerFacts {
   readonly name: string
   status: 'unknown' | 'up' | 'down' = 'unknown'
   crashLine = 0
+  /** `crashLine` is a boot line, which had no crash line before it. */
+  isCrashImplied = false
   /** How many requests it may still answer while it dies. */
   openAtCrash = 0
   /** The highest terms that it has sent, had sent before its last crash, and has received. */
@@ -187,7 +189,7 @@ export class Knowledge {
   readonly vouches: readonly Assumption[]
   readonly hasStates: RunSettings['states']
   /** When the run has ended: the first sign that it lacks messages. */
-  lacksMessages: string | undefined
+  lacksMessages: Doubt | undefined
   /** The recorder has run the servers itself, and has seen their real state. */
   readonly isSimulated: boolean
   base: number
@@ -197,6 +199,8 @@ export class Knowledge {
   hasGap = false
   hasRecv = false
   hasSnapshots = false
+  /** The servers seem to begin anew, so the start line of another run may be missing. */
+  mayHaveBegunAgain = false
   /** Also if they are not read. */
   hasStateLines = false
   /** A message from before the beginning was delivered. */

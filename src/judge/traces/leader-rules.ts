@@ -1,4 +1,4 @@
-import type { Assumption } from '../assumptions'
+import type { Assumption } from '../../core/lib/assumptions'
 import { entryName, label, logEnding } from './citations'
 import { endOf, type LeaderMessage } from './delivery'
 import { checkElected } from './election-rules'

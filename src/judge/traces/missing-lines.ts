@@ -5,11 +5,12 @@ import { type Knowledge, put } from './knowledge'
 import { isReply, type SendEvent, type TraceEvent } from './trace'
 
 /** Some servers begin in term 1, so their first election is in term 2. */
-const maxFirstTerm = 2
+export const maxFirstTerm = 2
 /** Ids are taken for a counter if at least this share of them follow each other. */
 const minCountingShare = 1 / 3
 /** Fewer replies to one server may well all have been lost. */
 const manyReplies = 5
+const roundId = 1000
 
 export const vouchAdvice = 'write "complete": true in the start line'
 
@@ -118,7 +119,9 @@ function fitCounter(
     if (before === undefined) continue
     const excess = after.id - before.id - expectedStep(before, after)
     if (excess === 0) fits++
-    const isNextRange = hasRanges && after.sender !== before.sender
+    // An id such as term * 1000 + n begins a new range in each term.
+    const isRound = after.id % roundId <= 1 && excess > roundId / 2
+    const isNextRange = isRound || (hasRanges && after.sender !== before.sender)
     const isJump = excess > 0 && after.event > before.event && !isNextRange
     if (isJump && before.line < (jump?.[0].line ?? Infinity)) jump = [before, after]
   }

@@ -1,4 +1,4 @@
-import { wholeAndInOrder } from '../assumptions'
+import { wholeAndInOrder } from '../../core/lib/assumptions'
 import { checkApply } from './apply-rules'
 import { label } from './citations'
 import { deliver, isFromLeader, type LeaderMessage, matchRequest, termOf } from './delivery'
@@ -6,6 +6,7 @@ import { checkCandidacy } from './election-rules'
 import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
 import { checkLeader } from './leader-rules'
 import type { Mapping } from './mapping'
+import { maxFirstTerm } from './missing-lines'
 import { checkReply, checkTermKept } from './reply-rules'
 import { checkSaved, forgetUnsaved, observeState } from './state-rules'
 import {
@@ -111,7 +112,7 @@ function skipWhileDown(run: Knowledge, server: ServerFacts, { sent, request }: S
     isFromLeader(message) &&
     message.term > (server.highestSent?.term ?? 0) &&
     server.votes.has(message.term)
-  const skipped = `after its crash at line ${crashLine}, and is not judged. If it has restarted, a boot line is missing.`
+  const skipped = `after its crash at line ${crashLine}, and is not judged. If it has restarted, a boot line is missing or late: write it before the server starts.`
   if (!answers && !isElected)
     return run.report.remark('no-boot', `${label(sent.src)} sends ${skipped}`)
   run.report.doubt('no-boot', {
@@ -131,10 +132,28 @@ function checkRequest(
   const hasLeader = run.leaders.size > 0 || isFromLeader(message)
   const areMembersKnown = run.members.size > 0 && hasLeader
   const isBetweenMembers = run.members.has(sent.src) && run.members.has(sent.dest)
+  if (run.hasListedMembers && !run.membersChange && !isBetweenMembers)
+    run.report.doubt('stranger', {
+      text: `${label(run.members.has(sent.src) ? sent.dest : sent.src)} is not among the start line's nodes. Give each server one name. If it is a new server, write "membersChange": true there.`,
+      undermines: ['two-votes', 'two-leaders', 'accepts-mismatch', 'applies-out-of-order'],
+      allowsPass: true,
+    })
   if (areMembersKnown && !isBetweenMembers) run.membersChange = true
+  if (message.kind === 'RequestVote') run.mayHaveBegunAgain ||= isNewBeginning(run, server, message)
   checkTermKept(run, server, message.term, server.highestBeforeCrash)
   if (message.kind === 'RequestVote') checkCandidacy(run, sent, message)
   else checkLeader(run, sent, message, entries)
+}
+
+/** Whether a candidacy looks like a run's first, although its server was further, or all servers have restarted. */
+function isNewBeginning(
+  run: Knowledge,
+  server: ServerFacts,
+  { term, lastLogTerm }: MessageOf<'RequestVote'>,
+): boolean {
+  if (term > maxFirstTerm || lastLogTerm > 0) return false
+  const wasFurther = server.holding !== null || (server.highestSent?.term ?? 0) > term
+  return wasFurther || [...run.servers.values()].every(({ crashLine }) => crashLine > 0)
 }
 
 function count({ counts }: Knowledge, message: Message, entries: readonly TraceEntry[]): void {
@@ -176,6 +195,7 @@ function crash(server: ServerFacts, line: number): void {
   if (server.status === 'down') return
   server.status = 'down'
   server.crashLine = line
+  server.isCrashImplied = false
   forgetUnsaved(server)
   server.highestBeforeCrash = server.highestSent
   server.lastApplied = null
@@ -188,13 +208,15 @@ function boot(run: Knowledge, server: ServerFacts, line: number): void {
   // A restart may lack its crash line. But a server may also send before its first boot line is written.
   if (server.status === 'up') crash(server, line)
   else if (server.status === 'unknown' && server.holding !== null) server.crashLine = line
+  server.isCrashImplied = server.status !== 'down'
   server.status = 'up'
   server.lastApplied = null
+  // A name that is not listed may be a client's. Only its messages can show that the members change.
+  if (run.hasListedMembers && !run.membersChange) return
   if (!run.members.has(server.name) && run.leaders.size > 0) {
     // If a leader came before the first boot line, the trace lacks its beginning.
     if (run.members.size === 0) run.late = true
     run.membersChange = true
   }
-  if (run.hasListedMembers && !run.members.has(server.name)) run.membersChange = true
   run.members.add(server.name)
 }

@@ -50,6 +50,7 @@ export class TraceReader {
   private waitingCharacters = 0
   /** The line of the event that is being read. */
   private line = 0
+  private lastNumbered: JsonObject | null = null
   private run = newRun()
 
   constructor(onEvent: (event: TraceEvent) => void, mapping: Mapping = parseMapping({})) {
@@ -110,7 +111,7 @@ export class TraceReader {
     if (ev === '') return this.gap('the event has no name in "ev"')
     const { line } = this
     const t = timeOf(json)
-    if (ev !== 'start') this.checkSeq(integer(json.seq))
+    if (ev !== 'start') this.checkSeq(json)
     const isZombie = eventFlag(json, 'zombie', line)
     if (ev === 'send') return this.readSend(json, t, isZombie)
     if (isZombie) return this.skip('lines of killed instances')
@@ -129,17 +130,19 @@ export class TraceReader {
     if (ev !== 'apply') return { ev, line, t, node }
     const index = integer(json.index)
     if (index === null) return this.gap('apply has no index')
-    const command = canonicalCommand(json.command ?? json.cmd ?? json.op)
+    const readsCommands = this.mapping.json.entryCommand !== null
+    const command = readsCommands ? canonicalCommand(json.command ?? json.cmd ?? json.op) : null
     return { ev, line, t, node, index, command, isSnapshot: eventFlag(json, 'snapshot', line) }
   }
 
   /** A recorder can't vouch for what happens to its file later. Its numbers show if lines were removed or moved. */
-  private checkSeq(seq: number | null): void {
+  private checkSeq(json: JsonObject): void {
+    const seq = integer(json.seq)
     const { lastSeq } = this.run
-    if (lastSeq === null || seq === null) return
     // An event that has waited is read a second time.
-    if (seq !== lastSeq && seq !== lastSeq + 1)
-      this.onEvent(this.gap(`seq goes from ${lastSeq} to ${seq}`))
+    if (lastSeq === null || seq === null || json === this.lastNumbered) return
+    this.lastNumbered = json
+    if (seq !== lastSeq + 1) this.onEvent(this.gap(`seq goes from ${lastSeq} to ${seq}`))
     this.run.lastSeq = seq
   }
 

@@ -1,4 +1,4 @@
-import { wholeAndInOrder } from '../assumptions'
+import { wholeAndInOrder } from '../../core/lib/assumptions'
 import { citeCrash, citeHolding, citeLoss, entryName, label } from './citations'
 import { assumeStored, creditsOf, endOf, termOf } from './delivery'
 import { checkVote } from './election-rules'

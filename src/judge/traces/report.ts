@@ -1,6 +1,6 @@
 import { lessonLink } from '../../route'
 import { printable } from '../../core/lib/printable'
-import { qualify } from '../assumptions'
+import { qualify } from '../../core/lib/assumptions'
 import { headlineOfRule, rules } from './rules'
 import type { Finding, Verdict } from './verdict'
 

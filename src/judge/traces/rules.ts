@@ -1,4 +1,4 @@
-import { type Assumption, assumptions, wholeAndInOrder } from '../assumptions'
+import { type Assumption, assumptions, wholeAndInOrder } from '../../core/lib/assumptions'
 import type { RuleName } from './verdict'
 
 interface Rule {

@@ -1,5 +1,5 @@
 import { CannotJudge } from '../../core/lib/cannot-judge'
-import type { Assumption } from '../assumptions'
+import type { Assumption } from '../../core/lib/assumptions'
 import type { RuleName } from './rule-names'
 import type { Field } from './spellings'
 

@@ -1,4 +1,4 @@
-import type { Assumption } from '../assumptions'
+import type { Assumption } from '../../core/lib/assumptions'
 import type { RuleName } from './rule-names'
 import type { JsonObject } from './trace'
 

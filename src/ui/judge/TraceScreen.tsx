@@ -148,11 +148,8 @@ function useExplained({ clients }: TraceRun): ExplainedHistory | null {
   const [history, setHistory] = useState(isEmpty ? noHistory : null)
   useEffect(() => {
     if (isEmpty) return
-    explainInWorker(clients.operations, clients.unread).then(
-      (explained) =>
-        setHistory({ ...explained, notes: [...(explained.notes ?? []), ...(clients.notes ?? [])] }),
-      (error: unknown) =>
-        setHistory({ ...noHistory, verdict: 'unknown', sentence: `Not known: ${reasonOf(error)}` }),
+    explainInWorker(clients).then(setHistory, (error: unknown) =>
+      setHistory({ ...noHistory, verdict: 'unknown', sentence: `Not known: ${reasonOf(error)}` }),
     )
   }, [clients, isEmpty])
   return history

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 
 import { lessonLink } from '../../route'
-import { qualify } from '../../judge/assumptions'
+import { qualify } from '../../core/lib/assumptions'
 import type { ExplainedHistory } from '../../judge/linearizability/explain-history'
 import { readMapping } from '../../judge/trace-run/read-trace'
 import { lineOf } from '../../judge/trace-run/trace-run'

@@ -23,7 +23,7 @@ it('counts a Windows line end once, wherever it lies in a long file', async () =
     ).rejects.toThrow('Line 40003:')
 })
 
-it('does not count failed operations, which are not kept', async () => {
+it('does not count failed operations towards the limit', async () => {
   const explained = await explain(write('fail').repeat(10) + write('ok').repeat(3))
-  expect(JSON.parse(explained).verdict).toBe('linearizable')
+  expect(JSON.parse(explained)).toMatchObject({ operations: { length: 3 }, failed: { length: 10 } })
 })

@@ -1,7 +1,7 @@
 import { proxy, wrap, type Remote } from 'comlink'
 
 import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
-import type { HistoryOperation } from '../../../judge/linearizability/history'
+import type { History, HistoryOperation } from '../../../judge/linearizability/history'
 import type { WriteNames } from '../../../judge/linearizability/linearizability-words'
 import type { AnswerCheck } from '../../../judge/linearizability/wrong-answers'
 import type { CheckProgress, checkerService } from './checker-service'
@@ -31,10 +31,9 @@ export function checkInWorker(
 
 /** Runs `explainHistory` in the same worker. */
 export async function explainInWorker(
-  operations: readonly HistoryOperation[],
-  unread?: string,
+  history: Omit<History, 'initial'>,
 ): Promise<ExplainedHistory> {
-  const json = JSON.stringify({ operations, unread })
+  const json = JSON.stringify({ ...history, initial: undefined })
   return JSON.parse(await callShared((remote) => remote.explain(json)))
 }
 

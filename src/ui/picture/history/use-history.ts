@@ -81,7 +81,7 @@ function createReader(
       if (cache === null || cache.key !== clients.last)
         cache = {
           key: clients.last,
-          history: await explainInWorker(flatHistory(historyOf(clients))),
+          history: await explainInWorker({ operations: flatHistory(historyOf(clients)) }),
         }
       const isWhole = from === firstEventOf(branch.header) && until >= branch.length
       return {

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest'
+
+import { explainHistory } from '../linearizability/explain-history'
+import { replicated } from '../traces/testing/trace-builder'
+import { readTrace } from './read-trace'
+
+/** A refused write is read, in lines 10 to 17. The message of line `without` and its recv are left out. */
+function explain(without = 0) {
+  const t = replicated()
+  t.send('c1', 'a', { type: 'write', msg_id: 1, key: 0, value: 7 })
+  t.send('a', 'c1', { type: 'error', code: 11, in_reply_to: 1 })
+  t.send('c1', 'a', { type: 'read', msg_id: 2, key: 0 })
+  t.send('a', 'c1', { type: 'read_ok', value: 7, in_reply_to: 2 })
+  for (const follower of ['b', 'c']) t.append('a', follower, 1)
+  const lines = t.lines.filter(({ id }) => id !== without).map((line) => JSON.stringify(line))
+  const reading = readTrace(lines.join('\n'))
+  let next = reading.next()
+  while (!next.done) next = reading.next()
+  return explainHistory(next.value.clients)
+}
+
+it('names the refused write that a client reads, and what that assumes', () => {
+  expect(explain()).toMatchObject({
+    sentence: expect.stringContaining('reported as failed (line 12)'),
+    assumes: ['no-missing-lines', 'lines-in-order'],
+  })
+})
+
+it('lets a jump of the ids excuse only the answers after it', () => {
+  expect([explain(10).verdict, explain(18).verdict]).toEqual(['unknown', 'illegal'])
+})
