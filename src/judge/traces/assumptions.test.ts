@@ -256,6 +256,35 @@ describe('nothing that could hide a finding is skipped in silence', () => {
   })
 })
 
+it.each([
+  "DEBUG timer {'id': 3, 't': 0.15}",
+  '{\n  "type": "start",\n  "node": "a"\n}',
+  `{"msg":"got {'ev': 'timeout', 'role': <Role.LEADER: 2>}"}`,
+])('%j is other output', (output) => {
+  const text = replicated().text().replace('\n', `\n${output}\n`)
+  expect(judgeTrace(text).result).toBe('nothing forbidden')
+})
+
+it('a mapped nextIndex acknowledges nothing that the follower never got', () => {
+  const t = replicated({ mapping: { nextIndex: 'next' } })
+  t.accept(t.append('a', 'b', 1, [2, 1]), { next: 4 })
+  t.append('a', 'b', 1, [2, 1], [1], 3)
+  expect(t.verdict().finding?.rule).toBe('commit-without-majority')
+})
+
+it('a mapping that gives requests term 0 accuses no server', () => {
+  const t = new TraceBuilder({ mapping: { term: 'vT' } })
+  for (const src of ['a', 'b'])
+    t.send(src, 'c', {
+      vT: 0,
+      cT: t.lines.length,
+      prevLogIndex: 0,
+      prevLogTerm: 0,
+      leaderCommit: 0,
+    })
+  expect(t.verdict()).toMatchObject(refused('gives this request term 0'))
+})
+
 describe('the right server is blamed', () => {
   /** The reply to an overtaken request is all that the leader has when it commits entry 4. */
   function commitsOn(reply: object, start: object = {}) {

@@ -69,11 +69,13 @@ export class Directions {
     const claims = (server: string): boolean =>
       this.stood.get(server) === term || this.led.get(server) === term
     const isToLeader = this.led.get(dest) === term
-    if (isId(re)) return 'reply'
+    if (isId(re) || (re === 0 && answer === true)) return 'reply'
     // A request may have `in_reply_to` too.
     if (isId(body.in_reply_to) && (answer !== null || isToLeader || !claims(src))) return 'reply'
-    if (this.hasMarkedReply) return 'request'
+    // Only the replies of another RPC may be marked, and a yes to the leader is no request.
+    if (this.hasMarkedReply) return answer === true && !isVote && claims(dest) ? 'reply' : 'request'
     const isAsked = (this.unanswered.get(keyOf(reading, dest, src)) ?? 0) > 0
+    if (isToLeader && answer !== true && reading.entries.length > 0) return 'probably request'
     // A candidate that has lost answers the leader. If nothing is left to answer, it may be a second leader.
     if (!isVote && answer !== true && isToLeader && claims(src))
       return isAsked ? 'probably reply' : 'probably request'

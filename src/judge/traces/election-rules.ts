@@ -144,7 +144,10 @@ function castVote(
     `${vote(node)}, after voting for ${first.node === voter.name ? 'itself' : label(first.node)}`,
     [{ line: first.line, text: vote(first.node) }, ...citeCrash(voter, first.line)],
     null,
-    [...first.needs, ...needs],
+    // Without a crash line, the first vote may be that of an instance that was already killed.
+    voter.isCrashImplied && voter.crashLine > first.line
+      ? wholeAndInOrder
+      : [...first.needs, ...needs],
   )
 }
 

@@ -130,7 +130,13 @@ export class FieldCensus {
     if (undirected === null || this.hasMarkedReply) return []
     const text = 'may be a request or a reply. Give replies "re", or a name of their own.'
     return [
-      { ...about(undirected, text), undermines: 'all', from: undirected.line, allowsPass: true },
+      {
+        ...about(undirected, text),
+        undermines: 'all',
+        from: undirected.line,
+        allowsPass: true,
+        remark: 'direction',
+      },
     ]
   }
 

@@ -29,7 +29,8 @@ export function objectsOnLine(line: string): { objects: JsonObject[]; isDamaged:
       continue
     }
     opening.lastIndex = end
-    if (object === null) continue
+    // Programs print many dicts, so only those with `ev` count.
+    if (object === null || (isDict && !('ev' in object))) continue
     objects.push(object)
     rest += line.slice(from, match.index)
     from = end
@@ -83,17 +84,19 @@ function jsonString(literal: string): string {
   return `"${content}"`
 }
 
-const endOfObject = (line: string, start: number): number => closeBraces(line, start, 0).end
+const endOfObject = (line: string, start: number): number =>
+  closeBraces(line, start, 0, line[start + 1] !== '"').end
 
 /** Reads on from `start`, inside `depth` braces, until all are closed or the line ends. */
 export function closeBraces(
   line: string,
   start: number,
   depth: number,
+  mayBeDict = true,
 ): { end: number; open: number } {
   let open = depth
   for (let at = start; at < line.length; at++) {
-    if (line[at] === '"' || line[at] === "'") at = endOfString(line, at)
+    if (line[at] === '"' || (mayBeDict && line[at] === "'")) at = endOfString(line, at)
     else if (line[at] === '{') open++
     else if (line[at] === '}' && --open === 0) return { end: at + 1, open }
   }

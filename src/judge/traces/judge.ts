@@ -141,7 +141,7 @@ export class TraceJudge {
     if (read.messages === 0 && problems.length === 0 && finding === null)
       problems.push(
         this.line === 0
-          ? 'No line is an event of a trace, such as {"ev":"send","id":1,"src":"a","dest":"b","body":{…}}. Each event must be on one line.'
+          ? 'No line is an event of a trace, such as {"ev":"send","id":1,"src":"a","dest":"b","body":{…}}.'
           : 'The trace has no RequestVote or AppendEntries between servers. If they have other names and fields, give a mapping.',
       )
     const notApplied = [...this.notApplied.values()]

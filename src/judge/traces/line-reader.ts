@@ -28,6 +28,7 @@ export class LineReader {
   private partialLine = ''
   /** The line where the text that is being read begins. */
   private line = 0
+  private hasBareEvents = false
   /** The lines so far of a pretty-printed object. */
   private block: { texts: string[]; length: number; open: number; hasEvent: boolean } | null = null
   private endedWithReturn = false
@@ -92,7 +93,7 @@ export class LineReader {
     block.hasEvent ||= hasEvent
     if (open > 0) return null
     const [json] = objectsOnLine(block.texts.join(' ')).objects
-    if (json !== undefined && this.readObject(json, 0)) this.block = null
+    if (json !== undefined && block.hasEvent && this.readObject(json, 0)) this.block = null
     else this.abandonBlock()
     return text.slice(end)
   }
@@ -127,6 +128,7 @@ export class LineReader {
     if (event !== null) {
       if (normalize(String(event.ev)) === 'start') this.forgiveHalfLine()
       this.reportHalfLine()
+      this.hasBareEvents ||= depth === 0
       this.listener.event(event, this.line)
       return true
     }
@@ -136,9 +138,11 @@ export class LineReader {
       this.readOutput(json.Package ?? json.stream, output, depth + 1)
       return true
     }
+    // Beside events on lines of their own, a dict in a logger's message is other output.
+    const key = this.hasBareEvents ? /"ev\\?"\s*:/i : eventKey
     let isUsed = false
     for (const value of Object.values(json)) {
-      if (typeof value === 'string' && eventKey.test(value)) {
+      if (typeof value === 'string' && key.test(value)) {
         this.readText(value, true, depth + 1)
         isUsed = true
       } else if (isObject(value) && 'ev' in value) {

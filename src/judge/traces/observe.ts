@@ -7,7 +7,7 @@ import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
 import { checkLeader } from './leader-rules'
 import type { Mapping } from './mapping'
 import { maxFirstTerm } from './missing-lines'
-import { checkReply, checkTermKept } from './reply-rules'
+import { checkReply, checkTermKept, limitCredits } from './reply-rules'
 import { checkSaved, forgetUnsaved, observeState } from './state-rules'
 import {
   isReply,
@@ -33,11 +33,11 @@ export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): vo
     case 'boot':
       return boot(run, run.server(event.node), event.line)
     case 'apply':
-      if (run.server(event.node).status === 'down') run.counts.whileDown++
+      if (run.server(event.node).status === 'down') skipReport(run, event)
       else checkApply(run, event)
       return
     case 'state':
-      if (run.server(event.node).status === 'down') run.counts.whileDown++
+      if (run.server(event.node).status === 'down') skipReport(run, event)
       else observeState(run, event)
       return
     case 'finding':
@@ -83,11 +83,20 @@ function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
   if (message.kind === 'RequestVote' || isFromLeader(message)) {
     // A leader may have any entry of its own term.
     if (message.kind !== 'RequestVote') server.mayHave.set(message.term, Infinity)
+    if (message.term === 0 && mapping.fields.has('term'))
+      run.report.doubt('term-zero', {
+        text: 'the mapping gives this request term 0. If requests have another name for the term, list both names in the mapping.',
+        undermines: 'all',
+        allowsPass: true,
+        remark: 'term-zero',
+      })
     if (!isZombie) checkRequest(run, sent, message, entries)
   } else if ('term' in message) {
     const request = matchRequest(run, transit, event.request)
     if (!isZombie) counts[request === null ? 'unmatchedReplies' : 'matchedReplies']++
     checkReply(run, transit, request)
+    if (message.kind === 'HeartbeatReply' || mapping.fields.has('nextIndex'))
+      limitCredits(run, transit)
     transit.unreadAck = findUnreadAck(run, transit, event.body, mapping)
   }
   if (!isZombie) {
@@ -98,6 +107,14 @@ function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
   } else if (isMarked) counts.zombies++
   else if ('term' in message) skipWhileDown(run, server, event)
   if (!run.hasRecv) observeDelivery(run, transit, line)
+}
+
+function skipReport(run: Knowledge, { ev, node }: { ev: string; node: string }): void {
+  run.counts.whileDown++
+  run.report.remark(
+    'no-boot',
+    `this ${ev} line of ${label(node)} follows its crash, and is not judged. If it has restarted, a boot line is missing.`,
+  )
 }
 
 /** A killed server may still finish what it was doing. If it answers a newer request, or wins an election, it is alive. */

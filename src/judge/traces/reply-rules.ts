@@ -37,6 +37,15 @@ export function checkReply(run: Knowledge, reply: Transit, request: Transit | nu
   if (isYes) checkMatchIndex(run, reply, message, request)
 }
 
+/** No rule checks a mapped nextIndex, or the index in a heartbeat's reply. So it counts only for what the follower can have. */
+export function limitCredits(run: Knowledge, reply: Transit): void {
+  const server = run.server(reply.sent.src)
+  reply.credits &&= reply.credits.map(({ term, index }) => {
+    const reach = Math.max(server.delivered.get(term)?.highestEnd ?? -1, run.commitBound(server))
+    return { term, index: Math.min(index, reach) }
+  })
+}
+
 /** `before` is the highest term that the server certainly sent before it decided on this message. */
 export function checkTermKept(
   run: Knowledge,
@@ -181,7 +190,7 @@ function checkMatchIndex(
   if (isMatchAmbiguous)
     run.report.remark(
       'reply-index',
-      `${text}. If the leader takes that field as matchIndex, say so in a mapping.`,
+      `${text}. If the leader takes that field as matchIndex, and not as nextIndex, say so in a mapping.`,
     )
   else
     run.report.accuse(
