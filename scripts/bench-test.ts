@@ -59,7 +59,7 @@ async function measure(
   console.log(`${name} ${flags.join(' ')} (load ${loadavg()[0]?.toFixed(1)})`)
   for (const { result, seconds, traffic, reason, warnings } of runs)
     console.log(
-      `  ${result} in ${seconds} s, ${warnings.length} warnings: ${traffic.rule ?? reason}`,
+      `  ${result} in ${seconds} s, ${warnings.length} warnings: ${traffic.rule ?? reason.split('\n')[0]}`,
     )
 }
 
