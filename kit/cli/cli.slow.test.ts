@@ -81,7 +81,9 @@ describe('the exit code and the output of', () => {
     const wrong = file('none.json', JSON.stringify([wrote('a', '1', 1), wrote('b', '2', 5)]))
     const { exitCode, stdout } = await cli('check', wrong, right)
     expect(exitCode).toBe(1)
-    expect(stdout).toContain('\nNot linearizable: b was told that x=2 replaced nothing')
+    expect(stdout).toContain(
+      '\nNot linearizable, unless lines are missing: b was told that x=2 replaced nothing',
+    )
     expect(stdout).toContain('\n2 calls: 2 succeeded, 0 failed, 0 unknown.\n')
     expect(JSON.parse((await cli('check', wrong, '--json')).stdout)).toMatchObject({
       assumes: expect.any(Array),

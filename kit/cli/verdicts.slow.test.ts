@@ -27,7 +27,14 @@ describe('the sample files', () => {
   })
 
   it.each(cases(/\.bad\./))('%s is not linearizable', async (path) => {
-    expect(await cli('check', path)).toMatchObject(result(1, 'Not linearizable: '))
+    expect(await cli('check', path)).toMatchObject(
+      result(
+        1,
+        path.endsWith('.raftrun.json')
+          ? 'Not linearizable: '
+          : 'Not linearizable, unless lines are missing: ',
+      ),
+    )
   })
 
   it.each(cases(/\.refuse\./))('%s is malformed', async (path) => {

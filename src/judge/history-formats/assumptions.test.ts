@@ -71,7 +71,7 @@ it.each([
 
 it('takes neither the nemesis nor the other keys of a run for a gap', () => {
   const lines = withField('index', [0, 1, 3, 4], stale).map(edn)
-  expect(readHistory(lines.join('\n')).gap).toContain('jumps from 1 to 3 in line 3')
+  expect(readHistory(lines.join('\n')).gaps?.[0]?.text).toContain('jumps from 1 to 3 in line 3')
   expect(resultOf(lines.toSpliced(2, 0, edn({ process: 'nemesis', index: 2 })))).toBe('illegal')
   expect(resultOf(lines, 'run/independent/4/history.edn')).toBe('illegal no-missing-lines')
 })

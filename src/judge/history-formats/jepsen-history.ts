@@ -19,6 +19,9 @@ interface Call {
   readonly pending: { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }
 }
 
+/** Failed calls change no verdict, so they must not use up the memory. The others are only counted. */
+const maxFailedKept = 50_000
+
 /**
  * Reads Jepsen's operations. `fail` did not happen. `info`, or no completion, may happen at any later time. The
  * nemesis is no client.
@@ -29,7 +32,8 @@ export function readJepsenHistory(
   notes: string[],
   checkCount?: (operations: number) => void,
 ): History {
-  const operations: Call['pending'][] = []
+  const operations = new Set<Call['pending']>()
+  const failed: Call['pending'][] = []
   const nemesis: NemesisRow[] = []
   const calls = new Map<string, Call>()
   const order = createRowOrder()
@@ -55,14 +59,10 @@ export function readJepsenHistory(
     workload ??= workloadOf(row, isPaired)
     at = order.add(row, client)
     if (type === 'invoke') {
-      if (call !== undefined)
-        refuse(
-          line,
-          `Process ${brief(client)} calls again before its call in line ${call.line} has returned.`,
-        )
+      if (call !== undefined) refuseSecondCall(line, client, call)
       const pending = callOf(row, client, at, workload)
-      operations.push(pending)
-      checkCount?.(operations.length - failures)
+      operations.add(pending)
+      checkCount?.(operations.size)
       calls.set(client, { line, f, pending })
       unread.add(row, pending)
       continue
@@ -74,17 +74,18 @@ export function readJepsenHistory(
     unread.add(row, null)
     calls.delete(client)
     if (type === 'fail') {
-      call.pending.failure = { at, place }
-      failures++
+      operations.delete(call.pending)
+      if (++failures <= maxFailedKept) failed.push({ ...call.pending, failure: { at, place } })
     }
     if (type === 'ok') call.pending.response = { at, seen: seenIn(row, call, workload), place }
   }
   const positionOf = order.end(notes)
-  if (positionOf !== null) reposition(operations, positionOf)
+  if (positionOf !== null) reposition([...operations, ...failed], positionOf)
   const history: History = {
     initial: emptyMap(),
-    operations: operations.filter(({ failure }) => failure === undefined),
-    failed: operations.filter(({ failure }) => failure !== undefined),
+    operations: [...operations],
+    failed,
+    moreFailed: failures - failed.length,
     // The nemesis is placed by its lines, which say nothing once the rows are sorted.
     faults: positionOf === null ? faultsOf(nemesis, at) : [],
     assumed: firstValue(initial, workload),
@@ -93,6 +94,13 @@ export function readJepsenHistory(
   }
   unread.end(history, notes)
   return order.confirm(history)
+}
+
+function refuseSecondCall(line: number, client: string, open: Call): never {
+  refuse(
+    line,
+    `Process ${brief(client)} calls again before its call in line ${open.line} has returned.`,
+  )
 }
 
 function callOf(row: Row, process: string, invokedAt: number, workload: Workload): Call['pending'] {

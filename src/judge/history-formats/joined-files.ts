@@ -10,7 +10,8 @@ export class JoinedFiles {
   private last:
     { client: string; type: string | null; time: string | number | undefined } | undefined
   private isInterleaved = false
-  private doesTimeGoBack = false
+  /** By a field that looks like a time, at the first row of a client. */
+  doesTimeGoBack = false
 
   add({ fields, line }: Row, client: string): void {
     if (this.isInterleaved) return

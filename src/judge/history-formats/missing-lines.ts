@@ -1,5 +1,5 @@
 import type { History } from '../linearizability/history'
-import { indexOf, type Row } from './rows'
+import { indexOf, nameOf, type Row } from './rows'
 
 /** Watches a Jepsen history for signs that it is whole, or that lines are missing. */
 export class MissingLines {
@@ -7,12 +7,20 @@ export class MissingLines {
   /** The line of each index. */
   private readonly lines: number[] = []
   private unnumbered = 0
+  /** How many rows of clients come before any sign of a gap. */
+  private wholeRows = 0
+  private isWhole = true
+  private areLinesInOrder = true
   private cutLine: number | undefined
 
   /** Takes every row, because those of the nemesis are numbered too. */
   add(row: Row): void {
     this.cutLine ??= row.cutLine
     const index = indexOf(row)
+    const last = this.indexes.at(-1)
+    this.areLinesInOrder &&= index === null ? row.isLogged === true : index > (last ?? -1)
+    this.isWhole &&= this.cutLine === undefined && (index ?? 0) <= (last ?? 0) + 1
+    if (this.isWhole && nameOf(row.fields.process) !== 'nemesis') this.wholeRows++
     if (index === null) this.unnumbered++
     else {
       this.indexes.push(index)
@@ -28,14 +36,21 @@ export class MissingLines {
     const sorted = Float64Array.from(this.indexes).sort()
     if (this.unnumbered === 0 && sorted.every((index, i) => index === i)) return history
     const assumes = ['no-missing-lines' as const, ...(history.assumes ?? [])]
-    if (this.cutLine !== undefined) {
-      const gap = `Line ${this.cutLine} says that lines are missing. Check the whole file, or the run's history.edn.`
-      return { ...history, assumes, gap }
-    }
-    const hole = isOneKey ? null : this.describeHole(sorted)
-    if (hole === null) return { ...history, assumes }
-    const gap = `${hole}, so lines are missing. Check the whole history. If only other keys or the nemesis were left out, remove :index.`
-    return { ...history, assumes, gap }
+    const text = this.describeGap(isOneKey)
+    if (text === null) return { ...history, assumes }
+    const from = this.areLinesInOrder ? this.wholeRows + 1 : 0
+    return { ...history, assumes, gaps: [{ text, from, to: Infinity }] }
+  }
+
+  /** The first sign of missing lines among the rows so far, with what to do. */
+  describeGap(isOneKey: boolean): string | null {
+    if (this.cutLine !== undefined)
+      return `Line ${this.cutLine} says that lines are missing. Check the whole file, or the run's history.edn.`
+    const hole = isOneKey ? null : this.describeHole(Float64Array.from(this.indexes).sort())
+    return (
+      hole &&
+      `${hole}. Check the whole history. If only other keys or the nemesis were left out, remove :index.`
+    )
   }
 
   private describeHole(sorted: Float64Array): string | null {

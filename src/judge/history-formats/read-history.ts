@@ -67,9 +67,18 @@ export function readHistory(
   if (!has('process', 'f') && !(has('type') && has('value'))) refuse(first.line, notAHistory)
   const isPaired = hasPairs(rows([]))
   const missing = new MissingLines()
-  const history = readJepsenHistory(rows(notes, missing), { initial, isPaired }, notes, checkCount)
+  const isOneKey = pathOfOneKey.test(path)
+  let history: History
+  try {
+    history = readJepsenHistory(rows(notes, missing), { initial, isPaired }, notes, checkCount)
+  } catch (error) {
+    // A gap mostly cuts through an operation, which is then refused.
+    const gap = missing.describeGap(isOneKey)
+    if (error instanceof CannotJudge && gap !== null) error.message += ` ${gap}`
+    throw error
+  }
   checkCollections(history, rows([]), isPaired)
-  return missing.end(history, pathOfOneKey.test(path))
+  return missing.end(history, isOneKey)
 }
 
 /** Jepsen saves each key's rows here, with the `:index` that they have in the whole history. */

@@ -123,8 +123,9 @@ class RowOrder {
    */
   confirm(history: History): History {
     this.checkIndexAgainstTime(history)
-    if (this.isSorted || this.isConfirmed()) return { ...history, assumes: [] }
-    this.checkJoinedFiles(history)
+    if (this.isConfirmed()) return { ...history, assumes: [] }
+    if (this.isSorted) this.checkClockStep(history)
+    else this.checkJoinedFiles(history)
     return { ...history, assumes: ['lines-in-order'] }
   }
 
@@ -134,7 +135,9 @@ class RowOrder {
 
   private isConfirmed(): boolean {
     const { back, untimed, tie } = this.first
+    if (this.isSorted) return new Set(this.indexes).size === this.rows
     // Files may have been numbered after they were joined.
+    if (this.files.doesTimeGoBack && this.files.secondFile() !== undefined) return false
     if (this.doesIndexGrow()) return back === undefined || !this.areClientsApart
     return back === undefined && untimed === undefined && (this.isLog || tie === undefined)
   }
@@ -144,36 +147,52 @@ class RowOrder {
     // An index that repeats counts something else, such as the rows of one client.
     if (index === undefined || unnumbered !== undefined || new Set(this.indexes).size < this.rows)
       return
-    const positionOf: Reordering = this.isSorted ? ranksOf(this.times) : (position) => position
-    // Rows with equal times share a position, which then stands for a range of indexes.
-    const [lowest, highest] = [new Map<number, number>(), new Map<number, number>()]
-    for (const [i, each] of this.indexes.entries()) {
-      const at = positionOf(i + 1)
-      lowest.set(at, Math.min(each, lowest.get(at) ?? each))
-      highest.set(at, Math.max(each, highest.get(at) ?? each))
-    }
-    if (
-      changesVerdict(
-        history,
-        (at) => lowest.get(at) ?? 0,
-        (at) => highest.get(at) ?? 0,
-      )
-    )
+    if (this.changesVerdictBy(history, this.indexes))
       refuse(
         index,
         'The :index and the times give different orders, and the verdict depends on which is right. Sort the lines by :index, or remove it.',
       )
   }
 
+  /** Joined files look like a clock that steps back once, unless they go through the same time. */
+  private isOneStep(): boolean {
+    return this.part === 1 && (this.times.at(-1) ?? 0) < (this.times[0] ?? 0)
+  }
+
+  /** A wrong answer is told with its assumption about the order. A pass has none, so it must hold in both orders. */
+  private checkClockStep(history: History): void {
+    if (!this.isOneStep() || checkLinearizability(history).type !== 'linearizable') return
+    if (this.changesVerdictBy(history, [...this.times.keys()]))
+      refuse(
+        this.first.back ?? 1,
+        'Time goes back here, and the verdict depends on why. If the clock stepped back, number the lines with :index. If files were joined, sort the lines by time.',
+      )
+  }
+
+  /** Whether ordering the rows by these numbers gives another verdict. */
+  private changesVerdictBy(history: History, indexes: readonly number[]): boolean {
+    const positionOf: Reordering = this.isSorted ? ranksOf(this.times) : (position) => position
+    // Rows with equal times share a position, which then stands for a range of indexes.
+    const [lowest, highest] = [new Map<number, number>(), new Map<number, number>()]
+    for (const [i, each] of indexes.entries()) {
+      const at = positionOf(i + 1)
+      lowest.set(at, Math.min(each, lowest.get(at) ?? each))
+      highest.set(at, Math.max(each, highest.get(at) ?? each))
+    }
+    return changesVerdict(
+      history,
+      (at) => lowest.get(at) ?? 0,
+      (at) => highest.get(at) ?? 0,
+    )
+  }
+
   private checkJoinedFiles(history: History): void {
     const line = this.files.secondFile()
-    if (line === undefined) return
+    if (line === undefined && this.isLog) return
     const { times, first } = this
     const problem = 'The lines come one process after the other, as in files that were joined'
     if (first.back !== undefined && first.untimed === undefined) {
-      // A clock that steps back once looks the same, unless both processes go on through the same time.
-      const isOneStep = this.part === 1 && (times.at(-1) ?? 0) < (times[0] ?? 0)
-      if (this.areClientsApart && !isOneStep && changesVerdict(history, ranksOf(times)))
+      if (this.areClientsApart && !this.isOneStep() && changesVerdict(history, ranksOf(times)))
         refuse(
           first.back,
           `${problem}, and their times give another verdict. If the clock stepped back here, remove the times. If not, sort the lines by time, without :index.`,
@@ -181,7 +200,7 @@ class RowOrder {
       return
     }
     const hasTimes = first.untimed === undefined && this.latest !== times[0]
-    if (this.isLog || hasTimes) return
+    if (line === undefined || this.isLog || hasTimes) return
     if (checkLinearizability(history).type === 'illegal' && !isIllegalInAnyOrder(history))
       refuse(
         line,

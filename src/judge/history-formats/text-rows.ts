@@ -51,7 +51,9 @@ export function* rowsInText(text: string, notes: string[]): Generator<Row> {
     }
     if (rows > 0 && logger === 'core' && /^(Run complete|Analyzing|Running test)/.test(message))
       endLine ??= line
-    if (logger === null && isCutNotice(content)) cutLine ??= line
+    // A database's own logger may report dropped messages.
+    const isLogged = logger !== null || /\b(INFO|WARN|ERROR|DEBUG)\b.{0,100}\w\.\w/.test(content)
+    if (!isLogged && isCutNotice(content)) cutLine ??= line
     // What was cut from the setup held no operations.
     if (rows === 0 && /^(Running test|Relative time begins)/.test(message)) cutLine = undefined
     const isLikeRow = resemblesRow(message, logger, isLog)

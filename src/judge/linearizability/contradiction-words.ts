@@ -13,12 +13,14 @@ export function describeContradiction(
   wrong: HistoryOperation,
   others: readonly HistoryOperation[],
   origin: ValueOrigin | null,
+  hasOtherKeys: boolean,
 ): string {
   const answer = describeAnswer(wrong)
   if (origin === null) return `${answer}${describeOthers(wrong, others)}.`
   const hasSource = origin.type === 'overwritten' || origin.type === 'maybeFailed'
   const link = hasSource ? `${describeOthers(wrong, others)};` : ', but'
-  return `${answer}${link} ${describeOrigin(origin, wrong)}.`
+  const scope = hasOtherKeys && !hasSource ? ' for this key' : ''
+  return `${answer}${link}${scope} ${describeOrigin(origin, wrong)}.`
 }
 
 function describeOthers(wrong: HistoryOperation, others: readonly HistoryOperation[]): string {
@@ -52,7 +54,7 @@ function describeOrigin(origin: ValueOrigin, wrong: HistoryOperation): string {
   if (origin.type === 'onlyFailed')
     return origin.count === 1
       ? `the only write of ${value} until then was reported as failed (${place})`
-      : `all ${origin.count} writes of ${value} until then were reported as failed (one at ${place})`
+      : `the ${origin.count} writes of ${value} until then were reported as failed (one at ${place})`
   const [written, seen] = value.startsWith('"') ? ['a number', 'text'] : ['text', 'a number']
   return `the value was ${write.response === null ? 'sent' : 'written'} as ${written} (${place}) and ${wrong.operation.type === 'get' ? 'read' : 'found'} as ${seen}`
 }

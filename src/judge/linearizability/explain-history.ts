@@ -11,7 +11,7 @@ import { describeKeys, describeVerdict, shorten } from './linearizability-words'
 import { findValueOrigin, hasFailed, tryAsFirstValue, type FirstValueTrial } from './value-origin'
 
 /** A verdict with its evidence. Numbers are indexes into `operations`. */
-export interface ExplainedHistory extends Pick<History, 'failed' | 'faults'> {
+export interface ExplainedHistory extends Pick<History, 'failed' | 'moreFailed' | 'faults'> {
   readonly operations: readonly HistoryOperation[]
   /** `empty` if there is nothing to check. */
   readonly verdict: Verdict['type'] | 'empty'
@@ -66,7 +66,15 @@ const maxExplained = 10
 const maxNamedKeys = 20
 
 export function explainKeys(history: History, results: KeyResults): ExplainedHistory {
-  const { operations, failed = [], faults = [], unread, notes = [], isRegister = false } = history
+  const {
+    operations,
+    failed = [],
+    moreFailed = 0,
+    faults = [],
+    unread,
+    notes = [],
+    isRegister = false,
+  } = history
   const { undecided } = results
   const certain = results.wrong.filter(
     ({ longest }) => gapBefore(history, longest.stuck) === undefined,
@@ -78,7 +86,16 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
   for (const [i, each] of operations.entries()) indexes.set(each, i)
   const indexOf = (each: HistoryOperation): number => indexes.get(each) ?? -1
   const orders = results.orders.map((order) => order.map(indexOf))
-  const explained = { operations, failed, faults, notes, isRegister, orders, contradiction: [] }
+  const explained = {
+    operations,
+    failed,
+    moreFailed,
+    faults,
+    notes,
+    isRegister,
+    orders,
+    contradiction: [],
+  }
   if (unread !== undefined)
     return { ...explained, verdict: 'unknown', sentence: `Not known: ${unread}` }
   const unknown =
@@ -108,7 +125,7 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
     return {
       ...evidence,
       verdict: 'illegal',
-      assumes: history.assumes ?? [],
+      assumes: (history.assumes ?? []).concat(firstValue?.fits ? 'first-value' : []),
       sentence: first.sentence + also + assumption,
       ...(firstValue && { firstValue }),
     }
@@ -118,16 +135,15 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
   if (reason !== null)
     return { ...explained, verdict: 'empty', sentence: `Nothing to check: ${reason}.` }
   const sentence = 'Linearizable: a single store could have given these answers.'
-  return { ...explained, verdict: 'linearizable', sentence }
+  const sign = history.gaps?.[0]?.text
+  const caveats = sign === undefined ? [] : [`Missing lines may hide a wrong answer. ${sign}`]
+  return { ...explained, verdict: 'linearizable', sentence, notes: [...caveats, ...notes] }
 }
 
 /** The sign of missing lines that may excuse a wrong answer. */
-function gapBefore(
-  { gap, partialGaps }: History,
-  answer: HistoryOperation | null,
-): string | undefined {
+function gapBefore({ gaps }: History, answer: HistoryOperation | null): string | undefined {
   const at = answer === null ? Infinity : endOf(answer)
-  return gap ?? partialGaps?.find(({ from, to }) => from <= at && at <= to)?.text
+  return gaps?.find(({ from, to }) => from <= at && at <= to)?.text
 }
 
 export function isAnswered({ client, response }: HistoryOperation): boolean {
@@ -150,7 +166,10 @@ function explainAnswer(history: History, answer: HistoryOperation) {
   const contradiction = findContradiction(history, answer)
   // An origin is told by its lines, and a run has none.
   const origin = answer.response?.place === undefined ? null : findValueOrigin(history, answer)
-  const sentence = describeContradiction(answer, contradiction.slice(0, -1), origin)
+  const hasOtherKeys = history.operations.some(
+    ({ operation }) => operation.key !== answer.operation.key,
+  )
+  const sentence = describeContradiction(answer, contradiction.slice(0, -1), origin, hasOtherKeys)
   return { answer, contradiction, origin, sentence }
 }
 
@@ -177,27 +196,36 @@ export function headlineOf({ verdict, assumes }: ExplainedHistory): string {
 
 /** The sentence, followed by advice on how to set another first value, if the reader may suspect that. */
 export function sentenceWithAdvice(
-  { sentence, firstValue }: ExplainedHistory,
+  { sentence, firstValue, operations }: ExplainedHistory,
   reader: 'commandLine' | 'page',
 ): string {
   if (firstValue === undefined) return sentence
   const value = shorten(firstValue.value ?? 'nil') || '""'
   const argument = /^[\w.:-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`
+  const isShownWhole = !firstValue.value || value === firstValue.value
   const setting =
-    reader === 'page' ? `${value} under “First value of every key”` : `--initial ${argument}`
+    reader === 'page'
+      ? `${isShownWhole ? value : 'that value'} under “First value of every key”`
+      : `--initial ${isShownWhole ? argument : 'and that value'}`
+  const hasOtherKeys = operations.some(
+    ({ operation }) => operation.key !== operations[0]?.operation.key,
+  )
   return firstValue.fits
-    ? `${sentence} If it was ${value}, check again with ${setting}.`
+    ? `${sentence} If it was ${value}${hasOtherKeys ? ' for every key' : ''}, check again with ${setting}.`
     : `${sentence} Checking again with ${setting} would not help.`
 }
 
+type Calls = Pick<History, 'operations' | 'failed' | 'moreFailed'>
+
 /** "188 calls: 1 succeeded, 102 failed, 85 unknown". */
-export function describeCalls(history: Pick<History, 'operations' | 'failed'>): string {
+export function describeCalls(history: Calls): string {
   const { calls, succeeded, failed, unknown } = countCalls(history)
   return `${count(calls, 'call')}: ${grouped(succeeded)} succeeded, ${grouped(failed)} failed, ${grouped(unknown)} unknown`
 }
 
-export function countCalls({ operations, failed = [] }: Pick<History, 'operations' | 'failed'>) {
-  const counts = { calls: failed.length, succeeded: 0, failed: failed.length, unknown: 0 }
+export function countCalls({ operations, failed = [], moreFailed = 0 }: Calls) {
+  const failures = failed.length + moreFailed
+  const counts = { calls: failures, succeeded: 0, failed: failures, unknown: 0 }
   for (const each of operations) {
     if (each.client === initialClient) continue
     counts.calls++

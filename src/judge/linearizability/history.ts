@@ -27,16 +27,16 @@ interface HistorySource {
   readonly unread?: string
   /** What the file does not show, although a wrong answer is only wrong if it holds. */
   readonly assumes?: readonly Assumption[]
-  /** Sentences about a sign that lines are missing. With it, no answer is called wrong. */
-  readonly gap?: string
-  /** The same for a part of the history: only the answers between these positions are excused. */
-  readonly partialGaps?: readonly {
+  /** Signs that lines are missing. No answer between these positions is called wrong. */
+  readonly gaps?: readonly {
     readonly text: string
     readonly from: number
     readonly to: number
   }[]
   /** The calls that were reported to have had no effect. They explain and are drawn, but change no verdict. */
   readonly failed?: readonly HistoryOperation[]
+  /** How many more calls have failed than `failed` has room for. */
+  readonly moreFailed?: number
   readonly faults?: readonly HistoryFault[]
 }
 

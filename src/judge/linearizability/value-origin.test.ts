@@ -58,7 +58,10 @@ it('names an assumption in the headline, and only suspects an answer after a gap
   const history = readHistory(stale)
   const assuming = explainHistory({ ...history, assumes: ['no-missing-lines'] })
   expect(headlineOf(assuming)).toBe('Not linearizable, unless lines are missing: ')
-  const { verdict, sentence } = explainHistory({ ...history, gap: 'It jumps.' })
+  const { verdict, sentence } = explainHistory({
+    ...history,
+    gaps: [{ text: 'It jumps.', from: 0, to: Infinity }],
+  })
   expect(verdict).toBe('unknown')
   expect(sentence).toMatch(/^Cannot be judged.* It jumps\. .*read register=1 \(line 6\)/)
 })

@@ -36,6 +36,7 @@ const limits = { failedWrites: 6, stepsPerSearch: 20_000 } as const
 
 /** Null if the answer tells no value, or if none of the origins can be shown. */
 export function findValueOrigin(history: History, wrong: HistoryOperation): ValueOrigin | null {
+  if ((history.moreFailed ?? 0) > 0) return null
   const { key } = wrong.operation
   const value = valueBefore(wrong)
   const calls = [history.operations, history.failed ?? []].flatMap((list) =>

@@ -12,7 +12,7 @@ export class TraceClients {
   private readonly runs: (readonly HistoryOperation[])[] = []
   private unread: string | undefined
   private readonly failed: (readonly HistoryOperation[])[] = []
-  private readonly partialGaps: { text: string; from: number; to: number }[] = []
+  private readonly gaps: { text: string; from: number; to: number }[] = []
   /** The line and the position of each answer in this run. */
   private answers: { readonly line: number; readonly at: number }[] = []
   private readonly assumes = new Set<Assumption>()
@@ -54,7 +54,7 @@ export class TraceClients {
   history({ isOrdered }: Verdict): History {
     this.endRun()
     const operations = isOrdered ? this.runs.flat() : []
-    const { unread, partialGaps, skippedRuns } = this
+    const { unread, gaps, skippedRuns } = this
     const skipped = `Not checked: the clients of ${count(skippedRuns, 'run')} with a gap, without a beginning, or as only one server saw it.`
     const notes = skippedRuns > 0 ? [skipped] : []
     return {
@@ -63,7 +63,7 @@ export class TraceClients {
       notes,
       assumes: [...this.assumes],
       failed: isOrdered ? this.failed.flat() : [],
-      partialGaps,
+      gaps,
       ...(unread !== undefined && { unread }),
     }
   }
@@ -100,8 +100,7 @@ export class TraceClients {
     const sign = this.knowledge?.lacksMessages
     const first = this.answers.find(({ line }) => line >= (sign?.from ?? 0))
     const last = this.answers.at(-1)
-    if (sign && first && last)
-      this.partialGaps.push({ text: sign.text, from: first.at, to: last.at })
+    if (sign && first && last) this.gaps.push({ text: sign.text, from: first.at, to: last.at })
   }
 
   /** Each run begins with an empty store, so later runs get keys of their own. */

@@ -57,7 +57,10 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
         aria-live="polite"
       >
         {state !== 'calm' && <Icon name={state === 'bad' ? 'bad' : 'warn'} />}
-        {qualify(text, finding?.assumes ?? history?.assumes)}
+        <span>
+          {text}
+          <small>{qualify('', finding?.assumes ?? history?.assumes)}</small>
+        </span>
       </h2>
       {finding !== null && <Forbidden cursor={cursor} finding={finding} />}
       {earlier !== null && <Earlier cursor={cursor} finding={earlier} />}

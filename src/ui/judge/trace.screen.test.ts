@@ -275,7 +275,9 @@ describe('a file', () => {
     trace.send('a', 'c2', { type: 'read_ok', in_reply_to: 1, value: 1 })
     trace.append('a', 'c', 1)
     await openTrace(trace.text())
-    await seesTexts(headline, ['Not linearizable'])
+    await seesTexts(headline, [
+      expect.stringMatching(/^Not linearizable ?, unless lines are missing or out of order$/),
+    ])
     expect(shownView()).toEqual(['History'])
     expect(textsOf(`${verdictPanel} > :not(details), [aria-label=Line] h2`)).toMatchInlineSnapshot(`
       [

@@ -39,8 +39,9 @@ export function legendOf({ bars }: Chart): string {
   const marks = bars.some((bar) => bar.isContradicting)
     ? 'No order explains the red ones.'
     : 'Dots show one legal order.'
+  const origin = bars.some((bar) => bar.isOrigin) ? ' The amber one has the value.' : ''
   const pale = bars.some(({ source }) => source.failure) ? ', pale if it failed' : ''
-  return `A bar runs from call to answer, dashed without one${pale}. ${marks}`
+  return `A bar runs from call to answer, dashed without one${pale}. ${marks}${origin}`
 }
 
 /** The width of a column at which short labels fit. */

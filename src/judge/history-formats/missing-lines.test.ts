@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest'
+
+import { explainHistory } from '../linearizability/explain-history'
+import { readHistory } from './read-history'
+
+/** Each call is `f value number`, by a process of its own. Its two rows have that number and the next in `field`. */
+function explain(calls: string, field = 'index') {
+  const rows = calls.split(', ').flatMap((call, process) => {
+    const [f, value, number] = call.split(' ')
+    return ['invoke', 'ok'].map(
+      (type, i) =>
+        `{:process ${process} :type :${type} :f :${f} :value ${value} :${field} ${Number(number) + i}}`,
+    )
+  })
+  return explainHistory(readHistory(rows.join('\n')))
+}
+
+it('lets a gap excuse only the answers after it', () => {
+  expect(explain('write 1 0, read nil 4').verdict).toBe('unknown')
+  expect(explain('write 1 0, read nil 2, read 1 8').verdict).toBe('illegal')
+})
+
+it('names a gap in a history that passes', () => {
+  expect(explain('write 1 0, read 1 4').notes?.join()).toContain('jumps from 1 to 4')
+})
+
+it('names a gap that cuts through an operation', () => {
+  expect(() => readHistory('{:process 0 :type :ok :f :read :value 1 :index 9}')).toThrow(
+    'begins at 9',
+  )
+})
+
+it('assumes the first value only if another would explain the answer', () => {
+  expect(explain('read 0 0').assumes).toEqual(['first-value'])
+  expect(explain('write 1 0, read 0 2').assumes).toEqual([])
+})
+
+it('does not guess whether a clock stepped back or files were joined', () => {
+  expect(() => explain('write 1 100, read nil 8', 'time')).toThrow('depends on why')
+})
