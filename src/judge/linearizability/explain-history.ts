@@ -131,13 +131,18 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
     }
   }
   if (unknown !== null) return { ...explained, verdict: 'unknown', sentence: unknown }
+  return { ...explained, ...explainPass(history) }
+}
+
+function explainPass(history: History): Pick<ExplainedHistory, 'verdict' | 'sentence' | 'notes'> {
+  const { gaps = [], notes = [] } = history
   const reason = whyNothingToCheck(history)
-  if (reason !== null)
-    return { ...explained, verdict: 'empty', sentence: `Nothing to check: ${reason}.` }
+  if (reason !== null) return { verdict: 'empty', sentence: `Nothing to check: ${reason}.` }
   const sentence = 'Linearizable: a single store could have given these answers.'
-  const sign = history.gaps?.[0]?.text
-  const caveats = sign === undefined ? [] : [`Missing lines may hide a wrong answer. ${sign}`]
-  return { ...explained, verdict: 'linearizable', sentence, notes: [...caveats, ...notes] }
+  const caveats = gaps
+    .slice(0, 1)
+    .map(({ text }) => `Missing lines may hide a wrong answer. ${text}`)
+  return { verdict: 'linearizable', sentence, notes: [...caveats, ...notes] }
 }
 
 /** The sign of missing lines that may excuse a wrong answer. */
