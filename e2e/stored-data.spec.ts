@@ -83,7 +83,8 @@ test('two tabs keep each other’s settings, folds, scenarios, branches and trac
     // Storing this setting must not undo the fold of the other tab.
     await a.screen.button('Menu').click()
     await a.screen.unfold('More')
-    await a.screen.radio('off').check()
+    await a.screen.radio('off').click()
+    await expect(a.screen.radio('off')).toBeChecked()
     await a.screen.press('Escape')
   })
 
