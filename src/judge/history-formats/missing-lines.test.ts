@@ -20,6 +20,14 @@ it('lets a gap excuse only the answers after it', () => {
   expect(explain('write 1 0, read nil 2, read 1 8').verdict).toBe('illegal')
 })
 
+it('does not trust the outcome of a call that is open at a gap', () => {
+  const text = `{:process 0 :type :invoke :f :write :value 1 :index 0}
+    {:process 1 :type :invoke :f :read :value nil :index 1}
+    {:process 1 :type :ok :f :read :value 1 :index 2}
+    {:process 0 :type :fail :f :write :value 1 :index 5}`
+  expect(explainHistory(readHistory(text)).verdict).toBe('unknown')
+})
+
 it('names a gap in a history that passes', () => {
   expect(explain('write 1 0, read 1 4').notes?.join()).toContain('jumps from 1 to 4')
 })

@@ -9,6 +9,8 @@ export class MissingLines {
   private unnumbered = 0
   /** How many rows of clients come before any sign of a gap. */
   private wholeRows = 0
+  /** By process, the position of its open call among those rows. */
+  private readonly openCalls = new Map<string | null, number>()
   private isWhole = true
   private areLinesInOrder = true
   private cutLine: number | undefined
@@ -20,7 +22,12 @@ export class MissingLines {
     const last = this.indexes.at(-1)
     this.areLinesInOrder &&= index === null ? row.isLogged === true : index > (last ?? -1)
     this.isWhole &&= this.cutLine === undefined && (index ?? 0) <= (last ?? 0) + 1
-    if (this.isWhole && nameOf(row.fields.process) !== 'nemesis') this.wholeRows++
+    const process = nameOf(row.fields.process)
+    if (this.isWhole && process !== 'nemesis') {
+      this.wholeRows++
+      if (nameOf(row.fields.type) === 'invoke') this.openCalls.set(process, this.wholeRows)
+      else this.openCalls.delete(process)
+    }
     if (index === null) this.unnumbered++
     else {
       this.indexes.push(index)
@@ -38,7 +45,9 @@ export class MissingLines {
     const assumes = ['no-missing-lines' as const, ...(history.assumes ?? [])]
     const text = this.describeGap(isOneKey)
     if (text === null) return { ...history, assumes }
-    const from = this.areLinesInOrder ? this.wholeRows + 1 : 0
+    // A call that is open at the gap may have been paired with the outcome of another.
+    const [firstOpen = this.wholeRows + 1] = this.openCalls.values()
+    const from = this.areLinesInOrder ? firstOpen : 0
     return { ...history, assumes, gaps: [{ text, from, to: Infinity }] }
   }
 

@@ -265,6 +265,20 @@ it.each([
   expect(judgeTrace(text).result).toBe('nothing forbidden')
 })
 
+it("reads applies from a logger's dicts beside bare messages", () => {
+  const t = replicated()
+  for (const node of ['a', 'b'])
+    t.add({ msg: `{'ev': 'apply', 'node': '${node}', 'index': 1, 'command': '${node}'}` })
+  expect(t.verdict().finding?.rule).toBe('applies-differently')
+})
+
+it('a request that really has term 0 withdraws no finding', () => {
+  const t = replicated({ mapping: { term: 'term' } })
+  t.stand('c', 'a', 0)
+  t.elect('c', 'b', 1)
+  expect(t.verdict().finding?.rule).toBe('two-votes')
+})
+
 it('a mapped nextIndex acknowledges nothing that the follower never got', () => {
   const t = replicated({ mapping: { nextIndex: 'next' } })
   t.accept(t.append('a', 'b', 1, [2, 1]), { next: 4 })

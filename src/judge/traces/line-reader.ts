@@ -8,6 +8,7 @@ const maxDepth = 3
 /** With more unfinished lines of different streams, all are read as they are. */
 const maxPartialOutputs = 8
 
+const eventNames = new Set<unknown>(['start', 'send', 'recv', 'crash', 'boot', 'apply', 'state'])
 const eventKey = /["']ev\\?["']\s*:/i
 
 /** What a `LineReader` finds. Lines count from 1. */
@@ -28,7 +29,8 @@ export class LineReader {
   private partialLine = ''
   /** The line where the text that is being read begins. */
   private line = 0
-  private hasBareEvents = false
+  /** The names of the events that have occurred outside a logger's message. */
+  private readonly bareEvents = new Set<unknown>()
   /** The lines so far of a pretty-printed object. */
   private block: { texts: string[]; length: number; open: number; hasEvent: boolean } | null = null
   private endedWithReturn = false
@@ -128,7 +130,7 @@ export class LineReader {
     if (event !== null) {
       if (normalize(String(event.ev)) === 'start') this.forgiveHalfLine()
       this.reportHalfLine()
-      this.hasBareEvents ||= depth === 0
+      if (depth === 0 && eventNames.has(event.ev)) this.bareEvents.add(event.ev)
       this.listener.event(event, this.line)
       return true
     }
@@ -138,11 +140,9 @@ export class LineReader {
       this.readOutput(json.Package ?? json.stream, output, depth + 1)
       return true
     }
-    // Beside events on lines of their own, a dict in a logger's message is other output.
-    const key = this.hasBareEvents ? /"ev\\?"\s*:/i : eventKey
     let isUsed = false
     for (const value of Object.values(json)) {
-      if (typeof value === 'string' && key.test(value)) {
+      if (typeof value === 'string' && this.holdsEvent(value)) {
         this.readText(value, true, depth + 1)
         isUsed = true
       } else if (isObject(value) && 'ev' in value) {
@@ -151,6 +151,13 @@ export class LineReader {
       }
     }
     return isUsed
+  }
+
+  /** A logged dict is other output if it has an unknown name, or only repeats events that have lines of their own. */
+  private holdsEvent(message: string): boolean {
+    const name = /'ev':\s*'(\w+)'/.exec(message)?.[1]
+    if (name === undefined || this.bareEvents.size === 0) return eventKey.test(message)
+    return eventNames.has(name) && !this.bareEvents.has(name)
   }
 
   private readOutput(stream: unknown, output: string, depth: number): void {

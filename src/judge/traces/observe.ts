@@ -3,6 +3,7 @@ import { checkApply } from './apply-rules'
 import { label } from './citations'
 import { deliver, isFromLeader, type LeaderMessage, matchRequest, termOf } from './delivery'
 import { checkCandidacy } from './election-rules'
+import { integer, isRoutingKey, leavesOf } from './fields'
 import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
 import { checkLeader } from './leader-rules'
 import type { Mapping } from './mapping'
@@ -83,7 +84,7 @@ function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
   if (message.kind === 'RequestVote' || isFromLeader(message)) {
     // A leader may have any entry of its own term.
     if (message.kind !== 'RequestVote') server.mayHave.set(message.term, Infinity)
-    if (message.term === 0 && mapping.fields.has('term'))
+    if (message.term === 0 && mapping.fields.has('term') && mayHideTerm(event))
       run.report.doubt('term-zero', {
         text: 'the mapping gives this request term 0. If requests have another name for the term, list both names in the mapping.',
         undermines: 'all',
@@ -107,6 +108,10 @@ function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
   } else if (isMarked) counts.zombies++
   else if ('term' in message) skipWhileDown(run, server, event)
   if (!run.hasRecv) observeDelivery(run, transit, line)
+}
+
+function mayHideTerm({ body }: SendEvent): boolean {
+  return leavesOf(body).some(({ key, value }) => !isRoutingKey(key) && (integer(value) ?? 0) > 0)
 }
 
 function skipReport(run: Knowledge, { ev, node }: { ev: string; node: string }): void {
