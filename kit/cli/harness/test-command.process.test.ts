@@ -220,7 +220,7 @@ describe.concurrent('the first line', () => {
   it.for([
     [
       /^Failed: Not linearizable: .* read /,
-      "reply({ type: body.type + '_ok', value: null })",
+      "reply(body.type === 'cas' ? { type: 'error', code: 11 } : { type: body.type + '_ok', value: null })",
       false,
     ],
     [/^Failed: n\d exited with code 1\..* has "Error: oops"/, "throw new Error('oops')", false],
