@@ -6,7 +6,7 @@ import { emptyMap } from '../../core/lib/persistent-map'
 import type { History, HistoryOperation, Observation } from '../linearizability/history'
 import { EdnReader, isCollection, printEdn } from './edn'
 import { faultsOf, type NemesisRow } from './nemesis'
-import { createRowOrder } from './row-order'
+import { RowOrder } from './row-order'
 import { nameOf, refuse, type Row } from './rows'
 import { createUnreadFields, jepsenFields } from './unread-fields'
 
@@ -36,7 +36,7 @@ export function readJepsenHistory(
   const failed: Call['pending'][] = []
   const nemesis: NemesisRow[] = []
   const calls = new Map<string, Call>()
-  const order = createRowOrder()
+  const order = new RowOrder()
   const unread = createUnreadFields()
   let workload: Workload | null = null
   let count = 0

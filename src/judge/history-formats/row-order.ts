@@ -23,14 +23,12 @@ interface FirstLines {
 
 export const timeNames = { time: ['t', 'ts', 'timestamp', 'at', 'time_ns', 'time_ms', 'nanos'] }
 
-export const createRowOrder = (): RowOrder => new RowOrder()
-
 /**
  * Finds the order of a Jepsen history's rows. In a log, and where `:index` grows, it is that of the lines, because a
  * clock can step back. Otherwise files of different clients that were joined are ordered by their times. Jepsen takes
  * the time just before it appends a row, so a row may be a little late, but never by more than the next row of its process.
  */
-class RowOrder {
+export class RowOrder {
   private readonly times: Time[] = []
   private readonly indexes: number[] = []
   /** Of each client's last row: its part of the file, and the latest time up to it. */

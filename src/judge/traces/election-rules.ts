@@ -23,7 +23,7 @@ export function checkCandidacy(
   if (last.term === 0) run.origin = Math.min(run.origin ?? 1, last.index)
   if (!run.couldHave(server, last)) allowInitialEntries(run, last)
   // A server that shows its disk may lose an unsaved candidacy in a crash, whose line may be missing.
-  const needs = run.hasStates || run.hasStateLines ? wholeAndInOrder : []
+  const needs = run.hasStates || run.hasSkippedStates ? wholeAndInOrder : []
   castVote(run, server, term, { node: server.name, line: sent.line, needs })
   if (server.candidacies.has(term)) return
   const stands = `${label(server.name)} stands in term ${term} with ${logEnding(last)}`

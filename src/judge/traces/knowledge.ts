@@ -201,8 +201,8 @@ export class Knowledge {
   hasSnapshots = false
   /** The servers seem to begin anew, so the start line of another run may be missing. */
   mayHaveBegunAgain = false
-  /** Also if they are not read. */
-  hasStateLines = false
+  /** The run has `state` lines that are skipped. */
+  hasSkippedStates = false
   /** A message from before the beginning was delivered. */
   hasUnknownDelivery = false
   /** The lowest index that was named without a term: the one before the first entry. */

@@ -51,7 +51,7 @@ export class MissingLines {
   }
 
   doubts(run: Knowledge): Doubt[] {
-    return [this.lateBeginning(run), this.jumpOfIds(), this.deafServer(run)]
+    return [this.lateBeginning(run), this.jumpOfIds(), this.undeliveredReplies(run)]
       .filter((sign) => sign !== null)
       .map((sign) => ({ ...sign, undermines: 'no-missing-lines', allowsPass: true }))
   }
@@ -88,7 +88,7 @@ export class MissingLines {
     }
   }
 
-  private deafServer({ hasRecv, leaders }: Knowledge): Sign | null {
+  private undeliveredReplies({ hasRecv, leaders }: Knowledge): Sign | null {
     for (const { node } of hasRecv ? leaders.values() : []) {
       const counts = this.replies.get(node)
       if (counts === undefined || counts.received > 0 || counts.sent < manyReplies) continue

@@ -46,7 +46,7 @@ export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): vo
     case 'gap':
       return run.report.gap(event.reason)
     case 'other':
-      run.hasStateLines ||= event.json.ev === 'state'
+      run.hasSkippedStates ||= event.json.ev === 'state'
       // The reader passes on a recv as `other` if its message was sent before the trace began.
       if (event.json.ev === 'recv') {
         run.hasRecv = true
