@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { loadavg, tmpdir } from 'node:os'
+import { availableParallelism, loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 
@@ -10,7 +10,7 @@ import { mistakes } from '../src/workshop/testing/variations'
 
 /**
  * `npm run bench:test -- [NAME…]` runs the packaged `test` on the example node with each typical mistake, or with those
- * that are named. The runs mostly wait, so the seeds of one mistake run at the same time.
+ * that are named. There is one run at a time for each core, because a crowded machine changes the nodes' timing.
  */
 const names = process.argv.slice(2)
 const seeds = [1, 2, 3, 4, 5]
@@ -37,40 +37,55 @@ interface Outcome {
   readonly traffic: { readonly rule: string | null }
 }
 
-async function runTest(flags: readonly string[]): Promise<Outcome & { readonly seconds: number }> {
+interface Variant {
+  readonly name: string
+  readonly edits: readonly Edit[]
+  readonly flags: readonly string[]
+}
+
+/** Prints one line for the run. */
+async function runTest({ name, edits, flags }: Variant, seed: number): Promise<void> {
+  const out = mkdtempSync(join(folder, 'run-'))
+  const source = join(out, 'raft.js')
+  writeFileSync(source, edited(correctRaft, ...edits))
+  const node = [process.execPath, 'examples/maelstrom-node/node.mjs', source]
+  const command = ['package/cli.js', 'test', '--json', '--no-snapshots', '--out', out]
+  const options = [...flags, '--seed', String(seed)]
   const began = performance.now()
-  const node = [process.execPath, 'examples/maelstrom-node/node.mjs', join(folder, 'raft.js')]
-  const command = ['package/cli.js', 'test', '--json', '--no-snapshots', '--out', folder]
-  const { stdout } = spawn(process.execPath, [...command, ...flags, '--', ...node], {
+  const { stdout } = spawn(process.execPath, [...command, ...options, '--', ...node], {
     stdio: ['ignore', 'pipe', 'ignore'],
   })
-  const outcome = (await json(stdout)) as Outcome
-  return { ...outcome, seconds: Math.round((performance.now() - began) / 1000) }
-}
-
-async function measure(
-  name: string,
-  edits: readonly Edit[],
-  flags: readonly string[],
-): Promise<void> {
-  if (names.length > 0 && !names.includes(name)) return
-  writeFileSync(join(folder, 'raft.js'), edited(correctRaft, ...edits))
-  const runs = await Promise.all(seeds.map((seed) => runTest([...flags, '--seed', String(seed)])))
-  console.log(`${name} ${flags.join(' ')} (load ${loadavg()[0]?.toFixed(1)})`)
-  for (const { result, seconds, traffic, reason, warnings } of runs)
-    console.log(
-      `  ${result} in ${seconds} s, ${warnings.length} warnings: ${traffic.rule ?? reason.split('\n')[0]}`,
-    )
-}
-
-for (const { name, stage, edits } of mistakes) {
-  const needsAllFaults = stage === 4 || name === 'repeated vote counts'
-  await measure(
+  const { result, traffic, reason, warnings } = (await json(stdout)) as Outcome
+  const seconds = Math.round((performance.now() - began) / 1000)
+  const columns = [
     name,
-    name === 'leader reads locally' ? readsLocally : edits,
-    needsAllFaults ? allFaults : [],
-  )
+    options.join(' '),
+    result,
+    `${seconds} s`,
+    `${warnings.length} warnings`,
+    `load ${loadavg()[0]?.toFixed(1)}`,
+    traffic.rule ?? reason.split('\n')[0],
+  ]
+  console.log(columns.join('\t'))
 }
-await measure('unchanged', [], [])
-await measure('unchanged', [], allFaults)
+
+const variants: readonly Variant[] = [
+  ...mistakes.map(({ name, stage, edits }) => ({
+    name,
+    edits: name === 'leader reads locally' ? readsLocally : edits,
+    flags: stage === 4 || name === 'repeated vote counts' ? allFaults : [],
+  })),
+  { name: 'unchanged', edits: [], flags: [] },
+  { name: 'unchanged', edits: [], flags: allFaults },
+]
+const queue = variants
+  .filter(({ name }) => names.length === 0 || names.includes(name))
+  .flatMap((variant) => seeds.map((seed) => ({ variant, seed })))
+  .values()
+
+async function workThroughQueue(): Promise<void> {
+  for (const { variant, seed } of queue) await runTest(variant, seed)
+}
+
+await Promise.all(Array.from({ length: availableParallelism() }, workThroughQueue))
 rmSync(folder, { recursive: true })
