@@ -1,4 +1,4 @@
-import { rules } from '../judge/traces/rules'
+import { rules } from '../judge/traces/rule-table'
 import type { RuleName } from '../judge/traces/verdict'
 import type { Stage } from './protocol'
 

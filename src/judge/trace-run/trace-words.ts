@@ -1,5 +1,5 @@
 import type { ExplainedHistory } from '../linearizability/explain-history'
-import { headlineOfRule } from '../traces/rules'
+import { headlineOfRule } from '../traces/rule-table'
 import type { RuleName, Verdict } from '../traces/verdict'
 import { shortOperation } from '../../core/explain/words'
 import type { Operation } from '../../core/kv/operation'

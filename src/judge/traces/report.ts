@@ -1,7 +1,7 @@
 import { lessonLink } from '../../route'
 import { printable } from '../../core/lib/printable'
 import { qualify } from '../../core/lib/assumptions'
-import { headlineOfRule, rules } from './rules'
+import { headlineOfRule, rules } from './rule-table'
 import type { Finding, Verdict } from './verdict'
 
 /** A verdict in words, for a terminal. */

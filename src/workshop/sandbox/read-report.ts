@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 
-import { ruleNames } from '../../judge/traces/rules'
+import { ruleNames } from '../../judge/traces/rule-table'
 import { limits, type Outcome, type Progress } from '../protocol'
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0))

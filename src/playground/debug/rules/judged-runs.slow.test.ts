@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { rules } from '../../../judge/traces/rules'
+import { rules } from '../../../judge/traces/rule-table'
 import type { RuleName } from '../../../judge/traces/verdict'
 import { createDice } from '../../../core/lib/dice'
 import type { Rules } from '../../../core/raft/index'

@@ -1,9 +1,9 @@
-import { wholeAndInOrder } from '../../core/lib/assumptions'
-import { label } from './citations'
-import { contrast } from './json-lines'
-import type { Knowledge } from './knowledge'
-import { vouchAdvice } from './missing-lines'
-import type { TraceEvent } from './trace'
+import { wholeAndInOrder } from '../../../core/lib/assumptions'
+import { label } from '../citations'
+import { contrast } from '../json-lines'
+import type { Knowledge } from '../knowledge'
+import { vouchAdvice } from '../doubts/missing-lines'
+import type { TraceEvent } from '../trace'
 
 type ApplyEvent = Extract<TraceEvent, { ev: 'apply' }>
 

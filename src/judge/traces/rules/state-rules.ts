@@ -1,13 +1,13 @@
-import { CannotJudge } from '../../core/lib/cannot-judge'
-import { entryName, label } from './citations'
-import { endOf, isFromLeader } from './delivery'
+import { CannotJudge } from '../../../core/lib/cannot-judge'
+import { entryName, label } from '../citations'
+import { endOf, isFromLeader } from '../delivery'
 import {
   type Knowledge,
   maxTermsBack,
   type Position,
   type ServerFacts,
   type ServerState,
-} from './knowledge'
+} from '../knowledge'
 import {
   emptyLog,
   isBehind,
@@ -16,7 +16,7 @@ import {
   replaceFrom,
   type StatedLog,
   termAt,
-} from './stated-log'
+} from '../stated-log'
 import {
   checkLimit,
   type Message,
@@ -24,8 +24,8 @@ import {
   type SendEvent,
   type Sent,
   type TraceEvent,
-} from './trace'
-import type { Citation } from './verdict'
+} from '../trace'
+import type { Citation } from '../verdict'
 
 type StateEvent = Extract<TraceEvent, { ev: 'state' }>
 

@@ -1,11 +1,11 @@
-import { printable } from '../../core/lib/printable'
-import type { Doubt } from './doubt'
+import { printable } from '../../../core/lib/printable'
+import type { Doubt } from '../doubt'
 import { about, draftNames, type Excerpt, excerptOf, isAnswer, placeholder } from './draft-mapping'
-import { integer, isFilled, type Leaf, mappedValue } from './fields'
-import { put } from './knowledge'
-import { mappedNames, type Mapping } from './mapping'
-import { type Field, fieldsOfKey } from './spellings'
-import type { SendEvent } from './trace'
+import { integer, isFilled, type Leaf, mappedValue } from '../fields'
+import { put } from '../knowledge'
+import { mappedNames, type Mapping } from '../mapping'
+import { type Field, fieldsOfKey } from '../spellings'
+import type { SendEvent } from '../trace'
 
 /** Two names of one field in one kind of message. */
 interface Pair {

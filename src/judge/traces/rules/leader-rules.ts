@@ -1,8 +1,8 @@
-import type { Assumption } from '../../core/lib/assumptions'
-import { entryName, label, logEnding } from './citations'
-import { endOf, type LeaderMessage } from './delivery'
+import type { Assumption } from '../../../core/lib/assumptions'
+import { entryName, label, logEnding } from '../citations'
+import { endOf, type LeaderMessage } from '../delivery'
 import { checkElected } from './election-rules'
-import { contrast } from './json-lines'
+import { contrast } from '../json-lines'
 import {
   addHolding,
   type Knowledge,
@@ -12,8 +12,8 @@ import {
   type Position,
   put,
   type Sighting,
-} from './knowledge'
-import { checkLimit, type MessageOf, type Sent, type TraceEntry } from './trace'
+} from '../knowledge'
+import { checkLimit, type MessageOf, type Sent, type TraceEntry } from '../trace'
 import { doubtUnreadAcks } from './unread-acks'
 
 /** A server sends what only a leader may send. */

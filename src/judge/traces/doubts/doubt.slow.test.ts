@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { CannotJudge } from '../../core/lib/cannot-judge'
-import { judgeTrace } from './judge'
-import { parseMapping } from './mapping'
-import { TraceBuilder } from './testing/trace-builder'
-import { anyEdit, type Edit, type Lines, oneView } from './testing/trace-edits'
-import { isObject, type JsonObject } from './trace'
-import type { RuleName, Verdict } from './verdict'
+import { CannotJudge } from '../../../core/lib/cannot-judge'
+import { judgeTrace } from '../judge'
+import { parseMapping } from '../mapping'
+import { TraceBuilder } from '../testing/trace-builder'
+import { anyEdit, type Edit, type Lines, oneView } from '../testing/trace-edits'
+import { isObject, type JsonObject } from '../trace'
+import type { RuleName, Verdict } from '../verdict'
 
 /** Two leaders, pre-votes for two servers, a restart and a repaired log. `mistake` comes at the end. */
 function run(mistake: (t: TraceBuilder) => unknown = () => {}): Lines {

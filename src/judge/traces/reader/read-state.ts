@@ -1,8 +1,8 @@
-import { CannotJudge, type FieldNames, refuseNearMiss } from '../../core/lib/cannot-judge'
-import { integer, nameOf } from './fields'
-import { canonicalCommand } from './json-lines'
-import { memoize, normalize } from './spellings'
-import { isObject, type JsonObject, type StateChange, type TraceEntry } from './trace'
+import { CannotJudge, type FieldNames, refuseNearMiss } from '../../../core/lib/cannot-judge'
+import { integer, nameOf } from '../fields'
+import { canonicalCommand } from '../json-lines'
+import { memoize, normalize } from '../spellings'
+import { isObject, type JsonObject, type StateChange, type TraceEntry } from '../trace'
 
 const stateKeys: FieldNames = {
   role: ['state', 'status'],

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 
-import { assumptions, wholeAndInOrder } from '../../core/lib/assumptions'
-import { judgeTrace } from './judge'
-import { verdictJson, verdictLines } from './report'
-import { replicated, TraceBuilder } from './testing/trace-builder'
+import { assumptions, wholeAndInOrder } from '../../../core/lib/assumptions'
+import { judgeTrace } from '../judge'
+import { verdictJson, verdictLines } from '../report'
+import { replicated, TraceBuilder } from '../testing/trace-builder'
 
 type Line = Record<string, unknown>
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 
-import { judgeTrace } from './judge'
-import { parseMapping } from './mapping'
+import { judgeTrace } from '../judge'
+import { parseMapping } from '../mapping'
 import { TraceReader } from './reader'
-import { TraceBuilder } from './testing/trace-builder'
-import { isObject, type JsonObject } from './trace'
+import { TraceBuilder } from '../testing/trace-builder'
+import { isObject, type JsonObject } from '../trace'
 
 /** Two leaders and every kind of message. With `isEarly`, the second leader commits too early. */
 function run(isEarly = false): JsonObject[] {

@@ -1,6 +1,6 @@
-import { wholeAndInOrder } from '../../core/lib/assumptions'
-import { citeCrash, citeHolding, citeLoss, entryName, label } from './citations'
-import { assumeStored, creditsOf, endOf, termOf } from './delivery'
+import { wholeAndInOrder } from '../../../core/lib/assumptions'
+import { citeCrash, citeHolding, citeLoss, entryName, label } from '../citations'
+import { assumeStored, creditsOf, endOf, termOf } from '../delivery'
 import { checkVote } from './election-rules'
 import {
   addHolding,
@@ -8,9 +8,9 @@ import {
   type Knowledge,
   type ServerFacts,
   type Transit,
-} from './knowledge'
-import { type MessageOf, saysYes } from './trace'
-import type { Citation } from './verdict'
+} from '../knowledge'
+import { type MessageOf, saysYes } from '../trace'
+import type { Citation } from '../verdict'
 
 /** A server answers. `request` is null if it is not certain what it answers. */
 export function checkReply(run: Knowledge, reply: Transit, request: Transit | null): void {

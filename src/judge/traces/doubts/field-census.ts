@@ -1,8 +1,8 @@
-import { nearWord } from '../../core/lib/near-word'
-import { printable } from '../../core/lib/printable'
-import { isMarkedReply } from './directions'
+import { nearWord } from '../../../core/lib/near-word'
+import { printable } from '../../../core/lib/printable'
+import { isMarkedReply } from '../reader/directions'
 import { Disagreements } from './disagreements'
-import { type Doubt, indexRules } from './doubt'
+import { type Doubt, indexRules } from '../doubt'
 import {
   candidatesFor,
   contentOf,
@@ -18,13 +18,13 @@ import {
   isAnswer,
   placeholder,
 } from './draft-mapping'
-import { fieldsOf, firstFilled, integer, isFilled, type Leaf, leavesOf } from './fields'
-import { type Knowledge, put } from './knowledge'
-import { mappedNames, type Mapping, meaningOf, parseMapping } from './mapping'
-import { isLeftOut, readMessage } from './read-message'
-import { type Field, fieldsOfKey, kindOfName, normalize } from './spellings'
-import type { JsonObject, SendEvent, Reading, FieldState } from './trace'
-import type { Verdict } from './verdict'
+import { fieldsOf, firstFilled, integer, isFilled, type Leaf, leavesOf } from '../fields'
+import { type Knowledge, put } from '../knowledge'
+import { mappedNames, type Mapping, meaningOf, parseMapping } from '../mapping'
+import { isLeftOut, readMessage } from '../reader/read-message'
+import { type Field, fieldsOfKey, kindOfName, normalize } from '../spellings'
+import type { JsonObject, SendEvent, Reading, FieldState } from '../trace'
+import type { Verdict } from '../verdict'
 
 /** How one field appears in the messages that need it. */
 interface Usage {

@@ -1,10 +1,10 @@
-import { absenceRules, type Doubt, holdingRules } from './doubt'
+import { absenceRules, type Doubt, holdingRules } from '../doubt'
 import { about, askForName, draftType, type Excerpt, excerptOf } from './draft-mapping'
-import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
-import type { Knowledge } from './knowledge'
-import { mappedType, type Mapping } from './mapping'
-import { kindOfName, normalize } from './spellings'
-import type { JsonObject, SendEvent, Sent } from './trace'
+import { integer, isRoutingKey, type Leaf, leavesOf } from '../fields'
+import type { Knowledge } from '../knowledge'
+import { mappedType, type Mapping } from '../mapping'
+import { kindOfName, normalize } from '../spellings'
+import type { JsonObject, SendEvent, Sent } from '../trace'
 
 interface Sample {
   readonly excerpt: Excerpt

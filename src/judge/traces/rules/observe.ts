@@ -1,13 +1,13 @@
-import { wholeAndInOrder } from '../../core/lib/assumptions'
+import { wholeAndInOrder } from '../../../core/lib/assumptions'
 import { checkApply } from './apply-rules'
-import { label } from './citations'
-import { deliver, isFromLeader, type LeaderMessage, matchRequest, termOf } from './delivery'
+import { label } from '../citations'
+import { deliver, isFromLeader, type LeaderMessage, matchRequest, termOf } from '../delivery'
 import { checkCandidacy } from './election-rules'
-import { integer, isRoutingKey, leavesOf } from './fields'
-import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
+import { integer, isRoutingKey, leavesOf } from '../fields'
+import type { Knowledge, ServerFacts, Span, Transit } from '../knowledge'
 import { checkLeader } from './leader-rules'
-import type { Mapping } from './mapping'
-import { maxFirstTerm } from './missing-lines'
+import type { Mapping } from '../mapping'
+import { maxFirstTerm } from '../doubts/missing-lines'
 import { checkReply, checkTermKept, limitCredits } from './reply-rules'
 import { checkSaved, forgetUnsaved, observeState } from './state-rules'
 import {
@@ -18,7 +18,7 @@ import {
   type Sent,
   type TraceEntry,
   type TraceEvent,
-} from './trace'
+} from '../trace'
 import { findUnreadAck } from './unread-acks'
 
 /** Checks one event against what is known, and adds what it proves. */

@@ -1,12 +1,12 @@
-import { printable } from '../../core/lib/printable'
-import { label } from './citations'
-import type { Doubt } from './doubt'
-import { isRoutingKey, type Leaf, leavesOf, nameOf } from './fields'
-import type { Knowledge } from './knowledge'
-import { stateRules } from './rule-names'
-import { normalize } from './spellings'
-import type { JsonObject, StateChange, TraceEvent } from './trace'
-import type { RuleName, Verdict } from './verdict'
+import { printable } from '../../../core/lib/printable'
+import { label } from '../citations'
+import type { Doubt } from '../doubt'
+import { isRoutingKey, type Leaf, leavesOf, nameOf } from '../fields'
+import type { Knowledge } from '../knowledge'
+import { stateRules } from '../rule-names'
+import { normalize } from '../spellings'
+import type { JsonObject, StateChange, TraceEvent } from '../trace'
+import type { RuleName, Verdict } from '../verdict'
 
 /** Each variable with the rules that need it, and the names under which it may hide. */
 const variables = {

@@ -1,19 +1,19 @@
-import { CannotJudge } from '../../core/lib/cannot-judge'
-import { termOf } from './delivery'
+import { CannotJudge } from '../../../core/lib/cannot-judge'
+import { termOf } from '../delivery'
 import { Directions } from './directions'
 import { bodyOf, messageName } from './envelope'
 import { eventFlag, meantEvent, readStart, timeOf, withKnownKeys } from './event-keys'
-import { integer, nameOf } from './fields'
+import { integer, nameOf } from '../fields'
 import { FirstIndex } from './first-index'
-import { canonicalCommand } from './json-lines'
-import { put } from './knowledge'
+import { canonicalCommand } from '../json-lines'
+import { put } from '../knowledge'
 import { LineReader } from './line-reader'
-import { type Mapping, parseMapping } from './mapping'
+import { type Mapping, parseMapping } from '../mapping'
 import { readMessage } from './read-message'
 import { readState } from './read-state'
-import { reportedRules, type RuleName } from './rule-names'
-import { ruleNames } from './rules'
-import { normalize } from './spellings'
+import { reportedRules, type RuleName } from '../rule-names'
+import { ruleNames } from '../rule-table'
+import { normalize } from '../spellings'
 import {
   checkLimit,
   isReply,
@@ -22,7 +22,7 @@ import {
   type Sent,
   type TraceEvent,
   type Reading,
-} from './trace'
+} from '../trace'
 
 type Id = string | number
 

@@ -1,10 +1,10 @@
-import { printable } from '../../core/lib/printable'
-import { label } from './citations'
-import { termOf } from './delivery'
-import { integer, isRoutingKey, leavesOf } from './fields'
-import type { Knowledge, Leader, Transit, UnreadAck } from './knowledge'
-import type { Mapping } from './mapping'
-import type { JsonObject } from './trace'
+import { printable } from '../../../core/lib/printable'
+import { label } from '../citations'
+import { termOf } from '../delivery'
+import { integer, isRoutingKey, leavesOf } from '../fields'
+import type { Knowledge, Leader, Transit, UnreadAck } from '../knowledge'
+import type { Mapping } from '../mapping'
+import type { JsonObject } from '../trace'
 
 /**
  * A reply to a heartbeat or to an overtaken request may say how far the follower really is, in a field that is not read.

@@ -8,11 +8,11 @@ import {
   isRoutingKey,
   leavesOf,
   valueAt,
-} from './fields'
-import { canonicalCommand } from './json-lines'
-import { hasReplyName, mappedType, type Mapping } from './mapping'
-import { type Field, fieldsOfKey, kindOfName, type NameKind } from './spellings'
-import type { JsonObject, Message, TraceEntry, FieldState, Reading } from './trace'
+} from '../fields'
+import { canonicalCommand } from '../json-lines'
+import { hasReplyName, mappedType, type Mapping } from '../mapping'
+import { type Field, fieldsOfKey, kindOfName, type NameKind } from '../spellings'
+import type { JsonObject, Message, TraceEntry, FieldState, Reading } from '../trace'
 
 type Kind = Exclude<Message['kind'], 'zombie'>
 

@@ -1,8 +1,8 @@
-import { label } from './citations'
-import { absenceRules, countingRules, type Doubt, holdingRules } from './doubt'
-import type { Knowledge } from './knowledge'
+import { label } from '../citations'
+import { absenceRules, countingRules, type Doubt, holdingRules } from '../doubt'
+import type { Knowledge } from '../knowledge'
 import { type LineOrder, manyMessages, oneObserver } from './line-order'
-import type { RuleName, Verdict } from './verdict'
+import type { RuleName, Verdict } from '../verdict'
 
 /** The rules that could not be applied to a run, or only to a part of it, each with the reason. */
 export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {

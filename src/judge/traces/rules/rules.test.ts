@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
-import { rules } from './rules'
-import { replicated, TraceBuilder } from './testing/trace-builder'
-import { reportedRules, type RuleName, simulatorRules, stateRules } from './rule-names'
+import { rules } from '../rule-table'
+import { replicated, TraceBuilder } from '../testing/trace-builder'
+import { reportedRules, type RuleName, simulatorRules, stateRules } from '../rule-names'
 
 // The lines of `replicated`, with which every case begins.
 const [vote, entries, ack] = [4, 6, 8]

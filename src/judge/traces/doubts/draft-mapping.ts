@@ -1,9 +1,9 @@
-import { printable } from '../../core/lib/printable'
-import type { Doubt } from './doubt'
-import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
-import { mappedNames, type Mapping } from './mapping'
-import { type Field, kindOfName, normalize } from './spellings'
-import { isObject, type JsonObject, type SendEvent } from './trace'
+import { printable } from '../../../core/lib/printable'
+import type { Doubt } from '../doubt'
+import { integer, isRoutingKey, type Leaf, leavesOf } from '../fields'
+import { mappedNames, type Mapping } from '../mapping'
+import { type Field, kindOfName, normalize } from '../spellings'
+import { isObject, type JsonObject, type SendEvent } from '../trace'
 
 const maxListed = { alternatives: 6, fields: 12 } as const
 

@@ -1,7 +1,7 @@
-import { CannotJudge } from '../../core/lib/cannot-judge'
-import { closeBraces, objectsOnLine } from './json-lines'
-import { normalize } from './spellings'
-import { isObject, type JsonObject, traceLimits } from './trace'
+import { CannotJudge } from '../../../core/lib/cannot-judge'
+import { closeBraces, objectsOnLine } from '../json-lines'
+import { normalize } from '../spellings'
+import { isObject, type JsonObject, traceLimits } from '../trace'
 
 /** Events are looked for inside at most this many wrappers, such as a logger's JSON. */
 const maxDepth = 3

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { replicated, TraceBuilder } from './testing/trace-builder'
-import { type RuleName, stateRules } from './rule-names'
+import { replicated, TraceBuilder } from '../testing/trace-builder'
+import { type RuleName, stateRules } from '../rule-names'
 
 const state = (t: TraceBuilder, node: string, fields: object): number =>
   t.add({ ev: 'state', node, ...fields })

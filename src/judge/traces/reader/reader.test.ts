@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { CannotJudge } from '../../core/lib/cannot-judge'
-import { judgeTrace, TraceJudge } from './judge'
-import { parseMapping } from './mapping'
+import { CannotJudge } from '../../../core/lib/cannot-judge'
+import { judgeTrace, TraceJudge } from '../judge'
+import { parseMapping } from '../mapping'
 import { readMessage } from './read-message'
-import { verdictLines } from './report'
-import { replicated, TraceBuilder } from './testing/trace-builder'
-import { type JsonObject, traceLimits } from './trace'
+import { verdictLines } from '../report'
+import { replicated, TraceBuilder } from '../testing/trace-builder'
+import { type JsonObject, traceLimits } from '../trace'
 
 const committed = replicated()
 committed.append('a', 'b', 1, [2, 1], [], 2)

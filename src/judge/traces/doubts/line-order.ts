@@ -1,8 +1,8 @@
-import { label } from './citations'
-import { absenceRules, type Doubt } from './doubt'
-import { nameOf } from './fields'
-import { type Knowledge, put } from './knowledge'
-import type { SendEvent, TraceEvent } from './trace'
+import { label } from '../citations'
+import { absenceRules, type Doubt } from '../doubt'
+import { nameOf } from '../fields'
+import { type Knowledge, put } from '../knowledge'
+import type { SendEvent, TraceEvent } from '../trace'
 
 /** Fewer messages than this may well have gone unanswered, or have passed between two servers only. */
 export const manyMessages = 20

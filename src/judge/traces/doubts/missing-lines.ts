@@ -1,8 +1,8 @@
-import { label } from './citations'
-import { termOf } from './delivery'
-import type { Doubt } from './doubt'
-import { type Knowledge, put } from './knowledge'
-import { isReply, type SendEvent, type TraceEvent } from './trace'
+import { label } from '../citations'
+import { termOf } from '../delivery'
+import type { Doubt } from '../doubt'
+import { type Knowledge, put } from '../knowledge'
+import { isReply, type SendEvent, type TraceEvent } from '../trace'
 
 /** Some servers begin in term 1, so their first election is in term 2. */
 export const maxFirstTerm = 2
