@@ -20,6 +20,14 @@ it('lets a gap excuse only the answers after it', () => {
   expect(explain('write 1 0, read nil 2, read 1 8').verdict).toBe('illegal')
 })
 
+it('takes many gaps between whole calls for the rows of other keys, and says so', () => {
+  const { verdict, assumes, notes } = explain('write 1 40, write 2 46, read 2 50, read 1 58')
+  expect(verdict).toBe('illegal')
+  expect(assumes).toEqual(['no-missing-lines'])
+  expect(notes?.join()).toContain('other keys')
+  expect(explain('write 1 40, write 2 42, read 2 44, read 1 58').verdict).toBe('unknown')
+})
+
 it('does not trust the outcome of a call that is open at a gap', () => {
   const text = `{:process 0 :type :invoke :f :write :value 1 :index 0}
     {:process 1 :type :invoke :f :read :value nil :index 1}

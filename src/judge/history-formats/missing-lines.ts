@@ -1,6 +1,9 @@
 import type { History } from '../linearizability/history'
 import { indexOf, nameOf, type Row } from './rows'
 
+/** One key's rows keep the `:index` of the whole run, so they have many holes. A cut or a rotation leaves few. */
+const oneKey = { minHoles: 3, minShareMissing: 1 / 3 }
+
 /** Watches a Jepsen history for signs that it is whole, or that lines are missing. */
 export class MissingLines {
   private readonly indexes: number[] = []
@@ -45,6 +48,10 @@ export class MissingLines {
     const assumes = ['no-missing-lines' as const, ...(history.assumes ?? [])]
     const text = this.describeGap(isOneKey)
     if (text === null) return { ...history, assumes }
+    if (this.cutLine === undefined && looksLikeOneKey(sorted)) {
+      const note = 'The :index has many gaps. They were taken for the rows of other keys.'
+      return { ...history, assumes, notes: [note, ...(history.notes ?? [])] }
+    }
     // A call that is open at the gap may have been paired with the outcome of another.
     const [firstOpen = this.wholeRows + 1] = this.openCalls.values()
     const from = this.areLinesInOrder ? firstOpen : 0
@@ -73,4 +80,10 @@ export class MissingLines {
     const change = at === 0 ? 'begins at' : `jumps from ${sorted[at - 1]} to`
     return `The :index ${change} ${index} in line ${this.lines[this.indexes.indexOf(index)]}`
   }
+}
+
+function looksLikeOneKey(sorted: Float64Array): boolean {
+  const holes = sorted.filter((index, i) => index > (sorted[i - 1] ?? index) + 1)
+  const range = (sorted.at(-1) ?? 0) - (sorted[0] ?? 0) + 1
+  return holes.length >= oneKey.minHoles && 1 - sorted.length / range >= oneKey.minShareMissing
 }
