@@ -31,11 +31,19 @@ export function objectsOnLine(line: string): { objects: JsonObject[]; isDamaged:
     opening.lastIndex = end
     // Programs print many dicts, so only those with `ev` count.
     if (object === null || (isDict && !('ev' in object))) continue
+    if (isDict) dicts.add(object)
     objects.push(object)
     rest += line.slice(from, match.index)
     from = end
   }
   return { objects, isDamaged: eventPiece.test((rest + line.slice(from)).replaceAll('\0', '')) }
+}
+
+const dicts = new WeakSet<JsonObject>()
+
+/** Whether `objectsOnLine` has read this object from a Python dict. */
+export function isFromDict(object: JsonObject): boolean {
+  return dicts.has(object)
 }
 
 /** Text that can only be the remains of an event: its `ev` or `body` key in any quotes, its beginning, or its end. */

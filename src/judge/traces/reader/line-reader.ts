@@ -1,14 +1,14 @@
 import { CannotJudge } from '../../../core/lib/cannot-judge'
-import { closeBraces, objectsOnLine } from '../json-lines'
+import { closeBraces, isFromDict, objectsOnLine } from '../json-lines'
 import { normalize } from '../spellings'
 import { isObject, type JsonObject, traceLimits } from '../trace'
+import { Echoes } from './echoes'
 
 /** Events are looked for inside at most this many wrappers, such as a logger's JSON. */
 const maxDepth = 3
 /** With more unfinished lines of different streams, all are read as they are. */
 const maxPartialOutputs = 8
 
-const eventNames = new Set<unknown>(['start', 'send', 'recv', 'crash', 'boot', 'apply', 'state'])
 const eventKey = /["']ev\\?["']\s*:/i
 
 /** What a `LineReader` finds. Lines count from 1. */
@@ -29,8 +29,7 @@ export class LineReader {
   private partialLine = ''
   /** The line where the text that is being read begins. */
   private line = 0
-  /** The names of the events that have occurred outside a logger's message. */
-  private readonly bareEvents = new Set<unknown>()
+  private readonly echoes = new Echoes((reason, line) => this.listener.damage(reason, line))
   /** The lines so far of a pretty-printed object. */
   private block: { texts: string[]; length: number; open: number; hasEvent: boolean } | null = null
   private endedWithReturn = false
@@ -59,6 +58,7 @@ export class LineReader {
     if (this.partialLine !== '') this.endLine(false)
     this.abandonBlock()
     this.endOutput()
+    this.echoes.reportUnmatched()
     this.forgiveHalfLine()
   }
 
@@ -128,10 +128,11 @@ export class LineReader {
   private readObject(json: JsonObject, depth: number): boolean {
     const event = 'ev' in json ? json : eventIn(json)
     if (event !== null) {
+      const { line } = this
+      if (!this.echoes.accepts({ json: event, isDict: isFromDict(json), line })) return false
       if (normalize(String(event.ev)) === 'start') this.forgiveHalfLine()
       this.reportHalfLine()
-      if (depth === 0 && eventNames.has(event.ev)) this.bareEvents.add(event.ev)
-      this.listener.event(event, this.line)
+      this.listener.event(event, line)
       return true
     }
     if (depth >= maxDepth) return false
@@ -142,7 +143,7 @@ export class LineReader {
     }
     let isUsed = false
     for (const value of Object.values(json)) {
-      if (typeof value === 'string' && this.holdsEvent(value)) {
+      if (typeof value === 'string' && eventKey.test(value) && !this.echoes.isOtherOutput(value)) {
         this.readText(value, true, depth + 1)
         isUsed = true
       } else if (isObject(value) && 'ev' in value) {
@@ -151,13 +152,6 @@ export class LineReader {
       }
     }
     return isUsed
-  }
-
-  /** A logged dict is other output if it has an unknown name, or only repeats events that have lines of their own. */
-  private holdsEvent(message: string): boolean {
-    const name = /'ev':\s*'(\w+)'/.exec(message)?.[1]
-    if (name === undefined || this.bareEvents.size === 0) return eventKey.test(message)
-    return eventNames.has(name) && !this.bareEvents.has(name)
   }
 
   private readOutput(stream: unknown, output: string, depth: number): void {
