@@ -7,6 +7,7 @@ import {
   explainKeys,
   headlineOf,
   isAnswered,
+  keysToBlame,
   searchKeys,
   sentenceWithAdvice,
 } from '../../src/judge/linearizability/explain-history'
@@ -83,9 +84,10 @@ function checkHistory(
   const { verdict: type, notes = [], assumes = [], gap } = explained
   const sentence = prefix + sentenceWithAdvice(explained, 'commandLine')
   const { length: answered } = history.operations.filter(isAnswered)
-  const keys = type === 'illegal' ? results.wrong.map(({ key }) => key) : results.undecided
+  const wrong = keysToBlame(history, results)
+  const keys = type === 'illegal' ? wrong.map(({ key }) => key) : results.undecided
   const counts = countCalls(history)
-  const json = { type, ...results.wrong[0], keys, answered, counts, sentence, assumes, gap, notes }
+  const json = { type, ...wrong[0], keys, answered, counts, sentence, assumes, gap, notes }
   const lines = [headlineOf(explained) + sentence, ...notes, `${describeCalls(history)}.`]
   return { exitCode: gap === undefined ? exitCodes[type] : 2, lines, json }
 }

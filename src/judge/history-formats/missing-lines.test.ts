@@ -1,19 +1,21 @@
 import { expect, it } from 'vitest'
 
-import { explainHistory } from '../linearizability/explain-history'
+import { explainHistory, keysToBlame, searchKeys } from '../linearizability/explain-history'
 import { readHistory } from './read-history'
 
 /** Each call is `f value number`, by a process of its own. Its two rows have that number and the next in `field`. */
-function explain(calls: string, field = 'index') {
+function historyOf(calls: string, field = 'index') {
   const rows = calls.split(', ').flatMap((call, process) => {
-    const [f, value, number] = call.split(' ')
+    const [f, value, number] = call.match(/\[.*\]|\S+/g) ?? []
     return ['invoke', 'ok'].map(
       (type, i) =>
         `{:process ${process} :type :${type} :f :${f} :value ${value} :${field} ${Number(number) + i}}`,
     )
   })
-  return explainHistory(readHistory(rows.join('\n')))
+  return readHistory(rows.join('\n'))
 }
+
+const explain = (calls: string, field?: string) => explainHistory(historyOf(calls, field))
 
 it('lets a gap excuse only the answers after it', () => {
   expect(explain('write 1 0, read nil 4').verdict).toBe('unknown')
@@ -34,6 +36,21 @@ it('does not trust the outcome of a call that is open at a gap', () => {
     {:process 1 :type :ok :f :read :value 1 :index 2}
     {:process 0 :type :fail :f :write :value 1 :index 5}`
   expect(explainHistory(readHistory(text)).verdict).toBe('unknown')
+})
+
+it.each(['read', 'write'])('does not let a %s that hangs excuse an answer before the gap', (f) => {
+  const text = `{:process 9 :type :invoke :f :${f} :value 7 :index 0}
+    {:process 0 :type :invoke :f :write :value 1 :index 1}
+    {:process 0 :type :ok :f :write :value 1 :index 2}
+    {:process 1 :type :invoke :f :read :value nil :index 3}
+    {:process 1 :type :ok :f :read :value nil :index 4}
+    {:process 9 :type :info :f :${f} :value 7 :index 20}`
+  expect(explainHistory(readHistory(text)).verdict).toBe('illegal')
+})
+
+it('blames no key whose wrong answer comes after the gap', () => {
+  const history = historyOf('write [1 1] 0, read [1 nil] 2, read [2 5] 8')
+  expect(keysToBlame(history, searchKeys(history)).map(({ key }) => key)).toEqual(['1'])
 })
 
 it('names a gap in a history that passes', () => {

@@ -12,8 +12,10 @@ export class MissingLines {
   private unnumbered = 0
   /** How many rows of clients come before any sign of a gap. */
   private wholeRows = 0
-  /** By process, the position of its open call among those rows. */
-  private readonly openCalls = new Map<string | null, number>()
+  /** By process, the position of its open write or swap among those rows. */
+  private readonly openWrites = new Map<string | null, number>()
+  /** The first of those that fails after the gap. The failure may be that of another call, and the write may have happened. */
+  private firstDoubtfulWrite = Infinity
   private isWhole = true
   private areLinesInOrder = true
   private cutLine: number | undefined
@@ -26,16 +28,23 @@ export class MissingLines {
     this.areLinesInOrder &&= index === null ? row.isLogged === true : index > (last ?? -1)
     this.isWhole &&= this.cutLine === undefined && (index ?? 0) <= (last ?? 0) + 1
     const process = nameOf(row.fields.process)
-    if (this.isWhole && process !== 'nemesis') {
-      this.wholeRows++
-      if (nameOf(row.fields.type) === 'invoke') this.openCalls.set(process, this.wholeRows)
-      else this.openCalls.delete(process)
-    }
+    if (process !== 'nemesis') this.addClientRow(row, process)
     if (index === null) this.unnumbered++
     else {
       this.indexes.push(index)
       this.lines.push(row.line)
     }
+  }
+
+  private addClientRow({ fields }: Row, process: string | null): void {
+    const type = nameOf(fields.type)
+    const open = this.openWrites.get(process) ?? Infinity
+    this.openWrites.delete(process)
+    if (this.isWhole) {
+      this.wholeRows++
+      const isRead = ['read', 'get'].includes(nameOf(fields.f) ?? '')
+      if (type === 'invoke' && !isRead) this.openWrites.set(process, this.wholeRows)
+    } else if (type === 'fail') this.firstDoubtfulWrite = Math.min(this.firstDoubtfulWrite, open)
   }
 
   /**
@@ -52,9 +61,7 @@ export class MissingLines {
       const note = 'The :index has many gaps. They were taken for the rows of other keys.'
       return { ...history, assumes, notes: [note, ...(history.notes ?? [])] }
     }
-    // A call that is open at the gap may have been paired with the outcome of another.
-    const [firstOpen = this.wholeRows + 1] = this.openCalls.values()
-    const from = this.areLinesInOrder ? firstOpen : 0
+    const from = this.areLinesInOrder ? Math.min(this.firstDoubtfulWrite, this.wholeRows + 1) : 0
     return { ...history, assumes, gaps: [{ text, from, to: Infinity }] }
   }
 

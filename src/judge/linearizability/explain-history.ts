@@ -76,10 +76,7 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
     isRegister = false,
   } = history
   const { undecided } = results
-  const certain = results.wrong.filter(
-    ({ longest }) => gapBefore(history, longest.stuck) === undefined,
-  )
-  const wrong = certain.length > 0 ? certain : results.wrong
+  const wrong = keysToBlame(history, results)
   const stuck = wrong.slice(0, maxExplained).flatMap(({ longest }) => longest.stuck ?? [])
   const [first, ...others] = stuck.map((each) => explainAnswer(history, each))
   const indexes = new Map<HistoryOperation, number>()
@@ -132,6 +129,12 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
   }
   if (unknown !== null) return { ...explained, verdict: 'unknown', sentence: unknown }
   return { ...explained, ...explainPass(history) }
+}
+
+/** The wrong keys that no gap excuses. If a gap excuses all of them, the verdict tells of all. */
+export function keysToBlame(history: History, { wrong }: KeyResults): KeyResults['wrong'] {
+  const certain = wrong.filter(({ longest }) => gapBefore(history, longest.stuck) === undefined)
+  return certain.length > 0 ? certain : wrong
 }
 
 function explainPass(history: History): Pick<ExplainedHistory, 'verdict' | 'sentence' | 'notes'> {

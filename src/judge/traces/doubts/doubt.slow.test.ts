@@ -100,14 +100,18 @@ describe('a verdict rests only on what was read', () => {
 
   it('a correct run without any set of its lines is never accused without an assumption', () => {
     const withoutRe = correct.map((line) => ({ ...line, re: undefined }))
+    let accused = 0
     const property = fc.property(
       fc.oneof(fc.subarray([...correct]), fc.subarray(withoutRe)),
       (lines) => {
         const finding = verdictOf(lines, [], false)?.finding
-        if (finding) expect(finding.assumes).toContain('no-missing-lines')
+        if (!finding) return
+        accused++
+        expect(finding.assumes).toContain('no-missing-lines')
       },
     )
     fc.assert(property, { ...options, numRuns: 3000 })
+    expect(accused, 'runs in which the missing lines led to a finding').toBeGreaterThan(0)
   })
 
   it('a numbered run that its recorder vouches for is never accused if lines are removed later', () => {
