@@ -76,7 +76,7 @@ export class Clients {
     }
   }
 
-  /** Throws if the reply breaks the protocol. A reply that comes after its timeout is ignored. */
+  /** Throws if the reply breaks the protocol. A reply after its timeout only counts in the recorded history. */
   receive(name: string, reply: Body): void {
     const client = this.#clients.get(name)
     if (client?.pending == null) return

@@ -1,7 +1,7 @@
 import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-import { createMaelstromHistory } from '../../../src/judge/history-formats/maelstrom-history'
+import { MaelstromHistory } from '../../../src/judge/history-formats/maelstrom-history'
 import type { History } from '../../../src/judge/linearizability/history'
 import { judgeTrace, TraceJudge } from '../../../src/judge/traces/judge'
 import type { Message } from '../../../src/judge/traces/trace'
@@ -28,7 +28,7 @@ const maxMegabytes = 200
 
 export function createRecorder(folder: string, nodes: readonly string[]): Recorder {
   const file = openSync(join(folder, traceFile), 'wx')
-  const clients = createMaelstromHistory((name) => nodes.includes(name))
+  const clients = new MaelstromHistory((name) => nodes.includes(name))
   const monitor = new TrafficMonitor()
   let lastMessage: Message | null = null
   const judge = new TraceJudge({

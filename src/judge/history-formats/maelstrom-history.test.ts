@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 
 import { explainHistory } from '../linearizability/explain-history'
 import { checkLinearizability } from '../linearizability/linearizability'
-import { createMaelstromHistory } from './maelstrom-history'
+import { MaelstromHistory } from './maelstrom-history'
 
 type Message = readonly [src: string, dest: string, body: unknown]
 
 function historyOf(messages: readonly Message[]) {
-  const collector = createMaelstromHistory((name) => name.startsWith('n'))
+  const collector = new MaelstromHistory((name) => name.startsWith('n'))
   for (const [i, [src, dest, body]] of messages.entries())
     collector.add({ src, dest, body }, i + 1, i + 1)
   return collector.history()
@@ -56,7 +56,7 @@ it('the order in a map does not matter', () => {
   expect(verdictOf(written, [read, readOk({ b: 2, a: 1 })])).toBe('linearizable')
 })
 
-it('a forwarded request counts once, any server may answer, and a late answer is ignored', () => {
+it('a forwarded request counts once, any server may answer, and a late answer counts', () => {
   const { operations } = historyOf([
     ['c1', 'n1', { ...write, msg_id: 1 }],
     ['c1', 'n1', { ...write, msg_id: 2 }],
@@ -67,7 +67,7 @@ it('a forwarded request counts once, any server may answer, and a late answer is
     ['n3', 'c1', null],
   ])
   expect(operations).toMatchObject([
-    { invokedAt: 1, response: null },
+    { invokedAt: 1, response: { at: 5 } },
     { invokedAt: 2, response: { at: 6 } },
   ])
 })
@@ -91,6 +91,31 @@ it.each([
     verdict: 'unknown',
     sentence: expect.stringContaining(`line ${line} has`),
   })
+})
+
+it.each([1, '1'])('a wrong answer to %j counts after its client has asked again', (id) => {
+  const history = historyOf([
+    ['c1', 'n1', { ...read, key: 0, msg_id: 1 }],
+    ['c1', 'n1', { ...read, key: 0, msg_id: 2 }],
+    ['n1', 'c1', { ...readOk(7), in_reply_to: id }],
+  ])
+  expect(checkLinearizability(history).type).toBe('illegal')
+})
+
+it.each([
+  [1, 'linearizable'],
+  [2, 'illegal'],
+])('a write that went to two servers, is refused by %i and then read, is %s', (count, verdict) => {
+  const servers = ['n1', 'n2']
+  const history = historyOf([
+    ...servers.map((server): Message => ['c1', server, { ...write, msg_id: 1 }]),
+    ...servers
+      .slice(0, count)
+      .map((server): Message => [server, 'c1', { ...error(11), in_reply_to: 1 }]),
+    ['c2', 'n1', { ...read, key: 0, msg_id: 1 }],
+    ['n1', 'c2', { ...readOk(1), in_reply_to: 1 }],
+  ])
+  expect(checkLinearizability(history).type).toBe(verdict)
 })
 
 it('a request that is sent again after an error counts', () => {

@@ -5,93 +5,106 @@ import { sortedJson } from '../../core/lib/sorted-json'
 import type { History, HistoryOperation, Observation } from '../linearizability/history'
 
 type Body = Readonly<Record<string, unknown>>
+type Message = { readonly src: string; readonly dest: string; readonly body: unknown }
 type Call = { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }
-
-export interface MaelstromHistory {
-  /** Takes each sent message of a trace, in order. `at` is its position, and `line` its line in a file. */
-  add(
-    message: { readonly src: string; readonly dest: string; readonly body: unknown },
-    at: number,
-    line?: number,
-  ): void
-  history(): History
-}
 
 /**
  * Collects the history of Maelstrom's lin-kv clients from a trace's messages. Keys and values become their JSON.
  *
- * As in Maelstrom, a client waits for one answer at a time, from any server. An operation with a definite error goes to
- * `failed`. One with another error, or without an answer before the client's next request, has an unknown outcome. Unlike
+ * An answer counts from any server, and however late it comes. An operation with a definite error goes to
+ * `failed`. One with another error, or without an answer, has an unknown outcome. Unlike
  * Maelstrom, this also keeps what errors 20 and 22 say about the key's value. A request or answer that it
  * can't read makes the history `unread`.
  */
-export function createMaelstromHistory(isServer: (name: string) => boolean): MaelstromHistory {
-  const operations = new Set<Call>()
-  const failed: Call[] = []
-  const pending = new Map<string, { readonly id: unknown; readonly call: Call }>()
-  const requests = new Map<string, string>()
-  let unread: string | undefined
+export class MaelstromHistory {
+  private readonly isServer: (name: string) => boolean
+  private readonly operations = new Set<Call>()
+  private readonly failed: Call[] = []
+  /** By the id of the request. `copies` counts those that were sent and not refused. */
+  private readonly pending = new Map<string, { readonly call: Call; copies: number }>()
+  /** By client, the id of its latest request. */
+  private readonly lastRequests = new Map<string, string>()
+  private readonly requests = new Map<string, string>()
+  private unread: string | undefined
 
-  function cannotRead(line: number | undefined, problem: string): void {
-    unread ??= `${line === undefined ? 'a message' : `line ${line}`} has ${problem}.`
+  constructor(isServer: (name: string) => boolean) {
+    this.isServer = isServer
   }
 
-  function invoke(client: string, body: Body, at: number, line?: number): void {
+  /** Takes each sent message of a trace, in order. `at` is its position, and `line` its line in a file. */
+  add({ src, dest, body }: Message, at: number, line?: number): void {
+    if (typeof body !== 'object' || body === null) return
+    if (!this.isServer(dest)) this.complete(dest, body as Body, at, line)
+    else if (!this.isServer(src)) this.invoke(src, body as Body, at, line)
+  }
+
+  history(): History {
+    const { operations, failed, unread } = this
+    return {
+      initial: emptyMap(),
+      operations: [...operations],
+      failed: [...failed],
+      ...(unread !== undefined && operations.size > 0 && { unread }),
+    }
+  }
+
+  private cannotRead(line: number | undefined, problem: string): void {
+    this.unread ??= `${line === undefined ? 'a message' : `line ${line}`} has ${problem}.`
+  }
+
+  private invoke(client: string, body: Body, at: number, line?: number): void {
     const operation = operationOf(body)
     const id = body['msg_id']
     if (operation === null || id === undefined) {
       // Requests of other protocols make no history at all.
       if (isLikeOperation(body))
-        cannotRead(
+        this.cannotRead(
           line,
           "a client's request that is not lin-kv's read, write or cas, with all its fields and a msg_id",
         )
       return
     }
     // Some recorders show a forwarded request under the client's name again.
-    const requestId = JSON.stringify([client, id])
+    const requestId = requestIdOf(client, id)
     const text = JSON.stringify(operation)
-    const earlier = requests.get(requestId)
+    const earlier = this.requests.get(requestId)
     if (earlier !== undefined && earlier !== text)
-      cannotRead(line, 'a request with the msg_id of another request of its client')
+      this.cannotRead(line, 'a request with the msg_id of another request of its client')
+    const open = this.pending.get(requestId)
+    if (open !== undefined) open.copies++
     if (earlier !== undefined) return
-    requests.set(requestId, text)
+    this.requests.set(requestId, text)
     const call = { client, operation, invokedAt: at, response: null, callLine: line }
-    operations.add(call)
-    pending.set(client, { id, call })
+    this.operations.add(call)
+    this.pending.set(requestId, { call, copies: 1 })
+    this.lastRequests.set(client, requestId)
   }
 
-  function complete(client: string, body: Body, at: number, line?: number): void {
-    const request = pending.get(client)
+  private complete(client: string, body: Body, at: number, line?: number): void {
+    if (body['in_reply_to'] === undefined && this.pending.has(this.lastRequests.get(client) ?? ''))
+      this.cannotRead(line, 'an answer without in_reply_to')
+    const requestId = requestIdOf(client, body['in_reply_to'])
+    const request = this.pending.get(requestId)
     if (request === undefined) return
-    if (body['in_reply_to'] === undefined) cannotRead(line, 'an answer without in_reply_to')
-    if (request.id !== body['in_reply_to']) return
-    pending.delete(client)
+    // An error speaks for one copy of the request. Another copy may still take effect.
+    if (body['type'] === 'error' && --request.copies > 0) return
+    this.pending.delete(requestId)
     // After an error, the client may send the same request to another server.
-    if (body['type'] === 'error') requests.delete(JSON.stringify([client, request.id]))
+    if (body['type'] === 'error') this.requests.delete(requestId)
     const seen = observationOf(request.call.operation, body)
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
     if (seen !== null) request.call.response = { ...answer, seen }
     else if (definiteErrors.has(errorCodeOf(body))) {
-      operations.delete(request.call)
-      failed.push({ ...request.call, failure: answer })
+      this.operations.delete(request.call)
+      this.failed.push({ ...request.call, failure: answer })
     } else if (body['type'] !== 'error')
-      cannotRead(line, "an answer that is neither lin-kv's answer to its request nor an error")
+      this.cannotRead(line, "an answer that is neither lin-kv's answer to its request nor an error")
   }
+}
 
-  return {
-    add({ src, dest, body }, at, line) {
-      if (typeof body !== 'object' || body === null) return
-      if (!isServer(dest)) complete(dest, body as Body, at, line)
-      else if (!isServer(src)) invoke(src, body as Body, at, line)
-    },
-    history: () => ({
-      initial: emptyMap(),
-      operations: [...operations],
-      failed: [...failed],
-      ...(unread !== undefined && operations.size > 0 && { unread }),
-    }),
-  }
+/** A server may echo a number as text. */
+function requestIdOf(client: string, id: unknown): string {
+  return JSON.stringify([client, typeof id === 'number' ? String(id) : id])
 }
 
 const isLikeOperation = (body: Body): boolean =>

@@ -1,5 +1,5 @@
 import { type Assumption, wholeAndInOrder } from '../../core/lib/assumptions'
-import { createMaelstromHistory } from '../history-formats/maelstrom-history'
+import { MaelstromHistory } from '../history-formats/maelstrom-history'
 import type { History, HistoryOperation } from '../linearizability/history'
 import { count } from '../../core/explain/words'
 import type { Knowledge } from '../traces/knowledge'
@@ -28,7 +28,7 @@ export class TraceClients {
   /** The servers that pass a client's operation on to another server. */
   private readonly forwarders = new Set<string>()
   private lastAnswerTime = -Infinity
-  private run = createMaelstromHistory((name) => this.isServer(name))
+  private run = new MaelstromHistory((name) => this.isServer(name))
 
   get isEmpty(): boolean {
     return this.runs.length === 0 && this.clients.size === 0
@@ -116,7 +116,7 @@ export class TraceClients {
         if (!this.knowledge?.vouches.includes(each)) this.assumes.add(each)
       this.runs.push(withKeySuffix(operations, suffix))
     } else if (operations.length > 0) this.skippedRuns++
-    this.run = createMaelstromHistory((name) => this.isServer(name))
+    this.run = new MaelstromHistory((name) => this.isServer(name))
     this.answers = []
     this.clients.clear()
     this.forwarders.clear()

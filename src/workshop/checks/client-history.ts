@@ -1,4 +1,4 @@
-import { createMaelstromHistory } from '../../judge/history-formats/maelstrom-history'
+import { MaelstromHistory } from '../../judge/history-formats/maelstrom-history'
 import { checkLinearizability } from '../../judge/linearizability/linearizability'
 import type { JsonObject } from '../../judge/traces/trace'
 import { literalOf } from '../server/literal'
@@ -61,7 +61,7 @@ function isLinearizable(events: readonly ClientEvent[]): boolean {
     if (call.type === 'read' && reply?.type === 'answer') read.add(reply.result)
   }
   if (read.size === 0) return true
-  const history = createMaelstromHistory((name) => name.startsWith('S'))
+  const history = new MaelstromHistory((name) => name.startsWith('S'))
   // A call without an answer, whose value nobody has read, can be taken as never made.
   for (const [at, event] of events.entries())
     if (answered.has(event.call) || read.has(event.call.value))
