@@ -7,10 +7,12 @@ import type { RuleName, Verdict } from '../verdict'
 /** The rules that could not be applied to a run, or only to a part of it, each with the reason. */
 export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
   const { counts } = run
+  // Without a list of the members, a restart looks like a new server, or like the first line of a late trace.
+  const orUnlisted = run.hasListedMembers ? '' : ', or the start line lacks "nodes"'
   const cases: readonly (readonly [boolean, readonly RuleName[], string])[] = [
     [run.members.size === 0, absenceRules, 'no start or boot line names the members'],
-    [run.membersChange, countingRules, 'the members change'],
-    [run.late, absenceRules, 'the beginning is missing'],
+    [run.membersChange, countingRules, `the members change${orUnlisted}`],
+    [run.late, absenceRules, `the beginning is missing${orUnlisted}`],
     [
       run.hasGap,
       [...absenceRules, ...holdingRules, 'term-falls', 'applies-out-of-order'],
