@@ -112,6 +112,26 @@ describe('the files of two clients, joined', () => {
   })
 })
 
+it.each([1, 2])(
+  'joined logs of two processes each, with a last read of %i, are refused',
+  (last) => {
+    const first = [...call(0, 'write', 1), ...call(2, 'read', last), ...call(0, 'read', last)]
+    const second = [...call(1, 'write', 2), ...call(3, 'read', 2), ...call(1, 'read', 2)]
+    const rows = withField('time', [1, 2, 7, 8, 9, 10, 3, 4, 5, 6, 11, 12], [...first, ...second])
+    expect(resultOf(rows.map(log))).toMatch(/^Line 7: .*joined/)
+  },
+)
+
+it('assumes the first value if it would save a write for a later read', () => {
+  const rows = [
+    { process: 2, type: 'invoke', f: 'write', value: 0 },
+    ...call(0, 'read', 0),
+    ...call(0, 'write', 1),
+    ...call(0, 'read', 0),
+  ]
+  expect(resultOf(withField('index', [...rows.keys()], rows).map(edn))).toBe('illegal first-value')
+})
+
 /** At each turn a process calls or returns. An operation takes effect at its call. */
 function correctRows(turns: readonly (readonly [process: number, isWrite: boolean])[]): Fields[] {
   const open = new Map<number, Fields>()

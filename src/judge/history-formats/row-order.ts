@@ -186,14 +186,12 @@ export class RowOrder {
 
   private checkJoinedFiles(history: History): void {
     const line = this.files.secondFile()
-    if (line === undefined && this.isLog) return
     const { times, first } = this
-    const problem = 'The lines come one process after the other, as in files that were joined'
     if (first.back !== undefined && first.untimed === undefined) {
       if (this.areClientsApart && !this.isOneStep() && changesVerdict(history, ranksOf(times)))
         refuse(
           first.back,
-          `${problem}, and their times give another verdict. If the clock stepped back here, remove the times. If not, sort the lines by time, without :index.`,
+          'Time goes back and other processes follow, as in files that were joined, and their times give another verdict. If the clock stepped back here, remove the times. If not, sort the lines by time, without :index.',
         )
       return
     }
@@ -202,7 +200,7 @@ export class RowOrder {
     if (checkLinearizability(history).type === 'illegal' && !isIllegalInAnyOrder(history))
       refuse(
         line,
-        `${problem}, so their order is not known. Give each row a field "time" from one clock. If the lines are in their true order, number them in a field "index".`,
+        'The lines come one process after the other, as in files that were joined, so their order is not known. Give each row a field "time" from one clock. If the lines are in their true order, number them in a field "index".',
       )
   }
 }

@@ -101,7 +101,7 @@ it.each([
   [
     `0 :invoke :write [7 1]\n${done(1, 'read', 1)}${done(1, 'write', 2)}${done(2, 'read', 1)}`,
     [1, 2, 3],
-    'process 2 read key 7 = 1 (line 7), although process 1 read key 7 = 1 (line 3) and process 1 was told that key 7 = 2 (line 5); 1 was read at line 3 and overwritten no later than line 5.',
+    'process 2 read key 7 = 1 (line 7), although process 1 read key 7 = 1 (line 3) and process 1 was told that key 7 = 2 (line 5); 1 was read at line 3 and overwritten no later than line 5. The first value of key 7 was assumed to be nil (absent).',
   ],
   [
     `${done(0, 'write', 4)}${done(0, 'write', 1)}1 :invoke :cas [7 [4 1]]\n1 :ok :cas [7 [4 1]]`,

@@ -116,9 +116,7 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
       const sentence = `Cannot be judged, because lines seem to be missing. ${gap} A missing write may explain what the other lines show: ${first.sentence}`
       return { ...evidence, verdict: 'unknown', sentence, gap, notes }
     }
-    const assumption = describeAssumption(history, answer)
-    const isUnwritten = history.assumed !== undefined && origin?.type === 'neverWritten'
-    const firstValue = assumption !== '' || isUnwritten ? tryAsFirstValue(history, answer) : null
+    const { firstValue, assumption } = weighFirstValue(history, first)
     return {
       ...evidence,
       verdict: 'illegal',
@@ -181,10 +179,22 @@ function explainAnswer(history: History, answer: HistoryOperation) {
   return { answer, contradiction, origin, sentence }
 }
 
-/** If no write was complete before the blamed operation, another first value might explain it. */
-function describeAssumption(history: History, blamed: HistoryOperation): string {
-  const { assumed, operations, isRegister } = history
-  if (assumed === undefined) return ''
+/** What to say about the key's first value, which a history file doesn't tell. */
+function weighFirstValue(
+  history: History,
+  { answer, origin }: ReturnType<typeof explainAnswer>,
+): { readonly firstValue: FirstValueTrial | null; readonly assumption: string } {
+  if (history.assumed === undefined) return { firstValue: null, assumption: '' }
+  const trial = tryAsFirstValue(history, answer)
+  const mayMatter = trial?.fits === true || !hasEarlierWrite(history, answer)
+  return {
+    firstValue: mayMatter || origin?.type === 'neverWritten' ? trial : null,
+    assumption: mayMatter ? describeFirstValue(history, answer.operation.key) : '',
+  }
+}
+
+/** Whether a write was complete before the blamed operation. */
+function hasEarlierWrite({ operations }: History, blamed: HistoryOperation): boolean {
   const { key } = blamed.operation
   const isEarlierWrite = (each: HistoryOperation): boolean =>
     each.operation.key === key &&
@@ -192,7 +202,10 @@ function describeAssumption(history: History, blamed: HistoryOperation): string 
     each.response !== null &&
     kindOf(each.response.seen) === 'ok' &&
     each.response.at < blamed.invokedAt
-  if (operations.some(isEarlierWrite)) return ''
+  return operations.some(isEarlierWrite)
+}
+
+function describeFirstValue({ assumed = null, isRegister }: History, key: string): string {
   const subject = isRegister === true ? 'the register' : describeKeys([key])
   return ` The first value of ${subject} was assumed to be ${assumed === null ? 'nil (absent)' : shorten(assumed) || '""'}.`
 }
