@@ -118,6 +118,26 @@ it.each([
   expect(checkLinearizability(history).type).toBe(verdict)
 })
 
+it.each([
+  [write, [0, 11], [read, readOk(1)], 'linearizable'],
+  [read, [20], [read, readOk(5)], 'illegal'],
+  [read, [20, 11], [read, readOk(5)], 'illegal'],
+])(
+  'after writing 5, %j sent twice with the errors %j and then %j is %s',
+  (request, codes, [last, reply], verdict) => {
+    const history = historyOf([
+      ['c1', 'n1', { ...write, value: 5, msg_id: 1 }],
+      ['n1', 'c1', { type: 'write_ok', in_reply_to: 1 }],
+      ['c1', 'n1', { ...request, key: 0, msg_id: 2 }],
+      ['c1', 'n2', { ...request, key: 0, msg_id: 2 }],
+      ...codes.map((code, at): Message => [`n${at + 1}`, 'c1', { ...error(code), in_reply_to: 2 }]),
+      ['c1', 'n1', { ...last, key: 0, msg_id: 3 }],
+      ['n1', 'c1', { ...reply, in_reply_to: 3 }],
+    ])
+    expect(checkLinearizability(history).type).toBe(verdict)
+  },
+)
+
 it('a request that is sent again after an error counts', () => {
   const { operations } = historyOf([
     ['c1', 'n1', { ...write, msg_id: 1 }],

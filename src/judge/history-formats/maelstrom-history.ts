@@ -8,6 +8,14 @@ type Body = Readonly<Record<string, unknown>>
 type Message = { readonly src: string; readonly dest: string; readonly body: unknown }
 type Call = { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }
 
+interface OpenRequest {
+  readonly call: Call
+  /** Those that were sent and have got no error. */
+  copies: number
+  /** A copy has got an error that leaves its outcome unknown. */
+  mayHappen: boolean
+}
+
 /**
  * Collects the history of Maelstrom's lin-kv clients from a trace's messages. Keys and values become their JSON.
  *
@@ -20,8 +28,8 @@ export class MaelstromHistory {
   private readonly isServer: (name: string) => boolean
   private readonly operations = new Set<Call>()
   private readonly failed: Call[] = []
-  /** By the id of the request. `copies` counts those that were sent and not refused. */
-  private readonly pending = new Map<string, { readonly call: Call; copies: number }>()
+  /** By the id of the request. */
+  private readonly pending = new Map<string, OpenRequest>()
   /** By client, the id of its latest request. */
   private readonly lastRequests = new Map<string, string>()
   private readonly requests = new Map<string, string>()
@@ -76,7 +84,7 @@ export class MaelstromHistory {
     this.requests.set(requestId, text)
     const call = { client, operation, invokedAt: at, response: null, callLine: line }
     this.operations.add(call)
-    this.pending.set(requestId, { call, copies: 1 })
+    this.pending.set(requestId, { call, copies: 1, mayHappen: false })
     this.lastRequests.set(client, requestId)
   }
 
@@ -87,10 +95,17 @@ export class MaelstromHistory {
     const request = this.pending.get(requestId)
     if (request === undefined) return
     // An error speaks for one copy of the request. Another copy may still take effect.
-    if (body['type'] === 'error' && --request.copies > 0) return
+    const isAbsentKey =
+      request.call.operation.type === 'get' && errorCodeOf(body) === keyDoesNotExist
+    const isRefusal = body['type'] === 'error' && !isAbsentKey
+    if (isRefusal) {
+      request.mayHappen ||= !definiteErrors.has(errorCodeOf(body))
+      if (--request.copies > 0) return
+    }
     this.pending.delete(requestId)
     // After an error, the client may send the same request to another server.
     if (body['type'] === 'error') this.requests.delete(requestId)
+    if (isRefusal && request.mayHappen) return
     const seen = observationOf(request.call.operation, body)
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
     if (seen !== null) request.call.response = { ...answer, seen }

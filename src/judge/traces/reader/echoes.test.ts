@@ -28,6 +28,13 @@ describe.each([
       })
   })
 
+  it.each(['APPLY', 'applied'])('named %s is not taken for other output', (name) => {
+    const lines = [dict('a', 'x'), dict('b', 'y')].map((each) =>
+      logged(each.replace('apply', name)),
+    )
+    expect(verdictOf(...lines).result).not.toBe('nothing forbidden')
+  })
+
   it('that repeats nothing keeps the trace from passing', () => {
     expect(verdictOf(json('a', 'x'), logged(dict('b', 'y')))).toMatchObject({
       result: 'cannot be judged',

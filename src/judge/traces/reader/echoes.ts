@@ -1,7 +1,9 @@
-import { canonicalCommand } from '../json-lines'
+import { canonicalCommand, objectsOnLine } from '../json-lines'
+import { normalize } from '../spellings'
 import type { JsonObject } from '../trace'
+import { meantEvent } from './event-keys'
 
-const eventNames = new Set<unknown>(['start', 'send', 'recv', 'crash', 'boot', 'apply', 'state'])
+const eventNames = new Set(['start', 'send', 'recv', 'crash', 'boot', 'apply', 'state'])
 
 interface WrittenEvent {
   readonly json: JsonObject
@@ -16,7 +18,7 @@ interface WrittenEvent {
 export class Echoes {
   private readonly onDamage: (reason: string, line: number) => void
   /** By the name of an event. */
-  private readonly isReadAsDict = new Map<unknown, boolean>()
+  private readonly isReadAsDict = new Map<string, boolean>()
   private hasJson = false
   private last: WrittenEvent | null = null
   /** It has the other notation, and did not repeat the event before it. */
@@ -30,21 +32,24 @@ export class Echoes {
   accepts(event: WrittenEvent): boolean {
     const { json, isDict } = event
     this.hasJson ||= !isDict
-    if (!eventNames.has(json.ev)) return !isDict || !this.hasJson
+    const name = normalize(String(json.ev))
+    if (!eventNames.has(name)) return !isDict || !this.hasJson || meantEvent(name, json) !== null
     const { last, unmatched } = this
     if (unmatched !== null && isEcho(unmatched, event)) this.unmatched = null
     this.reportUnmatched()
-    if (!this.isReadAsDict.has(json.ev)) this.isReadAsDict.set(json.ev, isDict)
-    const isRead = this.isReadAsDict.get(json.ev) === isDict
+    if (!this.isReadAsDict.has(name)) this.isReadAsDict.set(name, isDict)
+    const isRead = this.isReadAsDict.get(name) === isDict
     if (isRead) this.last = event
     else if (last === null || !isEcho(last, event)) this.unmatched = event
     return isRead
   }
 
-  /** Beside JSON events, a logged dict with an unknown name is other output, even if it can't be parsed. */
+  /** Beside JSON events, a logged dict with an unknown name that can't be parsed is other output, and no damage. */
   isOtherOutput(message: string): boolean {
     const name = /'ev':\s*'(\w+)'/.exec(message)?.[1]
-    return this.hasJson && name !== undefined && !eventNames.has(name)
+    if (!this.hasJson || name === undefined) return false
+    const [json] = objectsOnLine(message).objects
+    return json === undefined && !eventNames.has(normalize(name))
   }
 
   reportUnmatched(): void {
