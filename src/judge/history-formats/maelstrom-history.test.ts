@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 
 import { explainHistory } from '../linearizability/explain-history'
 import { checkLinearizability } from '../linearizability/linearizability'
@@ -120,6 +120,7 @@ it.each([
 
 it.each([
   [write, [0, 11], [read, readOk(1)], 'linearizable'],
+  [cas(5), [22, 11], [read, readOk(5)], 'illegal'],
   [read, [20], [read, readOk(5)], 'illegal'],
   [read, [20, 11], [read, readOk(5)], 'illegal'],
 ])(
@@ -137,6 +138,36 @@ it.each([
     expect(checkLinearizability(history).type).toBe(verdict)
   },
 )
+
+describe('after a timeout', () => {
+  const swap: Message = ['c1', 'n1', { ...cas(1), key: 0, msg_id: 2 }]
+  const swapped: Message = ['n1', 'c1', { type: 'cas_ok', in_reply_to: 2 }]
+  const reads = (value: number): Message[] => [
+    ['c2', 'n1', { ...read, key: 0, msg_id: 1 }],
+    ['n1', 'c2', { ...readOk(value), in_reply_to: 1 }],
+  ]
+  const verdictAfter = (...rest: Message[]) =>
+    checkLinearizability(
+      historyOf([
+        ['c1', 'n1', { ...write, msg_id: 1 }],
+        ['n1', 'c1', { type: 'write_ok', in_reply_to: 1 }],
+        swap,
+        ['n1', 'c1', { ...error(0), in_reply_to: 2 }],
+        ...rest,
+      ]),
+    ).type
+
+  it.each<Message>([swapped, ['n1', 'c1', { ...error(22), in_reply_to: 2 }]])(
+    'a retry may get the first outcome, or a new one: %s to %s, %j',
+    (...answer) => {
+      expect(verdictAfter(...reads(9), swap, answer)).toBe('linearizable')
+    },
+  )
+
+  it('a late success counts', () => {
+    expect(verdictAfter(swapped, ...reads(1))).toBe('illegal')
+  })
+})
 
 it('a request that is sent again after an error counts', () => {
   const { operations } = historyOf([

@@ -14,6 +14,8 @@ interface OpenRequest {
   copies: number
   /** A copy has got an error that leaves its outcome unknown. */
   mayHappen: boolean
+  /** What the refusal of a copy of a swap has told about the value. */
+  mismatch: Observation | null
 }
 
 /**
@@ -79,13 +81,20 @@ export class MaelstromHistory {
     if (earlier !== undefined && earlier !== text)
       this.cannotRead(line, 'a request with the msg_id of another request of its client')
     const open = this.pending.get(requestId)
-    if (open !== undefined) open.copies++
+    if (open !== undefined) this.addCopy(open)
     if (earlier !== undefined) return
     this.requests.set(requestId, text)
     const call = { client, operation, invokedAt: at, response: null, callLine: line }
     this.operations.add(call)
-    this.pending.set(requestId, { call, copies: 1, mayHappen: false })
+    this.pending.set(requestId, { call, copies: 1, mayHappen: false, mismatch: null })
     this.lastRequests.set(client, requestId)
+  }
+
+  /** After a timeout, a server may repeat its first answer, or execute the request a second time. Both are allowed. */
+  private addCopy(request: OpenRequest): void {
+    if (request.mayHappen) this.operations.add({ ...request.call })
+    request.mayHappen = false
+    request.copies++
   }
 
   private complete(client: string, body: Body, at: number, line?: number): void {
@@ -94,25 +103,26 @@ export class MaelstromHistory {
     const requestId = requestIdOf(client, body['in_reply_to'])
     const request = this.pending.get(requestId)
     if (request === undefined) return
-    // An error speaks for one copy of the request. Another copy may still take effect.
-    const isAbsentKey =
-      request.call.operation.type === 'get' && errorCodeOf(body) === keyDoesNotExist
-    const isRefusal = body['type'] === 'error' && !isAbsentKey
-    if (isRefusal) {
+    const { operation } = request.call
+    let seen = observationOf(operation, body)
+    // An error speaks for one copy of the request. Another copy may still take effect, or be answered later.
+    const isAbsentKey = operation.type === 'get' && seen !== null
+    if (body['type'] === 'error' && !isAbsentKey) {
       request.mayHappen ||= !definiteErrors.has(errorCodeOf(body))
-      if (--request.copies > 0) return
+      request.mismatch ??= seen
+      request.copies = Math.max(0, request.copies - 1)
+      if (request.copies > 0 || request.mayHappen) return
+      seen = request.mismatch
     }
     this.pending.delete(requestId)
     // After an error, the client may send the same request to another server.
     if (body['type'] === 'error') this.requests.delete(requestId)
-    if (isRefusal && request.mayHappen) return
-    const seen = observationOf(request.call.operation, body)
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
     if (seen !== null) request.call.response = { ...answer, seen }
     else if (definiteErrors.has(errorCodeOf(body))) {
       this.operations.delete(request.call)
       this.failed.push({ ...request.call, failure: answer })
-    } else if (body['type'] !== 'error')
+    } else
       this.cannotRead(line, "an answer that is neither lin-kv's answer to its request nor an error")
   }
 }
