@@ -164,9 +164,28 @@ describe('after a timeout', () => {
     },
   )
 
-  it('a late success counts', () => {
+  it('a late success counts, also after a refused retry', () => {
+    const refused: Message = ['n1', 'c1', { ...error(11), in_reply_to: 2 }]
     expect(verdictAfter(swapped, ...reads(1))).toBe('illegal')
+    expect(verdictAfter(swap, refused, swapped, ...reads(1))).toBe('illegal')
   })
+})
+
+it.each([
+  [1, 'linearizable'],
+  [2, 'illegal'],
+])('after a write, an absent key in the answer to read %i is %s', (id, verdict) => {
+  const findsNothing = (msgId: number): Message[] => [
+    ['c1', 'n1', { ...read, key: 0, msg_id: msgId }],
+    ['n1', 'c1', { ...error(20), in_reply_to: msgId }],
+  ]
+  const history = historyOf([
+    ...findsNothing(1),
+    ['c2', 'n1', { ...write, msg_id: 1 }],
+    ['n1', 'c2', { type: 'write_ok', in_reply_to: 1 }],
+    ...findsNothing(id),
+  ])
+  expect(checkLinearizability(history).type).toBe(verdict)
 })
 
 it('a request that is sent again after an error counts', () => {

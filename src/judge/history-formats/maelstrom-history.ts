@@ -35,6 +35,8 @@ export class MaelstromHistory {
   /** By client, the id of its latest request. */
   private readonly lastRequests = new Map<string, string>()
   private readonly requests = new Map<string, string>()
+  /** By request, the call that was told the value in an error. A retry may get that same answer again. */
+  private readonly toldByError = new Map<string, Call>()
   private unread: string | undefined
 
   constructor(isServer: (name: string) => boolean) {
@@ -84,7 +86,8 @@ export class MaelstromHistory {
     if (open !== undefined) this.addCopy(open)
     if (earlier !== undefined) return
     this.requests.set(requestId, text)
-    const call = { client, operation, invokedAt: at, response: null, callLine: line }
+    const invokedAt = this.toldByError.get(requestId)?.invokedAt ?? at
+    const call = { client, operation, invokedAt, response: null, callLine: line }
     this.operations.add(call)
     this.pending.set(requestId, { call, copies: 1, mayHappen: false, mismatch: null })
     this.lastRequests.set(client, requestId)
@@ -93,7 +96,6 @@ export class MaelstromHistory {
   /** After a timeout, a server may repeat its first answer, or execute the request a second time. Both are allowed. */
   private addCopy(request: OpenRequest): void {
     if (request.mayHappen) this.operations.add({ ...request.call })
-    request.mayHappen = false
     request.copies++
   }
 
@@ -117,6 +119,7 @@ export class MaelstromHistory {
     this.pending.delete(requestId)
     // After an error, the client may send the same request to another server.
     if (body['type'] === 'error') this.requests.delete(requestId)
+    if (body['type'] === 'error' && seen !== null) this.toldByError.set(requestId, request.call)
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
     if (seen !== null) request.call.response = { ...answer, seen }
     else if (definiteErrors.has(errorCodeOf(body))) {
