@@ -142,9 +142,9 @@ it.each([
 describe('after a timeout', () => {
   const swap: Message = ['c1', 'n1', { ...cas(1), key: 0, msg_id: 2 }]
   const swapped: Message = ['n1', 'c1', { type: 'cas_ok', in_reply_to: 2 }]
-  const reads = (value: number): Message[] => [
-    ['c2', 'n1', { ...read, key: 0, msg_id: 1 }],
-    ['n1', 'c2', { ...readOk(value), in_reply_to: 1 }],
+  const reads = (value: number, id = 1): Message[] => [
+    ['c2', 'n1', { ...read, key: 0, msg_id: id }],
+    ['n1', 'c2', { ...readOk(value), in_reply_to: id }],
   ]
   const verdictAfter = (...rest: Message[]) =>
     checkLinearizability(
@@ -163,6 +163,21 @@ describe('after a timeout', () => {
       expect(verdictAfter(...reads(9), swap, answer)).toBe('linearizable')
     },
   )
+
+  it('a retry that finds no key is checked', () => {
+    expect(verdictAfter(swap, ['n1', 'c1', { ...error(20), in_reply_to: 2 }])).toBe('illegal')
+  })
+
+  it('a refused retry is no second swap', () => {
+    const writesAgain: Message[] = [
+      ['c3', 'n1', { ...write, msg_id: 1 }],
+      ['n1', 'c3', { type: 'write_ok', in_reply_to: 1 }],
+    ]
+    const refused: Message = ['n1', 'c1', { ...error(11), in_reply_to: 2 }]
+    const rest = [...reads(9), ...writesAgain, ...reads(9, 2)]
+    expect(verdictAfter(swap, ...rest)).toBe('linearizable')
+    expect(verdictAfter(swap, refused, ...rest)).toBe('illegal')
+  })
 
   it('a late success counts, also after a refused retry', () => {
     const refused: Message = ['n1', 'c1', { ...error(11), in_reply_to: 2 }]
@@ -186,6 +201,26 @@ it.each([
     ...findsNothing(id),
   ])
   expect(checkLinearizability(history).type).toBe(verdict)
+})
+
+it('a retry with a new answer is a call of its own time', () => {
+  const history = historyOf([
+    ['c1', 'n1', { ...read, key: 0, msg_id: 1 }],
+    ['n1', 'c1', { ...error(20), in_reply_to: 1 }],
+    ['c1', 'n1', { ...read, key: 0, msg_id: 1 }],
+    ['n1', 'c1', { ...readOk(1), in_reply_to: 1 }],
+  ])
+  expect(history.operations.map(({ invokedAt }) => invokedAt)).toEqual([1, 3])
+})
+
+it('another request may take the id of one that timed out', () => {
+  const history = historyOf([
+    ['c1', 'n1', { ...write, msg_id: 1 }],
+    ['n1', 'c1', { ...error(0), in_reply_to: 1 }],
+    ['c1', 'n1', { ...read, key: 0, msg_id: 1 }],
+    ['n1', 'c1', { ...readOk(1), in_reply_to: 1 }],
+  ])
+  expect(explainHistory(history).verdict).toBe('linearizable')
 })
 
 it('a request that is sent again after an error counts', () => {

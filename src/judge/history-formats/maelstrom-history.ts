@@ -14,8 +14,8 @@ interface OpenRequest {
   copies: number
   /** A copy has got an error that leaves its outcome unknown. */
   mayHappen: boolean
-  /** What the refusal of a copy of a swap has told about the value. */
-  mismatch: Observation | null
+  /** The copies that were sent after such an error, and have got no answer. */
+  readonly retries: Call[]
 }
 
 /**
@@ -35,8 +35,8 @@ export class MaelstromHistory {
   /** By client, the id of its latest request. */
   private readonly lastRequests = new Map<string, string>()
   private readonly requests = new Map<string, string>()
-  /** By request, the call that was told the value in an error. A retry may get that same answer again. */
-  private readonly toldByError = new Map<string, Call>()
+  /** What errors have told each request about the value. A retry may get the same answer again, from a cache. */
+  private readonly toldByErrors = new Set<string>()
   private unread: string | undefined
 
   constructor(isServer: (name: string) => boolean) {
@@ -79,24 +79,28 @@ export class MaelstromHistory {
     // Some recorders show a forwarded request under the client's name again.
     const requestId = requestIdOf(client, id)
     const text = JSON.stringify(operation)
-    const earlier = this.requests.get(requestId)
+    const open = this.pending.get(requestId)
+    // A client that has restarted may use an id again, once every copy has got an error.
+    const isNewUse = open !== undefined && open.copies <= 0 && this.requests.get(requestId) !== text
+    const earlier = isNewUse ? undefined : this.requests.get(requestId)
     if (earlier !== undefined && earlier !== text)
       this.cannotRead(line, 'a request with the msg_id of another request of its client')
-    const open = this.pending.get(requestId)
-    if (open !== undefined) this.addCopy(open)
+    if (open !== undefined && !isNewUse) this.addCopy(open)
     if (earlier !== undefined) return
     this.requests.set(requestId, text)
-    const invokedAt = this.toldByError.get(requestId)?.invokedAt ?? at
-    const call = { client, operation, invokedAt, response: null, callLine: line }
+    const call = { client, operation, invokedAt: at, response: null, callLine: line }
     this.operations.add(call)
-    this.pending.set(requestId, { call, copies: 1, mayHappen: false, mismatch: null })
+    this.pending.set(requestId, { call, copies: 1, mayHappen: false, retries: [] })
     this.lastRequests.set(client, requestId)
   }
 
   /** After a timeout, a server may repeat its first answer, or execute the request a second time. Both are allowed. */
   private addCopy(request: OpenRequest): void {
-    if (request.mayHappen) this.operations.add({ ...request.call })
     request.copies++
+    if (!request.mayHappen) return
+    const retry = { ...request.call }
+    request.retries.push(retry)
+    this.operations.add(retry)
   }
 
   private complete(client: string, body: Body, at: number, line?: number): void {
@@ -105,28 +109,48 @@ export class MaelstromHistory {
     const requestId = requestIdOf(client, body['in_reply_to'])
     const request = this.pending.get(requestId)
     if (request === undefined) return
-    const { operation } = request.call
-    let seen = observationOf(operation, body)
-    // An error speaks for one copy of the request. Another copy may still take effect, or be answered later.
-    const isAbsentKey = operation.type === 'get' && seen !== null
-    if (body['type'] === 'error' && !isAbsentKey) {
-      request.mayHappen ||= !definiteErrors.has(errorCodeOf(body))
-      request.mismatch ??= seen
-      request.copies = Math.max(0, request.copies - 1)
-      if (request.copies > 0 || request.mayHappen) return
-      seen = request.mismatch
-    }
-    this.pending.delete(requestId)
-    // After an error, the client may send the same request to another server.
-    if (body['type'] === 'error') this.requests.delete(requestId)
-    if (body['type'] === 'error' && seen !== null) this.toldByError.set(requestId, request.call)
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
+    if (body['type'] === 'error') return this.takeError(requestId, request, body, answer)
+    this.pending.delete(requestId)
+    const seen = observationOf(request.call.operation, body)
     if (seen !== null) request.call.response = { ...answer, seen }
-    else if (definiteErrors.has(errorCodeOf(body))) {
-      this.operations.delete(request.call)
-      this.failed.push({ ...request.call, failure: answer })
-    } else
+    else
       this.cannotRead(line, "an answer that is neither lin-kv's answer to its request nor an error")
+  }
+
+  /** An error speaks for one copy of a request. Another copy may still take effect, or be answered later. */
+  private takeError(
+    requestId: string,
+    request: OpenRequest,
+    body: Body,
+    answer: { readonly at: number; readonly place?: string },
+  ): void {
+    request.copies--
+    const retry = request.retries.pop()
+    if (!definiteErrors.has(errorCodeOf(body))) {
+      request.mayHappen = true
+      return
+    }
+    const isLast = request.copies <= 0 && !request.mayHappen
+    if (isLast) {
+      this.pending.delete(requestId)
+      // The client may send the same request again, as a new call.
+      this.requests.delete(requestId)
+    }
+    const call = isLast ? request.call : (retry ?? { ...request.call })
+    const seen = observationOf(call.operation, body)
+    if (seen === null) {
+      this.operations.delete(call)
+      this.failed.push({ ...call, failure: answer })
+      return
+    }
+    const told = JSON.stringify([requestId, call.operation, seen])
+    if (this.toldByErrors.has(told)) this.operations.delete(call)
+    else {
+      this.toldByErrors.add(told)
+      call.response = { ...answer, seen }
+      this.operations.add(call)
+    }
   }
 }
 
