@@ -15,15 +15,16 @@ export class Panes {
 
   /** The texts in the logs that don't fit into their cells. */
   clippedTexts(): Promise<readonly string[]> {
-    return this.page
-      .locator('[data-entry] :is(b, small), [data-values] span')
-      .evaluateAll((texts) =>
-        texts.flatMap((text) => {
+    // `evaluateAll` finds and measures in two steps, between which React may remove a text.
+    return this.page.evaluate(() =>
+      [...document.querySelectorAll('[data-entry] :is(b, small), [data-values] span')].flatMap(
+        (text) => {
           const cell = text.closest('[data-entry] > *, [data-values] > *')?.getBoundingClientRect()
           const { left, right } = text.getBoundingClientRect()
           const fits = cell !== undefined && left >= cell.left && right <= cell.right
           return fits ? [] : [text.textContent]
-        }),
-      )
+        },
+      ),
+    )
   }
 }
