@@ -1,4 +1,5 @@
 import { CannotJudge } from '../../core/lib/cannot-judge'
+import { isCutNotice } from '../../core/lib/cut-notice'
 import { endOfString } from '../../core/lib/json'
 import { reasonOf } from '../../core/lib/reason-of'
 import { EdnReader, Keyword, maxDepth, maxFormLength } from './edn'
@@ -31,26 +32,6 @@ export function nameOf(value: unknown): string | null {
 export function indexOf({ fields: { index } }: Row): number | null {
   if (typeof index === 'string' && /^\d+$/.test(index)) return Number(index)
   return typeof index === 'number' && index >= 0 ? index : null
-}
-
-const removed =
-  '(truncated|omitted|skipped|skipping|dropped|suppressed|removed|elided|cut|snip(ped)?)'
-const cutNotices = [
-  `\\b(output|log|lines?|bytes|characters|messages) ((was|were|is|has|have|been) )*${removed}\\b`,
-  `\\b${removed}:? [\\d,.]+ ?(lines|bytes|characters|messages|[km]i?b)\\b`,
-  `\\d more lines\\b`,
-  `^\\W*${removed}\\W*$`,
-  `^[[(<;# ]*(\\.{3}|…)[\\])> ]*$`,
-]
-const cutNotice = new RegExp(cutNotices.join('|'), 'i')
-
-/** Whether a line is what CI or a person leaves in place of others. A database's error about its own log is not. */
-export function isCutNotice(line: string): boolean {
-  return (
-    line.length < 500 &&
-    cutNotice.test(line) &&
-    !/\w(Exception|Error)\b|\braft\b|\bindex\b/.test(line)
-  )
 }
 
 /** Whether a text has EDN or JSON forms, rather than the lines of `history.txt` or of a log. */

@@ -1,6 +1,7 @@
+import { isCutNotice } from '../../core/lib/cut-notice'
 import { parseJson } from '../../core/lib/json'
 import { EdnReader } from './edn'
-import { isCutNotice, refuse, type Row } from './rows'
+import { refuse, type Row } from './rows'
 
 /** Process, type, function, value and perhaps an error, as Jepsen's `op->str` prints them. */
 const rowPattern = /^("[^"]*"|\S+)\s+:(invoke|ok|fail|info)\s+(\S+)\s+(.+)$/s

@@ -25,6 +25,9 @@ export interface Doubt {
   readonly draft?: JsonObject | null
 }
 
+/** What a line tells about the trace, although it is not read as an event. */
+export type Notice = 'lines-cut' | 'logfmt-event' | 'distant-echo'
+
 /** The rules that count votes and acknowledgements. */
 export const countingRules: readonly RuleName[] = [
   'leads-unelected',

@@ -104,10 +104,14 @@ export class TraceJudge {
   }
 
   constructor({ mapping, onEvent }: JudgeOptions = {}) {
-    this.reader = new TraceReader((event) => {
-      this.take(event)
-      onEvent?.(event, this.run)
-    }, mapping)
+    this.reader = new TraceReader(
+      (event) => {
+        this.take(event)
+        onEvent?.(event, this.run)
+      },
+      mapping,
+      (notice, line) => this.signs.missing.takeNotice(notice, line),
+    )
   }
 
   /** How many of Raft's messages were understood so far. */
@@ -313,7 +317,7 @@ export class TraceJudge {
       run.hasGap ? { ...doubt, allowsPass: true } : doubt,
     )
     const ofLines = unsettled(missing.doubts(run), run)
-    run.lacksMessages = ofLines[0]
+    run.lacksMessages = ofLines.find(({ undermines }) => undermines === 'no-missing-lines')
     const all = [
       ...doubts.values(),
       ...unknown.doubts(run),

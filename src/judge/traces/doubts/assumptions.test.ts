@@ -348,3 +348,37 @@ describe('the right server is blamed', () => {
     expect(t.verdict()).toMatchObject({ finding: { rule: 'entry-differs', node: 'a' }, later: [] })
   })
 })
+
+describe('a line of other output', () => {
+  const withLine = (t: TraceBuilder, at: number, line: string) =>
+    judgeTrace(t.text().split('\n').toSpliced(at, 0, line).join('\n'))
+
+  it.each([
+    ['... 310 lines omitted ...', 9, 'cannot be judged'],
+    ['[Output was truncated]', 9, 'cannot be judged'],
+    ['... 310 lines omitted ...', 0, 'forbidden'],
+    ['... 310 lines omitted ...', 13, 'forbidden'],
+    ['b: log truncated', 9, 'forbidden'],
+    ['network: dropped 3 messages', 9, 'forbidden'],
+  ])('%j after line %i leaves a mismatch %s', (line, at, result) => {
+    expect(withLine(mismatch(), at, line).result).toBe(result)
+  })
+
+  it.each([
+    ['... 310 lines omitted ...', 'lines-cut'],
+    ['level=info ev=apply node=a index=1', 'logfmt-event'],
+  ])('%j is named in a pass', (line, name) => {
+    expect(withLine(replicated(), 9, line).remarks).toContainEqual({
+      name,
+      text: expect.stringContaining('Line 10'),
+    })
+  })
+})
+
+it('two fields that disagree about the entries leave two votes a full proof', () => {
+  const t = replicated()
+  const heartbeat = { term: 1, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 0 }
+  t.send('a', 'b', { ...heartbeat, entries: null, numEntries: 2 })
+  t.grant(t.stand('c', 'b', 1))
+  expect(t.verdict().finding).toMatchObject({ rule: 'two-votes', assumes: [] })
+})

@@ -1,5 +1,5 @@
 import { printable } from '../../../core/lib/printable'
-import type { Doubt } from '../doubt'
+import { type Doubt, indexRules } from '../doubt'
 import { about, draftNames, type Excerpt, excerptOf, isAnswer, placeholder } from './draft-mapping'
 import { integer, isFilled, type Leaf, mappedValue } from '../fields'
 import { put } from '../knowledge'
@@ -57,7 +57,7 @@ export class Disagreements {
           differsIn,
           `has ${names}, which disagree. Say in a mapping which of them is ${field}.`,
         ),
-        undermines: 'all',
+        undermines: isAboutLog(field) ? [...indexRules, 'applies-out-of-order'] : 'all',
         from: differsIn.line,
         allowsPass: !mayHideMistake(pair),
         draft: draftNames(
@@ -97,6 +97,11 @@ export class Disagreements {
     pair.isOtherFilled ||= isFilled(otherValue)
     if (readValue !== otherValue) pair.differsIn ??= excerptOf(event)
   }
+}
+
+/** Votes and terms are judged without such a field. */
+function isAboutLog(field: Field): boolean {
+  return !['term', 'preVote', 'reject'].includes(field) && !isAnswer(field)
 }
 
 /** The values under the mapping's names that must agree. Null if the mapping leaves this message to the usual spellings. */

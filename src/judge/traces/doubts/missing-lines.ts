@@ -1,6 +1,6 @@
 import { label } from '../citations'
 import { termOf } from '../delivery'
-import type { Doubt } from '../doubt'
+import type { Doubt, Notice } from '../doubt'
 import { type Knowledge, put } from '../knowledge'
 import { isReply, type SendEvent, type TraceEvent } from '../trace'
 
@@ -13,6 +13,22 @@ const manyReplies = 5
 const roundId = 1000
 
 export const vouchAdvice = 'write "complete": true in the start line'
+
+const noticeDoubts: Readonly<Record<Notice, Doubt>> = {
+  'lines-cut': {
+    text: 'the file says that lines were left out. Judge the whole file. If no event is missing, remove this line.',
+    undermines: 'no-missing-lines',
+  },
+  // It may be a debug line about an event that has its JSON too.
+  'logfmt-event': {
+    text: 'this looks like an event in logfmt, and is not read. If it is one, write it as JSON.',
+    undermines: [],
+  },
+  'distant-echo': {
+    text: 'this dict comes again as JSON after other events, so its place is not known. Write each event once.',
+    undermines: 'lines-in-order',
+  },
+}
 
 /** A message's id, with its line and its place among the run's events. */
 interface NumberedMessage {
@@ -31,6 +47,12 @@ export class MissingLines {
   private firstMessage: SendEvent | null = null
   /** By the server that they were sent to. */
   private readonly replies = new Map<string, { line: number; sent: number; received: number }>()
+  /** The first line of each. */
+  private readonly notices = new Map<Notice, number>()
+
+  takeNotice(notice: Notice, line: number): void {
+    if (!this.notices.has(notice)) this.notices.set(notice, line)
+  }
 
   take(event: TraceEvent): void {
     if (event.ev === 'start')
@@ -51,9 +73,22 @@ export class MissingLines {
   }
 
   doubts(run: Knowledge): Doubt[] {
-    return [this.lateBeginning(run), this.jumpOfIds(), this.undeliveredReplies(run)]
+    const signs = [this.lateBeginning(run), this.jumpOfIds(), this.undeliveredReplies(run)]
       .filter((sign) => sign !== null)
-      .map((sign) => ({ ...sign, undermines: 'no-missing-lines', allowsPass: true }))
+      .map((sign): Doubt => ({ ...sign, undermines: 'no-missing-lines', allowsPass: true }))
+    return [...signs, ...this.doubtsFromNotices()].sort((a, b) => (a.from ?? 0) - (b.from ?? 0))
+  }
+
+  private doubtsFromNotices(): Doubt[] {
+    // Text before the first start line belongs to no run.
+    if (this.hasSeq || this.events === 0) return []
+    return [...this.notices].map(([notice, line]) => ({
+      ...noticeDoubts[notice],
+      text: `Line ${line}: ${noticeDoubts[notice].text}`,
+      from: line,
+      remark: notice,
+      allowsPass: true,
+    }))
   }
 
   private lateBeginning({ late, base }: Knowledge): Sign | null {

@@ -14,13 +14,15 @@ describe.each([
   const verdictOf = (...lines: string[]) =>
     judgeTrace([replicated({ complete: true }).text().trimEnd(), ...lines].join('\n'))
 
-  it('that repeats its neighbour counts once', () => {
+  it('that repeats a near event counts once', () => {
     const [a, b] = [json('a', 'x'), json('b', 'x')]
     const [echoA, echoB] = [logged(dict('a', 'x')), logged(dict('b', 'x'))]
     for (const lines of [
       [echoA, a, echoB, b],
       [a, echoA, b, echoB],
       [a, echoB, b],
+      [a, b, echoA, echoB],
+      [echoA, echoB, a, b],
     ])
       expect(verdictOf(...lines)).toMatchObject({
         result: 'nothing forbidden',
@@ -33,6 +35,11 @@ describe.each([
       logged(each.replace('apply', name)),
     )
     expect(verdictOf(...lines).result).not.toBe('nothing forbidden')
+  })
+
+  it('named applied is not taken for other output if it can’t be parsed', () => {
+    const line = logged("{'ev': 'applied', 'node': 'a', 'index': 1, 'command': <Put>}")
+    expect(verdictOf(line).result).toBe('cannot be judged')
   })
 
   it('that repeats nothing keeps the trace from passing', () => {

@@ -1,4 +1,6 @@
 import { CannotJudge } from '../../../core/lib/cannot-judge'
+import { isCutNoticeInTrace } from '../../../core/lib/cut-notice'
+import type { Notice } from '../doubt'
 import { closeBraces, isFromDict, objectsOnLine } from '../json-lines'
 import { normalize } from '../spellings'
 import { isObject, type JsonObject, traceLimits } from '../trace'
@@ -10,11 +12,13 @@ const maxDepth = 3
 const maxPartialOutputs = 8
 
 const eventKey = /["']ev\\?["']\s*:/i
+const logfmtEvent = /(^|\s)ev="?(send|recv|crash|boot|apply|state)"?(\s|$)/i
 
 /** What a `LineReader` finds. Lines count from 1. */
 export interface LineListener {
   event(json: JsonObject, line: number): void
   damage(reason: string, line: number): void
+  notice(notice: Notice, line: number): void
   skip(what: string): void
 }
 
@@ -29,7 +33,7 @@ export class LineReader {
   private partialLine = ''
   /** The line where the text that is being read begins. */
   private line = 0
-  private readonly echoes = new Echoes((reason, line) => this.listener.damage(reason, line))
+  private readonly echoes: Echoes
   /** The lines so far of a pretty-printed object. */
   private block: { texts: string[]; length: number; open: number; hasEvent: boolean } | null = null
   private endedWithReturn = false
@@ -40,6 +44,7 @@ export class LineReader {
 
   constructor(listener: LineListener) {
     this.listener = listener
+    this.echoes = new Echoes(listener)
   }
 
   write(text: string): void {
@@ -114,7 +119,7 @@ export class LineReader {
     const { objects, isDamaged } = objectsOnLine(text)
     let isUsed = isDamaged || /^[\s[\],]*$/.test(text)
     for (const json of objects) if (this.readObject(json, depth)) isUsed = true
-    if (!isUsed) this.listener.skip('lines of other output')
+    if (!isUsed) this.skipOtherOutput(text)
     if (!isDamaged) return
     this.reportHalfLine()
     this.halfLine = this.line
@@ -122,6 +127,12 @@ export class LineReader {
     const count = (brace: string): number => text.split(brace).length
     const isClosed = count('}') > 1 && count('}') >= count('{')
     if (isClosed || (hasNewline && text.trimEnd().endsWith('}'))) this.reportHalfLine()
+  }
+
+  private skipOtherOutput(text: string): void {
+    this.listener.skip('lines of other output')
+    if (isCutNoticeInTrace(text)) this.listener.notice('lines-cut', this.line)
+    if (logfmtEvent.test(text)) this.listener.notice('logfmt-event', this.line)
   }
 
   /** Returns false for an object that is no event and holds none. */

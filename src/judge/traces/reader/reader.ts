@@ -1,5 +1,6 @@
 import { CannotJudge } from '../../../core/lib/cannot-judge'
 import { termOf } from '../delivery'
+import type { Notice } from '../doubt'
 import { Directions } from './directions'
 import { bodyOf, messageName } from './envelope'
 import { eventFlag, meantEvent, readStart, timeOf, withKnownKeys } from './event-keys'
@@ -25,6 +26,7 @@ import {
 } from '../trace'
 
 type Id = string | number
+type NoticeListener = (notice: Notice, line: number) => void
 
 /** How far the reader looks ahead to learn what a null index is. */
 const maxWaiting = { events: 5000, characters: 8_000_000 }
@@ -40,9 +42,11 @@ export class TraceReader {
   mapping: Mapping
   private readonly callerMapping: Mapping
   private readonly onEvent: (event: TraceEvent) => void
+  private readonly onNotice: NoticeListener | undefined
   private readonly text = new LineReader({
     event: (json, line) => this.takeEvent(withKnownKeys(json), line),
     damage: (reason, line) => this.inTurn(() => this.onEvent({ ev: 'gap', line, t: null, reason })),
+    notice: (notice, line) => this.inTurn(() => this.onNotice?.(notice, line)),
     skip: (what) => this.skip(what),
   })
   /** The events since a null index, until the first entry's index is known. */
@@ -53,7 +57,12 @@ export class TraceReader {
   private lastNumbered: JsonObject | null = null
   private run = newRun()
 
-  constructor(onEvent: (event: TraceEvent) => void, mapping: Mapping = parseMapping({})) {
+  constructor(
+    onEvent: (event: TraceEvent) => void,
+    mapping: Mapping = parseMapping({}),
+    onNotice?: NoticeListener,
+  ) {
+    this.onNotice = onNotice
     this.onEvent = onEvent
     this.callerMapping = mapping
     this.mapping = mapping
