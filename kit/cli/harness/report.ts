@@ -2,6 +2,7 @@ import { join } from 'node:path'
 
 import {
   explainKeys,
+  countCalls,
   type ExplainedHistory,
   type KeyResults,
 } from '../../../src/judge/linearizability/explain-history'
@@ -69,7 +70,7 @@ export function reportOf(run: Run): Report {
   const checks = [
     ...details,
     '',
-    `Clients: ${run.acknowledged} of ${run.requests} requests succeeded.${isSentenceSaid ? '' : ` ${clients.sentence}`}`,
+    `Clients: ${countCalls(history).succeeded} of ${run.requests} requests succeeded.${isSentenceSaid ? '' : ` ${clients.sentence}`}`,
     ...coverageLines(run),
   ]
   return {

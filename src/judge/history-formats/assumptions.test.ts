@@ -193,3 +193,12 @@ it.each(Object.entries(formats))(
     expect(unexplained).toBeGreaterThan(10)
   },
 )
+
+it('says if a pass depends on taking joined logs for a step of the clock', () => {
+  const notesOf = (rows: Fields[]) =>
+    explainHistory(
+      readHistory(withField('time', [70, 80, 10, 20], rows).map(log).join('\n')),
+    ).notes?.join()
+  expect(notesOf(fresh)).toContain('assumes that the clock stepped back at line 3')
+  expect(notesOf([...call(0, 'read', null), ...call(1, 'read', null)])).not.toContain('assumes')
+})

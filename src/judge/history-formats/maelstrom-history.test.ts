@@ -232,3 +232,26 @@ it('a request that is sent again after an error counts', () => {
   ])
   expect(operations).toMatchObject([{ invokedAt: 3, response: { at: 4 } }])
 })
+
+it.each([
+  ['key-does-not-exist', 'illegal'],
+  ['KEY_DOES_NOT_EXIST', 'illegal'],
+  ['Timeout', 'linearizable'],
+])('after a write, a read with the error %s is %s', (code, verdict) => {
+  expect(verdictOf([write, { type: 'write_ok' }], [read, { type: 'error', code }])).toBe(verdict)
+})
+
+it.each([
+  [null, 'linearizable'],
+  [1, 'linearizable'],
+  [7, 'illegal'],
+])('a second answer of %s to a read, after a write of 1, is %s', (value, verdict) => {
+  const history = historyOf([
+    ['c1', 'n1', { ...read, key: 0, msg_id: 1 }],
+    ['n1', 'c1', { ...readOk(null), in_reply_to: 1 }],
+    ['c2', 'n1', { ...write, msg_id: 1 }],
+    ['n1', 'c2', { type: 'write_ok', in_reply_to: 1 }],
+    ['n2', 'c1', { ...readOk(value), in_reply_to: 1 }],
+  ])
+  expect(checkLinearizability(history).type).toBe(verdict)
+})

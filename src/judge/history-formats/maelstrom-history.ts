@@ -7,6 +7,7 @@ import type { History, HistoryOperation, Observation } from '../linearizability/
 type Body = Readonly<Record<string, unknown>>
 type Message = { readonly src: string; readonly dest: string; readonly body: unknown }
 type Call = { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }
+type AnswerPlace = { readonly at: number; readonly place?: string }
 
 interface OpenRequest {
   readonly call: Call
@@ -27,6 +28,8 @@ interface OpenRequest {
  * can't read makes the history `unread`.
  */
 export class MaelstromHistory {
+  /** The line of the first success whose request is not in the trace. */
+  strayAnswerLine: number | undefined
   private readonly isServer: (name: string) => boolean
   private readonly operations = new Set<Call>()
   private readonly failed: Call[] = []
@@ -35,8 +38,10 @@ export class MaelstromHistory {
   /** By client, the id of its latest request. */
   private readonly lastRequests = new Map<string, string>()
   private readonly requests = new Map<string, string>()
-  /** What errors have told each request about the value. A retry may get the same answer again, from a cache. */
-  private readonly toldByErrors = new Set<string>()
+  /** The first call with each id. Null once the id has been used for another operation too. */
+  private readonly firstCalls = new Map<string, Call | null>()
+  /** What errors and repeated answers have told each request. A retry may get the same answer again, from a cache. */
+  private readonly told = new Set<string>()
   private unread: string | undefined
 
   constructor(isServer: (name: string) => boolean) {
@@ -92,6 +97,9 @@ export class MaelstromHistory {
     this.operations.add(call)
     this.pending.set(requestId, { call, copies: 1, mayHappen: false, retries: [] })
     this.lastRequests.set(client, requestId)
+    const first = this.firstCalls.get(requestId)
+    if (first === undefined) this.firstCalls.set(requestId, call)
+    else if (JSON.stringify(first?.operation) !== text) this.firstCalls.set(requestId, null)
   }
 
   /** After a timeout, a server may repeat its first answer, or execute the request a second time. Both are allowed. */
@@ -108,8 +116,10 @@ export class MaelstromHistory {
       this.cannotRead(line, 'an answer without in_reply_to')
     const requestId = requestIdOf(client, body['in_reply_to'])
     const request = this.pending.get(requestId)
-    if (request === undefined) return
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
+    if (!this.firstCalls.has(requestId) && successes.has(body['type']))
+      this.strayAnswerLine ??= line
+    if (request === undefined) return this.takeRepeatedAnswer(requestId, body, answer)
     if (body['type'] === 'error') return this.takeError(requestId, request, body, answer)
     this.pending.delete(requestId)
     const seen = observationOf(request.call.operation, body)
@@ -118,12 +128,21 @@ export class MaelstromHistory {
       this.cannotRead(line, "an answer that is neither lin-kv's answer to its request nor an error")
   }
 
+  /** A further answer to a read must be true at some moment since the read was first sent. */
+  private takeRepeatedAnswer(requestId: string, body: Body, answer: AnswerPlace): void {
+    const first = this.firstCalls.get(requestId)
+    if (first?.operation.type !== 'get') return
+    const seen = observationOf(first.operation, body)
+    if (seen === null || JSON.stringify(seen) === JSON.stringify(first.response?.seen)) return
+    this.answerOnce(requestId, { ...first }, { ...answer, seen })
+  }
+
   /** An error speaks for one copy of a request. Another copy may still take effect, or be answered later. */
   private takeError(
     requestId: string,
     request: OpenRequest,
     body: Body,
-    answer: { readonly at: number; readonly place?: string },
+    answer: AnswerPlace,
   ): void {
     request.copies--
     const retry = request.retries.pop()
@@ -144,11 +163,16 @@ export class MaelstromHistory {
       this.failed.push({ ...call, failure: answer })
       return
     }
-    const told = JSON.stringify([requestId, call.operation, seen])
-    if (this.toldByErrors.has(told)) this.operations.delete(call)
+    this.answerOnce(requestId, call, { ...answer, seen })
+  }
+
+  /** Gives a call its response, or drops the call if its request has been told the same before. */
+  private answerOnce(requestId: string, call: Call, response: NonNullable<Call['response']>): void {
+    const told = JSON.stringify([requestId, call.operation, response.seen])
+    if (this.told.has(told)) this.operations.delete(call)
     else {
-      this.toldByErrors.add(told)
-      call.response = { ...answer, seen }
+      this.told.add(told)
+      call.response = response
       this.operations.add(call)
     }
   }
@@ -164,9 +188,20 @@ const isLikeOperation = (body: Body): boolean =>
   Object.keys(body).some((name) => name === 'key' || meantField(name, { key: [] }) !== null)
 
 /** The errors which promise that the operation never happens (Maelstrom's `doc/protocol.md`). */
-const definiteErrors: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30])
-const keyDoesNotExist = 20
-const preconditionFailed = 22
+const definiteCodes = {
+  nodeNotFound: 1,
+  notSupported: 10,
+  temporarilyUnavailable: 11,
+  malformedRequest: 12,
+  abort: 14,
+  keyDoesNotExist: 20,
+  keyAlreadyExists: 21,
+  preconditionFailed: 22,
+  txnConflict: 30,
+}
+const { keyDoesNotExist, preconditionFailed } = definiteCodes
+const definiteErrors: ReadonlySet<unknown> = new Set(Object.values(definiteCodes))
+const successes: ReadonlySet<unknown> = new Set(['read_ok', 'write_ok', 'cas_ok'])
 
 function operationOf(body: Body): Operation | null {
   const key = textOf(body['key'])
@@ -197,7 +232,11 @@ function observationOf(operation: Operation, reply: Body): Observation | null {
 
 function errorCodeOf(reply: Body): unknown {
   const code = reply['type'] === 'error' ? reply['code'] : undefined
-  return typeof code === 'string' && /^\d+$/.test(code) ? Number(code) : code
+  if (typeof code !== 'string') return code
+  if (/^\d+$/.test(code)) return Number(code)
+  // An enum may be written by its name, such as KEY_DOES_NOT_EXIST.
+  const letters = code.replaceAll(/[^a-z]/gi, '').toLowerCase()
+  return Object.entries(definiteCodes).find(([name]) => name.toLowerCase() === letters)?.[1]
 }
 
 /** JSON with sorted keys, so that equal values have equal texts. null stands for an absent key, as in Jepsen. */

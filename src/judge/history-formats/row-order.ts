@@ -124,7 +124,19 @@ export class RowOrder {
     if (this.isConfirmed()) return { ...history, assumes: [] }
     if (this.isSorted) this.checkClockStep(history)
     else this.checkJoinedFiles(history)
-    return { ...history, assumes: ['lines-in-order'] }
+    const notes = [...this.warnOfJoinedFiles(history), ...(history.notes ?? [])]
+    return { ...history, notes, assumes: ['lines-in-order'] }
+  }
+
+  /** Two logs that were joined with the later one first look like one step of the clock, where the lines count. */
+  private warnOfJoinedFiles(history: History): string[] {
+    const { back, untimed } = this.first
+    const mayBeJoined = !this.isSorted && untimed === undefined && this.areClientsApart
+    if (!mayBeJoined || !this.isOneStep() || !changesVerdict(history, ranksOf(this.times)))
+      return []
+    return [
+      `This assumes that the clock stepped back at line ${back}. If two files were joined there, sort the lines by time, which gives another verdict.`,
+    ]
   }
 
   private doesIndexGrow(): boolean {

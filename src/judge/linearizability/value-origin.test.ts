@@ -159,3 +159,20 @@ it('says only what is true of random histories', () => {
   }
   expect(said.size).toBe(7)
 })
+
+it.each([
+  ['abc', 'a'],
+  ['bbc', 'b'],
+  ['acb', undefined],
+])('after appending b and c, a read of %s fits the first value %s', (read, first) => {
+  const rows = [
+    ['append', 'b'],
+    ['append', 'c'],
+    ['get', read],
+  ].flatMap(([f, value]) =>
+    ['invoke', 'ok'].map((type) => JSON.stringify({ process: 0, type, f, key: 'k', value })),
+  )
+  const { firstValue, assumes } = explain(rows.join('\n'))
+  expect(firstValue?.value).toBe(first)
+  expect(assumes?.includes('first-value')).toBe(first !== undefined)
+})

@@ -31,8 +31,8 @@ interface Overwritten {
   readonly isDirect: boolean
 }
 
-/** Each failed write that is tried costs a search. */
-const limits = { failedWrites: 6, stepsPerSearch: 20_000 } as const
+/** Each failed write or first value that is tried costs a search. */
+const limits = { failedWrites: 6, beginnings: 4, stepsPerSearch: 20_000 } as const
 
 /** Null if the answer tells no value, or if none of the origins can be shown. */
 export function findValueOrigin(history: History, wrong: HistoryOperation): ValueOrigin | null {
@@ -108,12 +108,32 @@ export interface FirstValueTrial {
   readonly fits: boolean
 }
 
-/** Tries the value in a wrong answer as the first of its key. Null if that shows nothing. */
+/** Tries the value in a wrong answer, or its part before the appends, as the first of its key. Null if that shows nothing. */
 export function tryAsFirstValue(history: History, wrong: HistoryOperation): FirstValueTrial | null {
   const value = valueBefore(wrong)
   if (value === undefined || value === initialValueOf(history, wrong.operation.key)) return null
+  const beginning = beginningsOf(history, wrong, value ?? '').find(
+    (each) => searchUpTo(history, wrong, each) === 'linearizable',
+  )
+  if (beginning !== undefined) return { value: beginning, fits: true }
   const result = searchUpTo(history, wrong, value)
   return result === 'open' ? null : { value, fits: result === 'linearizable' }
+}
+
+/** The shortest beginnings of a value that are followed by the text of an append. */
+function beginningsOf({ operations }: History, wrong: HistoryOperation, value: string): string[] {
+  const lengths = new Set<number>()
+  for (const { operation, invokedAt } of operations) {
+    if (operation.type !== 'append' || operation.key !== wrong.operation.key) continue
+    if (invokedAt > endOf(wrong)) continue
+    lengths.add(value.indexOf(operation.value, 1))
+    lengths.add(value.lastIndexOf(operation.value))
+  }
+  return [...lengths]
+    .filter((length) => length > 0)
+    .sort((a, b) => a - b)
+    .slice(0, limits.beginnings)
+    .map((length) => value.slice(0, length))
 }
 
 /** Checks a key without the answers after the wrong one. `revived` is a failed write that counts as successful. */

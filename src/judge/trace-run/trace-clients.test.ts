@@ -13,7 +13,11 @@ function explain(without = 0) {
   t.send('a', 'c1', { type: 'read_ok', value: 7, in_reply_to: 2 })
   for (const follower of ['b', 'c']) t.append('a', follower, 1)
   const lines = t.lines.filter(({ id }) => id !== without).map((line) => JSON.stringify(line))
-  const reading = readTrace(lines.join('\n'))
+  return explainClients(lines.join('\n'))
+}
+
+function explainClients(text: string) {
+  const reading = readTrace(text)
   let next = reading.next()
   while (!next.done) next = reading.next()
   return explainHistory(next.value.clients)
@@ -28,4 +32,15 @@ it('names the refused write that a client reads, and what that assumes', () => {
 
 it('lets a jump of the ids excuse only the answers after it', () => {
   expect([explain(10).verdict, explain(18).verdict]).toEqual(['unknown', 'illegal'])
+})
+
+it.each([
+  [{}, 'unknown'],
+  [{ complete: true }, 'illegal'],
+])('with %j, a strange value before a write_ok without its request is %s', (start, verdict) => {
+  const t = replicated(start)
+  t.send('c1', 'a', { type: 'read', msg_id: 1, key: 0 })
+  t.send('a', 'c1', { type: 'read_ok', value: 7, in_reply_to: 1 })
+  t.send('a', 'c2', { type: 'write_ok', in_reply_to: 1 })
+  expect(explainClients(t.text()).verdict).toBe(verdict)
 })

@@ -96,8 +96,19 @@ export class TraceClients {
     return this.hubs?.some((hub) => others.some((other) => other !== hub)) ?? false
   }
 
+  /** If no line is missing, an answer without a request is the server's mistake, and excuses nothing. */
+  private missingRequest(): { readonly text: string; readonly from: number } | null {
+    const line = this.run.strayAnswerLine
+    if (line === undefined || this.knowledge?.vouches.includes('no-missing-lines')) return null
+    return {
+      text: `Line ${line} answers a request that no earlier line has. Record every request of every client.`,
+      // The request may have been sent at any time before its answer.
+      from: 0,
+    }
+  }
+
   private noteGap(): void {
-    const sign = this.knowledge?.lacksMessages
+    const sign = this.missingRequest() ?? this.knowledge?.lacksMessages
     const first = this.answers.find(({ line }) => line >= (sign?.from ?? 0))
     const last = this.answers.at(-1)
     if (sign && first && last) this.gaps.push({ text: sign.text, from: first.at, to: last.at })
