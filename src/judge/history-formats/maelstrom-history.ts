@@ -28,7 +28,7 @@ interface OpenRequest {
  * can't read makes the history `unread`.
  */
 export class MaelstromHistory {
-  /** The line of the first success whose request is not in the trace. */
+  /** The line of the first successful write or swap whose request is not in the trace. */
   strayAnswerLine: number | undefined
   private readonly isServer: (name: string) => boolean
   private readonly operations = new Set<Call>()
@@ -117,7 +117,7 @@ export class MaelstromHistory {
     const requestId = requestIdOf(client, body['in_reply_to'])
     const request = this.pending.get(requestId)
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
-    if (!this.firstCalls.has(requestId) && successes.has(body['type']))
+    if (!this.firstCalls.has(requestId) && writeSuccesses.has(body['type']))
       this.strayAnswerLine ??= line
     if (request === undefined) return this.takeRepeatedAnswer(requestId, body, answer)
     if (body['type'] === 'error') return this.takeError(requestId, request, body, answer)
@@ -201,7 +201,7 @@ const definiteCodes = {
 }
 const { keyDoesNotExist, preconditionFailed } = definiteCodes
 const definiteErrors: ReadonlySet<unknown> = new Set(Object.values(definiteCodes))
-const successes: ReadonlySet<unknown> = new Set(['read_ok', 'write_ok', 'cas_ok'])
+const writeSuccesses: ReadonlySet<unknown> = new Set(['write_ok', 'cas_ok'])
 
 function operationOf(body: Body): Operation | null {
   const key = textOf(body['key'])

@@ -38,9 +38,26 @@ it.each([
   [{}, 'unknown'],
   [{ complete: true }, 'illegal'],
 ])('with %j, a strange value before a write_ok without its request is %s', (start, verdict) => {
+  const t = readsStrangeValue(start)
+  t.send('a', 'c2', { type: 'write_ok', in_reply_to: 1 })
+  expect(explainClients(t.text()).verdict).toBe(verdict)
+})
+
+function readsStrangeValue(start = {}) {
   const t = replicated(start)
   t.send('c1', 'a', { type: 'read', msg_id: 1, key: 0 })
   t.send('a', 'c1', { type: 'read_ok', value: 7, in_reply_to: 1 })
-  t.send('a', 'c2', { type: 'write_ok', in_reply_to: 1 })
-  expect(explainClients(t.text()).verdict).toBe(verdict)
+  return t
+}
+
+it('a read_ok without its request excuses nothing', () => {
+  const t = readsStrangeValue()
+  t.send('a', 'c2', { type: 'read_ok', value: 7, in_reply_to: 1 })
+  expect(explainClients(t.text()).verdict).toBe('illegal')
+})
+
+it('a wrong answer assumes the order if events are written in two places', () => {
+  const applies = ['a', 'b'].map((node) => `{"ev":"apply","node":"${node}","index":1}\n`).join('')
+  const text = readsStrangeValue({ complete: true }).text() + applies.replaceAll('"', "'") + applies
+  expect(explainClients(text).assumes).toEqual(['lines-in-order'])
 })

@@ -125,6 +125,7 @@ export class TraceClients {
       this.failed.push(withKeySuffix(failed, suffix))
       for (const each of wholeAndInOrder)
         if (!this.knowledge?.vouches.includes(each)) this.assumes.add(each)
+      if (this.knowledge?.isOrderInDoubt) this.assumes.add('lines-in-order')
       this.runs.push(withKeySuffix(operations, suffix))
     } else if (operations.length > 0) this.skippedRuns++
     this.run = new MaelstromHistory((name) => this.isServer(name))

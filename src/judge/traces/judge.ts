@@ -318,6 +318,7 @@ export class TraceJudge {
     )
     const ofLines = unsettled(missing.doubts(run), run)
     run.lacksMessages = ofLines.find(({ undermines }) => undermines === 'no-missing-lines')
+    run.isOrderInDoubt = ofLines.some(({ undermines }) => undermines === 'lines-in-order')
     const all = [
       ...doubts.values(),
       ...unknown.doubts(run),

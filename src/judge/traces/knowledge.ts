@@ -190,6 +190,8 @@ export class Knowledge {
   readonly hasStates: RunSettings['states']
   /** When the run has ended: the first sign that it lacks messages. */
   lacksMessages: Doubt | undefined
+  /** The place of some event is not known, whatever the recorder has vouched for. */
+  isOrderInDoubt = false
   /** The recorder has run the servers itself, and has seen their real state. */
   readonly isSimulated: boolean
   base: number

@@ -358,7 +358,8 @@ describe('a line of other output', () => {
     ['[Output was truncated]', 9, 'cannot be judged'],
     ['... 310 lines omitted ...', 0, 'forbidden'],
     ['... 310 lines omitted ...', 13, 'forbidden'],
-    ['b: log truncated', 9, 'forbidden'],
+    ['... [truncated] ...', 9, 'cannot be judged'],
+    ['node.py line 88: log truncated', 9, 'forbidden'],
     ['network: dropped 3 messages', 9, 'forbidden'],
   ])('%j after line %i leaves a mismatch %s', (line, at, result) => {
     expect(withLine(mismatch(), at, line).result).toBe(result)

@@ -51,14 +51,16 @@ export class MissingLines {
   private readonly notices = new Map<Notice, number>()
 
   takeNotice(notice: Notice, line: number): void {
+    // The numbers show a cut or a wrong order, but not an event that never had a number.
+    if (this.hasSeq && notice !== 'logfmt-event') return
     if (!this.notices.has(notice)) this.notices.set(notice, line)
   }
 
   take(event: TraceEvent): void {
     if (event.ev === 'start')
       this.hasSeq = event.seq !== null && event.vouches.includes('no-missing-lines')
-    if (this.hasSeq) return
     this.events++
+    if (this.hasSeq) return
     if (event.ev !== 'send' && event.ev !== 'recv') return
     const { line, sent } = event
     if (event.ev === 'send') {
@@ -81,7 +83,7 @@ export class MissingLines {
 
   private doubtsFromNotices(): Doubt[] {
     // Text before the first start line belongs to no run.
-    if (this.hasSeq || this.events === 0) return []
+    if (this.events === 0) return []
     return [...this.notices].map(([notice, line]) => ({
       ...noticeDoubts[notice],
       text: `Line ${line}: ${noticeDoubts[notice].text}`,

@@ -17,6 +17,8 @@ interface WrittenEvent {
   readonly json: JsonObject
   readonly isDict: boolean
   readonly line: number
+  /** Computed at the first comparison. */
+  canonical?: string | null
 }
 
 /**
@@ -86,5 +88,7 @@ export class Echoes {
 
 function isEcho(a: WrittenEvent, b: WrittenEvent): boolean {
   if (a.isDict === b.isDict || a.json.ev !== b.json.ev) return false
-  return canonicalCommand(a.json) === canonicalCommand(b.json)
+  a.canonical ??= canonicalCommand(a.json)
+  b.canonical ??= canonicalCommand(b.json)
+  return a.canonical === b.canonical
 }
