@@ -185,7 +185,8 @@ function conclude(run: Run, clients: ExplainedHistory): readonly [keyof typeof r
       'no verdict',
       'Writes were acknowledged, but no AppendEntries was recognised. See --mapping.',
     ]
-  if (history.unread !== undefined) return ['no verdict', `In the trace, ${history.unread}`]
+  const unread = history.unread ?? history.unreadAnswer
+  if (unread !== undefined) return ['no verdict', `In the trace, ${unread}`]
   if (clients.verdict === 'unknown')
     return ['no verdict', 'The search for a linearizable order was not decided.']
   const missed = missedFaults(run).map((fault) => faultWords[fault])

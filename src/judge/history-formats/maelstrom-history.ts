@@ -1,18 +1,34 @@
 import type { Operation } from '../../core/kv/operation'
-import { meantField } from '../../core/lib/cannot-judge'
 import { emptyMap } from '../../core/lib/persistent-map'
-import { sortedJson } from '../../core/lib/sorted-json'
-import type { History, HistoryOperation, Observation } from '../linearizability/history'
+import type { History, HistoryOperation } from '../linearizability/history'
+import {
+  type Body,
+  isDefiniteError,
+  isLikeOperation,
+  observationOf,
+  operationOf,
+  sessionTextOf,
+  writeSuccesses,
+} from './lin-kv-messages'
 
-type Body = Readonly<Record<string, unknown>>
 type Message = { readonly src: string; readonly dest: string; readonly body: unknown }
 type Call = { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }
 type AnswerPlace = { readonly at: number; readonly place?: string }
 
+/** A request as it was sent once, to one server. */
+export interface RequestCopy {
+  readonly requestId: string
+  readonly client: string
+  readonly server: string
+  readonly operation: Operation
+}
+
 interface OpenRequest {
   readonly call: Call
   /** Those that were sent and have got no error. */
-  copies: number
+  readonly copies: RequestCopy[]
+  /** A copy has got a definite error. */
+  isRefused?: boolean
   /** A copy has got an error that leaves its outcome unknown. */
   mayHappen: boolean
   /** The copies that were sent after such an error, and have got no answer. */
@@ -24,8 +40,8 @@ interface OpenRequest {
  *
  * An answer counts from any server, and however late it comes. An operation with a definite error goes to
  * `failed`. One with another error, or without an answer, has an unknown outcome. Unlike
- * Maelstrom, this also keeps what errors 20 and 22 say about the key's value. A request or answer that it
- * can't read makes the history `unread`.
+ * Maelstrom, this also keeps what errors 20 and 22 say about the key's value. What it can't read
+ * goes to `unread` and `unreadAnswer`.
  */
 export class MaelstromHistory {
   /** The line of the first successful write or swap whose request is not in the trace. */
@@ -42,60 +58,112 @@ export class MaelstromHistory {
   private readonly firstCalls = new Map<string, Call | null>()
   /** What errors and repeated answers have told each request. A retry may get the same answer again, from a cache. */
   private readonly told = new Set<string>()
+  /** Each request's id with the servers that have sent an error for it. */
+  private readonly errorSenders = new Set<string>()
+  /** By client, the `sessionTextOf` its latest request. */
+  private readonly sessionTexts = new Map<string, string | null>()
+  /** The place of the first request that may be a retry, although it has a new id. */
+  private possibleRetry: string | undefined
+  /** The place of the first error that refuses a write while another copy of it is open. */
+  private firstPartialRefusal: string | undefined
   private unread: string | undefined
+  private unreadAnswer: string | undefined
 
   constructor(isServer: (name: string) => boolean) {
     this.isServer = isServer
   }
 
   /** Takes each sent message of a trace, in order. `at` is its position, and `line` its line in a file. */
-  add({ src, dest, body }: Message, at: number, line?: number): void {
-    if (typeof body !== 'object' || body === null) return
-    if (!this.isServer(dest)) this.complete(dest, body as Body, at, line)
-    else if (!this.isServer(src)) this.invoke(src, body as Body, at, line)
+  add({ src, dest, body }: Message, at: number, line?: number): RequestCopy | null {
+    if (typeof body !== 'object' || body === null) return null
+    if (!this.isServer(dest)) {
+      this.complete(src, dest, body as Body, at, line)
+      return null
+    }
+    const copy = this.isServer(src) ? null : this.readRequest(src, dest, body as Body, line)
+    if (copy !== null) this.invoke(copy, at, line)
+    return copy
+  }
+
+  /** The network has delivered this copy once more. */
+  duplicate(copy: RequestCopy, at: number, line: number): void {
+    if (this.firstCalls.get(copy.requestId) !== null) this.invoke({ ...copy }, at, line)
+  }
+
+  /** This copy was never delivered. If all others were refused, its request can't have taken effect. */
+  lose(copy: RequestCopy): void {
+    const request = this.pending.get(copy.requestId)
+    if (!request?.isRefused || !request.copies.includes(copy)) return
+    request.copies.splice(request.copies.indexOf(copy), 1)
+    if (request.copies.length > 0 || request.mayHappen) return
+    this.pending.delete(copy.requestId)
+    this.operations.delete(request.call)
   }
 
   history(): History {
-    const { operations, failed, unread } = this
+    const { operations, failed, unread, unreadAnswer, possibleRetry } = this
     return {
       initial: emptyMap(),
       operations: [...operations],
       failed: [...failed],
+      notes: this.notes(),
+      assumes: possibleRetry === undefined ? [] : ['no-hidden-retries'],
       ...(unread !== undefined && operations.size > 0 && { unread }),
+      ...(unreadAnswer !== undefined && { unreadAnswer }),
     }
   }
 
-  private cannotRead(line: number | undefined, problem: string): void {
-    this.unread ??= `${line === undefined ? 'a message' : `line ${line}`} has ${problem}.`
+  private notes(): string[] {
+    const notes: string[] = []
+    if (this.possibleRetry !== undefined)
+      notes.push(
+        `The request in ${this.possibleRetry} repeats the one before it, and counts as a new call. If it is a retry, record it with the same msg_id.`,
+      )
+    if (this.firstPartialRefusal !== undefined)
+      notes.push(
+        `The write that is refused in ${this.firstPartialRefusal} has another copy, and a refusal speaks for one copy only. If a server forwarded it, record that server as src.`,
+      )
+    return notes
   }
 
-  private invoke(client: string, body: Body, at: number, line?: number): void {
+  private readRequest(
+    client: string,
+    server: string,
+    body: Body,
+    line?: number,
+  ): RequestCopy | null {
     const operation = operationOf(body)
-    const id = body['msg_id']
-    if (operation === null || id === undefined) {
+    if (operation === null || body['msg_id'] === undefined) {
       // Requests of other protocols make no history at all.
       if (isLikeOperation(body))
-        this.cannotRead(
-          line,
-          "a client's request that is not lin-kv's read, write or cas, with all its fields and a msg_id",
-        )
-      return
+        this.unread ??= `${placeOf(line)} has a client's request that is not lin-kv's read, write or cas, with all its fields and a msg_id.`
+      return null
     }
-    // Some recorders show a forwarded request under the client's name again.
-    const requestId = requestIdOf(client, id)
+    const requestId = requestIdOf(client, body['msg_id'])
+    if (!this.firstCalls.has(requestId)) {
+      const text = sessionTextOf(body)
+      if (text !== null && text === this.sessionTexts.get(client))
+        this.possibleRetry ??= placeOf(line)
+      this.sessionTexts.set(client, text)
+    }
+    return { requestId, client, server, operation }
+  }
+
+  private invoke(copy: RequestCopy, at: number, line?: number): void {
+    const { requestId, client, operation } = copy
     const text = JSON.stringify(operation)
     const open = this.pending.get(requestId)
     // A client that has restarted may use an id again, once every copy has got an error.
-    const isNewUse = open !== undefined && open.copies <= 0 && this.requests.get(requestId) !== text
+    const isNewUse = open?.copies.length === 0 && this.requests.get(requestId) !== text
     const earlier = isNewUse ? undefined : this.requests.get(requestId)
     if (earlier !== undefined && earlier !== text)
-      this.cannotRead(line, 'a request with the msg_id of another request of its client')
-    if (open !== undefined && !isNewUse) this.addCopy(open)
+      this.unread ??= `${placeOf(line)} has a request with the msg_id of another request of its client.`
+    if (open !== undefined && !isNewUse) this.addCopy(open, copy)
     if (earlier !== undefined) return
     this.requests.set(requestId, text)
     const call = { client, operation, invokedAt: at, response: null, callLine: line }
     this.operations.add(call)
-    this.pending.set(requestId, { call, copies: 1, mayHappen: false, retries: [] })
+    this.pending.set(requestId, { call, copies: [copy], mayHappen: false, retries: [] })
     this.lastRequests.set(client, requestId)
     const first = this.firstCalls.get(requestId)
     if (first === undefined) this.firstCalls.set(requestId, call)
@@ -103,29 +171,29 @@ export class MaelstromHistory {
   }
 
   /** After a timeout, a server may repeat its first answer, or execute the request a second time. Both are allowed. */
-  private addCopy(request: OpenRequest): void {
-    request.copies++
+  private addCopy(request: OpenRequest, copy: RequestCopy): void {
+    request.copies.push(copy)
     if (!request.mayHappen) return
     const retry = { ...request.call }
     request.retries.push(retry)
     this.operations.add(retry)
   }
 
-  private complete(client: string, body: Body, at: number, line?: number): void {
+  private complete(server: string, client: string, body: Body, at: number, line?: number): void {
     if (body['in_reply_to'] === undefined && this.pending.has(this.lastRequests.get(client) ?? ''))
-      this.cannotRead(line, 'an answer without in_reply_to')
+      this.unreadAnswer ??= `${placeOf(line)} has an answer without in_reply_to.`
     const requestId = requestIdOf(client, body['in_reply_to'])
     const request = this.pending.get(requestId)
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
     if (!this.firstCalls.has(requestId) && writeSuccesses.has(body['type']))
       this.strayAnswerLine ??= line
     if (request === undefined) return this.takeRepeatedAnswer(requestId, body, answer)
-    if (body['type'] === 'error') return this.takeError(requestId, request, body, answer)
+    if (body['type'] === 'error') return this.takeError(requestId, request, server, body, answer)
     this.pending.delete(requestId)
     const seen = observationOf(request.call.operation, body)
     if (seen !== null) request.call.response = { ...answer, seen }
     else
-      this.cannotRead(line, "an answer that is neither lin-kv's answer to its request nor an error")
+      this.unreadAnswer ??= `${placeOf(line)} has an answer that is neither lin-kv's answer to its request nor an error.`
   }
 
   /** A further answer to a read must be true at some moment since the read was first sent. */
@@ -137,20 +205,33 @@ export class MaelstromHistory {
     this.answerOnce(requestId, { ...first }, { ...answer, seen })
   }
 
+  /** Closes the copy that a server's error is about. False if the server only repeats an error. */
+  private closeCopy(requestId: string, { copies }: OpenRequest, server: string): boolean {
+    const own = copies.findIndex((copy) => copy.server === server)
+    if (own < 0 && this.errorSenders.has(requestId + server)) return false
+    this.errorSenders.add(requestId + server)
+    // A server that got no copy from the client answers one that was forwarded.
+    copies.splice(Math.max(own, 0), 1)
+    return true
+  }
+
   /** An error speaks for one copy of a request. Another copy may still take effect, or be answered later. */
   private takeError(
     requestId: string,
     request: OpenRequest,
+    server: string,
     body: Body,
     answer: AnswerPlace,
   ): void {
-    request.copies--
-    const retry = request.retries.pop()
-    if (!definiteErrors.has(errorCodeOf(body))) {
+    const retry = this.closeCopy(requestId, request, server) ? request.retries.pop() : undefined
+    if (!isDefiniteError(body)) {
       request.mayHappen = true
       return
     }
-    const isLast = request.copies <= 0 && !request.mayHappen
+    request.isRefused = true
+    if (request.copies.length > 0 && request.call.operation.type !== 'get')
+      this.firstPartialRefusal ??= answer.place
+    const isLast = request.copies.length === 0 && !request.mayHappen
     if (isLast) {
       this.pending.delete(requestId)
       // The client may send the same request again, as a new call.
@@ -183,63 +264,6 @@ function requestIdOf(client: string, id: unknown): string {
   return JSON.stringify([client, typeof id === 'number' ? String(id) : id])
 }
 
-const isLikeOperation = (body: Body): boolean =>
-  ['read', 'write', 'cas', 'txn'].includes(String(body['type'])) ||
-  Object.keys(body).some((name) => name === 'key' || meantField(name, { key: [] }) !== null)
-
-/** The errors which promise that the operation never happens (Maelstrom's `doc/protocol.md`). */
-const definiteCodes = {
-  nodeNotFound: 1,
-  notSupported: 10,
-  temporarilyUnavailable: 11,
-  malformedRequest: 12,
-  abort: 14,
-  keyDoesNotExist: 20,
-  keyAlreadyExists: 21,
-  preconditionFailed: 22,
-  txnConflict: 30,
-}
-const { keyDoesNotExist, preconditionFailed } = definiteCodes
-const definiteErrors: ReadonlySet<unknown> = new Set(Object.values(definiteCodes))
-const writeSuccesses: ReadonlySet<unknown> = new Set(['write_ok', 'cas_ok'])
-
-function operationOf(body: Body): Operation | null {
-  const key = textOf(body['key'])
-  if (key === null) return null
-  if (body['type'] === 'read') return { type: 'get', key }
-  const value = textOf(body[body['type'] === 'cas' ? 'to' : 'value'])
-  if (body['type'] === 'write' && 'value' in body)
-    return value === null ? { type: 'delete', key } : { type: 'put', key, value }
-  if (body['type'] !== 'cas' || value === null || !('from' in body)) return null
-  if (body['create_if_not_exists'] === true) return null
-  return { type: 'cas', key, expected: textOf(body['from']), value }
-}
-
-function observationOf(operation: Operation, reply: Body): Observation | null {
-  const { type } = operation
-  const code = errorCodeOf(reply)
-  if (type === 'get') {
-    if (code === keyDoesNotExist) return { type: 'outcome', outcome: { type: 'ok', value: null } }
-    if (reply['type'] !== 'read_ok' || !('value' in reply)) return null
-    return { type: 'outcome', outcome: { type: 'ok', value: textOf(reply['value']) } }
-  }
-  if (operation.type === 'cas' && operation.expected !== null && code === keyDoesNotExist)
-    return { type: 'outcome', outcome: { type: 'mismatch', actual: null } }
-  if (type === 'cas' && code === preconditionFailed) return { type: 'kind', kind: 'mismatch' }
-  const isOk = reply['type'] === (type === 'cas' ? 'cas_ok' : 'write_ok')
-  return isOk ? { type: 'kind', kind: 'ok' } : null
-}
-
-function errorCodeOf(reply: Body): unknown {
-  const code = reply['type'] === 'error' ? reply['code'] : undefined
-  if (typeof code !== 'string') return code
-  if (/^\d+$/.test(code)) return Number(code)
-  // An enum may be written by its name, such as KEY_DOES_NOT_EXIST.
-  const letters = code.replaceAll(/[^a-z]/gi, '').toLowerCase()
-  return Object.entries(definiteCodes).find(([name]) => name.toLowerCase() === letters)?.[1]
-}
-
-/** JSON with sorted keys, so that equal values have equal texts. null stands for an absent key, as in Jepsen. */
-function textOf(value: unknown): string | null {
-  return value === null || value === undefined ? null : sortedJson(value)
+function placeOf(line: number | undefined): string {
+  return line === undefined ? 'a message' : `line ${line}`
 }

@@ -51,7 +51,8 @@ const schema = v.object({
   client: text,
   operation,
   invokedAt: time,
-  response: v.nullable(v.object({ at: time, seen })),
+  // `test` writes a `place`, which repeats `at`.
+  response: v.nullable(v.object({ at: time, seen, place: v.optional(v.unknown()) })),
 })
 
 /** Reads a history as `raft.history()` returns it. */

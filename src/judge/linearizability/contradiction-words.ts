@@ -35,8 +35,11 @@ function describeOthers(wrong: HistoryOperation, others: readonly HistoryOperati
 
 function describeOrigin(origin: ValueOrigin, wrong: HistoryOperation): string {
   const value = origin.value === null ? 'nil' : show(origin.value)
-  if (origin.type === 'neverWritten')
-    return `${value} was never written${writtenValue(wrong) === origin.value ? ' by another call' : ''}`
+  if (origin.type === 'neverWritten') {
+    const writer = writtenValue(wrong) === origin.value ? ' by another call' : ''
+    const scope = origin.lacksRefusals ? ' in this file, which leaves out refused calls' : ''
+    return `${value} was never written${writer}${scope}`
+  }
   if (origin.type === 'overwritten') {
     const { held, replaced, isDirect } = origin
     const when = `overwritten ${isDirect ? 'at' : 'no later than'} ${placeOf(replaced)}`

@@ -136,7 +136,9 @@ export function keysToBlame(history: History, { wrong }: KeyResults): KeyResults
 }
 
 function explainPass(history: History): Pick<ExplainedHistory, 'verdict' | 'sentence' | 'notes'> {
-  const { gaps = [], notes = [] } = history
+  const { gaps = [], notes = [], unreadAnswer } = history
+  if (unreadAnswer !== undefined)
+    return { verdict: 'unknown', sentence: `Not known: ${unreadAnswer}` }
   const reason = whyNothingToCheck(history)
   if (reason !== null) return { verdict: 'empty', sentence: `Nothing to check: ${reason}.` }
   const sentence = 'Linearizable: a single store could have given these answers.'

@@ -25,6 +25,8 @@ interface HistorySource {
   readonly notes?: readonly string[]
   /** A sentence about an operation that could not be read. With it, there is no verdict. */
   readonly unread?: string
+  /** The same about an answer. Its call counts as unanswered, so other answers can still be shown to be wrong. */
+  readonly unreadAnswer?: string
   /** What the file does not show, although a wrong answer is only wrong if it holds. */
   readonly assumes?: readonly Assumption[]
   /** Signs that lines are missing. No answer between these positions is called wrong. */

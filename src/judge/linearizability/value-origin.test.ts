@@ -176,3 +176,17 @@ it.each([
   expect(firstValue?.value).toBe(first)
   expect(assumes?.includes('first-value')).toBe(first !== undefined)
 })
+
+it('says that our own format leaves out refused writes', () => {
+  const seen = { type: 'outcome', outcome: { type: 'ok', value: '7' } }
+  const read = {
+    client: 'A',
+    operation: { type: 'get', key: 'x' },
+    invokedAt: 1,
+    response: { at: 2, seen, place: 'line 2' },
+  }
+  expect(explain(JSON.stringify([read]))).toMatchObject({
+    sentence: expect.stringContaining('never written in this file, which leaves out refused calls'),
+    notes: [],
+  })
+})

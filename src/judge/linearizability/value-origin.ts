@@ -7,18 +7,20 @@ import { kindOf, overwrites, type KeyState } from './kv-model'
 type Operations = readonly HistoryOperation[]
 
 /** Where the value in a wrong answer came from, as far as the history shows. */
-export type ValueOrigin = { readonly value: KeyState } & (
-  | { readonly type: 'neverWritten' }
-  /** Every write of the value was called after the answer. This is the first. */
-  | { readonly type: 'writtenLater'; readonly write: HistoryOperation }
-  /** The value was not written before the answer, but the same digits were, with or without quotes. */
-  | { readonly type: 'otherType'; readonly write: HistoryOperation }
-  /** All `count` writes of the value before the answer failed. */
-  | { readonly type: 'onlyFailed'; readonly write: HistoryOperation; readonly count: number }
-  /** The value has other sources too. But had this write succeeded, all answers up to the wrong one would be right. */
-  | { readonly type: 'maybeFailed'; readonly write: HistoryOperation }
-  | Overwritten
-)
+export type ValueOrigin = { readonly value: KeyState } &
+  /** Our own format leaves out the calls that were refused. */
+  (
+    | { readonly type: 'neverWritten'; readonly lacksRefusals: boolean }
+    /** Every write of the value was called after the answer. This is the first. */
+    | { readonly type: 'writtenLater'; readonly write: HistoryOperation }
+    /** The value was not written before the answer, but the same digits were, with or without quotes. */
+    | { readonly type: 'otherType'; readonly write: HistoryOperation }
+    /** All `count` writes of the value before the answer failed. */
+    | { readonly type: 'onlyFailed'; readonly write: HistoryOperation; readonly count: number }
+    /** The value has other sources too. But had this write succeeded, all answers up to the wrong one would be right. */
+    | { readonly type: 'maybeFailed'; readonly write: HistoryOperation }
+    | Overwritten
+  )
 
 /** The key had the value, then had another, and only then was the wrong operation called. */
 interface Overwritten {
@@ -75,7 +77,8 @@ export function findValueOrigin(history: History, wrong: HistoryOperation): Valu
   const write = culprit ?? failed.at(-1)
   if (write !== undefined) return { type: 'onlyFailed', value, write, count: failed.length }
   const [later] = writes
-  return later ? { type: 'writtenLater', value, write: later } : { type: 'neverWritten', value }
+  if (later !== undefined) return { type: 'writtenLater', value, write: later }
+  return { type: 'neverWritten', value, lacksRefusals: history.failed === undefined }
 }
 
 function findOverwrite(

@@ -1,7 +1,7 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 
 import { explainHistory } from '../linearizability/explain-history'
-import { replicated } from '../traces/testing/trace-builder'
+import { replicated, type TraceBuilder } from '../traces/testing/trace-builder'
 import { readTrace } from './read-trace'
 
 /** A refused write is read, in lines 10 to 17. The message of line `without` and its recv are left out. */
@@ -61,3 +61,55 @@ it('a wrong answer assumes the order if events are written in two places', () =>
   const text = readsStrangeValue({ complete: true }).text() + applies.replaceAll('"', "'") + applies
   expect(explainClients(text).assumes).toEqual(['lines-in-order'])
 })
+
+describe('a write that b refuses, and that is then read,', () => {
+  const write = { type: 'write', msg_id: 1, key: 0, value: 7 }
+  const refusal = { type: 'error', code: 11, in_reply_to: 1 }
+
+  function explainWith(between: (t: TraceBuilder, request: number) => void) {
+    const t = replicated({ complete: true })
+    between(t, t.send('c2', 'b', write))
+    t.send('b', 'c2', refusal)
+    t.send('c1', 'a', { type: 'read', msg_id: 1, key: 0 })
+    t.send('a', 'c1', { type: 'read_ok', value: 7, in_reply_to: 1 })
+    return explainClients(t.text())
+  }
+
+  it('may come from a copy at another server, however often b refuses', () => {
+    const { verdict, notes } = explainWith((t) => {
+      t.send('c2', 'a', write)
+      t.send('b', 'c2', refusal)
+    })
+    expect(verdict).toBe('linearizable')
+    expect(notes?.join()).toContain('has another copy')
+  })
+
+  it('may come from a second delivery', () => {
+    expect(explainWith((t, id) => t.add({ ev: 'recv', id })).verdict).toBe('linearizable')
+  })
+
+  it('can’t come from a copy that was lost', () => {
+    expect(explainWith((t) => t.undelivered(t.send('c2', 'a', write))).verdict).toBe('illegal')
+  })
+})
+
+it('an answer that can’t be read excuses no other answer', () => {
+  const t = readsStrangeValue()
+  t.send('c1', 'a', { type: 'read', msg_id: 2, key: 0 })
+  t.send('a', 'c1', { type: 'write_ok', in_reply_to: 2 })
+  expect(explainClients(t.text()).verdict).toBe('illegal')
+})
+
+it.each([
+  [[1, 1], ['no-hidden-retries']],
+  [[1, 2], []],
+  [[undefined, undefined], []],
+])(
+  'beside equal writes with the serial numbers %j, a wrong answer assumes %j',
+  (serials, assumes) => {
+    const t = readsStrangeValue({ complete: true })
+    for (const [id, seq] of serials.entries())
+      t.send('c2', 'a', { type: 'write', msg_id: id, key: 0, value: 1, seq })
+    expect(explainClients(t.text()).assumes).toEqual(assumes)
+  },
+)

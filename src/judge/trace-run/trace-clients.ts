@@ -1,9 +1,9 @@
 import { type Assumption, wholeAndInOrder } from '../../core/lib/assumptions'
-import { MaelstromHistory } from '../history-formats/maelstrom-history'
+import { MaelstromHistory, type RequestCopy } from '../history-formats/maelstrom-history'
 import type { History, HistoryOperation } from '../linearizability/history'
 import { count } from '../../core/explain/words'
 import type { Knowledge } from '../traces/knowledge'
-import type { SendEvent, TraceEvent } from '../traces/trace'
+import type { SendEvent, Sent, TraceEvent } from '../traces/trace'
 import type { Verdict } from '../traces/verdict'
 import { emptyMap } from '../../core/lib/persistent-map'
 
@@ -11,6 +11,12 @@ import { emptyMap } from '../../core/lib/persistent-map'
 export class TraceClients {
   private readonly runs: (readonly HistoryOperation[])[] = []
   private unread: string | undefined
+  private unreadAnswer: string | undefined
+  /** Those of the first run that has any. */
+  private notes: readonly string[] = []
+  /** The requests of this run, and those of them that have had no `recv`. */
+  private readonly requests = new Map<Sent, RequestCopy>()
+  private readonly undelivered = new Set<RequestCopy>()
   private readonly failed: (readonly HistoryOperation[])[] = []
   private readonly gaps: { text: string; from: number; to: number }[] = []
   /** The line and the position of each answer in this run. */
@@ -43,6 +49,7 @@ export class TraceClients {
     }
     this.knowledge = knowledge
     if (event.ev === 'gap') this.isIncomplete = true
+    if (event.ev === 'recv') this.deliver(event.sent, at, event.line)
     if (event.ev !== 'send') return
     const { src, dest, message } = event.sent
     this.hubs = (this.hubs ?? [src, dest]).filter((hub) => hub === src || hub === dest)
@@ -54,9 +61,9 @@ export class TraceClients {
   history({ isOrdered }: Verdict): History {
     this.endRun()
     const operations = isOrdered ? this.runs.flat() : []
-    const { unread, gaps, skippedRuns } = this
+    const { unread, unreadAnswer, gaps, skippedRuns } = this
     const skipped = `Not checked: the clients of ${count(skippedRuns, 'run')} with a gap, without a beginning, or as only one server saw it.`
-    const notes = skippedRuns > 0 ? [skipped] : []
+    const notes = skippedRuns > 0 ? [skipped, ...this.notes] : this.notes
     return {
       initial: emptyMap(),
       operations,
@@ -65,10 +72,12 @@ export class TraceClients {
       failed: isOrdered ? this.failed.flat() : [],
       gaps,
       ...(unread !== undefined && { unread }),
+      ...(unreadAnswer !== undefined && { unreadAnswer }),
     }
   }
 
-  private add({ sent: { src, dest }, body, line, t }: SendEvent, at: number): void {
+  private add({ sent, body, line, t }: SendEvent, at: number): void {
+    const { src, dest } = sent
     this.requestReceiver = null
     const isRequest = !this.isServer(src) && body.in_reply_to === undefined
     if (isRequest) this.requestReceiver = dest
@@ -80,7 +89,15 @@ export class TraceClients {
         this.unread ??= `at line ${line} the time goes back, as if the logs of several clients were joined. Sort the lines by time.`
     }
     if (!isRequest) this.answers.push({ line, at })
-    this.run.add({ src, dest, body }, at, line)
+    const copy = this.run.add({ src, dest, body }, at, line)
+    if (copy === null) return
+    this.requests.set(sent, copy)
+    this.undelivered.add(copy)
+  }
+
+  private deliver(sent: Sent, at: number, line: number): void {
+    const copy = this.requests.get(sent)
+    if (copy !== undefined && !this.undelivered.delete(copy)) this.run.duplicate(copy, at, line)
   }
 
   private isServer(name: string): boolean {
@@ -116,11 +133,26 @@ export class TraceClients {
 
   /** Each run begins with an empty store, so later runs get keys of their own. */
   private endRun(): void {
-    const { operations, failed = [], unread } = this.run.history()
+    // Some recorders write no `recv` for clients.
+    if (this.undelivered.size < this.requests.size)
+      for (const copy of this.undelivered) this.run.lose(copy)
+    this.requests.clear()
+    this.undelivered.clear()
+    const {
+      operations,
+      failed = [],
+      notes = [],
+      assumes = [],
+      unread,
+      unreadAnswer,
+    } = this.run.history()
     const suffix = this.runs.length === 0 ? '' : ` of run ${this.runs.length + 1}`
     const isWhole = !this.isIncomplete && this.knowledge?.late !== true && !this.isOneView()
     if (operations.length > 0 && isWhole) {
       this.unread ??= unread
+      this.unreadAnswer ??= unreadAnswer
+      if (this.notes.length === 0) this.notes = notes
+      for (const each of assumes) this.assumes.add(each)
       this.noteGap()
       this.failed.push(withKeySuffix(failed, suffix))
       for (const each of wholeAndInOrder)
