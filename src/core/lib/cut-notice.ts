@@ -21,6 +21,7 @@ export function isCutNotice(line: string): boolean {
 /** The same among a Raft's own output, which may well tell of a log that is truncated, or of messages that are dropped. */
 export function isCutNoticeInTrace(line: string): boolean {
   if (!isCutNotice(line)) return false
+  if (/\blines\b|\[(\.{3}|…)\]/i.test(line)) return true
   const [phrase = ''] = cutNotice.exec(line) ?? []
   return /\b(lines?|output|snip(ped)?|suppressed)\b|^\W*\[.*\]\W*$/i.test(phrase)
 }

@@ -57,20 +57,14 @@ export function isDefiniteError(reply: Body): boolean {
   return definiteErrors.has(errorCodeOf(reply))
 }
 
-const requestFields = new Set([
-  'type',
-  'msg_id',
-  'key',
-  'value',
-  'from',
-  'to',
-  'create_if_not_exists',
-])
+const serialName = /seq|serial|uuid|nonce|token|(^|req(uest)?|op|cmd|command|call)_?(id|no|num)/i
 
-/** A request without its msg_id, if it has a further field, which may be a session's serial number. */
-export function sessionTextOf(request: Body): string | null {
-  if (Object.keys(request).every((name) => requestFields.has(name))) return null
-  return sortedJson({ ...request, msg_id: null })
+/** Whether two requests have the same operation, and the same value in a field that may be a serial number. */
+export function mayBeRetry(request: Body, earlier: Body): boolean {
+  const hasSameSerial = Object.entries(request).some(
+    ([name, value]) => serialName.test(name) && textOf(value) === textOf(earlier[name]),
+  )
+  return hasSameSerial && textOf(operationOf(request)) === textOf(operationOf(earlier))
 }
 
 function errorCodeOf(reply: Body): unknown {

@@ -255,3 +255,30 @@ it.each([
   ])
   expect(checkLinearizability(history).type).toBe(verdict)
 })
+
+it.each([
+  [error(0), 'unknown'],
+  [{ type: 'timeout', in_reply_to: 1 }, 'unknown'],
+  [{ ...error(0), in_reply_to: 1 }, 'linearizable'],
+])('a write that takes effect again when it is retried after %j is %s', (answer, verdict) => {
+  const other = (id: number, request: object, reply: object): Message[] => [
+    ['c2', 'n1', { ...request, key: 0, msg_id: id }],
+    ['n1', 'c2', { ...reply, in_reply_to: id }],
+  ]
+  const history = historyOf([
+    ['c1', 'n1', { ...write, msg_id: 1 }],
+    ['n1', 'c1', answer],
+    ...other(1, cas(1), { type: 'cas_ok' }),
+    ['c1', 'n1', { ...write, msg_id: 1 }],
+    ...other(2, read, readOk(1)),
+  ])
+  expect(explainHistory(history).verdict).toBe(verdict)
+})
+
+it('a write that is forwarded and refused twice must not happen', () => {
+  const attempt: Message[] = [
+    ['c1', 'n2', { ...write, msg_id: 1 }],
+    ['n1', 'c1', { ...error(11), in_reply_to: 1 }],
+  ]
+  expect(historyOf([...attempt, ...attempt]).operations).toEqual([])
+})

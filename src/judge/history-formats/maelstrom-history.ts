@@ -5,9 +5,9 @@ import {
   type Body,
   isDefiniteError,
   isLikeOperation,
+  mayBeRetry,
   observationOf,
   operationOf,
-  sessionTextOf,
   writeSuccesses,
 } from './lin-kv-messages'
 
@@ -58,10 +58,10 @@ export class MaelstromHistory {
   private readonly firstCalls = new Map<string, Call | null>()
   /** What errors and repeated answers have told each request. A retry may get the same answer again, from a cache. */
   private readonly told = new Set<string>()
-  /** Each request's id with the servers that have sent an error for it. */
-  private readonly errorSenders = new Set<string>()
-  /** By client, the `sessionTextOf` its latest request. */
-  private readonly sessionTexts = new Map<string, string | null>()
+  /** By a request's id and the sender of an error: the server to which the client had sent that copy. */
+  private readonly errorRoutes = new Map<string, string>()
+  /** By client, the body of its latest request. */
+  private readonly lastBodies = new Map<string, Body>()
   /** The place of the first request that may be a retry, although it has a new id. */
   private possibleRetry: string | undefined
   /** The place of the first error that refuses a write while another copy of it is open. */
@@ -141,10 +141,8 @@ export class MaelstromHistory {
     }
     const requestId = requestIdOf(client, body['msg_id'])
     if (!this.firstCalls.has(requestId)) {
-      const text = sessionTextOf(body)
-      if (text !== null && text === this.sessionTexts.get(client))
-        this.possibleRetry ??= placeOf(line)
-      this.sessionTexts.set(client, text)
+      if (mayBeRetry(body, this.lastBodies.get(client) ?? {})) this.possibleRetry ??= placeOf(line)
+      this.lastBodies.set(client, body)
     }
     return { requestId, client, server, operation }
   }
@@ -180,8 +178,9 @@ export class MaelstromHistory {
   }
 
   private complete(server: string, client: string, body: Body, at: number, line?: number): void {
-    if (body['in_reply_to'] === undefined && this.pending.has(this.lastRequests.get(client) ?? ''))
-      this.unreadAnswer ??= `${placeOf(line)} has an answer without in_reply_to.`
+    const latest = this.pending.get(this.lastRequests.get(client) ?? '')
+    if (body['in_reply_to'] === undefined && latest !== undefined)
+      this.takeUnreadAnswer(latest, line, 'without in_reply_to')
     const requestId = requestIdOf(client, body['in_reply_to'])
     const request = this.pending.get(requestId)
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
@@ -189,11 +188,21 @@ export class MaelstromHistory {
       this.strayAnswerLine ??= line
     if (request === undefined) return this.takeRepeatedAnswer(requestId, body, answer)
     if (body['type'] === 'error') return this.takeError(requestId, request, server, body, answer)
-    this.pending.delete(requestId)
     const seen = observationOf(request.call.operation, body)
-    if (seen !== null) request.call.response = { ...answer, seen }
-    else
-      this.unreadAnswer ??= `${placeOf(line)} has an answer that is neither lin-kv's answer to its request nor an error.`
+    if (seen === null)
+      return this.takeUnreadAnswer(
+        request,
+        line,
+        "that is neither lin-kv's answer to its request nor an error",
+      )
+    this.pending.delete(requestId)
+    request.call.response = { ...answer, seen }
+  }
+
+  /** It may mean anything, so it leaves the outcome unknown, as a timeout does. */
+  private takeUnreadAnswer(request: OpenRequest, line: number | undefined, problem: string): void {
+    request.mayHappen = true
+    this.unreadAnswer ??= `${placeOf(line)} has an answer ${problem}.`
   }
 
   /** A further answer to a read must be true at some moment since the read was first sent. */
@@ -207,11 +216,14 @@ export class MaelstromHistory {
 
   /** Closes the copy that a server's error is about. False if the server only repeats an error. */
   private closeCopy(requestId: string, { copies }: OpenRequest, server: string): boolean {
-    const own = copies.findIndex((copy) => copy.server === server)
-    if (own < 0 && this.errorSenders.has(requestId + server)) return false
-    this.errorSenders.add(requestId + server)
     // A server that got no copy from the client answers one that was forwarded.
-    copies.splice(Math.max(own, 0), 1)
+    const forwarder = this.errorRoutes.get(requestId + server) ?? copies[0]?.server
+    const copy =
+      copies.find((each) => each.server === server) ??
+      copies.find((each) => each.server === forwarder)
+    if (copy === undefined) return false
+    this.errorRoutes.set(requestId + server, copy.server)
+    copies.splice(copies.indexOf(copy), 1)
     return true
   }
 

@@ -359,6 +359,7 @@ describe('a line of other output', () => {
     ['... 310 lines omitted ...', 0, 'forbidden'],
     ['... 310 lines omitted ...', 13, 'forbidden'],
     ['... [truncated] ...', 9, 'cannot be judged'],
+    ['[log truncated: 310 lines omitted]', 9, 'cannot be judged'],
     ['node.py line 88: log truncated', 9, 'forbidden'],
     ['network: dropped 3 messages', 9, 'forbidden'],
   ])('%j after line %i leaves a mismatch %s', (line, at, result) => {
