@@ -282,3 +282,38 @@ it('a write that is forwarded and refused twice must not happen', () => {
   ]
   expect(historyOf([...attempt, ...attempt]).operations).toEqual([])
 })
+
+it.each([
+  [1, null, 'unknown'],
+  [1, 1, 'illegal'],
+  [2, null, 'illegal'],
+  [2, 1, 'linearizable'],
+])(
+  'after %i refused copies of a write and its success, a read of %s is %s',
+  (copies, value, verdict) => {
+    const attempt: Message[] = [
+      ['c1', 'n1', { ...write, msg_id: 1 }],
+      ['n1', 'c1', { ...error(11), in_reply_to: 1 }],
+    ]
+    const history = historyOf([
+      ...Array.from({ length: copies }, () => attempt).flat(),
+      ['n1', 'c1', { type: 'write_ok', in_reply_to: 1 }],
+      ['c2', 'n1', { ...read, key: 0, msg_id: 1 }],
+      ['n1', 'c2', { ...readOk(value), in_reply_to: 1 }],
+    ])
+    expect(explainHistory(history).verdict).toBe(verdict)
+  },
+)
+
+it('names a request that counts as a retry, and an answer that is not checked', () => {
+  const { notes } = historyOf([
+    ['c1', 'n1', { ...write, msg_id: 1 }],
+    ['n1', 'c1', { type: 'write_ok', in_reply_to: 1 }],
+    ['c1', 'n1', { ...write, msg_id: 1 }],
+    ['n1', 'c1', { ...readOk(9), in_reply_to: 7 }],
+  ])
+  expect(notes).toEqual([
+    expect.stringMatching(/line 3.*a retry/),
+    expect.stringMatching(/line 4.*not checked/),
+  ])
+})

@@ -35,6 +35,18 @@ interface OpenRequest {
   readonly retries: Call[]
 }
 
+/** What was read in a way that the user may not expect. */
+const noteTexts = {
+  possibleRetry:
+    'a request repeats the one before it, and counts as a new call. If it is a retry, record it with the same msg_id.',
+  lateCopy:
+    'a request comes again after its success, and counts as a retry. If it is a new call, give it a new msg_id.',
+  partialRefusal:
+    'a write is refused that has another copy, and a refusal speaks for one copy only. If a server forwarded it, record that server as src.',
+  strayAnswer: 'an answer fits no request of its client, so it is not checked.',
+}
+type NoteKind = keyof typeof noteTexts
+
 /**
  * Collects the history of Maelstrom's lin-kv clients from a trace's messages. Keys and values become their JSON.
  *
@@ -62,10 +74,10 @@ export class MaelstromHistory {
   private readonly errorRoutes = new Map<string, string>()
   /** By client, the body of its latest request. */
   private readonly lastBodies = new Map<string, Body>()
-  /** The place of the first request that may be a retry, although it has a new id. */
-  private possibleRetry: string | undefined
-  /** The place of the first error that refuses a write while another copy of it is open. */
-  private firstPartialRefusal: string | undefined
+  /** The ids of the requests that have had several copies. */
+  private readonly repeated = new Set<string>()
+  /** The first of each kind. */
+  private readonly notes = new Map<NoteKind, string>()
   private unread: string | undefined
   private unreadAnswer: string | undefined
 
@@ -101,29 +113,21 @@ export class MaelstromHistory {
   }
 
   history(): History {
-    const { operations, failed, unread, unreadAnswer, possibleRetry } = this
+    const { operations, failed, unread, unreadAnswer, notes } = this
     return {
       initial: emptyMap(),
       operations: [...operations],
       failed: [...failed],
-      notes: this.notes(),
-      assumes: possibleRetry === undefined ? [] : ['no-hidden-retries'],
+      notes: [...notes.values()],
+      assumes: notes.has('possibleRetry') ? ['no-hidden-retries'] : [],
       ...(unread !== undefined && operations.size > 0 && { unread }),
       ...(unreadAnswer !== undefined && { unreadAnswer }),
     }
   }
 
-  private notes(): string[] {
-    const notes: string[] = []
-    if (this.possibleRetry !== undefined)
-      notes.push(
-        `The request in ${this.possibleRetry} repeats the one before it, and counts as a new call. If it is a retry, record it with the same msg_id.`,
-      )
-    if (this.firstPartialRefusal !== undefined)
-      notes.push(
-        `The write that is refused in ${this.firstPartialRefusal} has another copy, and a refusal speaks for one copy only. If a server forwarded it, record that server as src.`,
-      )
-    return notes
+  private note(kind: NoteKind, place: string | undefined): void {
+    if (!this.notes.has(kind))
+      this.notes.set(kind, `In ${place ?? 'a message'}, ${noteTexts[kind]}`)
   }
 
   private readRequest(
@@ -141,7 +145,8 @@ export class MaelstromHistory {
     }
     const requestId = requestIdOf(client, body['msg_id'])
     if (!this.firstCalls.has(requestId)) {
-      if (mayBeRetry(body, this.lastBodies.get(client) ?? {})) this.possibleRetry ??= placeOf(line)
+      if (mayBeRetry(body, this.lastBodies.get(client) ?? {}))
+        this.note('possibleRetry', placeOf(line))
       this.lastBodies.set(client, body)
     }
     return { requestId, client, server, operation }
@@ -157,6 +162,8 @@ export class MaelstromHistory {
     if (earlier !== undefined && earlier !== text)
       this.unread ??= `${placeOf(line)} has a request with the msg_id of another request of its client.`
     if (open !== undefined && !isNewUse) this.addCopy(open, copy)
+    if (this.firstCalls.has(requestId)) this.repeated.add(requestId)
+    if (open === undefined && earlier === text) this.note('lateCopy', placeOf(line))
     if (earlier !== undefined) return
     this.requests.set(requestId, text)
     const call = { client, operation, invokedAt: at, response: null, callLine: line }
@@ -184,8 +191,11 @@ export class MaelstromHistory {
     const requestId = requestIdOf(client, body['in_reply_to'])
     const request = this.pending.get(requestId)
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
-    if (!this.firstCalls.has(requestId) && writeSuccesses.has(body['type']))
-      this.strayAnswerLine ??= line
+    if (!this.firstCalls.has(requestId)) {
+      const isWrite = writeSuccesses.has(body['type'])
+      if (isWrite) this.strayAnswerLine ??= line
+      if (isWrite || body['type'] === 'read_ok') this.note('strayAnswer', answer.place)
+    }
     if (request === undefined) return this.takeRepeatedAnswer(requestId, body, answer)
     if (body['type'] === 'error') return this.takeError(requestId, request, server, body, answer)
     const seen = observationOf(request.call.operation, body)
@@ -205,11 +215,21 @@ export class MaelstromHistory {
     this.unreadAnswer ??= `${placeOf(line)} has an answer ${problem}.`
   }
 
-  /** A further answer to a read must be true at some moment since the read was first sent. */
+  /** A further answer to a read, or the success of a refused write, must be true at some moment since the first copy. */
   private takeRepeatedAnswer(requestId: string, body: Body, answer: AnswerPlace): void {
     const first = this.firstCalls.get(requestId)
-    if (first?.operation.type !== 'get') return
+    if (first == null) return
     const seen = observationOf(first.operation, body)
+    if (first.operation.type !== 'get') {
+      const wasRefused = !this.requests.has(requestId)
+      if (!wasRefused || !writeSuccesses.has(body['type'])) return
+      if (!this.repeated.has(requestId)) {
+        this.unreadAnswer ??= `${answer.place ?? 'a message'} has a success for a request that was sent once and refused. Only one of these answers can be true.`
+        return
+      }
+      // A refusal that came twice was taken for that of another copy.
+      this.requests.set(requestId, JSON.stringify(first.operation))
+    }
     if (seen === null || JSON.stringify(seen) === JSON.stringify(first.response?.seen)) return
     this.answerOnce(requestId, { ...first }, { ...answer, seen })
   }
@@ -242,7 +262,7 @@ export class MaelstromHistory {
     }
     request.isRefused = true
     if (request.copies.length > 0 && request.call.operation.type !== 'get')
-      this.firstPartialRefusal ??= answer.place
+      this.note('partialRefusal', answer.place)
     const isLast = request.copies.length === 0 && !request.mayHappen
     if (isLast) {
       this.pending.delete(requestId)

@@ -113,3 +113,8 @@ it.each([
     expect(explainClients(t.text()).assumes).toEqual(assumes)
   },
 )
+
+it('checks a client that has a boot line', () => {
+  const lines = readsStrangeValue().text().split('\n').toSpliced(1, 0, '{"ev":"boot","node":"c1"}')
+  expect(explainClients(lines.join('\n')).verdict).toBe('illegal')
+})

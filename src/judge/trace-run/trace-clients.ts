@@ -28,6 +28,8 @@ export class TraceClients {
   private isIncomplete = false
   /** The receiver of the request that is being added. No message may have shown yet that it is a server. */
   private requestReceiver: string | null = null
+  /** Empty unless the start line names all servers. */
+  private fixedMembers: readonly string[] = []
   private readonly clients = new Set<string>()
   /** The names that send or get every message of the run. */
   private hubs: readonly string[] | null = null
@@ -44,6 +46,7 @@ export class TraceClients {
   take(event: TraceEvent, knowledge: Knowledge, at: number): void {
     if (event.ev === 'start') {
       this.endRun()
+      this.fixedMembers = event.membersChange ? [] : event.nodes
       // Initial entries beyond a placeholder may have written values that the trace doesn't show.
       this.isIncomplete = (event.base ?? 0) > 1
     }
@@ -53,8 +56,9 @@ export class TraceClients {
     if (event.ev !== 'send') return
     const { src, dest, message } = event.sent
     this.hubs = (this.hubs ?? [src, dest]).filter((hub) => hub === src || hub === dest)
-    if (message.kind === 'other' && 'key' in event.body) this.forwarders.add(src)
-    if (message.kind === 'client') this.add(event, at)
+    const hasClient = message.kind === 'other' && (this.isOutsider(src) || this.isOutsider(dest))
+    if (message.kind === 'client' || hasClient) this.add(event, at)
+    else if (message.kind === 'other' && 'key' in event.body) this.forwarders.add(src)
   }
 
   /** Call it once, after the judge has ended. */
@@ -100,9 +104,17 @@ export class TraceClients {
     if (copy !== undefined && !this.undelivered.delete(copy)) this.run.duplicate(copy, at, line)
   }
 
+  /** A client may have a boot line too, which makes the judge take it for a server. */
+  private isOutsider(name: string): boolean {
+    const { fixedMembers, knowledge } = this
+    if (fixedMembers.length === 0 || fixedMembers.includes(name)) return false
+    return knowledge?.servers.get(name)?.highestSent == null
+  }
+
   private isServer(name: string): boolean {
     const { knowledge } = this
     if (name === this.requestReceiver) return true
+    if (this.isOutsider(name)) return false
     return knowledge !== null && (knowledge.members.has(name) || knowledge.servers.has(name))
   }
 
