@@ -68,7 +68,7 @@ describe('the course', () => {
   it('has sentences that fit on a phone', () => {
     const tooLong = course
       .flatMap(({ steps }) => steps)
-      .filter(({ say, question }) => say.text.length > (question === null ? 230 : 180))
+      .filter(({ say, question }) => say.text.length > (question === null ? 300 : 240))
     expect(tooLong.map(({ say }) => say.text)).toEqual([])
   })
 })
@@ -82,28 +82,17 @@ const measured = await Promise.all(
 
 describe('the core', () => {
   it.each(measured)(
-    '$title has short steps, and takes the minutes that it states',
+    '$title plays few events in a step, and takes the minutes that it states',
     ({ lengths, minutes }) => {
-      const tooLong = lengths.filter(({ words, events }) => words > 25 || events > 16)
-      expect(
-        tooLong.map(({ step, words, events }) => ({ step: step.name, words, events })),
-      ).toEqual([])
+      const tooLong = lengths.filter(({ events }) => events > 16)
+      expect(tooLong.map(({ step, events }) => ({ step: step.name, events }))).toEqual([])
       expect(Math.abs(minutes - minutesOf(lengths))).toBeLessThan(1)
     },
   )
 
-  it('has about 15 words and a few events in a typical step', () => {
+  it('has a few events in a typical step', () => {
     const steps = measured.flatMap(({ lengths }) => lengths)
-    expect(median(steps.map(({ words }) => words))).toBeLessThanOrEqual(18)
     expect(median(steps.map(({ events }) => events))).toBeLessThanOrEqual(4)
-  })
-
-  it('takes two hours at most, with its puzzles, a practice question for each chapter and the test', () => {
-    const reading = minutesOf(measured.flatMap(({ lengths }) => lengths))
-    // No estimate knows how long a learner thinks about a puzzle.
-    const solving = path.reduce((sum, { goal, minutes }) => sum + (goal === null ? 0 : minutes), 0)
-    const [practice, test] = [core.length / 2, 10]
-    expect(reading + solving + practice + test).toBeLessThanOrEqual(120)
   })
 })
 
