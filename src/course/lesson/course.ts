@@ -14,6 +14,8 @@ export interface Chapter {
   readonly about: string
   /** Core chapters build on each other. The others are optional, and build only on the core. */
   readonly isCore: boolean
+  /** Whether this is a good place for a break. The core takes three sittings of about an hour, and the test ends the last. */
+  readonly endsSitting: boolean
   /** The path that Next follows. */
   readonly files: readonly LessonFile[]
   /** Further puzzles, beside the path. */
@@ -34,13 +36,14 @@ const texts = new Map(
   ).map(([path, text]) => [path.replaceAll(/^.*\/\d*-?|\.raft$/gu, ''), text]),
 )
 
-const optional = { isCore: false, extras: [], practice: null, summary: [] }
+const optional = { isCore: false, endsSitting: false, extras: [], practice: null, summary: [] }
 
 export const chapters: readonly Chapter[] = [
   {
     title: 'The problem',
     about: 'How can a service go on when a computer fails?',
     isCore: true,
+    endsSitting: false,
     files: filesOf('one-server copies one-order majority'),
     extras: [],
     practice: 'majority',
@@ -54,6 +57,7 @@ export const chapters: readonly Chapter[] = [
     title: 'Elections',
     about: 'How do servers choose a leader without any help?',
     isCore: true,
+    endsSitting: false,
     files: filesOf(
       'first-leader elect-s2 terms two-leaders split-vote many-votes vote-back timing',
     ),
@@ -71,6 +75,7 @@ export const chapters: readonly Chapter[] = [
     title: 'Copying the log',
     about: 'How does a write get from the leader to every server?',
     isCore: true,
+    endsSitting: true,
     files: filesOf(
       'commit stored-everywhere consistency-check no-check next-index reordered always-delete',
     ),
@@ -87,6 +92,7 @@ export const chapters: readonly Chapter[] = [
     title: 'A change of leader',
     about: 'After a crash the logs differ. Who may take over?',
     isCore: true,
+    endsSitting: false,
     files: filesOf('failover any-log conflict-repair figure-7 better-log'),
     extras: filesOf('lost-write shorter-log jump-back'),
     practice: 'election',
@@ -99,6 +105,7 @@ export const chapters: readonly Chapter[] = [
     title: 'Entries of earlier terms',
     about: 'The hardest case in the paper.',
     isCore: true,
+    endsSitting: false,
     files: filesOf('figure-8 count-old-copies no-noop'),
     extras: filesOf('one-by-one majority-undone'),
     practice: 'commit',
@@ -112,6 +119,7 @@ export const chapters: readonly Chapter[] = [
     title: 'What Raft guarantees',
     about: 'What can never happen, and what does that depend on?',
     isCore: true,
+    endsSitting: true,
     files: filesOf('five-properties safety-argument possible-logs forget-vote lost-vote'),
     extras: filesOf('forget-term three-histories same-term'),
     practice: 'logs',
@@ -126,6 +134,7 @@ export const chapters: readonly Chapter[] = [
     title: 'A complete service',
     about: 'Clients that read and retry, servers that join and leave, and logs that grow.',
     isCore: true,
+    endsSitting: false,
     files: filesOf(
       'minority-leader no-refusal sessions no-serials readindex one-at-a-time remove-server snapshot',
     ),
@@ -216,9 +225,13 @@ export function progressName(name: string): string {
   return practice.kind === 'service' ? 'practice-mixed' : `practice-${practice.kind}`
 }
 
+/** The course's own files, by their text. Generated questions have no end, so they aren't kept. */
+const parsed = new Map<string, ReturnType<typeof parseLesson>>()
+
 /** The lesson in one of these files. A test reads them all, so a mistake in them is a bug. */
 export function readLesson({ name, text }: LessonFile): Lesson {
-  const lesson = parseLesson(text)
+  const lesson = parsed.get(text) ?? parseLesson(text)
+  if (texts.get(name) === text) parsed.set(text, lesson)
   if ('steps' in lesson) return lesson
   throw new Error(
     `${name}: ${lesson.map(({ line, sentence }) => `${line}: ${sentence}`).join(' ')}`,
