@@ -47,7 +47,7 @@ process.exit(counts.failed === 0 ? 0 : 1)
 async function tour({ name, needs, find, launch }) {
   const path = find()
   if (path === null) {
-    console.log(`${name} is missing. It needs ${needs}. See docs/guide/browsers.md.`)
+    console.log(`${name} is missing. It needs ${needs}. See docs/internals/testing.md.`)
     counts[process.env['CI'] ? 'failed' : 'skipped'] += stepCount
     return
   }

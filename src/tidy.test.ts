@@ -235,7 +235,7 @@ describe('every file keeps the rules', () => {
     }
   })
 
-  it('links between documents lead to files, and the README lists every page', () => {
+  it('links between documents lead to files, and the index lists every page', () => {
     const paths = filesIn('.')
     const linksOf = (path: string) =>
       [...readFileSync(join(root, path), 'utf8').matchAll(/\]\(([\w./-]+)(?:#[\w-]*)?\)/g)].map(
@@ -245,7 +245,7 @@ describe('every file keeps the rules', () => {
     expect(documents.flatMap(linksOf).filter((target) => !existsSync(join(root, target)))).toEqual(
       [],
     )
-    const listed = linksOf('README.md')
+    const listed = ['docs/README.md', ...linksOf('docs/README.md')]
     expect(documents.filter((path) => path.startsWith('docs/') && !listed.includes(path))).toEqual(
       [],
     )

@@ -1,5 +1,5 @@
 # Fuzzes seeds that no run has tried, and checks that switching off any rule is noticed. A failing run is kept as an
-# artifact; docs/internals/fuzzing.md says how to open it.
+# artifact; docs/internals/testing.md says how to open it.
 name: Fuzz
 
 on:

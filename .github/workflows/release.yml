@@ -1,6 +1,6 @@
 # Publishes the npm package when a version is tagged: `npm version minor && git push --follow-tags`. In npm's settings of
 # the package, this workflow must be its trusted publisher. The site is published from main, see site.yml.
-# docs/internals/releasing.md describes the first release.
+# CONTRIBUTING.md describes the first release.
 name: Release
 
 on:

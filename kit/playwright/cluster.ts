@@ -88,7 +88,7 @@ export interface Cluster
    */
   load(options?: LoadOptions): Promise<Load>
   /**
-   * Runs [chaos](../guide/chaos.md) on an empty cluster with this one's size, options and rules, then returns to this one.
+   * Runs [chaos](../guide/sandbox.md#chaos) on an empty cluster with this one's size, options and rules, then returns to this one.
    * The options are `seed` and `faults`. Throws unless the verdict is `pass`.
    */
   chaos(options?: ChaosOptions): Promise<ChaosResult>

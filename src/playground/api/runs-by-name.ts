@@ -51,7 +51,7 @@ export interface RunsByName {
    */
   scenario(text: string): Promise<void>
   /**
-   * Runs [chaos](../guide/chaos.md) in a branch of its own; the options are `seed` and `faults`. Resolves with a `verdict`
+   * Runs [chaos](../guide/sandbox.md#chaos) in a branch of its own; the options are `seed` and `faults`. Resolves with a `verdict`
    * (`pass`, `fail` or `unknown`), its `reason` and a `link`. Time is paused afterwards.
    */
   chaos(options?: ChaosOptions): Promise<ChaosResult>

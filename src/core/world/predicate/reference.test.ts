@@ -1,12 +1,11 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 
 import { expect, it } from 'vitest'
 
-import { withSection } from '../../lib/testing/generated-section'
 import { parsePredicate } from './predicate-parse'
 import { clusterFields, serverFields, type StateField } from './state-fields'
 
-const path = 'docs/reference/conditions.md'
+const path = 'docs/reference/scenarios.md'
 const document = readFileSync(path, 'utf8')
 
 const fields: readonly (readonly [string, StateField])[] = [
@@ -22,14 +21,9 @@ const fields: readonly (readonly [string, StateField])[] = [
   ...Object.entries(clusterFields),
 ]
 
-it('the reference lists every field; `UPDATE=1` writes it', () => {
-  const items = fields.map(
-    ([name, { about, aliases }]) =>
-      `- \`${name}\`: ${about}${aliases ? `; also \`${aliases.join('`, `')}\`` : ''}`,
-  )
-  const expected = withSection(document, 'fields', items.join('\n'))
-  if (process.env['UPDATE'] === '1') writeFileSync(path, expected)
-  expect(readFileSync(path, 'utf8')).toBe(expected)
+it('the reference lists every field', () => {
+  const isListed = (name: string) => new RegExp(`\`${name}[=\`]`).test(document)
+  expect(fields.filter(([name]) => !isListed(name))).toEqual([])
 })
 
 const examples = (/```condition\n([^`]*)\n```/.exec(document)?.[1] ?? '').split('\n')

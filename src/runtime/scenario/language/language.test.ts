@@ -26,7 +26,9 @@ function parsed(text: string) {
 
 describe('the document of the language', () => {
   it('is what the help of the page says; `UPDATE=1` writes it anew', () => {
-    const document = languageDocument()
+    const written = readFileSync(path, 'utf8')
+    // The last section is not generated.
+    const document = languageDocument() + written.slice(written.indexOf('\n## Conditions\n'))
     if (process.env['UPDATE'] === '1') writeFileSync(path, document)
     expect(readFileSync(path, 'utf8')).toBe(document)
   })
