@@ -135,3 +135,12 @@ hide copies`)
     expect(parseLesson(`cluster S1\n${lines}`)).toMatchObject([{ sentence }])
   }) // prettier-ignore
 })
+
+it('a step keeps its code as it is written, and code needs a step', () => {
+  const code = ["  if (role === 'leader') { // #1", '-   save()', '+   log = [a, b];']
+  const lines = code.map((line) => `code "${line}"`).join('\n')
+  expect(parseLesson(`cluster S1\nsay "One."\n${lines}\nsay "Two."`)).toMatchObject({
+    steps: [{ code, lines: [] }, { code: [] }],
+  })
+  expect(parseLesson('cluster S1\ncode "save()"\nsay "One."')).toMatchObject([{ line: 2 }])
+})

@@ -74,6 +74,8 @@ export interface LessonStep {
   readonly linkLabels?: LinkRules | undefined
   /** What happened unseen on the way to this picture. The `skip` line is among the lines of the step before. */
   readonly skip: string | null
+  /** Lines of a program, shown below the text. As in a diff, `-` begins a removed line and `+` an added one. */
+  readonly code: readonly string[]
   readonly look: Target | null
   readonly question: Question | null
   /** The lines that lead to the next picture. */
@@ -193,6 +195,7 @@ function stepsOf(scenario: Scenario): readonly LessonStep[] {
         parts,
         linkLabels,
         skip,
+        code: [],
         look: null,
         question: null,
         lines: [],
@@ -268,6 +271,8 @@ function withLine(step: LessonStep, line: ScenarioLine): LessonStep {
     case 'hide':
     case 'label':
       return step
+    case 'code':
+      return { ...step, code: [...step.code, statement.text] }
     case 'look':
       return { ...step, look: statement.at }
     case 'ask':

@@ -90,6 +90,8 @@ export function misplaced(known: Known, keyword: string): string | null {
     return 'Expected `ask` with the question before its answers.'
   if (keyword === 'step' && known.step === null)
     return 'Expected `step` behind the `say` line of the step that it names.'
+  if (keyword === 'code' && known.step === null)
+    return 'Expected `code` behind the `say` line of the step that shows it.'
   if (keyword === 'skip' && known.step === null)
     return 'Expected `skip` behind a `say` line: nothing is played before the first one.'
   if (keyword === 'run' && !known.hasSeed) return 'Expected `seed 1` in the initial state.'

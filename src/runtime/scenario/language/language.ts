@@ -263,6 +263,10 @@ const lessons: LanguageSection = {
     { line: 'show copies fields', does: 'draws these parts, from this step on' },
     { line: 'hide terms roles', does: 'leaves these parts out' },
     {
+      line: 'code "- save()"',
+      does: 'a line of code below the text; - marks it as removed, + as added',
+    },
+    {
       line: 'label servers loss=25 dup=10 delay=40-120',
       does: 'marks links: in percent, and in ms',
     },

@@ -38,7 +38,7 @@ import { part, split, splitOnce, type Word } from './words'
 
 /** `title "Split vote"` */
 export function parseText(
-  type: 'title' | 'about' | 'source' | 'ask' | 'pick' | 'hint',
+  type: 'title' | 'about' | 'source' | 'ask' | 'pick' | 'hint' | 'code',
   reading: Reading,
 ): Statement | undefined {
   const text = takeAs(reading, readText)

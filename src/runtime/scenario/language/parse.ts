@@ -224,7 +224,7 @@ export const statementParsers: ReadonlyMap<string, StatementParser> = new Map<
   ['mark', parseMark],
   ['fork', parseFork],
   ['expect', parseExpect],
-  ...table(['title', 'about', 'source', 'ask', 'pick', 'hint'], parseText),
+  ...table(['title', 'about', 'source', 'ask', 'pick', 'hint', 'code'], parseText),
   ...table(['level', 'minutes', 'pace', 'par', 'moves'], parseCount),
   ...table(['goal', 'lost'], parseGoal),
   ['say', parseSay],

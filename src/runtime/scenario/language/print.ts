@@ -137,6 +137,7 @@ function printLesson(statement: LessonStatement): readonly string[] {
     case 'title':
     case 'about':
     case 'hint':
+    case 'code':
     case 'source':
     case 'say':
     case 'ask':

@@ -103,6 +103,8 @@ export type LessonStatement =
   | { readonly type: 'lost'; readonly text: string; readonly condition: string }
   /** Help for a puzzle. The learner gets one hint after the other. */
   | { readonly type: 'hint'; readonly text: string }
+  /** One line of a program, shown below the step's text. */
+  | { readonly type: 'code'; readonly text: string }
   /** The moves of the solution in the file, and the most that the learner may need. */
   | { readonly type: 'par' | 'moves'; readonly count: number }
   /** Sentences for the learner. Each `{S1.term}` in the text stands for the value at that moment. */

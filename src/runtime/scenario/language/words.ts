@@ -52,6 +52,7 @@ export function linesOf(text: string): readonly string[] {
 export const textKeywords = [
   'about',
   'ask',
+  'code',
   'goal',
   'hint',
   'lost',

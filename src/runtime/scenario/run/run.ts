@@ -212,6 +212,7 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
   switch (statement.type) {
     case 'ready':
     case 'say':
+    case 'code':
     case 'look':
     case 'label':
     case 'step':

@@ -135,6 +135,7 @@ function isSpoken({ statement }: ScenarioLine): boolean {
     case 'par':
     case 'moves':
     case 'say':
+    case 'code':
     case 'look':
     case 'label':
     case 'step':

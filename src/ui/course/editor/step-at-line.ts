@@ -8,6 +8,7 @@ const describing: ReadonlySet<Statement['type'] | undefined> = new Set([
   'show',
   'hide',
   'label',
+  'code',
   'look',
   'ask',
   'pick',

@@ -5,6 +5,7 @@ import type { Answer, Lesson } from '../../../course/lesson/lesson'
 import { select } from '../../../playground/store/selection-store'
 import { QuestionForm } from '../lesson/QuestionForm'
 import { rehearse, type RehearsedStep } from '../lesson/rehearsal'
+import { StepCode } from '../lesson/StepCode'
 import { StepText } from '../lesson/use-lesson-slide'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -47,6 +48,7 @@ export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamS
             <StepText text={text} isBusy={still === null} onEnter={next}>
               {text}
             </StepText>
+            <StepCode step={lesson.steps[0]} />
             <Problem text={problem} />
           </>
         }

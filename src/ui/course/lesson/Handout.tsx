@@ -4,6 +4,7 @@ import { StoresContext, type Stores } from '../../parts/stores'
 import { SlidePicture } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
 import { showAside } from '../../picture/slide/still'
+import { StepCode } from './StepCode'
 import styles from './Handout.module.css'
 import { Interlude } from './Interlude'
 import { AnswerText, Reasons } from './QuestionReasons'
@@ -89,6 +90,7 @@ export function StepWords({
         <Interlude lesson={lesson} index={index} />
         {text}
       </p>
+      <StepCode step={lesson.steps[index]} />
       {index === goalStep && lesson.goal !== null && <b>Your goal: {lesson.goal.text}</b>}
       {question !== null && (
         <b>

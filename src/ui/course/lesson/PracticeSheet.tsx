@@ -11,6 +11,7 @@ import type { World } from '../../../core/world/world'
 import { AnswerText, Reasons } from './QuestionReasons'
 import { EntryCell } from '../../picture/logs/EntryCell'
 import { showAside } from '../../picture/slide/still'
+import { StepCode } from './StepCode'
 import styles from './PracticeSheet.module.css'
 
 const questionsPerSheet = 6
@@ -77,6 +78,7 @@ function Questions({ title, questions }: SheetProps) {
           <p>
             <b>{i + 1}.</b> {step.say.text} <b>{text}</b> {isBuilt && 'Mark all that apply.'}
           </p>
+          <StepCode step={step} />
           {world !== null && <ServerTable world={world} parts={step.parts} />}
           <ol data-built={isBuilt}>
             {answers.map((answer, place) => (

@@ -17,6 +17,7 @@ import { Interlude } from './Interlude'
 import styles from './Lesson.module.css'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
 import { Question } from './Question'
+import { StepCode } from './StepCode'
 import type { LessonPlayer } from './lesson-player'
 import { usePlayerState } from './use-player'
 
@@ -59,6 +60,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
           text
         )}
       </StepText>
+      {text !== '' && <StepCode step={lesson.steps[index]} />}
       {puzzle !== null && <GoalStatus puzzle={puzzle} />}
       <Problem text={problem} />
     </>
