@@ -41,7 +41,7 @@ test('a slider that is moved before the servers have started stays where it is',
   await raft.visit('./?speed=0#/learn/timing/sliders')
   await exam.randomExtra.press('Home')
   await startCluster()
-  await learn.expectStep('Drag the sliders')
+  await learn.expectStep('The chart shows how long')
   await expect(exam.randomExtra).toHaveAttribute('aria-valuetext', '0 ms')
   await expect(exam.randomExtra).toBeFocused()
 })

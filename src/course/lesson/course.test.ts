@@ -66,9 +66,13 @@ describe('the course', () => {
   })
 
   it('has sentences that fit on a phone', () => {
-    const tooLong = course
-      .flatMap(({ steps }) => steps)
-      .filter(({ say, question }) => say.text.length > (question === null ? 300 : 240))
+    const tooLong = course.flatMap(({ goal, steps }) =>
+      steps.filter(({ say, question }, i) => {
+        // A puzzle's last sentence also gets the room of the board.
+        const isMoral = goal !== null && i === steps.length - 1
+        return say.text.length > (isMoral ? 400 : question === null ? 300 : 240)
+      }),
+    )
     expect(tooLong.map(({ say }) => say.text)).toEqual([])
   })
 })

@@ -6,9 +6,9 @@ import { courseText } from './course-text'
 import { findStep, stepLabel, type Lesson } from './lesson'
 import { findUncountedStep, numberedPositions, stepNumber } from './step-numbers'
 
-/** `state.steps` in the frames of 0.2.0. */
+/** `state.steps` in the frames of the release that first counted the lesson's steps. */
 // prettier-ignore
-const stepsIn020: Readonly<Record<string, number>> = {
+const publishedSteps: Readonly<Record<string, number>> = {
   'bad-mesh': 3, cap: 5, 'check-quorum': 6, 'cloudflare-2020': 5, commit: 6, 'conflict-repair': 6,
   'consistency-check': 6, copies: 3, depose: 3, 'deposed-leader': 3, 'elect-s2': 3, failover: 7, 'figure-7': 8,
   'figure-8': 8, 'first-leader': 5, 'five-properties': 6, 'flow-control': 7, 'late-heartbeat': 6,
@@ -17,7 +17,7 @@ const stepsIn020: Readonly<Record<string, number>> = {
   'one-at-a-time': 4, 'one-order': 4, 'one-server': 5, 'possible-logs': 4, 'pre-vote': 7, readindex: 6,
   'safe-to-run': 3, 'same-term': 4, sessions: 6, 'shorter-log': 3, snapshot: 6, 'split-vote': 6,
   'stale-leader': 3, 'stale-reads-2014': 5, 'stored-everywhere': 3, terms: 5, 'three-histories': 4, timing: 4,
-  'torn-write': 7, transfer: 6, 'two-crashed': 3, 'two-leaders': 3, 'unsaved-vote-2019': 5,
+  'torn-write': 7, transfer: 6, 'two-crashed': 3, 'two-leaders': 3, 'unsaved-vote-2019': 5, 'remove-server': 7,
 }
 
 const lessonOf = (text: string) => readLesson({ name: 'the lesson', text })
@@ -49,7 +49,7 @@ describe.each([...lessonFiles, ...Array.from(omissions, ([name, text]) => ({ nam
   (file) => {
     const lesson = readLesson(file)
     const positions = numberedPositions(lesson, 'course')
-    const steps = stepsIn020[file.name] ?? lesson.steps.length
+    const steps = publishedSteps[file.name] ?? lesson.steps.length
 
     it('goTo(state.step + 1) counts through the published numbers, from the start and from any step', () => {
       expect(positions).toHaveLength(steps)
@@ -75,7 +75,7 @@ it.each([
   { name: 'first-leader', numbers: '1 2 2 2 2 3 4 5' },
   { name: 'figure-7', numbers: '1 2 3 4 6 6 8' },
   { name: 'figure-8', numbers: '1 1 1 1 2 3 3 4 4 4 5 7 7 7 7 6 8' },
-  { name: 'remove-server', numbers: '1 2 3 4 5 6 7' },
+  { name: 'remove-server', numbers: '1 2 3 4 5 6 6 6 7' },
 ])('next() through $name reports $numbers', ({ name, numbers }) => {
   const lesson = courseLesson(name)
   expect(numbersByNext(lesson, numberedPositions(lesson, 'course')).join(' ')).toBe(numbers)

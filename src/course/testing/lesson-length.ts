@@ -1,6 +1,13 @@
 import type { Cluster } from '../../runtime/cluster/cluster'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
-import { linesTo, movesPicture, type Lesson, type LessonStep } from '../lesson/lesson'
+import {
+  answerWords,
+  linesTo,
+  movesPicture,
+  type Lesson,
+  type LessonStep,
+  type Question,
+} from '../lesson/lesson'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { startScenario } from '../../runtime/scenario/run/run'
 
@@ -13,10 +20,18 @@ export interface StepLength {
   readonly seconds: number
 }
 
-/**
- * Plays a lesson and estimates how long each step takes: 130 words a minute for its sentence and its skip text,
- * half a second for each played event, and 30 seconds for a question with its reasons.
- */
+/** The seconds that a beginner needs. They are assumptions: no learner has been timed. */
+const secondsFor = {
+  word: 60 / 130,
+  /** Finding in the picture what the sentence speaks of. */
+  picture: 4,
+  event: 0.5,
+  /** Thinking, after the question is read. A built answer needs a decision for each of its parts. */
+  choice: 15,
+  builtAnswer: 30,
+}
+
+/** Plays a lesson and estimates how long each step takes to read, to watch and to answer. */
 export async function measureLesson(lesson: Lesson): Promise<readonly StepLength[]> {
   const cluster = openSimulatedCluster(scenarioHeader)
   let events = 0
@@ -35,12 +50,21 @@ export async function measureLesson(lesson: Lesson): Promise<readonly StepLength
       }
     }
     const words = countWords(run.say(step.say))
-    const reading = ((words + countWords(step.skip ?? '')) * 60) / 130
-    const seconds = reading + events / 2 + (step.question === null ? 0 : 30)
+    const reading = (words + countWords(step.skip ?? '')) * secondsFor.word
+    const watching = secondsFor.picture + events * secondsFor.event
+    const seconds =
+      reading + watching + (step.question === null ? 0 : secondsToAnswer(step.question))
     lengths.push({ step, words, events, seconds })
   }
   run.end()
   return lengths
+}
+
+/** The learner reads every answer, and each different reason once. */
+function secondsToAnswer({ text, answers, isBuilt }: Question): number {
+  const reasons = new Set(answers.map(({ why }) => why))
+  const words = countWords([text, ...answers.map(answerWords), ...reasons].join(' '))
+  return words * secondsFor.word + (isBuilt ? secondsFor.builtAnswer : secondsFor.choice)
 }
 
 export function minutesOf(steps: readonly StepLength[]): number {
