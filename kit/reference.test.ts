@@ -12,7 +12,6 @@ const heading = '## Reference\n'
 const kitParts = [
   ['Options: `test.use({ raft: { … } })`', 'kit/playwright/index.ts', 'interface ClusterOptions {'],
   ['Fixtures', 'kit/playwright/index.ts', 'interface ClusterFixtures {'],
-  ['`cluster`: commands', 'src/playground/api/requests-by-name.ts', 'interface Commands<Answer> {'],
   ['`cluster`: faults', 'kit/playwright/faults.ts', 'interface Faults {'],
   ['`cluster`: servers', 'kit/playwright/servers.ts', 'interface ServerFinder {'],
   ['`cluster`: the whole', 'kit/playwright/cluster.ts', '    ServerFinder {'],
@@ -21,7 +20,6 @@ const kitParts = [
     'kit/playwright/cluster.ts',
     'interface Messages {',
   ],
-  ['`cluster`: all other requests', 'src/playground/api/requests-by-name.ts', 'interface Actions<'],
   ['Load options', 'kit/playwright/load.ts', 'interface LoadOptions {'],
   ['A load', 'kit/playwright/load.ts', 'class Load {'],
   ['A fault', 'kit/playwright/faults.ts', 'interface Fault '],
@@ -56,18 +54,9 @@ function section(title: string, items: readonly string[]): string {
 }
 
 function sectionsOf(parts: readonly (readonly [string, string, string])[]): readonly string[] {
-  const known = new Set<string>()
   return parts.map(([title, file, begin]) => {
-    // The kit's cluster has functions of its own in place of some of the page's.
-    if (!title.startsWith('`cluster`')) known.clear()
-    const members = membersOf(readFileSync(file, 'utf8'), begin).filter(
-      ({ name }) => !known.has(name),
-    )
-    for (const { name } of members) known.add(name)
-    return section(
-      title,
-      members.map(({ text }) => text),
-    )
+    const members = membersOf(readFileSync(file, 'utf8'), begin)
+    return section(title, members)
   })
 }
 
@@ -96,13 +85,8 @@ function httpSections(): readonly string[] {
   ]
 }
 
-interface Member {
-  readonly name: string
-  /** `name(parameters)` and its comment. */
-  readonly text: string
-}
-
-function membersOf(text: string, begin: string): readonly Member[] {
+/** Each member as `name(parameters)` and its comment. */
+function membersOf(text: string, begin: string): readonly string[] {
   expect(text).toContain(begin)
   const start = text.indexOf('{\n', text.indexOf(begin)) + 1
   const body = text.slice(start, text.indexOf('\n}', start))
@@ -113,7 +97,7 @@ function membersOf(text: string, begin: string): readonly Member[] {
       const words = comment.replaceAll(/\s*\n\s*\*?\s*/g, ' ').trim()
       const parameters = sign === '(' ? parametersAfter(body, index + match.length) : ''
       expect.soft(words, `${name} needs a doc comment`).not.toBe('')
-      return { name, text: `\`${name}${parameters}\`: ${words}` }
+      return `\`${name}${parameters}\`: ${words}`
     },
   )
 }

@@ -251,6 +251,28 @@ describe('every file keeps the rules', () => {
     )
   })
 
+  it('links between documents lead to headings', () => {
+    const textOf = (path: string) => readFileSync(join(root, path), 'utf8')
+    const anchorsOf = (path: string) =>
+      [...textOf(path).matchAll(/^#+ (.*)/gm)].map(([, title = '']) =>
+        title
+          .toLowerCase()
+          .replaceAll(/[^\w -]/g, '')
+          .replaceAll(' ', '-'),
+      )
+    const broken = filesIn('.')
+      .filter((path) => path.endsWith('.md'))
+      .flatMap((path) =>
+        [...textOf(path).matchAll(/\]\(([\w./-]+\.md)?#([\w-]+)\)/g)]
+          .filter(
+            ([, target = basename(path), anchor = '']) =>
+              !anchorsOf(join(dirname(path), target)).includes(anchor),
+          )
+          .map(([link]) => `${path}: ${link}`),
+      )
+    expect(broken).toEqual([])
+  })
+
   it.each(platform)('$name is known to no other file', ({ pattern, files: knowers }) => {
     expect(knowing(files, pattern, 'src/')).toEqual(knowers)
   })

@@ -14,7 +14,11 @@ it('the reference has the help of every command; `UPDATE=1` writes it', async ()
   for (const name of names) {
     const { exitCode, stdout } = await cli(name, '--help')
     expect(exitCode).toBe(0)
-    expected = withSection(expected, name, `\`\`\`\n${stdout}\n\`\`\``)
+    // The page names the options that all commands share once, at its top.
+    const shared = /\n {2}(--json|-h, --help) .*/g
+    expect(stdout.match(shared)).toHaveLength(2)
+    const help = stdout.replaceAll(shared, '').replace(/\n+Options:$/, '')
+    expected = withSection(expected, name, `\`\`\`\n${help}\n\`\`\``)
   }
   if (process.env['UPDATE'] === '1') writeFileSync(path, expected)
   expect(readFileSync(path, 'utf8')).toBe(expected)
