@@ -1,6 +1,7 @@
 import { seedOf } from '../../core/lib/seed-of'
 import { electionExercise, logsExercise, voteExercise } from './election-exercises'
 import { createRandom, type Exercise, type ExerciseGenerator } from './exercise'
+import { historyExercise } from './history-exercise'
 import { mixes, practiceTitle, type Practice, type SingleKind } from './practice'
 import { appendExercise, commitExercise, majorityExercise } from './replication-exercises'
 import { membersExercise, readExercise, retryExercise, snapshotExercise } from './service-exercises'
@@ -27,6 +28,7 @@ const kinds = {
   read: { source: '§8, thesis §6.4', generate: readExercise, hide: ring },
   members: { source: 'thesis §4.1, thesis §4.2', generate: membersExercise, hide: 'ring values timers verdict' },
   snapshot: { source: '§7', generate: snapshotExercise, hide: logs },
+  history: { source: '§8, thesis §6.3', generate: historyExercise, hide: `logs ${logs}` },
 } satisfies Record<SingleKind, Kind>
 
 /**

@@ -16,6 +16,7 @@ const kinds = {
   read: { title: 'May this server answer?' },
   members: { title: 'Which majority decides?' },
   snapshot: { title: 'Who needs the snapshot?' },
+  history: { title: 'Is this history linearizable?' },
 }
 
 export type SingleKind = keyof typeof kinds

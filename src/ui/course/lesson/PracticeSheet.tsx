@@ -1,14 +1,16 @@
+import type { ReactNode } from 'react'
+
 import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/index'
 import { readLesson } from '../../../course/lesson/course'
 import { courseText } from '../../../course/lesson/course-text'
 import type { Lesson, LessonStep, Question } from '../../../course/lesson/lesson'
 import { practiceName, practiceOf, practiceTitle } from '../../../course/practice/practice'
-import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
 import { formatRoute, lessonPage } from '../../../route'
 import { logOf } from '../../../core/world/queries'
 import { diskOf } from '../../../core/world/disk-of'
 import type { World } from '../../../core/world/world'
 import { AnswerText, Reasons } from './QuestionReasons'
+import { rehearse } from './rehearsal'
 import { EntryCell } from '../../picture/logs/EntryCell'
 import { showAside } from '../../picture/slide/still'
 import { StepCode } from './StepCode'
@@ -28,6 +30,8 @@ interface SheetQuestion extends Question {
   readonly step: LessonStep
   /** Null if the question is about a rule, not about these servers. */
   readonly world: World | null
+  /** What the clients saw, if the question is about that. It is drawn in place of the servers. */
+  readonly history: ReactNode
 }
 
 /** Prints a practice question and those of the next seeds. */
@@ -59,8 +63,13 @@ export async function printSheet(title: string, lessons: readonly Asking[]): Pro
 async function sheetQuestion({ name, lesson }: Asking): Promise<SheetQuestion> {
   const [step] = lesson.steps
   if (step?.question == null) throw new Error(`${name} asks nothing.`)
-  const [world = null] = lesson.goal === null ? await lessonMoments(lesson.scenario, 1) : []
-  return { ...step.question, name, step, world }
+  const question = { ...step.question, name, step, world: null, history: null }
+  if (lesson.goal !== null) return question
+  const { cluster, clusterStore } = (await rehearse(lesson)(0)).stores
+  const { world } = clusterStore.getState()
+  if (world === null || !step.parts.has('history')) return { ...question, world }
+  const { historyOnPaper } = await import('../../picture/history/SlideHistory')
+  return { ...question, history: await historyOnPaper(cluster, world) }
 }
 
 interface SheetProps {
@@ -73,13 +82,14 @@ function Questions({ title, questions }: SheetProps) {
     <section aria-label="Questions">
       <h1>{title}</h1>
       <p className={styles.name}>Name:</p>
-      {questions.map(({ name, step, text, isBuilt, answers, world }, i) => (
+      {questions.map(({ name, step, text, isBuilt, answers, world, history }, i) => (
         <article key={name} className={styles.question}>
           <p>
             <b>{i + 1}.</b> {step.say.text} <b>{text}</b> {isBuilt && 'Mark all that apply.'}
           </p>
           <StepCode step={step} />
           {world !== null && <ServerTable world={world} parts={step.parts} />}
+          {history}
           <ol data-built={isBuilt}>
             {answers.map((answer, place) => (
               <li key={place}>

@@ -331,6 +331,13 @@ describe('a teacher', () => {
     expect(hasGoal).toEqual([false, true, false, false, false])
   })
 
+  it('prints histories in place of the servers, without their verdicts', async () => {
+    const app = await openLesson('practice-history-1')
+    const sheet = await printedBy(() => app.press('Print'))
+    expect(all('article [data-operation]', sheet)).toHaveLength(6 * 5)
+    expect(all('article :is(table, circle, [data-contradicting=true])', sheet)).toEqual([])
+  })
+
   it('prints six practice questions, from the one that is shown', async () => {
     const app = await openLesson('practice-append-4')
     const sheet = await printedBy(() => app.press('Print'))

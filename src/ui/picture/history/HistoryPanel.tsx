@@ -1,4 +1,4 @@
-import { createElement, useEffect, useMemo, type MouseEvent, type ReactNode } from 'react'
+import { useEffect, useMemo, type MouseEvent } from 'react'
 
 import {
   headlineOf,
@@ -7,8 +7,8 @@ import {
 } from '../../../judge/linearizability/explain-history'
 import { shorten } from '../../../judge/linearizability/linearizability-words'
 import { Icon } from '../../parts/Icon'
-import type { Shape } from '../../parts/svg-file'
 import { useSize } from '../../parts/use-size'
+import { elementOf } from './element-of'
 import styles from './History.module.css'
 import type { Band } from './history-bands'
 import type { HistoryFilter } from './history-chart'
@@ -192,9 +192,4 @@ function KeyFilter({ history: { operations, contradiction }, filter, onChange }:
       ))}
     </select>
   )
-}
-
-export function elementOf(node: Shape | string, key: number): ReactNode {
-  if (typeof node === 'string') return node
-  return createElement(node.tag, { ...node.attributes, key }, ...node.children.map(elementOf))
 }

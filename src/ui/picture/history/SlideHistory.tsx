@@ -1,20 +1,41 @@
+import type { ReactNode } from 'react'
+
+import type { World } from '../../../core/world/world'
+import type { Debugger } from '../../../playground/debug/debugger'
+import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useSize } from '../../parts/use-size'
 import styles from './History.module.css'
-import { elementOf } from './HistoryPanel'
+import { elementOf } from './element-of'
 import { chartOf, firstColumn } from './history-chart'
 import { drawHistory } from './history-drawing'
-import { useHistory } from './use-history'
+import { historyAt, useHistory } from './use-history'
+import { WholeHistory } from './WholeHistory'
 
 const columns = 12
 /** In a lower box, leaders and faults would make the letters too small. */
 const minHeightForBands = 260
+/** Alone, a history is drawn within these widths, and then scaled to its box. */
+const wholeWidth = { min: 350, paper: 440, max: 520 }
 
 /** The history up to the moment that a lesson shows. It has no controls, and fills its box. */
 export function SlideHistory({ isLive }: { readonly isLive: boolean }) {
   const { clusterStore } = useStores()
   const [box, size] = useSize<HTMLDivElement>()
-  const shown = useHistory('upToMoment', isLive ? null : clusterStore.getState().world)
+  const { parts, isAsking } = usePicture()
+  const isAlone = !parts.has('ring') && !parts.has('logs')
+  const shown = useHistory(
+    isAlone ? 'asDrawn' : 'upToMoment',
+    isLive ? null : clusterStore.getState().world,
+  )
+  if (shown !== null && size !== null && isAlone) {
+    const width = Math.min(wholeWidth.max, Math.max(wholeWidth.min, size.width / 1.5))
+    return (
+      <div ref={box} className={styles.slide} data-history data-ready>
+        <WholeHistory history={shown.history} isAsking={isAsking} width={width} />
+      </div>
+    )
+  }
   const chart =
     shown &&
     chartOf(shown.history, (size?.height ?? 0) < minHeightForBands ? [] : shown.bands, 'all')
@@ -38,4 +59,10 @@ export function SlideHistory({ isLive }: { readonly isLive: boolean }) {
       </svg>
     </div>
   )
+}
+
+/** The history that led to a world, for a printed question about it. */
+export async function historyOnPaper(cluster: Debugger, world: World): Promise<ReactNode> {
+  const history = await historyAt(cluster, world)
+  return history && <WholeHistory history={history} isAsking width={wholeWidth.paper} />
 }

@@ -219,9 +219,9 @@ function paintOf({ source, isContradicting, isOrigin }: Bar) {
   return isOrigin === true ? { ...paint, text: 'var(--warn)', stroke: 'var(--warn)' } : paint
 }
 
-function labelOf(
+export function labelOf(
   { operation, response, failure }: HistoryOperation,
-  { isRegister, isFile }: Scale,
+  { isRegister, isFile }: Pick<Scale, 'isRegister' | 'isFile'>,
   isTight = false,
 ): string {
   const short = withTexts(operation, shorten)
@@ -230,7 +230,7 @@ function labelOf(
   const inFull = isTight && short.type === 'get' ? short.key : named
   const asked = isRegister ? registerLabel(short, absent, isFile) : inFull
   if (failure !== undefined) return isTight ? asked : `${asked}, failed`
-  if (response === null) return `${asked}, no answer`
+  if (response === null) return isTight && isRegister ? asked : `${asked}, no answer`
   const { seen } = response
   const isPlain = seen.type === 'kind' || overwrites(operation) || operation.type === 'cas'
   if (isPlain && kindOf(seen) === 'ok') return asked

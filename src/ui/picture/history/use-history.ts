@@ -2,7 +2,8 @@ import { useEffect, useState } from 'react'
 
 import { historyOf, historyUntil } from '../../../judge/linearizability/client-history'
 import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
-import { flatHistory } from '../../../judge/linearizability/history'
+import { flatHistory, type HistoryOperation } from '../../../judge/linearizability/history'
+import { kindOf } from '../../../judge/linearizability/kv-model'
 import { explainInWorker } from '../../../runtime/cluster/live/checker-thread'
 import { afterMs } from '../../../runtime/cluster/task-queue'
 import type { Debugger } from '../../../playground/debug/debugger'
@@ -27,7 +28,8 @@ interface BranchHistory {
   readonly range: string | null
 }
 
-type Extent = 'branch' | 'upToMoment'
+/** `asDrawn` also ends at the moment, and is judged without the old values that puts return, which no bar shows. */
+type Extent = 'branch' | 'upToMoment' | 'asDrawn'
 
 const restMs = 200
 
@@ -60,6 +62,11 @@ export function useHistory(extent: Extent, until: World | null = null): BranchHi
   return result?.branch === shown ? result : null
 }
 
+/** The judged history that led to a world; null if the cluster doesn't have its branch. */
+export async function historyAt(cluster: Debugger, world: World): Promise<ExplainedHistory | null> {
+  return (await createReader(cluster, 'asDrawn', world)())?.history ?? null
+}
+
 /** Each call reads only new events, and searches again only if they concern a client. */
 function createReader(
   cluster: Debugger,
@@ -78,11 +85,11 @@ function createReader(
       recent = await readRecentHistory(cluster, branch, focus, recent)
       const [from, until] = [startOf(recent), extent === 'branch' ? recent.cursor : focus]
       const clients = historyUntil(recent.history, until)
-      if (cache === null || cache.key !== clients.last)
-        cache = {
-          key: clients.last,
-          history: await explainInWorker({ operations: flatHistory(historyOf(clients)) }),
-        }
+      if (cache === null || cache.key !== clients.last) {
+        const all = flatHistory(historyOf(clients))
+        const operations = extent === 'asDrawn' ? all.map(withoutOldValue) : all
+        cache = { key: clients.last, history: await explainInWorker({ operations }) }
+      }
       const isWhole = from === firstEventOf(branch.header) && until >= branch.length
       return {
         branch: shown,
@@ -105,4 +112,10 @@ function createReader(
       return { branch: shown, history, bands: [], range: null }
     }
   }
+}
+
+function withoutOldValue(call: HistoryOperation): HistoryOperation {
+  const { operation, response } = call
+  if (operation.type !== 'put' || response === null) return call
+  return { ...call, response: { ...response, seen: { type: 'kind', kind: kindOf(response.seen) } } }
 }

@@ -1,0 +1,9 @@
+import { createElement, type ReactNode } from 'react'
+
+import type { Shape } from '../../parts/svg-file'
+
+/** A shape on the page, as `xmlOf` writes it into a file. */
+export function elementOf(node: Shape | string, key: number): ReactNode {
+  if (typeof node === 'string') return node
+  return createElement(node.tag, { ...node.attributes, key }, ...node.children.map(elementOf))
+}
