@@ -34,12 +34,12 @@ export function voteExercise(random: Random, variant: number): Exercise | null {
     }))
   const verdicts = marks.map(
     ({ answer, isRight, why }) =>
-      `${answer} ${isRight ? 'grants' : 'refuses'}: ${why.charAt(0).toLowerCase()}${why.slice(1)}`,
+      `${answer} ${isRight ? 'grants its vote' : 'refuses'}, because ${why.charAt(0).toLowerCase()}${why.slice(1)}`,
   )
-  const rule = `${candidate} asks in term ${term}. A server refuses if it is in a later term, or has already voted in term ${term}.`
+  const rule = `${candidate} asks for votes in term ${term}. A server refuses only if it is in a later term, or if it has already voted in term ${term}.`
   return {
     opening: cluster.lines,
-    situation: `Look at each server’s term and vote. ${candidate}’s timer is about to run out, and its RequestVote will reach all the others.`,
+    situation: `Look at each server’s term and vote. ${candidate}’s election timer is about to run out, and its RequestVote will reach all other servers.`,
     ask: askLines(
       'How many of the other four grant their vote?',
       { text: String(granted.length), why: verdicts.join(' ') },
@@ -73,11 +73,12 @@ function randomElections(random: Random): ScriptedCluster {
 }
 
 function voteReason({ currentTerm, votedFor }: RaftNode, term: number): string {
-  if (currentTerm < term) return `Term ${term} is new to it.`
-  if (currentTerm > term) return `It is in term ${currentTerm} already.`
+  if (currentTerm < term)
+    return `It has not been in term ${term} before, and so has not voted in that term.`
+  if (currentTerm > term) return `It is already in the later term ${currentTerm}.`
   return votedFor === null
     ? `It has not voted in term ${term} before.`
-    : `It has voted in term ${term} already.`
+    : `It has already voted in term ${term}.`
 }
 
 /** Who can win this election? In one variant of four, a server is down. */
@@ -107,12 +108,12 @@ export function electionExercise(random: Random, variant: number): Exercise | nu
   const votes = elections.map(({ id, voters }) => `${id} gets ${voters.length}`)
   return {
     opening: cluster.lines,
-    situation: `No server leads${down === null ? '' : `, and ${down} stays down`}. One of them will time out first, and no message will be lost.`,
+    situation: `There is no leader${down === null ? '' : `, and ${down} stays down`}. One server will time out first and ask for votes, and no message will be lost.`,
     ask: askLines(
       question,
       {
         text: listOf(winners),
-        why: `Voters compare the last term first, then the length. It takes 3 votes: ${listOf(votes)}.`,
+        why: `A voter compares the terms of the last entries, and the lengths of the logs only if those terms are equal. A candidate needs 3 votes. ${listOf(votes)}.`,
       },
       [...wrong.values()],
     ),
@@ -135,7 +136,7 @@ function tryElection(cluster: ScriptedCluster, id: ServerId) {
   const { hasWon, voters } = elect(run, id)
   const log = logTerms(cluster, id)
   const votes = voters.length === 1 ? 'only its own vote' : `votes from ${listOf(voters)}`
-  const result = `With entry ${log.length} of term ${log.at(-1)} as its last, ${id} gets ${votes}, and ${hasWon ? 'wins' : 'loses'}.`
+  const result = `${id}’s log ends with entry ${log.length} of term ${log.at(-1)}. With that log ${id} gets ${votes}, so it ${hasWon ? 'wins' : 'loses'}.`
   return { id, run, log, hasWon, voters, result }
 }
 
@@ -173,21 +174,21 @@ export function logsExercise(random: Random): Exercise | null {
       [
         {
           text: padded(loser.log),
-          why: `The leader of term ${term} would have begun with ${loser.id}’s log, but ${loser.id} gets only ${loser.voters.length} of 5 votes.`,
+          why: `A server with ${loser.id}’s log would have to lead term ${term}. It can’t, because it gets only ${loser.voters.length} of 5 votes.`,
         },
         {
           text: padded(spliced.log.with(splice, spliced.log[splice - 1] ?? 1)),
-          why: `It shares entry ${splice + 2} with ${spliced.id}’s log, but differs in entry ${splice + 1}. Log Matching rules that out.`,
+          why: `This log has the same entry ${splice + 2} as ${spliced.id}, but a different entry ${splice + 1}. By Log Matching, logs that share an entry also share all entries before it.`,
         },
         {
           text: padded(swapped.with(swap + 1, swapped[swap - 1] ?? 1)),
-          why: `Entry ${swap + 2} has a lower term than entry ${swap + 1}. Terms never go down along a log.`,
+          why: `Entry ${swap + 2} has a lower term than entry ${swap + 1}. That can’t happen, because a leader’s term is never lower than a term in its log.`,
         },
       ],
     ),
     solution: [
       ...run.lines,
-      `say "${id} appends what a client sends, in term ${term}. That makes the log of the right answer."`,
+      `say "${id} appends a client’s commands as entries of term ${term}. Now its log is the log of the right answer."`,
       `look ${id}`,
     ],
   }

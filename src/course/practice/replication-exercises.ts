@@ -46,7 +46,7 @@ export function majorityExercise(random: Random, variant: number): Exercise | nu
       'How many servers must come back, at least, before the write is committed?',
       {
         text: String(needed),
-        why: `A majority of ${ids.length} is ${majorityOf(ids.length)}. Counting the leader, ${running} ${running === 1 ? 'runs' : 'run'} now.`,
+        why: `A majority of ${ids.length} servers is ${majorityOf(ids.length)}. Now ${running === 1 ? 'only the leader runs' : `${running} servers run, including the leader`}.`,
       },
       [0, 1, 2, 3]
         .filter((count) => count !== needed)
@@ -54,15 +54,15 @@ export function majorityExercise(random: Random, variant: number): Exercise | nu
           text: String(count),
           why:
             count < needed
-              ? `That makes ${running + count} of ${ids.length}, which is not more than half.`
-              : 'Fewer will do. It takes more than half of all servers, and the leader counts too.',
+              ? `Then the write reaches ${running + count} of ${ids.length} servers, which is not more than half.`
+              : 'Fewer servers are enough. A write needs more than half of all servers, and the leader counts too.',
         })),
     ),
     solution: [
       ...restarted.map((id) => `restart ${id}`),
       `put A x=1 @${leader}`,
       'deliver AE',
-      `say "With ${listOf(restarted) || 'no server'} back, x=1 reaches ${running + needed} of ${ids.length} servers."`,
+      `say "${listOf(restarted) || 'No server'} ${needed > 1 ? 'come' : 'comes'} back, and x=1 reaches ${running + needed} of ${ids.length} servers."`,
       'show logs copies',
       'deliver AER',
       'say "That is a majority, so the write is committed, and the client gets its answer."',
@@ -141,7 +141,7 @@ function deliverAppend(run: ScriptedCluster, { to, prevLogIndex, prevLogTerm }: 
         }
       : {
           text: appendOutcomes[1],
-          why: `${to}’s entry ${prevLogIndex} is of term ${reply.conflictTerm}, not ${prevLogTerm}. It refuses and leaves its log as it is.`,
+          why: `${to}’s entry ${prevLogIndex} is of term ${reply.conflictTerm}, not of term ${prevLogTerm}. So ${to} refuses and leaves its log as it is.`,
         }
   const after = logTerms(run, to)
   const conflict = before.findIndex((term, i) => term !== after[i])
@@ -149,11 +149,11 @@ function deliverAppend(run: ScriptedCluster, { to, prevLogIndex, prevLogTerm }: 
   return conflict < 0
     ? {
         text: appendOutcomes[2],
-        why: `${accepts} Nothing is in conflict: it only appends.`,
+        why: `${accepts} It deletes nothing, because none of its entries conflicts with a new entry.`,
       }
     : {
         text: appendOutcomes[3],
-        why: `${accepts} Entry ${conflict + 1} conflicts: it deletes its ${entryRange(conflict + 1, before.length)}, then appends.`,
+        why: `${accepts} It deletes its ${entryRange(conflict + 1, before.length)} before it appends, because the leader’s entry ${conflict + 1} has a different term.`,
       }
 }
 
@@ -163,14 +163,18 @@ function appendObjections(
   { to, prevLogIndex, prevLogTerm }: AppendEntries,
 ): readonly string[] {
   const own = log[prevLogIndex - 1]
-  const unchecked = 'A follower accepts only if it has the entry before the new ones.'
+  const unchecked = `${to} can’t accept, because it has no entry ${prevLogIndex} of term ${prevLogTerm}.`
   return [
-    `${to} has an entry ${prevLogIndex}.`,
+    `${to}’s log is long enough, because it has an entry ${prevLogIndex}.`,
     own === undefined
-      ? `${to} has no entry ${prevLogIndex} to compare.`
-      : `Only entry ${prevLogIndex} must match, and it does.`,
-    own === prevLogTerm ? 'An entry whose term differs from the leader’s must go.' : unchecked,
-    own === prevLogTerm ? 'A follower deletes only from a conflict on.' : unchecked,
+      ? `${to} has no entry ${prevLogIndex}, so there is no term to compare.`
+      : `${to} checks only entry ${prevLogIndex}, and that entry is of term ${prevLogTerm}, as the message says.`,
+    own === prevLogTerm
+      ? 'A follower must delete an entry if the leader sends an entry of another term for the same index.'
+      : unchecked,
+    own === prevLogTerm
+      ? 'A follower deletes entries only if a new entry has the same index as one of its own, but another term.'
+      : unchecked,
   ]
 }
 
@@ -207,8 +211,8 @@ export function commitExercise(random: Random, variant: number): Exercise | null
   if (old < 2 || run.lines.length === 0 || commitIndex !== [1, ...own][variant]) return null
   const why =
     commitIndex === 1
-      ? `No entry of term ${currentTerm} is on a majority. Entry ${old} is, but copies of an older entry don’t count.`
-      : `Entry ${commitIndex} is the last of term ${currentTerm} on a majority. It commits all entries before it, too.`
+      ? `commitIndex stays 1, because no entry of term ${currentTerm} is on a majority. Entry ${old} is on a majority, but a leader counts copies only for entries of its own term.`
+      : `Entry ${commitIndex} is the last entry of term ${currentTerm} that is on a majority. So the leader commits it, and with it all earlier entries.`
   const objection = (index: number) =>
     index < commitIndex
       ? `A later entry of term ${currentTerm} is on a majority. The leader’s own copy counts too.`
@@ -252,5 +256,5 @@ function commitReason(index: number, commitIndex: number, copies: number): strin
   if (index === 1) return 'It was committed before.'
   return index === commitIndex
     ? 'It is of the leader’s own term, and a majority has it.'
-    : `Entry ${commitIndex} commits all entries before it.`
+    : `When entry ${commitIndex} is committed, all earlier entries are committed with it.`
 }

@@ -46,14 +46,14 @@ export function retryExercise(random: Random, variant: number): Exercise {
   ]
   const words = ([value, told]: readonly number[]) => `n is ${value}, and A gets ${told}`
   const why = isRetry
-    ? `The session holds serial number ${asked.serial}. So n stays ${n}, and A gets the saved answer, ${answer}.`
-    : `Serial number ${asked.serial} is new, so the command counts: n becomes ${n}, and A gets that.`
+    ? `The command is a retry, because the session already holds serial number ${asked.serial}. So n stays ${n}, and A gets the saved answer, ${answer}.`
+    : `Serial number ${asked.serial} is new, so the command is executed. n becomes ${n}, and A gets the answer ${answer}.`
   const objection = (value: number | undefined) => {
     if (!isRetry)
-      return 'Only the serial number marks a retry. A client may send an equal command on purpose.'
+      return 'The command is not a retry, because its serial number is new. A client may send the same command twice on purpose.'
     return value === n
       ? 'A retry gets the answer that its first attempt got.'
-      : 'A retry must not count twice.'
+      : 'The command is not executed again, because its serial number shows that it is a retry.'
   }
   const line = ({ client, serial, by }: Increment, name: string) =>
     `incr ${client}.${name} n=${by} @S1 seq=${serial}`
@@ -78,7 +78,7 @@ export function retryExercise(random: Random, variant: number): Exercise {
     solution: [
       line(asked, 'asked'),
       'deliver AE',
-      'say "S1 appends the command and copies it, like any other."',
+      'say "S1 appends the command and copies it to the followers. The session is checked only when the entry is applied."',
       `look S1.log[${history.length + 1}]`,
       'deliver AER',
       `say "${why}"`,
@@ -141,17 +141,17 @@ export function readExercise(random: Random, variant: number): Exercise | null {
   const outcome = result?.type === 'ready' ? 0 : obstacles.indexOf(true) + 1
   if (outcome !== variant || obstacles.filter(Boolean).length > 1) return null
   const reasons = [
-    `${leader} has committed an entry of term ${term}, and ${near.length} of 5 servers confirm that it still leads. So it answers.`,
-    `Only ${near.length} of 5 servers can confirm that ${leader} still leads. The others may have a new leader, so it waits.`,
-    `${leader} has committed no entry of term ${term}. It can’t be sure that its commitIndex is current, so it waits.`,
-    `${asked} is a follower, whose values may be behind. It names the leader, ${leader}.`,
+    `${leader} has committed an entry of term ${term}, and ${near.length} of 5 servers confirm that it still leads. So ${leader} answers.`,
+    `Only ${near.length} of 5 servers can confirm that ${leader} still leads. ${leader} waits, because the other servers may have a new leader with newer values.`,
+    `${leader} has committed no entry of term ${term}. It waits, because until then it can’t be sure that it knows which entries are committed.`,
+    `${asked} is a follower, so its values may be old. It tells the client to ask the leader, ${leader}.`,
   ]
   const why = reasons[outcome] ?? ''
   const objections = [
-    'Only a leader answers, after a commit in its own term and a reply from a majority.',
-    `${asked} reaches ${near.length} of 5 servers, counting itself.`,
-    `Entry 3 is of term ${term}, and it is committed.`,
-    `${asked} is the leader, as far as it knows.`,
+    'A server answers a read only if it leads, has committed an entry of its own term, and hears from a majority.',
+    `${asked} reaches ${near.length} of 5 servers, including itself, and that is a majority.`,
+    `There is no need to wait for that, because entry 3 is of term ${term} and is committed.`,
+    `${asked} knows no other leader, because it believes that it leads.`,
   ]
   const choices = readOutcomes.map((text, i) => ({ text, why: objections[i] ?? '' }))
   return {
@@ -193,7 +193,7 @@ export function membersExercise(random: Random): Exercise | null {
     const group = servers.filter((id) => id === leader || reached.includes(id))
     const isRight = nodeOf(run, leader).commitIndex === 2
     const count = countIn(voters, group)
-    const why = `${count} of the ${voters.length} new voters ${count === 1 ? 'is' : 'are'} ${isRight ? 'a' : 'no'} majority.${voters.includes(changed) || !group.includes(changed) ? '' : ` ${changed} doesn’t count any more.`}`
+    const why = `This group has ${count} of the ${voters.length} voters of the new configuration, which is ${isRight ? 'a' : 'not a'} majority.${voters.includes(changed) || !group.includes(changed) ? '' : ` ${changed} doesn’t count, because entry 2 removes it.`}`
     return { answer: `"${group.join('+')}"`, isRight, why, group, run }
   })
   const isTelling = groups.some(
@@ -242,8 +242,8 @@ export function snapshotExercise(random: Random): Exercise | null {
   const marks = [...lengths].map(([id, length]) => {
     const isRight = run.queue.some(({ type, to }) => type === 'InstallSnapshot' && to === id)
     const why = isRight
-      ? `It needs entry ${length + 1}, which ${leader} has discarded.`
-      : `It has entry ${cut}, so ${leader}’s log holds all that it may lack.`
+      ? `It needs entry ${length + 1}, which ${leader} has replaced by the snapshot.`
+      : `It has entry ${cut}, so ${leader}’s log still holds every entry that it may need.`
     return { answer: id, isRight, why }
   })
   const pick = pickLines(`Which followers get InstallSnapshot from ${leader}?`, marks)
@@ -251,14 +251,14 @@ export function snapshotExercise(random: Random): Exercise | null {
   const behind = listOf(marks.filter(({ isRight }) => isRight).map(({ answer }) => answer))
   return {
     opening: cluster.lines,
-    situation: `${leader} has replaced entries 1 to ${cut} by a snapshot. It knows how far each follower’s log goes, and now sends to all.`,
+    situation: `${leader} has replaced entries 1 to ${cut} by a snapshot. It knows how far each follower’s log goes, and now sends a message to each follower.`,
     pick,
     solution: [
       ...run.lines,
       'deliver IS',
-      `say "The snapshot goes to ${behind}: what is missing there is no longer in ${leader}’s log."`,
+      `say "The snapshot goes to ${behind}, because ${leader}’s log no longer holds the first missing entry."`,
       'deliver AE',
-      `say "The others have entry ${cut}, so AppendEntries is enough for them."`,
+      `say "The other followers have entry ${cut}, so AppendEntries is enough for them."`,
     ],
   }
 }

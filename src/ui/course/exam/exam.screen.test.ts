@@ -176,7 +176,7 @@ describe('the final test', () => {
           "S4 crashed",
         ],
         [
-          "2. Look at each server’s term and vote. S2’s timer is about to run out, and its RequestVote will reach all the others. Which servers grant S2 their vote? Mark all that apply.",
+          "2. Look at each server’s term and vote. S2’s election timer is about to run out, and its RequestVote will reach all other servers. Which servers grant S2 their vote? Mark all that apply.",
           "Server Term Vote",
           "S1 follower 4 S1",
           "S2 follower 2 S2",
@@ -185,7 +185,7 @@ describe('the final test', () => {
           "S5 follower 2 S5",
         ],
         [
-          "10. S3 has replaced entries 1 to 3 by a snapshot. It knows how far each follower’s log goes, and now sends to all. Which followers get InstallSnapshot from S3? Mark all that apply.",
+          "10. S3 has replaced entries 1 to 3 by a snapshot. It knows how far each follower’s log goes, and now sends a message to each follower. Which followers get InstallSnapshot from S3? Mark all that apply.",
           "Server Term Vote 1 2 3 4 5",
           "S1 follower 2 S3 1 1 2",
           "S2 follower 2 S3 1 1 2 2 2",
