@@ -38,6 +38,26 @@ test('a lesson is done by keyboard alone, with a prediction @journey', async ({
   await expect(view.announced.filter({ hasText: election.say(asked + 2) })).toHaveCount(0)
 })
 
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+])
+  test(`an answer and its reasons leave the picture in place, ${viewport.width} pixels wide`, async ({
+    raft,
+    learn,
+    view,
+  }) => {
+    await raft.page.setViewportSize(viewport)
+    await raft.visit('./?speed=0#/learn/figure-8/tempting-rule')
+    await learn.expectStep(figure8.say(tempting))
+    await learn.answer(figure8.right(tempting)).hover()
+    const before = await view.server('S3').boundingBox()
+    await learn.answer(figure8.right(tempting)).click()
+    await expect(learn.reason).toContainText('Right.')
+    await expect(learn.reason).toBeInViewport({ ratio: 0.99 })
+    expect(await view.server('S3').boundingBox()).toEqual(before)
+  })
+
 test('a chapter is done by keyboard, with at most 15 controls at every step', async ({
   raft,
   learn,

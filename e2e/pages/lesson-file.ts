@@ -1,5 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs'
 
+import { solutionOf } from '../../src/course/lesson/answers'
 import { answerWords, findStep, parseLesson } from '../../src/course/lesson/lesson'
 
 /** The words of a lesson or puzzle, so that tests needn't quote them. Steps are counted from 1. */
@@ -51,7 +52,7 @@ export function lessonFile(name: string): LessonFile {
     solution(step) {
       const question = steps[step - 1]?.question
       if (question?.isBuilt !== true) return [answer(step, true)]
-      return [...question.answers.filter(({ isRight }) => isRight).map(answerWords), 'Check']
+      return [...solutionOf(question).map(answerWords), 'Check']
     },
   }
 }

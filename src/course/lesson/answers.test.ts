@@ -64,3 +64,18 @@ it.each([
   const { answers } = questionIn(`ask "How many?"\n${lines.join('\n')}`)
   expect(answers.map(({ why }) => why).join('')).toBe('0123')
 })
+
+it('never shows an ordered question in its right order', () => {
+  for (let i = 0; i < 20; i++) {
+    const { answers } = questionIn(`order "Case ${i}"\nright "Ask" "So."\nright "Win" "So."`)
+    expect(answers.map(answerWords)).toEqual(['Win', 'Ask'])
+  }
+})
+
+it('refuses an order that includes a wrong answer', () => {
+  const question = questionIn('order "How?"\nright S1 "It runs."\nwrong S2 "It is down."')
+  expect(builtAnswer(question, question.answers)).toMatchObject({
+    isRight: false,
+    why: 'Your number 2 does not belong here. It is down.',
+  })
+})

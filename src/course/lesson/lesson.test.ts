@@ -26,6 +26,13 @@ describe('the lessons of the page', () => {
   })
 })
 
+it.each(['S2', 'S2 S2,S3 S1.log[1]', 'S2 S2 S1', 'S2 S2 S1.log[0]', 'S2 S2 S1.log[1] abc=1'])(
+  'refuses `suppose %s`',
+  (words) => {
+    expect(parseLesson(`cluster S1 S2\nsay "Go."\nsuppose ${words}`)).toMatchObject([{ line: 3 }])
+  },
+)
+
 describe('a lesson', () => {
   const text = `title "Two # servers"
 cluster S1 S2

@@ -18,6 +18,7 @@ import {
   type Scenario,
   type ScenarioLine,
   type Statement,
+  type Supposition,
   type Target,
 } from '../../runtime/scenario/language/syntax'
 import { usualParts, type PicturePart } from '../../runtime/scenario/language/picture-parts'
@@ -77,6 +78,7 @@ export interface LessonStep {
   /** Lines of a program, shown below the text. As in a diff, `-` begins a removed line and `+` an added one. */
   readonly code: readonly string[]
   readonly look: Target | null
+  readonly supposition?: Supposition
   readonly question: Question | null
   /** The lines that lead to the next picture. */
   readonly lines: readonly ScenarioLine[]
@@ -87,6 +89,8 @@ export interface Question {
   readonly text: string
   /** Whether the learner marks all right answers, instead of choosing one. */
   readonly isBuilt: boolean
+  /** Whether the order of the marks counts, too. */
+  readonly isOrdered?: boolean
   /** In an order that is the same on every screen and on paper. */
   readonly answers: readonly Answer[]
 }
@@ -95,6 +99,8 @@ export interface Answer {
   readonly answer: string | LogAnswer | Target
   readonly why: string
   readonly isRight: boolean
+  /** Its place in the solution of an ordered question, counted from 1. */
+  readonly place?: number
   /** What the learner has marked, if this answer is built from others. */
   readonly marked?: readonly Answer[]
 }
@@ -259,6 +265,8 @@ function withMixedAnswers(step: LessonStep): LessonStep {
       ? Number(number.exec(answerWords(answer))?.[0].replaceAll(',', ''))
       : draw(randomFrom(digestText(step.say.text + question.text + answerWords(answer)))).fraction
   const answers = question.answers.toSorted((a, b) => rank(a) - rank(b))
+  // An ordered question must not begin solved.
+  if (answers.every(({ place }, i) => place === i + 1)) answers.push(...answers.splice(0, 1))
   return { ...step, question: { ...question, answers } }
 }
 
@@ -275,6 +283,13 @@ function withLine(step: LessonStep, line: ScenarioLine): LessonStep {
       return { ...step, code: [...step.code, statement.text] }
     case 'look':
       return { ...step, look: statement.at }
+    case 'suppose':
+      return { ...step, supposition: statement }
+    case 'order':
+      return {
+        ...step,
+        question: { text: statement.text, isBuilt: true, isOrdered: true, answers: [] },
+      }
     case 'ask':
     case 'pick': {
       const isBuilt = statement.type === 'pick'
@@ -283,9 +298,16 @@ function withLine(step: LessonStep, line: ScenarioLine): LessonStep {
     case 'right':
     case 'wrong': {
       const { answer, why, type } = statement
-      const { text = '', isBuilt = false, answers = [] } = step.question ?? {}
-      const all = [...answers, { answer, why, isRight: type === 'right' }]
-      return { ...step, question: { text, isBuilt, answers: all } }
+      const question = step.question ?? { text: '', isBuilt: false, answers: [] }
+      const isRight = type === 'right'
+      const place = question.answers.filter((each) => each.isRight).length + 1
+      const added = {
+        answer,
+        why,
+        isRight,
+        ...(isRight && question.isOrdered === true && { place }),
+      }
+      return { ...step, question: { ...question, answers: [...question.answers, added] } }
     }
     default:
       return { ...step, lines: [...step.lines, line] }

@@ -2,7 +2,7 @@ import { createContext, useContext } from 'react'
 
 import type { LinkRules } from '../../core/server/links'
 import type { World } from '../../core/world/world'
-import type { Target } from '../../runtime/scenario/language/syntax'
+import type { Supposition, Target } from '../../runtime/scenario/language/syntax'
 import { usualParts, type PicturePart } from '../../runtime/scenario/language/picture-parts'
 
 export type Parts = ReadonlySet<PicturePart>
@@ -15,6 +15,9 @@ export interface PictureSpec {
   readonly linkLabels?: LinkRules | undefined
   /** While a question is open, the picture draws no conclusions. */
   readonly isAsking: boolean
+  /** Whether the step has a question, open or not. */
+  readonly hasQuestion?: boolean
+  readonly supposition?: Supposition | undefined
   /** Up to this term, an entry without a command only stands for its term, as in Figure 7. Later ones are no-ops. */
   readonly bareTerm: number
   /** Whether the column of values is there before the first write, so that the logs don't move then. */
@@ -35,6 +38,10 @@ export const PictureContext = createContext(usualSpec)
 
 export function usePicture(): PictureSpec {
   return useContext(PictureContext)
+}
+
+export function showsSerials(parts: Parts): boolean {
+  return parts.has('serials') || parts.has('sessions')
 }
 
 /** A world with its links as the picture draws them. The cuts are always its own. */

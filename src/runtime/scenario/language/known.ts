@@ -101,7 +101,7 @@ export function misplaced(known: Known, keyword: string): string | null {
 
 /** Updates the state after a line with this keyword. */
 export function advance(known: Known, keyword: string): void {
-  known.isAsking = ['ask', 'pick', 'right', 'wrong'].includes(keyword)
+  known.isAsking = ['ask', 'pick', 'order', 'right', 'wrong'].includes(keyword)
   known.hasSeed ||= keyword === 'seed'
   if (keyword === 'say') known.step = {}
   if (['cluster', 'spare', 'seed', 'node', ...anywhere, ...lessonHeads].includes(keyword)) return

@@ -246,6 +246,7 @@ const lessons: LanguageSection = {
     'The answers of a question follow it, each with its reason. The page mixes their order, unless they differ only in a number. A step has one question. An answer is a text, a log or something in the picture, which the learner can also click: a server, a link, an entry or a message in flight.',
     '`step`, `look`, `show` and `hide` stand behind the `say` line of their step. A named step keeps its address when steps are added or moved; `was` keeps the numbers in links that you have given out. `show` and `hide` last until the other one, and before the first `say` they count from the start. The parts of the picture are listed below.',
     '`label` stands there, too. It draws links as faulty: those between `servers`, those to `clients`, or one direction, S1>S2. Only the picture changes, so write `drop` and `dup` lines for what happens to the messages. It lasts until the next `label` of the same links; one without settings ends it.',
+    '`suppose` replaces the picture of its step by that of Figure 9: the servers that store an entry, and the voters of a supposed leader L. With the part `logs`, it compares L’s log with that of a server in both groups. While a question is open, only L’s last entry is shown. Nothing checks that L could be elected.',
     'A text without any `show`, `hide`, `step`, `skip` or `pick` line gets parts by itself: `tally`; `indexes` if a sentence or question says nextIndex or matchIndex; `history` if clients read or retry on up to three servers, except in a puzzle; or else `futures` if a sentence says “random futures” and the first step looks at an entry. The first of these five lines that you add switches all of this off, so add `show` for the parts that you want to keep.',
   ],
   lines: [
@@ -278,6 +279,16 @@ const lessons: LanguageSection = {
     { line: 'pick "Who has voted?"', does: 'in place of ask: the learner marks all right answers' },
     { line: 'right S1 "It is in this term."', does: 'one that belongs to the answer, and why' },
     { line: 'wrong S4 "It is no voter."', does: 'one that doesn’t' },
+    {
+      line: 'order "How did S2 win?"',
+      does: 'in place of ask: the learner puts the right answers in order',
+    },
+    { line: 'right "It asked." "That is first."', does: 'write them in the right order' },
+    { line: 'right "S1 voted." "It was asked."', does: 'the page mixes them' },
+    {
+      line: 'suppose S3 S2,S3 S1.log[2] log=1,3',
+      does: 'a supposed leader, its voters, an entry, and optionally its log',
+    },
     {
       line: 'skip "S1 tries, and fails."',
       does: 'the lines since the last say run unseen, and this text tells of them',

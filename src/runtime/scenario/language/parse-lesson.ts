@@ -15,6 +15,7 @@ import {
   readMessageCode,
   readPair,
   readServer,
+  readServers,
   thousandthsFrom,
   wholeFrom,
 } from './readers'
@@ -33,12 +34,12 @@ import {
   type Reader,
   type Reading,
 } from './reading'
-import type { LogAnswer, Statement, Target } from './syntax'
+import type { LogAnswer, Statement, Supposition, Target } from './syntax'
 import { part, split, splitOnce, type Word } from './words'
 
 /** `title "Split vote"` */
 export function parseText(
-  type: 'title' | 'about' | 'source' | 'ask' | 'pick' | 'hint' | 'code',
+  type: 'title' | 'about' | 'source' | 'ask' | 'pick' | 'order' | 'hint' | 'code',
   reading: Reading,
 ): Statement | undefined {
   const text = takeAs(reading, readText)
@@ -103,6 +104,23 @@ function readNames(reading: Reading, word: Word): void {
 export function parseLook(reading: Reading): Statement | undefined {
   const at = takeAs(reading, readTarget)
   return at && { type: 'look', at }
+}
+
+/** `suppose S4 S3,S4,S5 S1.log[3] log=1,2,2` */
+export function parseSuppose(reading: Reading): Statement | undefined {
+  const leader = takeAs(reading, readServer)
+  const voters = takeAs(reading, readServers)
+  const entry = takeAs(reading, readEntry)
+  const log = hasMore(reading) ? takeAs(reading, readLogAnswer) : null
+  if (log === undefined) return undefined
+  return leader && voters && entry && { type: 'suppose', leader, voters, entry, log }
+}
+
+const readEntry: Reader<Supposition['entry']> = (reading, word) => {
+  const target = word.text.includes('[') ? readTarget(reading, word) : undefined
+  return target?.type === 'entry' && target.index >= 1 && target.index <= longestLogAnswer
+    ? target
+    : expected(reading, word, `an entry at index 1 to ${longestLogAnswer}, such as S1.log[2]`)
 }
 
 /** `step who-could-vote was=4,5` */
@@ -188,7 +206,8 @@ const longestLogAnswer = 12
 const readLogAnswer: Reader<LogAnswer> = (reading, word) => {
   const list = word.text.slice('log='.length).replace(/^\[(.*)\]$/u, '$1')
   const terms = list === '' ? [] : list.split(',')
-  return terms.length <= longestLogAnswer && terms.every((term) => /^[1-9]\d?$/u.test(term))
+  const isLog = /^log=/iu.test(word.text) && terms.length <= longestLogAnswer
+  return isLog && terms.every((term) => /^[1-9]\d?$/u.test(term))
     ? { type: 'log', terms: terms.map(Number) }
     : expected(reading, word, `up to ${longestLogAnswer} terms from 1 to 99, such as log=1,1,2`)
 }

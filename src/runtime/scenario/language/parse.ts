@@ -25,6 +25,7 @@ import {
   parseSay,
   parseSkip,
   parseStep,
+  parseSuppose,
   parseText,
 } from './parse-lesson'
 import {
@@ -224,11 +225,12 @@ export const statementParsers: ReadonlyMap<string, StatementParser> = new Map<
   ['mark', parseMark],
   ['fork', parseFork],
   ['expect', parseExpect],
-  ...table(['title', 'about', 'source', 'ask', 'pick', 'hint', 'code'], parseText),
+  ...table(['title', 'about', 'source', 'ask', 'pick', 'order', 'hint', 'code'], parseText),
   ...table(['level', 'minutes', 'pace', 'par', 'moves'], parseCount),
   ...table(['goal', 'lost'], parseGoal),
   ['say', parseSay],
   ['look', parseLook],
+  ['suppose', parseSuppose],
   ['step', parseStep],
   ...table(['show', 'hide'], parseParts),
   ['label', parseLabel],

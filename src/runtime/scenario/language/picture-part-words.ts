@@ -8,6 +8,7 @@ export const picturePartWords: Readonly<Record<PicturePart, string>> = {
   terms: 'the terms of servers, messages and entries',
   timers: 'the election timers',
   links: 'the links between the servers',
+  messages: 'the messages that are still in flight when the step has been played',
   commit: 'which entries are committed',
   values: 'the values in the state machines',
   members: 'the voters',
@@ -16,10 +17,13 @@ export const picturePartWords: Readonly<Record<PicturePart, string>> = {
   copies: 'how many servers hold the entry at `look`, or else the leader’s last entry',
   indexes: 'the leader’s nextIndex and matchIndex',
   fields: 'the fields of the message at `look`, against the log of its receiver',
+  applied: 'each server’s commitIndex and lastApplied',
+  serials: 'serial numbers, without the session tables',
   sessions: 'serial numbers and session tables',
   snapshot: 'the contents of a snapshot',
   lease: 'the leader’s lease',
-  history: 'the requests of the clients, and their answers',
+  history:
+    'the requests of the clients, and their answers; without ring and logs, they get the whole picture',
   futures: 'in how many random futures an entry survives',
   timing: 'sliders for timeout and delay, in place of the picture',
 }

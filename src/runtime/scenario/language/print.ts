@@ -142,6 +142,7 @@ function printLesson(statement: LessonStatement): readonly string[] {
     case 'say':
     case 'ask':
     case 'pick':
+    case 'order':
     case 'skip':
       return [statement.type, `"${statement.text}"`]
     case 'level':
@@ -166,6 +167,11 @@ function printLesson(statement: LessonStatement): readonly string[] {
       return [statement.type, ...statement.parts]
     case 'label':
       return printLabel(statement)
+    case 'suppose': {
+      const { leader, voters, entry, log } = statement
+      const terms = log === null ? [] : [`log=${log.terms.join(',')}`]
+      return ['suppose', leader, voters.join(','), ...wordsOfTarget(entry), ...terms]
+    }
     case 'look':
       return ['look', ...wordsOfTarget(statement.at)]
     case 'right':

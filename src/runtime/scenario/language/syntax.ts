@@ -123,12 +123,26 @@ export type LessonStatement =
   | { readonly type: 'ask'; readonly text: string }
   /** A question whose answer is built: the learner marks all that are right, and no others. */
   | { readonly type: 'pick'; readonly text: string }
+  /** A question whose right answers the learner puts in the order in which they are written. */
+  | { readonly type: 'order'; readonly text: string }
+  | Supposition
   /** An answer, as a text, a log or something in the picture, and why it is right or wrong. */
   | {
       readonly type: 'right' | 'wrong'
       readonly answer: string | LogAnswer | Target
       readonly why: string
     }
+
+/** A later leader that is only supposed, as in Figure 9. Its step draws it in place of the cluster. */
+export interface Supposition {
+  readonly type: 'suppose'
+  readonly leader: ServerId
+  readonly voters: readonly ServerId[]
+  /** The entry that the argument is about. */
+  readonly entry: Extract<Target, { readonly type: 'entry' }>
+  /** The leader's log. Null if all that is supposed of it is that it lacks the entry. */
+  readonly log: LogAnswer | null
+}
 
 /** `log=1,1,2`: the terms of its entries. It need not be a log that can occur. */
 export interface LogAnswer {

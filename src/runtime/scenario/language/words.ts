@@ -56,6 +56,7 @@ export const textKeywords = [
   'goal',
   'hint',
   'lost',
+  'order',
   'pick',
   'right',
   'say',

@@ -219,6 +219,8 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
     case 'skip':
     case 'ask':
     case 'pick':
+    case 'order':
+    case 'suppose':
     case 'right':
     case 'wrong':
       return

@@ -144,6 +144,8 @@ function isSpoken({ statement }: ScenarioLine): boolean {
     case 'skip':
     case 'ask':
     case 'pick':
+    case 'order':
+    case 'suppose':
     case 'right':
     case 'wrong':
       return false

@@ -109,7 +109,7 @@ export function anyPlainStatement(servers: readonly ServerId[]): fc.Arbitrary<St
 /** A question with its answers. */
 export function anyQuestion(servers: readonly ServerId[]): fc.Arbitrary<readonly Statement[]> {
   const ask: fc.Arbitrary<Statement> = fc.record({
-    type: one(['ask', 'pick'] as const),
+    type: one(['ask', 'pick', 'order'] as const),
     text: anyText,
   })
   const answer: fc.Arbitrary<Statement> = fc.record({

@@ -12,6 +12,8 @@ const describing: ReadonlySet<Statement['type'] | undefined> = new Set([
   'look',
   'ask',
   'pick',
+  'order',
+  'suppose',
   'right',
   'wrong',
 ] as const)

@@ -1,3 +1,4 @@
+import { instructionOf, solutionOf } from '../../../course/lesson/answers'
 import type { Lesson, Question } from '../../../course/lesson/lesson'
 import { isBreakIt } from '../../../course/lesson/puzzle'
 import { StoresContext, type Stores } from '../../parts/stores'
@@ -94,7 +95,7 @@ export function StepWords({
       {index === goalStep && lesson.goal !== null && <b>Your goal: {lesson.goal.text}</b>}
       {question !== null && (
         <b>
-          {question.text} {question.isBuilt && !isAnswered && 'Mark all that apply.'}
+          {question.text} {!isAnswered && instructionOf(question)}
         </b>
       )}
       {question !== null && isAnswered && <Reasons answers={question.answers} />}
@@ -110,7 +111,7 @@ export function StepWords({
 
 function AnswerKey({ number, question }: { readonly number: number; readonly question: Question }) {
   const { text, answers } = question
-  const letters = answers.flatMap(({ isRight }, nth) => (isRight ? [letterOf(nth)] : []))
+  const letters = solutionOf(question).map((answer) => letterOf(answers.indexOf(answer)))
   return (
     <div className={styles.key}>
       <p>

@@ -1,6 +1,12 @@
 import { useEffect, useRef, useState } from 'react'
 
-import { builtAnswer, mistakesIn } from '../../../course/lesson/answers'
+import {
+  builtAnswer,
+  inOrder,
+  instructionOf,
+  mistakesIn,
+  solutionOf,
+} from '../../../course/lesson/answers'
 import { answerWords, type Answer, type Question } from '../../../course/lesson/lesson'
 import { Icon } from '../../parts/Icon'
 import type { Stores } from '../../parts/stores'
@@ -21,38 +27,38 @@ interface QuestionFormProps {
 
 /** A question with its answers and their reasons. What an answer means can be clicked in the picture, too. */
 export function QuestionForm({ question, chosen, state, still, onAnswer }: QuestionFormProps) {
-  const { text, answers, isBuilt } = question
+  const { text, answers, isBuilt, isOrdered = false } = question
   const [marked, setMarked] = useState<readonly Answer[]>([])
   const isOpen = state === 'open'
   function choose(answer: Answer): void {
     if (!isOpen) return
     if (!isBuilt) return onAnswer(answer)
-    setMarked((old) => answers.filter((each) => old.includes(each) !== (each === answer)))
+    setMarked((old) => toggled(question, old, answer))
   }
   usePictureAnswers(isOpen ? question : null, still, choose)
   useMarks(isOpen ? marked : null, still)
   const given = chosen === null ? null : partsOf(question, chosen)
   const pressed = isBuilt && isOpen ? marked : (given ?? [])
-  const isJudged = (each: Answer) =>
-    given !== null &&
-    (isOpen ? given.includes(each) && pressed.includes(each) : given.includes(each) || each.isRight)
-  const explained = isBuilt ? mistakesIn(question, given ?? []) : given
+  const shown = isOrdered && state === 'closed' ? inOrder(answers) : answers
   return (
     <fieldset className={styles.question} data-waiting={state === 'waiting'}>
       <legend>
-        {text} {isBuilt && <small>Mark all that apply.</small>}
+        {text} {isBuilt && <small>{instructionOf(question)}</small>}
       </legend>
       <div className={styles.answers} data-layout={layoutOf(question)}>
-        {answers.map((each, i) => (
+        {shown.map((each) => (
           <button
-            key={i}
+            key={answers.indexOf(each)}
             type="button"
             aria-label={typeof each.answer === 'string' ? undefined : answerWords(each)}
             aria-pressed={pressed.includes(each)}
             aria-disabled={!isOpen}
-            data-right={isJudged(each) ? each.isRight : undefined}
+            data-right={
+              given === null ? undefined : judge(each, { given, pressed, isOpen, isOrdered })
+            }
             onClick={() => choose(each)}
           >
+            {isOrdered && <b className={styles.place}>{pressed.indexOf(each) + 1 || ''}</b>}
             <AnswerText answer={each} among={answers} />
           </button>
         ))}
@@ -67,26 +73,83 @@ export function QuestionForm({ question, chosen, state, still, onAnswer }: Quest
           </button>
         )}
       </div>
-      <Verdict chosen={chosen} why={isBuilt && chosen?.isRight === true ? '' : chosen?.why} />
-      {chosen !== null && (
-        <details key={state} className={styles.others} open={!isOpen}>
-          <summary>All reasons</summary>
-          <Reasons
-            answers={answers.filter((each) => explained?.includes(each) !== true)}
-            among={answers}
-          />
-        </details>
-      )}
+      <Feedback question={question} chosen={chosen} state={state} />
     </fieldset>
   )
 }
 
-/** What the chosen answer consists of. The player names the solution of a built question by its first part. */
-function partsOf({ answers, isBuilt }: Question, chosen: Answer): readonly Answer[] {
-  return isBuilt ? (chosen.marked ?? answers.filter(({ isRight }) => isRight)) : [chosen]
+function toggled(question: Question, marked: readonly Answer[], answer: Answer): readonly Answer[] {
+  const next = marked.includes(answer)
+    ? marked.filter((each) => each !== answer)
+    : [...marked, answer]
+  return question.isOrdered === true ? next : question.answers.filter((each) => next.includes(each))
 }
 
-function layoutOf({ answers, isBuilt }: Question): 'logs' | 'marks' | 'long' | 'short' {
+interface Attempt {
+  /** The answers that were checked last, and those that are pressed now. */
+  readonly given: readonly Answer[]
+  readonly pressed: readonly Answer[]
+  readonly isOpen: boolean
+  readonly isOrdered: boolean
+}
+
+/** Whether an answer is drawn as right or wrong. Undefined if it has not been checked as it stands now. */
+function judge(
+  answer: Answer,
+  { given, pressed, isOpen, isOrdered }: Attempt,
+): boolean | undefined {
+  const at = given.indexOf(answer)
+  if (!isOpen) return at >= 0 || answer.isRight ? answer.isRight : undefined
+  if (at < 0 || !pressed.includes(answer)) return undefined
+  if (!isOrdered) return answer.isRight
+  const followsMistake = given.slice(0, at).some(({ place }, i) => place !== i + 1)
+  return followsMistake || pressed[at] !== answer ? undefined : answer.place === at + 1
+}
+
+/** The verdict and the reasons. A slide gives them a fixed height, so that its picture keeps its size. */
+function Feedback({
+  question,
+  chosen,
+  state,
+}: Pick<QuestionFormProps, 'question' | 'chosen' | 'state'>) {
+  const { answers, isBuilt, isOrdered = false } = question
+  const given = chosen === null ? [] : partsOf(question, chosen)
+  const explained = isBuilt ? mistakesIn(question, given) : given
+  return (
+    <div data-feedback={isOrdered ? 'short' : 'long'}>
+      <Verdict chosen={chosen} why={isBuilt && chosen?.isRight === true ? '' : chosen?.why} />
+      {chosen !== null && (
+        <details
+          key={state}
+          className={styles.others}
+          open={state !== 'open' && !isOrdered}
+          onToggle={({ currentTarget: details }) => {
+            // Reasons that open by themselves must not push the verdict out of view.
+            if (details.matches(':focus-within')) details.scrollIntoView({ block: 'nearest' })
+          }}
+        >
+          <summary>All reasons</summary>
+          <Reasons
+            answers={answers.filter((each) => isOrdered || !explained.includes(each))}
+            among={answers}
+          />
+        </details>
+      )}
+    </div>
+  )
+}
+
+/** What the chosen answer consists of. The player names the solution of a built question by its first part. */
+function partsOf(question: Question, chosen: Answer): readonly Answer[] {
+  return question.isBuilt ? (chosen.marked ?? solutionOf(question)) : [chosen]
+}
+
+function layoutOf({
+  answers,
+  isBuilt,
+  isOrdered,
+}: Question): 'order' | 'logs' | 'marks' | 'long' | 'short' {
+  if (isOrdered === true) return 'order'
   if (answers.some(({ answer }) => typeof answer !== 'string' && answer.type === 'log'))
     return 'logs'
   const longest = answers.length > 3 && !isBuilt ? 12 : 20

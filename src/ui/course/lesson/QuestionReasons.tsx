@@ -37,9 +37,13 @@ export function Reasons({
     <ul className={styles.reasons}>
       {byReason(answers).map(({ answers: same, why, isRight }, place) => (
         <li key={place}>
-          <span role="img" aria-label={isRight ? 'Right:' : 'Wrong:'} data-right={isRight}>
-            <Icon name={isRight ? 'ok' : 'bad'} />
-          </span>
+          {same[0]?.place !== undefined ? (
+            <b>{same[0].place}. </b>
+          ) : (
+            <span role="img" aria-label={isRight ? 'Right:' : 'Wrong:'} data-right={isRight}>
+              <Icon name={isRight ? 'ok' : 'bad'} />
+            </span>
+          )}
           <b>
             {same.map((answer, i) => (
               <Fragment key={i}>
@@ -47,7 +51,7 @@ export function Reasons({
                 <AnswerText answer={answer} among={among} />
               </Fragment>
             ))}
-            :
+            {same[0]?.place === undefined && ':'}
           </b>{' '}
           {why}
         </li>

@@ -137,6 +137,47 @@ describe('a lesson', () => {
     expect(app.viewStore.getState().marked).toEqual([])
   })
 
+  const chain = scenarioLink(`cluster S1 S2 S3
+say "S1 wins."
+order "How?"
+right "Time out" "It begins so."
+right "Ask" "Only a candidate asks."
+right "Lead" "It needs votes."`)
+
+  it('takes answers in an order, and names the first that comes too early', async () => {
+    const app = await openLesson(chain)
+    await says('S1 wins.')
+    const choose = async (...texts: readonly string[]) => {
+      for (const text of texts) {
+        const buttons = all('button', questionForm())
+        await app.user.click(
+          buttons.find((each) => textOf(each).endsWith(text)) ?? expect.fail(text),
+        )
+      }
+    }
+    await choose('Time out', 'Check')
+    expect(verdict()).toBe('Not quite. Choose 2 more.')
+    await choose('Lead', 'Ask', 'Check')
+    expect(verdict()).toBe('Not quite. Your number 2 comes too early. It needs votes.')
+    expect(answerMarks().toSorted()).toEqual([
+      '1 Time out, pressed, right',
+      '2 Lead, pressed, wrong',
+      '3 Ask, pressed',
+    ])
+    await choose('Lead', 'Lead', 'Check')
+    expect(verdict()).toBe('Right.')
+    expect(textsOf('[aria-pressed]', questionForm())).toEqual(['1 Time out', '2 Ask', '3 Lead'])
+  })
+
+  it('prints the answers of an ordered question mixed, and their order in the key', async () => {
+    const app = await openLesson(chain)
+    const text = textOf(await printedBy(() => app.press('Print')))
+    const letters = ['Time out', 'Ask', 'Lead'].map((each) => text[text.indexOf(`) ${each}`) - 1])
+    expect(letters).not.toEqual(['A', 'B', 'C'])
+    expect(text).toContain(`1. ${letters.join(', ')}.`)
+    expect(text).toMatch(/1\. Time out.*2\. Ask.*3\. Lead/u)
+  })
+
   it('holds a question back while its step moves, and can be paused or skipped', async () => {
     const app = await openLesson(link, null, openApp)
     await says('All three wait.')

@@ -11,8 +11,9 @@ import type {
 } from '../../../core/server/messages'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import { logOf } from '../../../core/world/queries'
+import { currentLeaderOf, logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import { isOverruled } from '../logs/log-view'
 import type { CommandState } from './command-card'
 import { commandId, commandsIn, committedIndexOf } from './command-entries'
 
@@ -65,6 +66,7 @@ export function scenarioCommands({
         result,
         index,
         isReplaced,
+        isLost: isLostIn(world, id, request),
         event,
         endEvent,
         obstacle,
@@ -80,6 +82,14 @@ function isReplacedIn(world: World, id: string, { server, entry, result }: LastR
   const log = logOf(slot)
   const isGone = entry.index > log.baseIndex && termAt(log, entry.index) !== entry.term
   return isGone && !isInSomeLog(world, id)
+}
+
+/** Whether a write was confirmed, but the leader has committed another entry in its place and has no copy of it. */
+function isLostIn(world: World, id: string, { operation, entry, result }: LastRequest): boolean {
+  const leader = currentLeaderOf(world)
+  if (result?.type !== 'done' || operation?.type === 'get') return false
+  if (entry === null || leader === null) return false
+  return isOverruled(world, entry.index, entry.term) && entryOf(world, leader, id) === null
 }
 
 function isInSomeLog({ servers }: World, id: string): boolean {
@@ -129,7 +139,9 @@ function fold(requests: Map<string, LastRequest>, { record, applied, event }: Re
       const request = requests.get(id)
       if (request === undefined || !isTaken(request, message)) continue
       const result = resultOf(message.outcome, isInSomeLog(applied.world, id))
-      requests.set(id, { ...request, server: message.from, result, event })
+      const entry =
+        result.type === 'done' ? entryOf(applied.world, message.from, id) : request.entry
+      requests.set(id, { ...request, server: message.from, entry, result, event })
     }
   }
 }

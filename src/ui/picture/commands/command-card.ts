@@ -5,7 +5,7 @@ import { get } from '../../../core/lib/persistent-map'
 import type { ReadMode, ServerId } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
 import type { World } from '../../../core/world/world'
-import type { PictureSpec } from '../../parts/picture-context'
+import { showsSerials, type PictureSpec } from '../../parts/picture-context'
 import { answerText, requestText } from './client-texts'
 import { forwardedTo, forwardObstacle } from './forwarded-read'
 
@@ -27,6 +27,8 @@ export interface CommandState {
   readonly index: number | null
   /** Whether its entry was replaced, and no log has another. */
   readonly isReplaced: boolean
+  /** Whether it was confirmed, and another entry is committed in its place. Known only in scenarios. */
+  readonly isLost?: boolean
   /** The event of the answer, where a serial number may be answered twice. */
   readonly event: number | null
   /** The event at which the client stopped waiting. */
@@ -47,7 +49,7 @@ export interface CommandCard extends Pick<
 
 export function cardOf(command: CommandState, world: World, spec: PictureSpec): CommandCard {
   const { client, serial, server, event, endEvent, operation } = command
-  const text = requestText(operation, spec.parts.has('sessions') ? serial : null)
+  const text = requestText(operation, showsSerials(spec.parts) ? serial : null)
   const request = command.readMode === 'local' ? `${text} (local)` : text
   return {
     client,
@@ -83,13 +85,16 @@ function showsNoValue(operation: Operation | null): boolean {
 function outcomeOf(
   command: CommandState,
   world: World,
-  { parts, isAsking }: PictureSpec,
+  { parts, isAsking, hasQuestion = false }: PictureSpec,
 ): Pick<CommandCard, 'state' | 'outcome'> {
   const { operation, result, index } = command
   if (command.isReplaced) return { state: 'replaced', outcome: 'replaced' }
+  if (command.isLost === true) return { state: 'replaced', outcome: 'done, but lost' }
   if (result === null || result.type === 'unknown') {
     // The reason would answer an open question, or speak of leaders before the lesson has.
-    const reason = isAsking || !parts.has('roles') ? null : obstacleOf(command, world)
+    // It stays away after the answer, because a card that grows moves its neighbours.
+    const reason =
+      isAsking || hasQuestion || !parts.has('roles') ? null : obstacleOf(command, world)
     const textOf = result === null ? waitingText : unansweredText
     return { state: 'waiting', outcome: textOf(command, world, reason) }
   }

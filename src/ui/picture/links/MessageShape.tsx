@@ -20,11 +20,20 @@ interface MessageShapeProps {
 
 /** A message of our own cluster. */
 export function MessageShape({ message, heading, form }: MessageShapeProps) {
-  const { parts } = usePicture()
+  const { parts, before } = usePicture()
   const envelope = { term: termOf(message), isReply: message.type.endsWith('Response'), heading }
   if (form === 'quiet') return <TaggedShape {...envelope} tag={null} />
   const tag = form === 'named' ? tagOf(message, parts) : briefTagOf(message)
-  return <TaggedShape {...envelope} tag={form === 'listed' ? withOneCell(tag) : tag} />
+  if (form === 'listed') return <TaggedShape {...envelope} tag={withOneCell(tag)} />
+  const isInLesson = before !== undefined
+  const hasTerms = parts.has('terms') && (form === 'named' || isInLesson)
+  return <TaggedShape {...envelope} tag={hasTerms ? withBothTerms(tag, envelope.term) : tag} />
+}
+
+/** An entry keeps its term in a message of a later one (§5.4.2). Colours alone would not tell which is whose. */
+function withBothTerms(tag: Tag, term: number | null): Tag {
+  if (tag.cells.every((cell) => cell.term === term)) return tag
+  return { ...tag, title: tag.title || `term ${term}`, hasCellTerms: true }
 }
 
 /** Several entries are only counted. */
@@ -76,7 +85,7 @@ export function TaggedShape({ term, isReply, tag, heading }: TaggedShapeProps) {
             term={hasTerms ? cell.term : null}
             text={cell.text}
             isCommitted={false}
-            form="inline"
+            form={tag.hasCellTerms === true ? 'stacked' : 'inline'}
           />
         ))}
         {tag.more > 0 && `${tag.more} more`}

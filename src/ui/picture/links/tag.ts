@@ -15,6 +15,8 @@ export interface Tag {
   /** The first entries, each with its own term, and the number of the others. */
   readonly cells: readonly { readonly term: number; readonly text: string }[]
   readonly more: number
+  /** Whether each entry's term is written in its cell. */
+  readonly hasCellTerms?: boolean
 }
 
 export const emptyTag: Tag = { title: '', detail: '', isYes: null, cells: [], more: 0 }

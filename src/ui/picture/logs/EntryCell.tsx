@@ -10,8 +10,11 @@ import { isQuiet as isQuietText } from './log-texts'
  */
 export type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow' | 'blank'
 
-/** new: it has just come, or was just committed. gone: it was just replaced or lost. torn: half of it is on disk. */
-export type CellMark = 'new' | 'gone' | 'torn'
+/**
+ * new: it has just come, or was just committed. gone: it was just replaced or lost. torn: half of it is on disk.
+ * lost: its server takes it for committed, but the leader has committed another entry in its place.
+ */
+export type CellMark = 'new' | 'gone' | 'torn' | 'lost'
 
 interface EntryCellProps {
   /** Null where terms are not shown. */

@@ -1,9 +1,10 @@
 import { currentTermOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
 import { describeEntry } from '../../../core/explain/operation-words'
 import { count } from '../../../core/explain/words'
 import { entryAt, lastIndex, logIndex, termAt, type Entry } from '../../../core/raft/index'
 import { RoleGlyph } from '../../parts/RoleGlyph'
-import type { PictureSpec } from '../../parts/picture-context'
+import { showsSerials, type PictureSpec } from '../../parts/picture-context'
 import { roleWords } from '../../parts/server-view'
 import { useMedia } from '../../parts/use-media'
 import { EntryCell } from './EntryCell'
@@ -14,12 +15,21 @@ import type { Copies } from './copies'
 import { smallWidth, widthOfCell } from './log-layout'
 import { ghostIndexes, noteLines, type Aside, type Piece } from './log-rows'
 import { rangeText } from './log-texts'
-import { cellOf, progressText, storedOn, type Cell, type Disks, type LogsView } from './log-view'
+import {
+  cellOf,
+  isOverruled,
+  progressText,
+  storedOn,
+  type Cell,
+  type Disks,
+  type LogsView,
+} from './log-view'
 import { serialText, snapshotTexts, type NotesColumn } from './slide-texts'
 import type { Grid } from './use-grid'
 
 /** What all rows have in common. */
 export interface Shared {
+  readonly world: World | null
   readonly view: LogsView
   readonly grid: Grid
   readonly disks: Disks
@@ -228,7 +238,7 @@ function textProps(
 }
 
 function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<LogCellProps> {
-  const { row, view, disks, copies, spec } = props
+  const { world, row, view, disks, copies, spec } = props
   const { first, last, isNew = false } = piece
   const entry = entryAt(row.log, logIndex(first))
   if (entry === undefined) return {}
@@ -237,17 +247,19 @@ function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<Lo
   if (cell === null) return {}
   const hasCommit = spec.parts.has('commit')
   const isTorn = last >= (row.tear?.first ?? Infinity)
+  const isJudged = view.isLocal && hasCommit && cell.seal === 'known'
+  const isLost = isJudged && world !== null && isOverruled(world, first, entry.term)
   const texts = textProps(props, piece, entry.term, width)
-  const serial = spec.parts.has('sessions') ? serialText(entry) : ''
+  const serial = showsSerials(spec.parts) ? serialText(entry) : ''
   const label = [labelOf(props, piece, entry, cell), serial, isTorn && row.tear?.words.join(' ')]
   return {
     state: hasCommit ? cell.state : 'applied',
     ...texts,
     isCommitted: !hasCommit || cell.seal === 'known',
-    mark: isTorn ? 'torn' : isNew ? 'new' : undefined,
+    mark: isTorn ? 'torn' : isLost ? 'lost' : isNew ? 'new' : undefined,
     subtitle: texts.form === 'narrow' ? '' : serial,
     isCounted: copies?.index === first && copies.term === entry.term,
-    label: label.filter(Boolean).join(', '),
+    label: [...label, isLost && 'but lost'].filter(Boolean).join(', '),
   }
 }
 

@@ -93,6 +93,7 @@ function LogTable({ world, view, grid }: PartProps) {
   const spec = usePicture()
   const hasCopies = spec.parts.has('copies')
   const shared: Shared = {
+    world,
     view,
     grid,
     disks: disksOf(world),

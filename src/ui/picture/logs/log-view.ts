@@ -296,3 +296,11 @@ export function progressText(row: RowView): string {
     ? `commit ${row.commitIndex}`
     : `applied ${row.lastApplied} of ${row.commitIndex}`
 }
+
+/** Whether the current leader has committed another entry in the place of this one. */
+export function isOverruled(world: World, index: number, term: number | null): boolean {
+  const leader = currentLeaderOf(world)
+  const raft = leader === null ? undefined : world.servers[leader]?.server?.raft
+  if (raft === undefined || index > raft.commitIndex) return false
+  return (termAt(raft.log, logIndex(index)) ?? term) !== term
+}

@@ -22,7 +22,7 @@ import { declaredClient } from '../../../runtime/scenario/language/syntax'
 import { diskOf } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
-import type { Parts, PictureSpec } from '../../parts/picture-context'
+import { showsSerials, type Parts, type PictureSpec } from '../../parts/picture-context'
 import { isCampaign } from '../../parts/server-view'
 import { voteText } from '../../parts/vote-text'
 import type { LogContent } from './log-layout'
@@ -48,7 +48,7 @@ export function logContent(
     termLength: parts.has('terms') ? termLength : 0,
     valuesLength: parts.has('values') ? Math.max(valuesLength, hasWrites ? minValuesLength : 0) : 0,
     notesLength: notes.title === 'voters' ? voters : Math.max(12, longest(lines)),
-    hasSerials: parts.has('sessions'),
+    hasSerials: showsSerials(parts),
     hasFoot: !view.isLocal || parts.has('copies'),
   }
 }
@@ -61,6 +61,7 @@ export interface NotesColumn {
 /** The column between the entries and the values. Without the ring, it shows an election. */
 export function notesColumn(world: World | null, parts: Parts): NotesColumn {
   if (parts.has('sessions')) return { title: 'sessions', linesOf: sessionTexts }
+  if (parts.has('applied')) return { title: 'progress', linesOf: appliedTexts }
   const hasTally = parts.has('tally')
   if (parts.has('ring') || !parts.has('roles') || !(hasTally || isCampaign(world)))
     return { title: 'voters', linesOf: voterTexts }
@@ -157,6 +158,11 @@ export function serialText(entry: Entry | undefined): string {
   if (command === null || command.client === declaredClient) return ''
   const client = peerName(command.client)
   return command.type === 'register' ? client : `${client} #${command.serial}`
+}
+
+function appliedTexts({ server }: ServerSlot): readonly string[] {
+  if (server === null) return []
+  return [`commitIndex ${server.raft.commitIndex}`, `lastApplied ${server.lastApplied}`]
 }
 
 const maxSessions = 3

@@ -29,6 +29,10 @@ const ElectionTiming = lazy(async () => ({
   default: (await import('../timing/ElectionTiming')).ElectionTiming,
 }))
 
+const SupposedLeader = lazy(async () => ({
+  default: (await import('./SupposedLeader')).SupposedLeader,
+}))
+
 export type PictureView = 'ring' | 'logs' | 'both' | 'none'
 
 interface SlidePictureProps {
@@ -55,13 +59,41 @@ export function SlidePicture(props: SlidePictureProps) {
         </Region>
       </div>
     )
+  if (spec.parts.has('history') && !spec.parts.has('ring') && !spec.parts.has('logs'))
+    return (
+      <PictureContext value={spec}>
+        <div className={styles.picture} data-slide>
+          <Region name={insetNames.history}>
+            <SlideHistory isLive={isLive} />
+          </Region>
+        </div>
+      </PictureContext>
+    )
+  if (spec.supposition !== undefined)
+    return (
+      <div className={styles.box} data-slide>
+        <Region name="The supposed leader">
+          <SupposedLeader supposition={spec.supposition} spec={spec} />
+        </Region>
+      </div>
+    )
+  return <ClusterPicture {...{ spec, view, isLive, isMoving }} futures={props.futures} />
+}
+
+function ClusterPicture(
+  props: SlidePictureProps & {
+    readonly spec: PictureSpec
+    readonly view: Exclude<PictureView, 'none'>
+  },
+) {
+  const { spec, view, isLive = false, isMoving = false } = props
   const inset = insetOf(spec)
   return (
     <PictureContext value={spec}>
       <div className={styles.box} data-slide>
         <div className={styles.picture} data-view={view} data-inset={inset}>
           {view !== 'logs' && (
-            <div className={styles.ring}>
+            <div className={styles.ring} data-messages={isMoving || spec.parts.has('messages')}>
               <Region name="The servers">
                 <SlideStage />
               </Region>

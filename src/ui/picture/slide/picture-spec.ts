@@ -12,6 +12,8 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
     look: step.look,
     linkLabels: step.linkLabels,
     isAsking: isAsking && step.question !== null,
+    hasQuestion: step.question !== null && lesson.goal === null,
+    supposition: step.supposition,
     before: null,
     hasWrites: lesson.scenario.lines.some(({ statement }) => statement?.type === 'write'),
     bareTerm: isBare ? Math.max(0, ...declared.map(({ term }) => term)) : 0,

@@ -1,9 +1,11 @@
 import { createElement } from 'react'
 import { expect, it, onTestFinished } from 'vitest'
 
-import { parseLesson } from '../../../course/lesson/lesson'
+import { courseText } from '../../../course/lesson/course-text'
+import { findStep, parseLesson } from '../../../course/lesson/lesson'
 import { rehearse } from '../../course/lesson/rehearsal'
 import { sees, textOf } from '../../app/testing/open-app'
+import { find, textsOf } from '../../app/testing/read-page'
 import { StoresContext } from '../../parts/stores'
 import { SlidePicture } from './SlidePicture'
 import styles from './SlidePicture.module.css'
@@ -14,8 +16,13 @@ const start = 'cluster S1 S2 S3; timeout S1; settle; put A x=1 @S1'
 
 /** A picture of a lesson as it is drawn for paper. */
 async function draw(lines: string, step = 0): Promise<HTMLElement> {
-  const lesson = parseLesson(`${start}; ${lines}`.replaceAll('; ', '\n'))
+  return drawStep(`${start}; ${lines}`.replaceAll('; ', '\n'), step + 1)
+}
+
+async function drawStep(text: string, label: string | number): Promise<HTMLElement> {
+  const lesson = parseLesson(text)
   if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
+  const step = (findStep(lesson, label) ?? expect.fail(`no step ${label}`)) - 1
   const rehearsed = rehearse(lesson)
   await rehearsed(lesson.steps.length - 1)
   const picture = createElement(SlidePicture, { spec: specOf(lesson, step) })
@@ -80,4 +87,43 @@ it.each([
     chips,
   )
   expect(picture.querySelectorAll('[data-state=lossy]').length).toBe(dashed)
+})
+
+const figure8 = courseText('figure-8') ?? ''
+
+it('writes an old entry’s own term inside a message of a later term', async () => {
+  const picture = await drawStep(figure8, 'on-a-majority')
+  expect(textOf(find('[data-message=AppendEntries]', picture))).toMatch(/term 4.*term 2.*x=cat/u)
+})
+
+it.each([
+  ['replaced', 'done, index 2', []],
+  ['write-lost', 'done, but lost', ['term 2 x=cat']],
+  ['s5-refused', 'done, index 2', []],
+])('calls a confirmed write lost only once another is committed: %s', async (step, card, cells) => {
+  const picture = await drawStep(figure8, step)
+  expect(textOf(find('[data-client=A]', picture))).toContain(card)
+  expect(textsOf('[data-mark=lost]', picture)).toEqual(cells)
+})
+
+it.each([
+  ['', ['no x=1']],
+  ['log=1,3', ['term 1 x=1', 'term 3']],
+  ['log=1,3; ask "Well?"; right "Yes" "It is."', ['?', 'term 3']],
+])(
+  'draws a supposed leader with “%s”, and finds the server in both majorities',
+  async (rest, cells) => {
+    const picture = await draw(`deliver AE S1>S3; say "Look."; suppose S2 S2,S3 S1.log[1] ${rest}`)
+    expect(textsOf('[data-shared=true] b', picture)).toEqual(['S3'])
+    expect(textsOf('tr:last-child td', picture)).toEqual(cells)
+  },
+)
+
+it('says so if the entry of a supposition does not exist', async () => {
+  await sees('S2 has no entry at index 1.', await draw('say "Look."; suppose S2 S2,S3 S2.log[1]'))
+})
+
+it('draws lastApplied, and serial numbers without the session tables', async () => {
+  const picture = await draw('settle; say "Look."; show applied serials')
+  await sees(/A #1.*commitIndex 1 lastApplied 1.*commitIndex 0 lastApplied 0/su, picture)
 })

@@ -36,7 +36,7 @@ export async function showAside(
   flushSync(() => root.render(pictures))
   // They measure themselves first.
   const isDrawn =
-    ':has([data-server][data-role], [data-view=logs] [data-head], [data-timing] [aria-busy=false], [role=alert])'
+    ':has([data-supposed], [data-server][data-role], [data-view=logs] [data-head], [data-timing] [aria-busy=false], [role=alert])'
   const lacksInset = '[data-inset]:not([data-inset=futures], :has([data-ready], [role=alert]))'
   const lacksLogs =
     ':is([data-view=both], [data-view=logs]):not(:has([data-loading=false], [role=alert]))'
