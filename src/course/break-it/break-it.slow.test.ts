@@ -1,63 +1,58 @@
 import { describe, expect, it } from 'vitest'
 
-import type { Invariant } from '../../core/invariants/checker'
-import { createDice } from '../../core/lib/dice'
-import { serverId } from '../../core/raft/index'
-import type { Request } from '../../core/world/request'
 import { chapters, lessonFiles, readLesson, type LessonFile } from '../lesson/course'
 import { answerWords, type Answer } from '../lesson/lesson'
 import { isBreakIt } from '../lesson/puzzle'
-import { boardMessages, boardMoves } from '../lesson/puzzle-moves'
-import { startAttempt, type Attempt } from '../lesson/puzzle-solution'
+import {
+  faultsIn,
+  playAdapted,
+  playRandomly,
+  predictions,
+  recovers,
+  restartAll,
+  ruleSets,
+  startTrial,
+  type Trial,
+} from '../testing/break-it-claims'
 
-/** Each exercise offers the last two, and two of the others. */
-const predictions = {
-  'Two leaders in one term (Election Safety)': 'Election Safety',
-  'A leader deletes entries (Leader Append-Only)': 'Leader Append-Only',
-  'Logs end alike, but differ (Log Matching)': 'Log Matching',
-  'A committed entry is lost (Leader Completeness)': 'Leader Completeness',
-  'Applied entries differ (State Machine Safety)': 'State Machine Safety',
-  'One request takes effect twice (Exactly Once)': 'Exactly Once',
-  'Only progress: some work may never finish': 'progress',
-  'Nothing: the cluster stays safe and working': 'nothing',
-} as Record<string, Invariant | 'progress' | 'nothing'>
+/*
+ * Every exercise is checked under each set of rules, from its first picture on. Comments in its file tell the test:
+ *   opt …  # the change                       the one line that is changed
+ *   # under figure-2: nothing                 the answer under a set, if it is not the exercise's own
+ *   # run under chapter-7 production: a; b    the lines that show it there, if the solution doesn't
+ */
 
-const isSafety = (outcome: string | undefined) => outcome !== 'progress' && outcome !== 'nothing'
-const properties = Object.values(predictions).filter(isSafety)
-const outcomeOf = (answer: Answer) => predictions[answerWords(answer)]
+const seeds = Number(process.env['BREAK_IT_SEEDS'] ?? 1)
+const theChange = /^opt .* # the change$/mu
+
+const isSafety = (outcome: string) => outcome !== 'progress' && outcome !== 'nothing'
+const outcomeOf = (answer: Answer) =>
+  predictions[answerWords(answer)] ?? expect.fail(`no check for “${answerWords(answer)}”`)
+/** A second vote does no harm by itself, as `vote-back` shows. */
+const harmIn = (trial: Trial) => faultsIn(trial).filter((fault) => fault !== 'Terms and Votes')
 
 function exercisesIn(files: readonly LessonFile[]) {
   return files.flatMap((file) => {
     const lesson = readLesson(file)
     if (!isBreakIt(lesson)) return []
     const answers = lesson.steps[0]?.question?.answers ?? []
-    const [right] = answers.filter(({ isRight }) => isRight).map(outcomeOf)
-    return { ...file, lesson, right, offered: answers.map(outcomeOf) }
+    const [right = ''] = answers.filter(({ isRight }) => isRight).map(outcomeOf)
+    const texts = file.text.split('\n')
+    const solution = lesson.steps.flatMap(({ lines }) =>
+      lines.map(({ number }) => texts[number - 1] ?? ''),
+    )
+    return { ...file, lesson, right, solution, offered: answers.map(outcomeOf) }
   })
 }
 
 const exercises = exercisesIn(lessonFiles)
+const named = (name: string) => exercises.find((each) => each.name === name) ?? expect.fail(name)
+const unchanged = ({ name, text }: LessonFile) => ({ name, text: text.replace(theChange, '') })
 
-function start({ name, text }: LessonFile): Promise<Attempt> {
-  const lesson = readLesson({ name, text })
-  return startAttempt(lesson, lesson.goal ?? expect.fail('it has a goal'))
-}
-
-function brokenIn({ run }: Attempt): readonly string[] {
-  return (
-    run
-      .observer()
-      ?.observed()
-      .broken.filter((name) => properties.includes(name)) ?? []
-  )
-}
-
-/** Plays the lines of the solution. Messages that a line names may not exist with the rule. */
-async function playSolution(file: LessonFile): Promise<Attempt> {
-  const attempt = await start(file)
-  for (const line of readLesson(file).steps.flatMap(({ lines }) => lines))
-    await attempt.run.take(line)
-  return attempt
+async function startUnder(file: LessonFile, settings: string): Promise<Trial> {
+  const trial = await startTrial(file)
+  await trial.play(`opt ${settings}`, ...(theChange.exec(file.text) ?? []))
+  return trial
 }
 
 it('there are at least twelve, in each of chapters 2 to 7', () => {
@@ -88,99 +83,113 @@ describe.each([
 })
 
 describe.each(exercises)('$name', (exercise) => {
-  const { name, text, lesson, right, offered } = exercise
+  const { name, text, lesson, right, offered, solution } = exercise
+  const closing = lesson.steps.at(-1)?.say.text
 
-  it('offers two safety properties, progress and nothing, and its card names none', () => {
+  it('offers two faults, progress and nothing, and its card names none', () => {
     expect(offered).toEqual(expect.arrayContaining(['nothing', 'progress']))
-    expect(offered.filter((outcome) => properties.some((each) => each === outcome))).toHaveLength(2)
+    expect(offered.filter(isSafety)).toHaveLength(2)
     const giveaway = /safe|harm|break|broke|lose|stuck|progress|twice|two leaders|wrong/iu
     expect(`${name} ${lesson.title} ${lesson.about}`).not.toMatch(giveaway)
   })
 
-  it('its solution breaks what the right answer says', async () => {
-    const attempt = await playSolution(exercise)
-    expect(attempt.progress().isReached).toBe(true)
-    const named = brokenIn(attempt).filter((property) => offered.some((each) => each === property))
-    expect(isSafety(right) ? named : brokenIn(attempt)).toEqual(isSafety(right) ? [right] : [])
-    if (right === 'nothing') expect(await recovers(attempt), 'the cluster still works').toBe(true)
+  it('argues from a promise, and its reasons name no server of the run', () => {
+    const answers = lesson.steps[0]?.question?.answers ?? []
+    expect(answers.find(({ isRight }) => isRight)?.why).toMatch(/promise.* rel(y|ies) /u)
+    expect(answers.map(({ why }) => why).join(' ')).not.toMatch(/\bS\d/u)
+    expect(closing).toContain('promise')
   })
 
-  it('the same moves fail with the rule on', async () => {
-    const withRule = text.replace(/^opt .* # the change$/mu, '')
-    const attempt = await playSolution({ name, text: withRule })
-    expect(attempt.progress().isReached).toBe(false)
-    expect(attempt.run.observer()?.observed().broken).toEqual([])
+  async function expectOutcome(trial: Trial, outcome: string, promisesNoop: boolean) {
+    if (isSafety(outcome))
+      return expect(faultsIn(trial).filter((each) => offered.includes(each))).toEqual([outcome])
+    expect(await recovers(trial, promisesNoop), 'recovers').toBe(outcome === 'nothing')
+    expect(harmIn(trial)).toEqual([])
+  }
+
+  it('its solution shows the right answer, and fails without the change', async () => {
+    const [changed, control] = [await startTrial(exercise), await startTrial(unchanged(exercise))]
+    await changed.play(...solution)
+    await control.play(...solution)
+    expect([changed, control].map((each) => each.progress().isReached)).toEqual([true, false])
+    await expectOutcome(changed, right, control.start.options.noop)
+    expect(faultsIn(control)).toEqual([])
   })
 
-  it('random play breaks nothing that a wrong answer names', async () => {
-    const ruledOut = isSafety(right) ? offered.filter((each) => each !== right) : properties
-    for (let seed = 1; seed <= seeds; seed++) {
-      const attempt = await playRandomly(exercise, seed)
-      if (right === 'nothing') expect(await recovers(attempt), `seed ${seed}`).toBe(true)
-      const broken = brokenIn(attempt).filter((property) =>
-        ruledOut.some((each) => each === property),
-      )
-      expect(broken, `seed ${seed}`).toEqual([])
-    }
+  describe.each(Object.entries(ruleSets))('under %s', (set, settings) => {
+    const noted = (start: string) =>
+      new RegExp(`^# ${start} [^:]*${set}[^:]*: (.*)$`, 'mu').exec(text)?.[1]
+    const outcome = noted('under') ?? right
+    const lines = noted('run under')?.split('; ') ?? solution
+    // A leader in the first picture may have been elected without a no-op.
+    const promisesNoop = ({ start }: Trial) =>
+      settings.includes('noop=true') &&
+      Object.values(start.servers).every(({ server }) => server?.raft.role.type !== 'leader')
+
+    it(`a run shows “${outcome}”, and does no harm without the change`, async () => {
+      const changed = await startUnder(exercise, settings)
+      await playAdapted(changed, lines)
+      await expectOutcome(changed, outcome, promisesNoop(changed))
+      const control = await startUnder(unchanged(exercise), settings)
+      await playAdapted(control, lines)
+      await expectOutcome(control, 'nothing', promisesNoop(control))
+    })
+
+    if (outcome !== right)
+      it('its closing words name the rules that give another answer', () => {
+        expect(closing?.toLowerCase()).toContain(
+          set === 'production' ? 'chapter 8' : set.replace('-', ' '),
+        )
+      })
+
+    // A fault that only other rules allow may bring the faults of the wrong answers with it.
+    if (outcome !== right && isSafety(outcome)) return
+
+    it('random play shows nothing that a wrong answer names', async () => {
+      const ruledOut = offered.filter((each) => each !== right)
+      for (let seed = 1; seed <= seeds; seed++) {
+        const trial = await startUnder(exercise, settings)
+        await playRandomly(trial, { seed, draws: 200, isWild: true })
+        await restartAll(trial)
+        if (outcome === 'nothing')
+          expect(await recovers(trial, promisesNoop(trial)), `seed ${seed}`).toBe(true)
+        const found = isSafety(outcome)
+          ? faultsIn(trial).filter((each) => ruledOut.includes(each))
+          : harmIn(trial)
+        expect(found, `seed ${seed}`).toEqual([])
+      }
+    })
   })
 })
 
-describe('random play can find a fault', () => {
-  const named = (name: string) => exercises.find((each) => each.name === name) ?? expect.fail(name)
-
-  it.each(['many-votes', 'any-log', 'no-check'])('in %s, of safety', async (name) => {
-    const exercise = named(name)
-    const found = new Set<string | undefined>()
-    for (let seed = 1; seed <= 100 && !found.has(exercise.right); seed++)
-      for (const property of brokenIn(await playRandomly(exercise, seed))) found.add(property)
-    expect(found).toContain(exercise.right)
-  })
-
-  it('in better-log, of progress', async () => {
-    expect(await recovers(await playSolution(named('better-log')))).toBe(false)
-  })
+it.each([
+  ['many-votes', 'noop=false', 'Election Safety'],
+  ['many-votes', 'noop=false', 'Terms and Votes'],
+  ['many-votes', 'majorityElects=false', 'minority wins'],
+  ['any-log', ruleSets.production, 'Leader Completeness'],
+  ['no-check', 'noop=false', 'Log Matching'],
+  ['forget-term', 'noop=false', 'term falls'],
+  ['better-log', 'noop=false', 'progress'],
+  ['no-refusal', ruleSets['chapter-7'], 'progress'],
+])('random play of %s with %s finds “%s”', async (name, settings, outcome) => {
+  let isFound = false
+  for (let seed = 1; seed <= 100 && !isFound; seed++) {
+    const trial = await startUnder(named(name), settings)
+    await playRandomly(trial, { seed, draws: 200, isWild: true })
+    await restartAll(trial)
+    isFound = isSafety(outcome)
+      ? faultsIn(trial).includes(outcome)
+      : !(await recovers(trial, false))
+  }
+  expect(isFound).toBe(true)
 })
 
-const seeds = Number(process.env['BREAK_IT_SEEDS'] ?? 2)
-
-/**
- * Makes the board's moves, and copies messages. The fuzzers of `sim` can't stand in: they switch on extensions such as
- * pre-vote, which need rules that the paper's Raft can do without.
- */
-async function playRandomly(file: LessonFile, seed: number): Promise<Attempt> {
-  const [attempt, lesson, dice] = [await start(file), readLesson(file), createDice(seed, 'board')]
-  // The first letters of the moves' codes, as often as each is to be drawn.
-  const letters = 'dddddddddddddddddxxtthpparrrc'.split('')
-  for (let made = 0; made < 200; made++) {
-    const letter = dice.oneOf(letters) ?? ''
-    const moves = boardMoves(attempt.world(), lesson).filter(({ code }) => code.startsWith(letter))
-    const { request = null } = dice.oneOf(moves) ?? {}
-    if (request?.type === 'deliver' && dice.chance(10))
-      await attempt.make({ type: 'duplicate', message: request.message })
-    else if (request !== null) await attempt.make(request)
-  }
-  return attempt
-}
-
-/** Whether a write is committed on all servers, once they all run and no message is lost. */
-async function recovers({ world, make }: Attempt): Promise<boolean> {
-  async function settleAfter(request: Request): Promise<void> {
-    await make(request)
-    for (let next; (next = boardMessages(world())[0]);)
-      await make({ type: 'deliver', message: next.id })
-  }
-  const ids = Object.keys(world().servers).map(serverId)
-  const raftOf = (id: (typeof ids)[number]) => world().servers[id]?.server?.raft
-  for (const server of ids)
-    if (raftOf(server) === undefined) await settleAfter({ type: 'restart', server })
-  for (const server of [...ids, ...ids, ...ids]) {
-    await settleAfter({ type: 'timeout', server, timer: 'election' })
-    if (raftOf(server)?.role.type !== 'leader') continue
-    const { index } = world().committed
-    const as = { client: 'you', serial: world().count }
-    await settleAfter({ type: 'put', key: 'x', value: 'last', server, mode: null, as })
-    await settleAfter({ type: 'timeout', server, timer: 'heartbeat' })
-    if (ids.every((id) => (raftOf(id)?.commitIndex ?? 0) > index)) return true
-  }
-  return false
-}
+it.each([
+  ['no-refusal', 'checkQuorum=true'],
+  ['count-old-copies', 'noop=true'],
+])('as its closing words say, the solution of %s does no harm with %s', async (name, settings) => {
+  const trial = await startUnder(named(name), settings)
+  await trial.play(...named(name).solution)
+  expect(await recovers(trial, false)).toBe(true)
+  expect(faultsIn(trial)).toEqual([])
+})

@@ -6,7 +6,7 @@ import { builtAnswer } from './answers'
 import { readLesson } from './course'
 import { courseText } from './course-text'
 import type { Answer, Lesson, Question } from './lesson'
-import { findPublishedAnswer } from './published-answers'
+import { findPublishedAnswer, withRetiredAnswer } from './published-answers'
 
 /** A question of the final test: the first step of a practice question or of a *Break it*. */
 export interface ExamQuestion {
@@ -74,10 +74,10 @@ function examQuestion(name: string, text: string, teaching: string): ExamQuestio
   const written = lesson.scenario.lines.flatMap(({ statement }) =>
     statement?.type === 'right' || statement?.type === 'wrong' ? [statement.answer] : [],
   )
-  const answersById = question.answers.toSorted(
+  const inOrder = question.answers.toSorted(
     (a, b) => written.indexOf(a.answer) - written.indexOf(b.answer),
   )
-  return { name, lesson, question, answersById, teaching }
+  return { name, lesson, question, answersById: withRetiredAnswer(name, inOrder), teaching }
 }
 
 /** What is stored of an answer: the ids of what was chosen or marked. */
@@ -95,5 +95,5 @@ export function answerTo(asked: ExamQuestion, responses: Responses): Answer | nu
   )
   if (found === undefined || found.includes(undefined)) return null
   const given = question.answers.filter((each) => found.includes(each))
-  return question.isBuilt ? builtAnswer(question, given) : (given[0] ?? null)
+  return question.isBuilt ? builtAnswer(question, given) : (found[0] ?? null)
 }

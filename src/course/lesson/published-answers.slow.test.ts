@@ -23,7 +23,14 @@ const published = readFileSync(new URL('../testing/published-answers.txt', impor
   })
 
 /** When you reword an answer, add its published words and its new words here. Don't move it: its position is its id. */
-const reworded: Readonly<Record<string, string>> = {}
+const reworded: Readonly<Record<string, string>> = {
+  'Two leaders in one term (Election Safety)': 'Two servers can lead the same term',
+  'Logs end alike, but differ (Log Matching)': 'Logs can end alike, but differ earlier',
+  'A committed entry is lost (Leader Completeness)': 'A committed entry can get lost',
+  'Applied entries differ (State Machine Safety)': 'Servers can apply different entries',
+  'Only progress: some work may never finish': 'Raft stays safe, but it can get stuck',
+  'Nothing: the cluster stays safe and working': 'Nothing: Raft is safe and keeps working',
+}
 
 const seeds = new Set(published.map(({ seed }) => seed))
 const questions = [...seeds].flatMap(examQuestions)
@@ -48,7 +55,13 @@ describe.each(published)('the published question $name', ({ name, words, areRigh
   })
 
   it('finds the answers that were stored by their words', () => {
-    expect(words.map((each) => resolve(asked, each))).toEqual(asked.answersById)
+    expect(words.map((each) => resolve(asked, each))).toEqual(
+      asked.answersById.slice(0, words.length),
+    )
+  })
+
+  it('has an id for each answer that it offers today', () => {
+    expect(asked.answersById).toEqual(expect.arrayContaining([...asked.question.answers]))
   })
 })
 

@@ -23,6 +23,19 @@ export function findPublishedAnswer(
   return answersById.find((answer) => numbersIn(answerWords(answer)) === numbers)
 }
 
+/**
+ * A question's answers by their ids, given in the order of its text. An answer that is no longer offered keeps its id,
+ * and the one that has taken its place in the text gets a new id.
+ */
+export function withRetiredAnswer(name: string, written: readonly Answer[]): readonly Answer[] {
+  const id = breakItAnswers.get(name)?.indexOf(leaderDeletes) ?? -1
+  const successor = written[id]
+  if (successor === undefined) return written
+  const why =
+    'You answered that a leader deletes entries, which is no longer offered. A server deletes entries only as a follower.'
+  return [...written.with(id, { answer: leaderDeletes, why, isRight: false }), successor]
+}
+
 function numbersIn(words: string): string | undefined {
   return words.match(/\d+/gu)?.join(' ')
 }

@@ -1,13 +1,18 @@
+import { readFileSync } from 'node:fs'
+
 import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../core/raft/index'
+import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
+import { playRandomly, startTrial } from '../testing/break-it-claims'
 import { lessonFiles, readLesson } from './course'
+import { progressIn } from './puzzle'
 import { judgeSolution, startAttempt } from './puzzle-solution'
 import { codesIn, solutionLink } from './solution-link'
 
 const puzzles = lessonFiles.flatMap((file) => {
   const lesson = readLesson(file)
-  return lesson.goal === null ? [] : { name: file.name, lesson, goal: lesson.goal }
+  return lesson.goal === null ? [] : { ...file, lesson, goal: lesson.goal }
 })
 
 it.each(puzzles)(
@@ -18,8 +23,37 @@ it.each(puzzles)(
     const codes = codesIn(lesson, start, steps) ?? expect.fail('a move is not on the board')
     expect(await judgeSolution(solutionLink(name, codes))).toMatchObject({
       failure: null,
-      moves: goal.par,
+      isEarlierGoal: false,
     })
+  },
+)
+
+/** Links that an earlier release gave out: for each puzzle's own solution, and for random variations of it. They never change. */
+const published = readFileSync('src/course/testing/published-solutions.txt', 'utf8')
+  .trim()
+  .split('\n')
+
+it.each(published)('%s still counts as solved', async (link) => {
+  expect(await judgeSolution(link)).toMatchObject({ failure: null })
+})
+
+it.each(puzzles.filter(({ goal }) => goal.lost.length > 0))(
+  'random play of $name never reaches a goal that the board has called lost',
+  async (puzzle) => {
+    const { lesson, goal } = puzzle
+    const solution = lesson.steps
+      .flatMap(({ lines }) => lines)
+      .filter(({ statement }) => statement !== null)
+    for (let seed = 0; seed < 4 * Number(process.env['BREAK_IT_SEEDS'] ?? 1); seed++) {
+      const trial = await startTrial(puzzle)
+      for (const line of solution.slice(0, seed % solution.length)) await trial.run.take(line)
+      await playRandomly(trial, { seed, draws: 150, isWild: false })
+      const reached = trial.steps.findIndex(
+        ({ applied }) => evaluatePredicate(goal.condition, applied.world).holds,
+      )
+      const untilThen = trial.steps.slice(0, Math.max(0, reached))
+      expect(progressIn(goal, trial.start, untilThen).lost, `seed ${seed}`).toBeNull()
+    }
   },
 )
 
@@ -37,7 +71,7 @@ describe('the link of a solution', () => {
     '#/learn/solution?puzzle=always-delete&moves=p1-d12.2-d21-d12-t2-d23-d32&check=1kadoqr'
 
   it.each([link, `${link}.`, `${link})`])('stays valid as %s', async (received) => {
-    expect(await judgeSolution(received)).toMatchObject({ failure: null, moves: 4 })
+    expect(await judgeSolution(received)).toMatchObject({ failure: null })
   })
 
   it.each([
@@ -58,8 +92,8 @@ describe('the link of a solution', () => {
     ['elect-s2', 't2 d21', 'end before the goal'],
     ['elect-s2', 't2 d12', 'no move “d12” after step 1'],
     ['elect-s2', 'f1', 'no move “f1”'],
-    ['elect-s2', 'c1 r1 c1 r1 t2 d21 d12', 'All 4 moves are used'],
-    ['vote-back', 't1', 'Term 1 is over'],
+    ['vote-back', 't3', 'no longer a candidate'],
+    ['no-refusal', 't2 d23', 'end before the goal'],
   ])('forged for %s with %s is not solved', async (name, codes, failure) => {
     const verdict = await judgeSolution(solutionLink(name, codes.split(' ')))
     expect(verdict).toMatchObject({ type: 'replayed', failure: expect.stringContaining(failure) })

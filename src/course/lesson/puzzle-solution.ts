@@ -7,9 +7,10 @@ import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { startScenario, type RunningScenario } from '../../runtime/scenario/run/run'
 import { lessonFiles, readLesson } from './course'
 import type { Goal, Lesson } from './lesson'
+import { withPublishedGoal } from './published-goals'
 import { progressIn, type Progress } from './puzzle'
 import { boardMoves } from './puzzle-moves'
-import { checksum } from './solution-link'
+import { checksum, maxCodes } from './solution-link'
 
 export type SolutionVerdict =
   | { readonly type: 'unreadable'; readonly why: string }
@@ -22,11 +23,9 @@ export type SolutionVerdict =
       readonly moments: readonly { readonly label: string; readonly world: World }[]
       /** Why it is no solution; null if it is one. */
       readonly failure: string | null
-      /** Counted as on the board. */
-      readonly moves: number
+      /** Whether the moves reach only the goal that the puzzle had in an earlier release. `goal` is then that one. */
+      readonly isEarlierGoal: boolean
     }
-
-const maxCodes = 300
 
 /** Replays the link of a solution in the simulator, until the goal is reached or a move is impossible. */
 export async function judgeSolution(link: string): Promise<SolutionVerdict> {
@@ -38,11 +37,30 @@ export async function judgeSolution(link: string): Promise<SolutionVerdict> {
     return unreadable('The link is incomplete, or was changed. Ask for it again.')
   const file = lessonFiles.find((each) => each.name === name)
   const lesson = file && readLesson(file)
-  if (lesson?.goal == null) return unreadable(`The course has no puzzle “${name.slice(0, 40)}”.`)
+  if (file === undefined || lesson?.goal == null)
+    return unreadable(`The course has no puzzle “${name.slice(0, 40)}”.`)
   const codes = moves === '' ? [] : moves.split('-')
   if (codes.length > maxCodes) return unreadable(`The link has more than ${maxCodes} moves.`)
 
-  const { goal } = lesson
+  const verdict = {
+    type: 'replayed',
+    name,
+    isEarlierGoal: false,
+    ...(await replay(lesson, lesson.goal, codes)),
+  } as const
+  const published = verdict.failure === null ? null : withPublishedGoal(file)
+  const earlier = published && readLesson(published)
+  if (earlier?.goal == null) return verdict
+  const replayed = await replay(earlier, earlier.goal, codes)
+  return replayed.failure === null ? { ...verdict, ...replayed, isEarlierGoal: true } : verdict
+}
+
+type Replay = Omit<
+  Extract<SolutionVerdict, { type: 'replayed' }>,
+  'type' | 'name' | 'isEarlierGoal'
+>
+
+async function replay(lesson: Lesson, goal: Goal, codes: readonly string[]): Promise<Replay> {
   const attempt = await startAttempt(lesson, goal)
   const moments = [{ label: 'The start', world: attempt.world() }]
   let impossible: string | null = null
@@ -56,9 +74,9 @@ export async function judgeSolution(link: string): Promise<SolutionVerdict> {
     await attempt.make(move.request)
     moments.push({ label: move.told, world: attempt.world() })
   }
-  const { isReached, lost, moves: made } = attempt.progress()
+  const { isReached, lost } = attempt.progress()
   const failure = isReached ? null : (impossible ?? lost ?? 'The moves end before the goal.')
-  return { type: 'replayed', name, lesson, goal, moments, failure, moves: made }
+  return { lesson, goal, moments, failure }
 }
 
 /** A puzzle in the simulator, from its first picture on. */

@@ -24,43 +24,65 @@ async function begin(text: string) {
 describe('the solution in each puzzle', () => {
   it('there are at least ten', () => expect(puzzles.length).toBeGreaterThanOrEqual(10))
 
-  it('those on the path take 35 minutes at most', () => {
+  it('those on the path take an hour at most', () => {
     const onPath = chapters.flatMap(({ files }) => files.map(readLesson))
     const minutes = onPath.reduce(
       (sum, { goal, minutes }) => sum + (goal === null ? 0 : minutes),
       0,
     )
-    expect(minutes).toBeLessThanOrEqual(35)
+    expect(minutes).toBeLessThanOrEqual(60)
   })
 
-  it.each(puzzles)('$name reaches the goal at its end, with the moves of par', async ({ text }) => {
+  it.each(puzzles)('$name reaches the goal at its end', async ({ text }) => {
     const { goal, steps, now, play, lines } = await begin(text)
     expect(await play(lines.slice(0, -1))).toMatchObject({ isReached: false, lost: null })
-    expect(await play(lines.slice(-1))).toMatchObject({ isReached: true, moves: goal.par })
+    expect(await play(lines.slice(-1))).toMatchObject({ isReached: true })
     // Whoever watches the solution sees the goal, and not only a moment on the way.
     expect(evaluatePredicate(goal.condition, now()).holds).toBe(true)
-    expect(goal.mostMoves).toBeGreaterThan(goal.par)
+    expect(goal.mostMoves).toBe(Infinity)
     expect(steps.at(-1)?.say.values).toEqual([])
   })
 })
 
+async function progressAfter(name: string, moves: string) {
+  const { text = '' } = puzzles.find((each) => each.name === `${name}.raft`) ?? {}
+  const opening = text.slice(0, text.indexOf('\nsay '))
+  const { play, lines } = await begin([opening, 'say "Go."', ...moves.split(', ')].join('\n'))
+  return play(lines)
+}
+
+it.each([
+  ['04-no-winner', 'timeout S1, settle', 'timeout S2 S3 S4, settle'],
+  ['05-stored-everywhere', 'put a x=2 @S1, drop AE S1>S3, settle', 'put b x=3 @S1, deliver AE'],
+  ['07-shorter-log', 'hb S1, settle', 'put a x=3 @S1, deliver AE S1>S2, drop AE, restart S5, timeout S3, settle'],
+  ['09-better-log', 'timeout S2, settle', 'crash S1'],
+  ['09-better-log', 'timeout S2, settle', 'timeout S1, settle, timeout S3, settle'],
+  ['15-forget-term', 'put a x=5 @S2, drop AE', 'crash S3, restart S3, put b x=2 @S1, deliver AE S1>S3, deliver AER'],
+])('%s stays open after %s, and is solved by %s', async (name, detour, rest) => {
+  expect(await progressAfter(name, detour)).toMatchObject({ isReached: false, lost: null })
+  expect(await progressAfter(name, `${detour}, ${rest}`)).toMatchObject({ isReached: true })
+}) // prettier-ignore
+
 describe('a puzzle that can’t be solved any more says why', () => {
   it.each([
-    { name: '02-depose', moves: 'crash S1, restart S1, crash S1', lost: null },
-    { name: '02-depose', moves: 'crash S1, restart S1, crash S1, restart S1', lost: 'All 4 moves are used.' },
+    { name: '02-depose', moves: 'moves 4, crash S1, restart S1, crash S1', lost: null },
+    { name: '02-depose', moves: 'moves 4, crash S1, restart S1, crash S1, restart S1', lost: 'All 4 moves are used.' },
     { name: '03-two-leaders', moves: 'timeout S2, crash S3, restart S3, deliver RV S2>S3', lost: null },
-    { name: '04-no-winner', moves: 'timeout S1, timeout S1', lost: 'Term 1 is over' },
-    { name: '05-stored-everywhere', moves: 'put you x=2 @S1, deliver AE S1>S2, deliver AER', lost: 'is committed' },
+    { name: '02-vote-back', moves: 'deliver RV S3>S2', lost: 'only request is gone' },
+    { name: '02-vote-back', moves: 'drop RV S1>S4', lost: 'never hear from a winner' },
+    { name: '02-vote-back', moves: 'crash S2', lost: 'without clearing its vote' },
+    { name: '02-vote-back', moves: 'timeout S2', lost: 'has left term 1' },
+    { name: '11-count-old-copies', moves: 'restart S3, timeout S3, settle', lost: 'replaced in every log' },
+    { name: '11-count-old-copies', moves: 'timeout S1, settle, put you x=4 @S1, settle', lost: 'A majority holds x=2' },
+    { name: '13-one-by-one', moves: 'restart S3, timeout S3, settle', lost: 'replaced in every log' },
+    { name: '18-two-at-once', moves: 'deliver AE S1>S2', lost: 'Two of the three old members' },
+    { name: '18-two-at-once', moves: 'drop AE, timeout S2, settle, put you x=2 @S2, settle', lost: 'replaced in every log' },
     { name: '06-lost-write', moves: 'settle', lost: 'A majority has stored the write' },
-    { name: '07-shorter-log', moves: 'hb S1, settle', lost: 'A majority has stored entry 2' },
-    { name: '10-three-histories', moves: 'timeout S1, settle', lost: 'A majority has stored the same' },
-    { name: '11-majority-undone', moves: 'put you x=2 @S1, settle', lost: 'S5 can’t win any more' },
+    { name: '10-three-histories', moves: 'timeout S1, settle', lost: 'Too few logs' },
+    { name: '11-majority-undone', moves: 'put you x=2 @S1, settle', lost: 'every later leader holds both' },
     { name: '11-majority-undone', moves: 'restart S5, hb S1, settle', lost: 'has been replaced' },
   ])('$name after $moves: $lost', async ({ name, moves, lost }) => {
-    const { text = '' } = puzzles.find((each) => each.name === `${name}.raft`) ?? {}
-    const opening = text.slice(0, text.indexOf('\nsay '))
-    const { play, lines } = await begin([opening, 'say "Go."', ...moves.split(', ')].join('\n'))
-    const progress = await play(lines)
+    const progress = await progressAfter(name, moves)
     expect(progress.lost).toEqual(lost === null ? null : expect.stringContaining(lost))
   }) // prettier-ignore
 })

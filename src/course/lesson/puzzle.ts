@@ -15,6 +15,8 @@ export interface Progress {
   readonly before: number | null
   /** Why the goal can't be reached any more, as a sentence. Null if the page knows no reason. */
   readonly lost: string | null
+  /** The event before the single message or other action after which a `lost` line held; otherwise null. */
+  readonly beforeLoss: number | null
 }
 
 /**
@@ -27,21 +29,30 @@ export function progressIn(
   steps: readonly RecordedStep[],
 ): Progress {
   const requestsIn = requestReader()
-  let progress: Progress = { moves: 0, isReached: false, before: null, lost: null }
+  let progress: Progress = {
+    moves: 0,
+    isReached: false,
+    before: null,
+    lost: null,
+    beforeLoss: null,
+  }
   let last: Request['type'] | null = null
   let before = start
+  let beforeAction: number | null = null
   for (const step of steps) {
     for (const { type } of requestsIn(step, before).filter(isMove)) {
       if (type !== last || !together.has(type))
         progress = { ...progress, moves: progress.moves + 1, before: step.event - 1 }
       last = type
+      beforeAction = step.event - 1
     }
     before = step.applied.world
     const isTrue = (each: Predicate) => evaluatePredicate(each, before).holds
     if (progress.moves <= mostMoves && isTrue(condition))
-      return { ...progress, isReached: true, lost: null }
-    const why = progress.lost ?? lost.find((each) => isTrue(each.condition))?.text ?? null
-    progress = { ...progress, lost: why }
+      return { ...progress, isReached: true, lost: null, beforeLoss: null }
+    if (progress.lost !== null || isMidAction(before)) continue
+    const why = lost.find((each) => isTrue(each.condition))
+    if (why !== undefined) progress = { ...progress, lost: why.text, beforeLoss: beforeAction }
   }
   // More messages in a row still belong to the last move.
   const goesOn = last !== null && together.has(last) && before.inFlight.size > 0
@@ -49,6 +60,14 @@ export function progressIn(
   return isSpent
     ? { ...progress, lost: progress.lost ?? `All ${mostMoves} moves are used.` }
     : progress
+}
+
+/** A server sends its messages after its write. Until then, a condition would take them for lost. */
+function isMidAction({ disk, servers }: World): boolean {
+  return (
+    disk !== 'hand' &&
+    Object.values(servers).some(({ server, writing }) => server !== null && writing !== null)
+  )
 }
 
 export function isMove({ type }: Request): boolean {

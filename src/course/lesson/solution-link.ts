@@ -13,12 +13,15 @@ import { boardMoves } from './puzzle-moves'
  * result. Opening it plays those moves again. The checksum only tells a damaged link from a wrong solution.
  */
 
+/** The most moves in a link. */
+export const maxCodes = 300
+
 export function solutionLink(name: string, codes: readonly string[]): string {
   const moves = codes.join('-')
   return formatLink('solution', `puzzle=${name}&moves=${moves}&check=${checksum(name, moves)}`)
 }
 
-/** The codes of the moves in a run from `start`. Null if it has a move that the board doesn't offer. */
+/** The codes of the moves in a run from `start`. Null if it has a move that the board doesn't offer, or too many. */
 export function codesIn(
   lesson: Lesson,
   start: World,
@@ -34,7 +37,7 @@ export function codesIn(
       codes.push(move.code)
     }
   }
-  return codes
+  return codes.length > maxCodes ? null : codes
 }
 
 /** A write's client, serial number and value don't matter. */

@@ -21,7 +21,13 @@ import {
   whyUnknown,
   type Token,
 } from './predicate-tokens'
-import { clusterFieldNames, findServerField, progressStates, serverFields } from './state-fields'
+import {
+  clusterFieldNames,
+  findServerField,
+  isIndex,
+  progressStates,
+  serverFields,
+} from './state-fields'
 
 export type ParsedPredicate =
   | { readonly type: 'parsed'; readonly predicate: Predicate }
@@ -310,20 +316,25 @@ function ofServer(reading: Reading, of: Reference, column: number): Part | null 
     : { predicate: { type: 'field', of, field, argument }, kind, column }
 }
 
-/** `.S3` or `[S3]` for a peer, `.x` or `["x"]` for a key. */
+/** `.S3` or `[S3]` for a peer, `.x` or `["x"]` for a key, `.2` or `[2]` for an index. */
 function fieldArgument(
   reading: Reading,
   field: string,
-  takes: 'peer' | 'key',
+  takes: 'peer' | 'key' | 'index',
 ): Reference | string | null {
   const isIndexed = isNext(reading, '[')
-  const usage =
-    takes === 'key' ? 'needs a key, as in S1.kv.x' : `is of another server, as in S1.${field}.S3`
+  const usage = {
+    peer: `is of another server, as in S1.${field}.S3`,
+    key: 'needs a key, as in S1.kv.x',
+    index: `needs an index, as in S1.${field}.2`,
+  }[takes]
   if (!expect(reading, isIndexed ? '[' : '.', `: “${field}” ${usage}`)) return null
   const token = take(reading)
-  const key = token.type === 'text' ? token.text : null
-  const argument = takes === 'key' ? key : referenceOf(reading, token.text)
-  const what = takes === 'key' ? 'a key in quotation marks' : 'a server'
+  const { argument, what } = {
+    peer: { argument: referenceOf(reading, token.text), what: 'a server' },
+    key: { argument: token.type === 'text' ? token.text : null, what: 'a key in quotation marks' },
+    index: { argument: isIndex(token.text) ? token.text : null, what: 'an index' },
+  }[takes]
   if (argument === null)
     return fail(reading, token.column, `${what} is expected here, not ${shown(token)}`)
   return isIndexed && !expect(reading, ']', '') ? null : argument

@@ -17,7 +17,7 @@ export type Predicate =
       readonly type: 'field'
       readonly of: Reference
       readonly field: ServerFieldName
-      /** The peer or the key, for a field that takes one. */
+      /** The peer, the key or the index, for a field that takes one. */
       readonly argument?: Reference | string
     }
   | { readonly type: 'negative'; readonly of: Predicate }

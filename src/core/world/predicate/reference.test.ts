@@ -14,7 +14,7 @@ const fields: readonly (readonly [string, StateField])[] = [
     .map(
       ([name, field]) =>
         [
-          `S1.${name}${field.argument ? { peer: '.S2', key: '.x' }[field.argument] : ''}`,
+          `S1.${name}${field.argument ? { peer: '.S2', key: '.x', index: '.2' }[field.argument] : ''}`,
           field,
         ] as const,
     ),

@@ -1,5 +1,5 @@
 import { findName } from '../../lib/find-name'
-import { get } from '../../lib/persistent-map'
+import { entries, get } from '../../lib/persistent-map'
 import {
   currentConfiguration,
   entriesBetween,
@@ -10,6 +10,7 @@ import {
   leaseEnd,
   logIndex,
   serverId,
+  termAt,
   type Leader,
   type ServerId,
 } from '../../raft/index'
@@ -26,8 +27,8 @@ export interface StateField {
   readonly about: string
   /** Other names, such as those of Figure 2. */
   readonly aliases?: readonly string[]
-  /** What follows a second dot: `S1.next.S2`, `S1.kv.x`. */
-  readonly argument?: 'peer' | 'key'
+  /** What follows a second dot: `S1.next.S2`, `S1.kv.x`, `S1.termAt.2`. */
+  readonly argument?: 'peer' | 'key' | 'index'
 }
 
 /** Decides how a value is written and compared. `terms` and `servers` are lists, read as text. */
@@ -104,6 +105,20 @@ const serverTable = {
     about: 'the term of its last entry',
     read: persistent(({ log }) => lastPosition(log).term),
   },
+  termAt: {
+    kind: 'number',
+    argument: 'index',
+    about: 'the term of its entry 2, or 0 if its log has none',
+    read: persistent(({ log }, index) => termAt(log, logIndex(Number(index))) ?? 0),
+  },
+  hasCommitted: {
+    kind: 'boolean',
+    about: 'whether it holds the last entry that any server has known to be committed',
+    read: persistent(
+      ({ log }, _, { committed: { index, term } }) =>
+        index < log.baseIndex || termAt(log, index) === term,
+    ),
+  },
   logLength: {
     kind: 'number',
     about: 'the number of entries that it holds; `log` in conditions',
@@ -175,6 +190,13 @@ const serverTable = {
     aliases: ['inflight'],
     about: 'the messages in the leader’s window that S2 has not answered',
     ...ofPeer(({ inflight }) => inflight.length),
+  },
+  sent: {
+    kind: 'number',
+    argument: 'peer',
+    about: 'its messages to S2 that are in flight',
+    read: ({ id }, peer, { inFlight }) =>
+      [...entries(inFlight)].filter(([, { from, to }]) => from === id && to === peer).length,
   },
   lease: {
     kind: 'millis',
@@ -272,6 +294,11 @@ export function whyMissing(slot: ServerSlot, field: ServerFieldName, argument: s
   return `${slot.id} ${why} and has no “${name}”`
 }
 
+/** Whether a text can follow a field that takes an index. */
+export function isIndex(text: string): boolean {
+  return /^\d{1,9}$/.test(text)
+}
+
 /** The number that a value is or spells; undefined for anything else. */
 export function numberIn(value: FieldValue): number | undefined {
   if (typeof value === 'number') return value
@@ -290,8 +317,11 @@ function isDiskDamaged({ server, fault }: ServerSlot): boolean {
 }
 
 /** A crashed server has what its disk holds after the faults. */
-function persistent(read: (state: Omit<Disk, 'serial'>) => FieldValue): Read {
-  return (slot) => (isDiskDamaged(slot) ? undefined : read(slot.server?.raft ?? diskOf(slot)))
+function persistent(
+  read: (state: Omit<Disk, 'serial'>, argument: string, world: World) => FieldValue,
+): Read {
+  return (slot, argument, world) =>
+    isDiskDamaged(slot) ? undefined : read(slot.server?.raft ?? diskOf(slot), argument, world)
 }
 
 function volatile(read: (server: Server) => FieldValue): Read {

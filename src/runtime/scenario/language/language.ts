@@ -314,8 +314,8 @@ const puzzles: LanguageSection = {
       does: 'when and why the goal can’t be reached any more',
     },
     { line: 'hint "Who times out first?"', does: 'help on request; several are shown one by one' },
-    { line: 'par 2', does: 'the moves of the solution' },
-    { line: 'moves 4', does: 'the most moves that the learner has' },
+    { line: 'par 2', does: 'the moves of the solution; the page doesn’t show it' },
+    { line: 'moves 4', does: 'the most moves that the learner has; no limit if left out' },
   ],
   words: [],
 }
@@ -496,7 +496,8 @@ function expectationWords(): readonly LanguageWord[] {
   }
   const fields = serverFieldNames.map((name) => {
     const { kind, about, aliases, argument } = serverFields[name]
-    const path = argument === undefined ? name : `${name}.${argument === 'key' ? 'x' : 'S2'}`
+    const path =
+      argument === undefined ? name : `${name}.${{ key: 'x', peer: 'S2', index: '2' }[argument]}`
     return {
       word: `S1.${path}=${examples[kind]}`,
       means: aliases ? `${about}; also ${list(aliases)}` : about,

@@ -4,6 +4,7 @@ import {
   clusterFieldNames,
   clusterFields,
   findServerField,
+  isIndex,
   progressStates,
   serverFieldNames,
   serverFieldSpellings,
@@ -201,8 +202,9 @@ function readServerKey(reading: Reading, subject: Word, word: Word): StateKey | 
   const field = findServerField(spelling, 'logTerms')
   const takes = field && serverFields[field].argument
   if (takes === undefined && rest.text !== '') return expected(reading, rest, 'no second dot')
+  if (takes === 'index' && !isIndex(rest.text)) return expected(reading, rest, 'an index')
   const argument =
-    takes === undefined ? '' : (takes === 'key' ? readStoreKey : readServer)(reading, rest)
+    takes === undefined ? '' : (takes === 'peer' ? readServer : readStoreKey)(reading, rest)
   if (argument === undefined) return undefined
   if (takes === 'peer' && argument === server) return expected(reading, rest, 'a peer')
   const text = [server, spelling, argument].filter(Boolean).join('.')

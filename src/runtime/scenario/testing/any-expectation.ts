@@ -72,7 +72,7 @@ function anyStateKey(servers: readonly ServerId[]): fc.Arbitrary<StateKey> {
     .filter(({ server, peer, field }) => server !== peer || serverFields[field].argument !== 'peer')
     .map(({ server, peer, key, field }): StateKey => {
       const { kind, argument: takes } = serverFields[field]
-      const argument = takes === undefined ? '' : { peer, key: `${key}k` }[takes]
+      const argument = takes === undefined ? '' : { peer, key: `${key}k`, index: '2' }[takes]
       return {
         type: 'server',
         text: [server, field, argument].filter(Boolean).join('.'),

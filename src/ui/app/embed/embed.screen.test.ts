@@ -131,7 +131,7 @@ describe('a lesson in a frame', () => {
 
   it('shows the moves of a puzzle, and has nothing to play', async () => {
     await openFrame('#/learn/elect-s2')
-    await sees('0 of 4 moves used')
+    await sees('Your goal: Make S2 the leader.')
     expect(stepRow()).toBe('(Undo) | Start again | Hint | Open in the playground')
   })
 })

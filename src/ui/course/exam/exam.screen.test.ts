@@ -155,8 +155,8 @@ describe('the final test', () => {
         "8. (c) Waits for a commit in its own term",
         "9. (b) S1+S2+S3+S4",
         "10. (c) S4",
-        "11. (b) Two leaders in one term (Election Safety)",
-        "12. (a) Logs end alike, but differ (Log Matching)",
+        "11. (c) Two servers can lead the same term",
+        "12. (a) Logs can end alike, but differ earlier",
       ]
     `)
     expect(asked.map((each) => textOf(find('p', each)).endsWith('Mark all that apply.'))).toEqual(

@@ -1,6 +1,7 @@
+import { useLayoutEffect } from 'react'
+
 import { queueOf } from '../../../runtime/cluster/paused'
 import type { Debugger } from '../../../playground/debug/debugger'
-import { count } from '../../../core/explain/words'
 import type { Goal, Lesson } from '../../../course/lesson/lesson'
 import {
   boardMessages,
@@ -18,6 +19,8 @@ import { evaluatePredicate } from '../../../core/world/predicate/predicate-holds
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { useForeseen } from '../../playground/debugger/use-foreseen'
+import { cardStore } from '../../picture/message-card/card-store'
+import { receiverOf, summaryOf } from '../../picture/message-card/comparison'
 import { CopyLink } from '../../parts/CopyLink'
 import { Problem } from '../../parts/Section'
 import { drawnRole, roleWord } from '../../parts/server-view'
@@ -35,16 +38,25 @@ interface BoardProps {
   readonly puzzle: PuzzleState
 }
 
+const titles: Partial<Record<PuzzleState['state'], string>> = {
+  solved: 'Solved. ',
+  lost: 'The goal can no longer be reached. ',
+}
+
 /** What the learner can do in a puzzle, or how it has ended. */
 export function Board({ lesson, puzzle }: BoardProps) {
   const { clusterStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world)
-  const { goal, state, moves, obstacle, codes, player } = puzzle
+  const { goal, state, obstacle, codes, player, undoLoss } = puzzle
   const question = lesson.steps[0]?.question ?? null
-  const enough = moves > goal.par ? `; ${goal.par} are enough` : ''
-  const title = state === 'solved' ? `Solved in ${count(moves, 'move')}${enough}. ` : ''
+  const title = titles[state] ?? ''
   const why = state === 'solved' ? (lesson.steps.at(-1)?.say.text ?? '') : (obstacle ?? '')
   useSpoken(title + why)
+  // A card would cover what the learner selects next, so the board itself describes the selected message.
+  useLayoutEffect(() => {
+    cardStore.setState({ isOff: true })
+    return () => cardStore.setState({ isOff: false })
+  }, [])
   if (state === 'predicting') return question && <Question player={player} question={question} />
   if (state === 'loading' || world === null) return null
   if (state === 'open') return <Moves lesson={lesson} goal={goal} world={world} />
@@ -54,6 +66,11 @@ export function Board({ lesson, puzzle }: BoardProps) {
         <b>{title}</b>
         {why}
       </p>
+      {state === 'lost' && (
+        <button type="button" className={`btn ink ${styles.back}`} onClick={undoLoss}>
+          Go back to before that
+        </button>
+      )}
       {codes !== null && <SolutionLink codes={codes} />}
     </>
   )
@@ -149,7 +166,11 @@ function Moves({ lesson, goal, world }: MovesProps) {
         {piece === undefined ? (
           <p>{howToPlay}</p>
         ) : (
-          <Foreseen selection={piece.selection} world={world} />
+          <Foreseen
+            selection={piece.selection}
+            world={world}
+            showsLogs={lesson.steps[0]?.parts.has('logs') === true}
+          />
         )}
       </div>
       <Problem text={problem} />
@@ -158,7 +179,7 @@ function Moves({ lesson, goal, world }: MovesProps) {
 }
 
 const howToPlay =
-  'Time is paused. Select a server or a message in the picture, then choose what happens to it. Several messages in a row are one move.'
+  'Time is paused. Select a server or a message in the picture, then choose what happens to it.'
 
 function piecesIn(world: World, lesson: Lesson): readonly Piece[] {
   const servers = Object.values(world.servers).map((slot): Piece => ({
@@ -174,14 +195,27 @@ function piecesIn(world: World, lesson: Lesson): readonly Piece[] {
   return [...servers, ...messages]
 }
 
+interface ForeseenProps {
+  readonly selection: Selection
+  readonly world: World
+  readonly showsLogs: boolean
+}
+
 /** What would happen next to the thing that is selected. */
-function Foreseen({ selection, world }: { readonly selection: Selection; readonly world: World }) {
+function Foreseen({ selection, world, showsLogs }: ForeseenProps) {
   const choice = nextEvents(world).find(({ id, kind, peer }) =>
     selection.type === 'server'
       ? kind !== 'message' && peer === selection.server
       : selection.type === 'message' && id === selection.id,
   )
-  return choice === undefined ? null : <ForeseenOf choice={choice} world={world} />
+  if (choice === undefined) return null
+  const { flying } = choice
+  // Only a trial run tells whether a reply wins an election or commits an entry.
+  const type = flying?.message.type
+  const isCounted =
+    type === 'RequestVoteResponse' || (type === 'AppendEntriesResponse' && showsLogs)
+  if (flying === null || isCounted) return <ForeseenOf choice={choice} world={world} />
+  return <p>{summaryOf(flying.message, receiverOf(flying, world), showsLogs)}</p>
 }
 
 function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly world: World }) {

@@ -29,6 +29,8 @@ export interface PuzzleState {
   readonly showBoard: () => void
   readonly showHint: () => void
   readonly undo: () => void
+  /** Goes back to the moment before the action that put the goal out of reach. */
+  readonly undoLoss: () => void
 }
 
 /** The learner's attempt at a puzzle. Null in a lesson, and while a solution is shown. */
@@ -44,7 +46,12 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   if (!hasBoard && (saved.length > 0 || index > 0)) setHasBoard(true)
   if (goal === null) return null
   const showHint = () => setHints(hints + 1)
-  const actions = { showHint, showBoard: () => setHasBoard(true), undo: () => {} }
+  const actions = {
+    showHint,
+    showBoard: () => setHasBoard(true),
+    undo: () => {},
+    undoLoss: () => {},
+  }
   const unmoved = { moves: 0, obstacle: null, codes: null, worldBefore: null }
   const idle = { ...actions, ...unmoved, goal, player, hints }
   if (!hasBoard) return { ...idle, state: 'predicting' }
@@ -53,38 +60,52 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
     const obstacle = 'The page shows another cluster now. Start again to go on with the puzzle.'
     return { ...idle, state: 'elsewhere', obstacle }
   }
-  const { moves, before, lost, isReached, codes, worldBefore } = progress
+  const { moves, before, lost, beforeLoss, isReached, codes, worldBefore } = progress
+  function goBack(event: number | null): void {
+    if (event === null) return
+    // What is selected may not have been there yet.
+    select(viewStore, null)
+    run(() => cluster.goTo(event))
+  }
   return {
     ...idle,
     state: lost !== null ? 'lost' : isReached ? 'solved' : 'open',
     moves,
     codes,
     worldBefore,
-    obstacle: lost === null ? null : `${lost} Undo, or start again.`,
-    undo() {
-      if (before === null) return
-      // What is selected may not have been there yet.
-      select(viewStore, null)
-      run(() => cluster.goTo(before))
-    },
+    obstacle: lost,
+    undo: () => goBack(before),
+    undoLoss: () => goBack(beforeLoss ?? before),
   }
 }
 
-/** The goal, the moves so far, and the latest hint. */
+/** The goal and the latest hint. A *Break it* also asks the questions of the course's method. */
 export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
-  const { goal, state, moves, hints } = puzzle
-  if (state === 'predicting') return null
+  const { goal, state, moves, hints, player } = puzzle
+  if (state === 'predicting')
+    return (
+      <p className={`${styles.goal} ${styles.note}`}>
+        Which promise does this line keep? Who relies on it? What is the shortest run in which that
+        matters?
+      </p>
+    )
   const hint = state === 'solved' ? undefined : goal.hints[hints - 1]
   return (
-    <section className={styles.goal} aria-label="Goal">
+    <section className={styles.goal} aria-label="Goal" data-moves={moves}>
       <p>
         <b>Your goal: {goal.text}</b>
       </p>
-      <p className={styles.note}>
-        {state === 'solved'
-          ? 'Reached.'
-          : `${moves} of ${count(goal.mostMoves, 'move')} used · can be done in ${goal.par}`}
-      </p>
+      {state === 'open' && hint === undefined && isBreakIt(player.lesson) && (
+        <p className={styles.note}>
+          Think of the line’s promise. What is the shortest run in which that matters?
+        </p>
+      )}
+      {state === 'open' && goal.mostMoves < Infinity && (
+        <p className={styles.note}>
+          You have {count(goal.mostMoves - moves, 'move')} left. Several messages in a row are one
+          move.
+        </p>
+      )}
       <p className={styles.hint} aria-live="polite">
         {hint !== undefined && `Hint: ${hint}`}
       </p>

@@ -367,7 +367,7 @@ describe('a teacher', () => {
     const app = await openLesson('many-votes')
     const handout = await printedBy(() => app.press('Print'))
     const hasGoal = textsOf('li[data-asks]', handout).map((step) =>
-      step.includes('Your goal: Two servers lead the same term.'),
+      step.includes('Your goal: Give one term two leaders.'),
     )
     expect(hasGoal).toEqual([false, true, false, false, false])
   })

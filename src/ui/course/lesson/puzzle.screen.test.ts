@@ -7,6 +7,8 @@ import { all, arrivesAt, find, linksIn, textsOf } from '../../app/testing/read-p
 import { openSlides, questionForm, says, stepRow } from '../../app/testing/slides'
 
 const goal = () => textOf(find('[aria-label=Goal]'))
+const hasMade = (moves: number) =>
+  waitFor(() => expect(find('[aria-label=Goal]').dataset['moves']).toBe(String(moves)))
 const pieces = () => textsOf('select option').slice(1)
 
 /** Chooses a server or a message in the list, then what happens to it. */
@@ -23,24 +25,23 @@ async function pressWhenFree(app: OpenedApp, action: string): Promise<void> {
 }
 
 describe('a puzzle', () => {
-  it('counts the moves, is done when its goal is reached, and links to the solution', async () => {
+  it('is done when its goal is reached, and links to the solution', async () => {
     const app = await openSlides('#/learn/elect-s2')
     await sees('Time is paused.')
-    expect(goal()).toBe('Your goal: S2 leads. 0 of 4 moves used · can be done in 2')
+    expect(goal()).toBe('Your goal: Make S2 the leader.')
     expect(stepRow()).toBe('(Undo) | Start again | Hint')
     expect(pieces()).toEqual(['S1, follower', 'S2, follower', 'S3, follower'])
     expect(controls('Deliver everything')[0]?.matches(':disabled')).toBe(true)
     await app.user.keyboard('{Enter}')
 
     await move(app, 'S2, follower', 'Time out S2')
-    await sees('1 of 4 moves used')
+    await hasMade(1)
     await waitFor(() =>
       expect(pieces().slice(3)).toEqual(['S2→S1 RequestVote, term 1', 'S2→S3 RequestVote, term 1']),
     )
     expect(app.viewStore.getState().lessonsDone).toEqual([])
     await pressWhenFree(app, 'Deliver everything (2)')
-    await sees('Solved in 2 moves. The first server to ask usually wins')
-    expect(goal()).toBe('Your goal: S2 leads. Reached.')
+    await sees('Solved. The first server to ask usually wins')
     expect(stepRow()).toBe('Undo | Start again | Show a solution | Next lesson')
     await waitFor(() => expect(app.viewStore.getState().lessonsDone).toEqual(['elect-s2']))
     expect(controls('Your solution')[0]?.getAttribute('href')).toBe(
@@ -53,41 +54,52 @@ describe('a puzzle', () => {
   it('marks what the last move has changed in the logs', async () => {
     const app = await openSlides('#/learn/lost-write')
     const marks = () => textsOf('td [data-mark]')
-    await sees('0 of 5 moves used')
+    await hasMade(0)
     expect(marks()).toEqual([])
     await pressWhenFree(app, 'Deliver everything (2)')
     await waitFor(() => expect(marks()).toEqual(['term 1 x=7', 'term 1 x=7', 'term 1 x=7']))
     await app.press('Undo')
-    await sees('0 of 5 moves used')
+    await hasMade(0)
     expect(marks()).toEqual([])
   })
 
-  it('says why it is lost, takes a move back, and starts again', async () => {
-    const app = await openSlides('#/learn/no-winner')
-    await move(app, 'S1, follower', 'Time out S1')
-    await move(app, 'S1, candidate', 'Time out S1')
-    await sees(
-      'Term 1 is over, and the votes of a term can’t be given later. Undo, or start again.',
-    )
+  it('says why it is lost, takes back only the message that lost it, and starts again', async () => {
+    const app = await openSlides('#/learn/vote-back')
+    await app.press('Skip the prediction')
+    await move(app, 'S1→S4 RequestVote, term 1', 'Deliver S1→S4')
+    await hasMade(1)
+    await app.user.selectOptions(find('select'), 'S3→S2 RequestVote, term 1')
+    await sees('S3 asks S2 for its vote in term 1. S2 would refuse')
+    expect(all('[aria-label="Selected message"]')).toEqual([])
+    expect(textOf()).not.toMatch(/up-to-date|lastLog/u)
+    await pressWhenFree(app, 'Deliver S3→S2')
+    await sees('The goal can no longer be reached. S3’s only request is gone')
     expect(find('[data-solved]').dataset['solved']).toBe('false')
     expect(app.viewStore.getState().lessonsDone).toEqual([])
-    await app.press('Undo')
-    await sees('1 of 5 moves used')
+    await app.press('Go back to before that')
+    await waitFor(() =>
+      expect(pieces().slice(5)).toEqual([
+        'S1→S5 RequestVote, term 1',
+        'S3→S2 RequestVote, term 1',
+        'S4→S1 vote, term 1',
+      ]),
+    )
     expect(app.viewStore.getState().selection).toBeNull()
     await waitFor(() =>
       expect(app.viewStore.getState().route).toMatchObject({
-        moves: [{ type: 'timeout', server: 'S1' }],
+        moves: [{ type: 'deliver' }],
       }),
     )
     await app.press('Start again')
-    await sees('0 of 5 moves used')
+    await hasMade(0)
   })
 
-  it('says what a move would do, and how many moves are enough', async () => {
+  it('says what a move would do, and how many are left if its author sets a limit', async () => {
     const puzzle =
-      'cluster S1 S2 S3\ngoal "S2 leads." S2.role == leader\npar 2\nsay "Go."\ntimeout S2\nsettle\nsay "Won."'
+      'cluster S1 S2 S3\ngoal "S2 leads." S2.role == leader\npar 2\nmoves 5\nsay "Go."\ntimeout S2\nsettle\nsay "Won."'
     const app = await openSlides(scenarioLink(puzzle))
     await move(app, 'S3, follower', 'Crash S3')
+    await sees('You have 4 moves left.')
     await waitFor(() => expect(controls('Time out S3')[0]?.matches(':disabled')).toBe(true))
     await app.user.selectOptions(find('select'), 'S2, follower')
     await sees('If its timer runs')
@@ -97,7 +109,7 @@ describe('a puzzle', () => {
     await pressWhenFree(app, 'Time out S2')
     await move(app, 'S2→S1 RequestVote, term 1', 'Deliver S2→S1')
     await move(app, 'S1→S2 vote, term 1', 'Deliver S1→S2')
-    await sees('Solved in 3 moves; 2 are enough. Won.')
+    await sees('Solved. Won.')
     // A puzzle from a link is no part of the course.
     expect(controls('Your solution')).toEqual([])
     expect(app.viewStore.getState().lessonsDone).toEqual([])
@@ -106,9 +118,13 @@ describe('a puzzle', () => {
   it('gives its hints one by one, and then a solution', async () => {
     const app = await openSlides('#/learn/elect-s2')
     await app.press('Hint')
-    expect(goal()).toMatch(/Hint: Only a candidate can win\. What turns a follower into one\?$/u)
+    expect(goal()).toMatch(
+      /Hint: Only a candidate can win\. What turns a follower into a candidate\?$/u,
+    )
     await app.press('Another hint')
-    expect(goal()).toMatch(/Hint: Let S2 time out\. Then deliver its requests and the replies\.$/u)
+    expect(goal()).toMatch(
+      /Hint: From the start: time out S2\. Then deliver its requests and the replies\.$/u,
+    )
     await app.press('Show a solution')
     await says(/^S2’s timer runs out/u)
     expect(stepRow()).toBe('Back | Next | Replay | Solution, 1 of 2')
@@ -116,7 +132,7 @@ describe('a puzzle', () => {
     await app.press('Finish')
     expect(app.viewStore.getState().lessonsDone).toEqual([])
     await app.press('Try it yourself')
-    await sees('0 of 4 moves used')
+    await hasMade(0)
     await arrivesAt('#/learn/elect-s2')
   })
 
@@ -125,10 +141,11 @@ describe('a puzzle', () => {
     await says(/^The change:/u)
     expect(textOf(find('legend', questionForm()))).toBe('What can go wrong now?')
     expect(textOf()).not.toContain('Your goal')
+    await sees('Which promise does this line keep? Who relies on it?')
     expect(stepRow()).toBe('Skip the prediction')
-    await app.press(/^Two leaders in one term/u)
+    await app.press(/^Two servers can lead/u)
     await app.press('Build the run')
-    await sees('Your goal: Two servers lead the same term. 0 of 6 moves used · can be done in 3')
+    await sees('Your goal: Give one term two leaders.')
   })
 })
 
@@ -138,9 +155,9 @@ describe('the link of a solution', () => {
   it('replays its moves, and shows the servers after each', async () => {
     const app = await openSlides(solutionLink('elect-s2', ['t2', 'd21', 'd12']))
     await sees('Moves for “Make S2 the leader”')
-    expect(textOf(find('[data-solved=true]'))).toBe('Solved in 2 moves. It can be done in 2.')
+    expect(textOf(find('[data-solved=true]'))).toBe('Solved.')
     expect(textOf(find('[data-solved] + p'))).toMatch(
-      /^Three servers have just started.* The goal: S2 leads\.$/u,
+      /^Three servers have just started.* The goal: Make S2 the leader\.$/u,
     )
     expect(textsOf('[aria-label=Moves] li')).toMatchInlineSnapshot(`
       [
@@ -156,6 +173,12 @@ describe('the link of a solution', () => {
     await waitFor(() => expect(roleOfS2()).toBe('candidate'))
     expect(textsOf('[aria-label=Moves] [aria-pressed=true]')).toEqual(['Time out S2'])
     expect(app.viewStore.getState().lessonsDone).toEqual([])
+  })
+
+  it('says so if it reaches only the goal of an earlier release', async () => {
+    await openSlides(solutionLink('no-refusal', 't2 d23 d32 x21 x21 p1 d23 d12 d13 d32'.split(' ')))
+    await sees('Solved, with the goal that this puzzle had in an earlier release.')
+    await sees('The goal: S1 still leads beside a newer leader')
   })
 
   it('does not pass moves that end too early', async () => {

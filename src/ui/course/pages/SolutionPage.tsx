@@ -2,7 +2,6 @@ import { useEffect, useState } from 'react'
 
 import { lessonLink } from '../../../route'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { count } from '../../../core/explain/words'
 import { reasonOf } from '../../../core/lib/reason-of'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { judgeSolution, type SolutionVerdict } from '../../../course/lesson/puzzle-solution'
@@ -39,7 +38,7 @@ function Replayed({
 }: {
   readonly verdict: Extract<SolutionVerdict, { type: 'replayed' }>
 }) {
-  const { name, lesson, goal, moments, failure, moves } = verdict
+  const { name, lesson, goal, moments, failure, isEarlierGoal } = verdict
   const [shown, setShown] = useState(moments.length - 1)
   const world = moments[shown]?.world
   return (
@@ -47,7 +46,7 @@ function Replayed({
       <p className={styles.verdict} data-solved={failure === null} role="status">
         <Icon name={failure === null ? 'ok' : 'bad'} />{' '}
         {failure === null
-          ? `Solved in ${count(moves, 'move')}. It can be done in ${goal.par}.`
+          ? `Solved${isEarlierGoal ? ', with the goal that this puzzle had in an earlier release' : ''}.`
           : `Not solved. ${failure}`}
       </p>
       <p>

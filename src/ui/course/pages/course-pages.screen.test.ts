@@ -220,8 +220,8 @@ it('the whole course has every step with its answers, and folds the solutions of
   const puzzle = articleOf('elect-s2')
   expect([...puzzle.children].slice(2).map((part) => textOf(part))).toMatchInlineSnapshot(`
     [
-      "1 Three servers have just started, and none of them leads. You decide whose timer runs out. Your goal: S2 leads.",
-      "Hints and a solution Hint: Only a candidate can win. What turns a follower into one? Hint: Let S2 time out. Then deliver its requests and the replies. 2 S2’s timer runs out, so it votes for itself and asks the others. 3 The first server to ask usually wins, because the others have no reason to refuse.",
+      "1 Three servers have just started, and none of them leads. You decide whose timer runs out. Your goal: Make S2 the leader.",
+      "Hints and a solution Hint: Only a candidate can win. What turns a follower into one? Hint: Let S2 time out. Then deliver its requests and the replies. 2 S2’s timer runs out, so it votes for itself and asks the others for their votes. 3 The first server to ask usually wins, because the others have no reason to refuse.",
     ]
   `)
   const withValues =

@@ -15,7 +15,7 @@ interface MessageBodyProps {
   /** Null for a message that is no longer in flight, or goes to a client. */
   readonly receiver: Receiver | null
   /** A lesson leaves out what Figure 2 doesn't have, and conclusions while it asks. */
-  readonly inLesson?: { readonly isAsking: boolean; readonly isPast: boolean }
+  readonly inLesson?: { readonly isAsking: boolean; readonly isPast: boolean } | undefined
 }
 
 /** A message's fields as Figure 2 names them, and how they compare with its receiver. It reads no store. */

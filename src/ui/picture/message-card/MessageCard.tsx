@@ -15,7 +15,7 @@ import { isTimePaused } from '../../actions/paused'
 import { usePerform } from '../../actions/use-perform'
 import { Icon } from '../../parts/Icon'
 import panel from '../../parts/Panel.module.css'
-import { usePicture } from '../../parts/picture-context'
+import { usePicture, usualSpec } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore, usePolled } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
@@ -23,7 +23,7 @@ import { MessageBody } from './MessageBody'
 import styles from './MessageCard.module.css'
 import { cardStore } from './card-store'
 import { sendAndClose } from './catch-message'
-import { receiverOf, type Receiver } from './comparison'
+import { receiverOf, summaryOf, type Receiver } from './comparison'
 import { flightAt } from './looked-at'
 import { placeCard, type Obstacle } from './place-card'
 import { progressText } from './progress-text'
@@ -49,10 +49,11 @@ export function MessageCard({ layer, flights }: MessageCardProps) {
   )
   // The message that a lesson looks at has the card of the part `fields`, or none.
   const lookedAt = useFrameStore(clusterStore, ({ world }) => world && flightAt(look, world)?.id)
+  const isOff = useFrameStore(cardStore, (card) => card.isOff)
   useCatching(canDrop ? layer : null, flights)
   // A picture that is drawn for paper or a file has no card.
   if (id === null || layer.closest('[inert]') !== null) return null
-  if (id === lookedAt || !parts.has('terms')) return null
+  if (isOff || id === lookedAt || !parts.has('terms')) return null
   return <Selected key={id} id={id} layer={layer} canDrop={canDrop} />
 }
 
@@ -64,7 +65,9 @@ interface SelectedProps {
 
 /** The card closes when its message is gone, unless time is running: then the user had no chance to read it. */
 function Selected({ id, layer, canDrop }: SelectedProps) {
-  const { clusterStore } = useStores()
+  const { clusterStore, viewStore } = useStores()
+  // The stories of Figure 2 are runs of another Raft, whose answer the core can't foresee.
+  const isOtherRaft = useFrameStore(viewStore, ({ route }) => route.page === 'figure2')
   const world = useFrameStore(clusterStore, (state) => state.world)
   const isPaused = useFrameStore(clusterStore, isTimePaused)
   const flying = world === null ? undefined : get(world.inFlight, id)
@@ -75,7 +78,7 @@ function Selected({ id, layer, canDrop }: SelectedProps) {
   return createPortal(
     <Card
       flight={flight}
-      receiver={flying === undefined ? null : receiverOf(flying, world)}
+      receiver={flying === undefined || isOtherRaft ? null : receiverOf(flying, world)}
       isGone={flying === undefined}
       layer={layer}
       drop={canDrop ? offerOf(messageActions.drop, { world, id, isPaused }) : null}
@@ -98,6 +101,8 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
   const { run } = useRequest('notice')
   const card = useRef<HTMLElement>(null)
   const { id, from, to, message } = flight
+  const spec = usePicture()
+  const inLesson = spec === usualSpec ? undefined : { isAsking: spec.isAsking, isPast: false }
   usePlace(card, layer, flight)
   useKeyboardFocus(card, layer)
   useEffect(() => {
@@ -126,7 +131,11 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
           <Icon name="close" />
         </button>
       </div>
-      <MessageBody message={message} receiver={receiver} />
+      {spec.parts.has('logs') ? (
+        <MessageBody message={message} receiver={receiver} inLesson={inLesson} />
+      ) : (
+        <p>{summaryOf(message, spec.isAsking ? null : receiver, false)}</p>
+      )}
       {drop !== null && !isGone && <Progress flight={flight} />}
       {drop !== null && <PausedActions id={id} />}
     </section>
@@ -200,6 +209,7 @@ function usePlace(
       const controls = boxesOf(document, '#root :is(.btn, input, select)', 60, 0)
       const words = boxesOf(document, '[data-panel=narration]', 4000, 0)
       const logNames = boxesOf(document, 'th[scope=row]', 2000, 4)
+      const entries = boxesOf(document, '[data-slide] td > *', 300, 0)
       // A negative cost draws the card onto the stage.
       const room = boxesOf(stage, ':scope > *', -500, 0).slice(0, 1)
       const near = message[0] ?? servers[0] ?? stage.getBoundingClientRect()
@@ -207,7 +217,16 @@ function usePlace(
       const { x, y } = placeCard(
         current.getBoundingClientRect(),
         { x: near.x + near.width / 2, y: near.y + near.height / 2 },
-        [...message, ...servers, ...others, ...controls, ...words, ...logNames, ...room],
+        [
+          ...message,
+          ...servers,
+          ...others,
+          ...controls,
+          ...words,
+          ...logNames,
+          ...entries,
+          ...room,
+        ],
         { width, height },
       )
       current.style.setProperty('translate', `${x}px ${y}px`)

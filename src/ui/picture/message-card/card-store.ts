@@ -7,6 +7,8 @@ interface CardState {
   readonly id: MessageId | null
   /** The world time at which catching a message paused time, until the user lets go of it. */
   readonly caughtAt: number | null
+  /** Whether a puzzle's board describes the selected message, so that it needs no card. */
+  readonly isOff: boolean
 }
 
-export const cardStore = createStore<CardState>(() => ({ id: null, caughtAt: null }))
+export const cardStore = createStore<CardState>(() => ({ id: null, caughtAt: null, isOff: false }))

@@ -1,3 +1,4 @@
+import { messagePurpose } from '../../../core/explain/message-fields'
 import type { VoteRequest } from '../../../core/explain/messages'
 import { range } from '../../../core/explain/words'
 import {
@@ -183,6 +184,19 @@ export function outcomeOf(message: Message, { node, now, loss }: Receiver): stri
   const stale = isOlder ? `Stale term: ${to} is in term ${node.currentTerm}.` : null
   if (actions.length === 0) return stale
   return `${stale === null ? to : `${stale} It`} would ${actions.join(' and ')}.`
+}
+
+/** What a message is for and what its receiver would do, without its fields. It speaks of logs only if they are shown. */
+export function summaryOf(message: Message, receiver: Receiver | null, showsLogs: boolean): string {
+  const purpose =
+    message.type === 'AppendEntriesResponse' && !showsLogs
+      ? `${message.from} ${message.success ? 'accepts' : 'refuses'} the message of ${message.to}.`
+      : messagePurpose(message)
+  if (receiver === null) return purpose
+  const check = showsLogs ? compareLogs(message, receiver.log)?.result : null
+  return [purpose, check?.isGood === false && check.text, outcomeOf(message, receiver)]
+    .filter(Boolean)
+    .join(' ')
 }
 
 /** The words after “would”. */
