@@ -59,7 +59,7 @@ export const glossary: readonly GlossaryEntry[] = [
   { word: 'Leader Completeness', forms: 'Leader Completeness', source: 'Figure 3', meaning: 'Once an entry is committed, the leader of every later term has it.' },
   { word: 'State Machine Safety', forms: 'State Machine Safety', source: 'Figure 3', meaning: 'No two servers ever apply different entries at the same index.' },
   { word: 'persistent state', forms: 'persistent state', source: 'Figure 2', meaning: 'What a server writes to disk before it replies: currentTerm, votedFor and its log.' },
-  { word: 'stale read', forms: 'stale', source: '§8', meaning: 'A read that returns an old value, although a write had replaced that value and finished before the read began.' },
+  { word: 'stale read', forms: 'stale', source: '§8', meaning: 'A read that returns an old value, although a newer value had been written, or read by a client, before this read began.' },
   { word: 'CAP', forms: 'CAP', source: '', meaning: 'Consistency, availability, partition tolerance: during a partition, a service can’t both avoid wrong answers and answer on every side.' },
   { word: 'linearizable', forms: 'linearizab(?:le|ility)', source: '§8', meaning: 'To its clients the cluster looks like one server: each request seems to take effect at one moment between its start and its answer. Requests that overlap in time may take effect in either order.' },
   { word: 'Exactly Once', forms: 'Exactly Once', source: '§8', meaning: 'A command takes effect only once, however often its client sends it.' },
