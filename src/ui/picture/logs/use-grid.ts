@@ -72,6 +72,8 @@ interface MeasuredGrid {
 
 /** Short logs have room for this many entries, so that the first ones don't change the scale. */
 const minColumns = 4
+/** In pixels. Narrower logs have no room for empty columns. */
+const tightWidth = 340
 /** More columns than this never show all their commands. */
 const maxWhole = 24
 /** The columns that shrink to their term before the font gets smaller. A lesson may speak of any entry. */
@@ -160,8 +162,9 @@ function planGrid({ world, before, view, spec, head }: Pictured, box: Size) {
   const { columnOf, indexOf } = foldsOf(logs)
   const start = columnOf(view.start)
   const lastEntry = Math.max(view.end, ...logs.map(({ log, lost }) => lastIndex(lost ?? log)))
-  // Ghosts take the place of the empty columns.
-  const least = logs.some(({ aside }) => aside !== null) ? 1 : minColumns
+  // Ghosts take the place of the empty columns. A lesson with little room needs it for its entries.
+  const isTight = spec.before !== undefined && fullWidth < tightWidth
+  const least = isTight || logs.some(({ aside }) => aside !== null) ? 1 : minColumns
   const end = Math.max(columnOf(lastEntry), start + least - 1)
   const count = end - start + 1
   const drawnIn = (places: readonly Place[]) => {
