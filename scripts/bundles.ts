@@ -114,6 +114,7 @@ const bundles = {
     'ui/course/pages/SolutionPage.tsx',
     'ui/course/pages/WholeCourse.tsx',
   ],
+  'figure-2': ['ui/course/pages/Figure2Run.tsx'],
   dialogs: [
     'ui/app/dialogs/ActionPalette.tsx',
     'ui/app/dialogs/ClustersDialog.tsx',

@@ -42,6 +42,7 @@ const pages = [
   },
   { name: 'sandbox in Present', budgetKb: 390, parts: sandbox },
   { name: 'Figure 2', budgetKb: 390, parts: [...shell, 'Figure2Page.tsx'] },
+  { name: 'a run of Figure 2', budgetKb: 390, parts: [...slide, 'Figure2Run.tsx'] },
   { name: 'whole course', budgetKb: 390, parts: [...shell, 'WholeCourse.tsx'] },
   { name: 'final test', budgetKb: 390, parts: [...slide, 'ExamPage.tsx'] },
   { name: "a puzzle's solution", budgetKb: 390, parts: [...shell, 'SolutionPage.tsx'] },

@@ -90,6 +90,8 @@ const plainAddresses = [
   '#/learn',
   '#/learn/all',
   '#/learn/figure-2/voted-for',
+  '#/learn/figure-2/voted-for/run',
+  '#/learn/figure-2/voted-for/run/2',
   '#/learn/workshop/what-if',
   '#/learn/test-5',
   '#/learn/figure-8',

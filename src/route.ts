@@ -19,6 +19,8 @@ export type Page =
   | { readonly page: 'edit'; readonly name: string | null; readonly step: StepLabel | null }
   /** `line` is the id of the line to go to. */
   | { readonly page: 'figure2'; readonly line: string | null }
+  /** The run that shows what a change of that line breaks. */
+  | { readonly page: 'figure2Run'; readonly line: string; readonly step: StepLabel | null }
   /** The moves that solve a puzzle. */
   | { readonly page: 'solution'; readonly fragment: string }
   | TracePage
@@ -215,6 +217,13 @@ const pages: {
       return match && { page: 'figure2', line: match[1] ?? null }
     },
   },
+  figure2Run: {
+    mode: 'learn',
+    parse({ path }) {
+      const [, line, step] = /^learn\/figure-2\/([\w-]+)\/run(?:\/(\d+))?$/u.exec(path) ?? []
+      return line === undefined ? null : { page: 'figure2Run', line, step: parseStepLabel(step) }
+    },
+  },
   workshop: {
     mode: 'learn',
     parse({ path, query }) {
@@ -300,6 +309,8 @@ export function formatRoute(route: Page): string {
       return '#/learn/all'
     case 'figure2':
       return `#/learn/figure-2${route.line === null ? '' : `/${route.line}`}`
+    case 'figure2Run':
+      return `#/learn/figure-2/${route.line}/run${route.step === null ? '' : `/${route.step}`}`
     case 'debug':
       return route.link ?? (route.tab === 'next' ? '#/debug' : `#/debug/${route.tab}`)
     case 'lesson':

@@ -29,6 +29,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'runtime/scenario': engine,
   course: engine,
   workshop: ['core', 'judge'],
+  // Only tests: they play the course's scenarios on the workshop's Raft.
+  'workshop/figure-2': [...engine, 'workshop'],
   'playground/debug': engine,
   'playground/store': [...engine, 'playground/debug'],
   'playground/api': [...engine, 'playground'],

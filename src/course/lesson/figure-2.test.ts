@@ -1,7 +1,5 @@
 import { expect, it } from 'vitest'
 
-import { omissions } from '../omissions/omissions'
-import { lessonMoments } from '../../runtime/scenario/run/lesson-moments'
 import { lessonFiles, readLesson } from './course'
 import { figure2Lines } from './figure-2'
 
@@ -20,17 +18,4 @@ it('every line links to a step of the course', () => {
     ...readLesson(file).steps.map(({ name }) => `${file.name}/${name}`),
   ])
   expect(figure2Lines.filter(({ lesson }) => !addresses.includes(lesson))).toEqual([])
-})
-
-it('every line has a run without it, or says what would happen', () => {
-  expect(figure2Lines.filter(({ damage }) => Object.values(damage).flat().length === 0)).toEqual([])
-  const linked = new Set(figure2Lines.flatMap(({ damage }) => damage.omission ?? []))
-  expect([...linked].toSorted()).toEqual([...omissions.keys()].toSorted())
-})
-
-it.each([...omissions])('the omission %s ends in the damage that it names', async (name, text) => {
-  const { scenario, steps } = readLesson({ name, text })
-  expect(steps.at(-2)?.lines.map(({ statement }) => statement?.type)).toContain('expect')
-  // It rejects if an expectation fails.
-  expect(await lessonMoments(scenario)).toHaveLength(steps.length)
 })

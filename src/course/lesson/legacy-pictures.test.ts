@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 
 import { usualParts } from '../../runtime/scenario/language/picture-parts'
-import { omissions } from '../omissions/omissions'
 import { lessonFiles, readLesson } from './course'
 import { isLegacyText } from './legacy-pictures'
 
@@ -74,7 +73,6 @@ it.each([
 })
 
 it('every lesson of the course chooses its own parts', () => {
-  const files = [...lessonFiles, ...Array.from(omissions, ([name, text]) => ({ name, text }))]
-  const legacy = files.filter((file) => isLegacyText(readLesson(file).scenario))
+  const legacy = lessonFiles.filter((file) => isLegacyText(readLesson(file).scenario))
   expect(legacy.map(({ name }) => name)).toEqual([])
 })

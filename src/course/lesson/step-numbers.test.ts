@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 
-import { omissions } from '../omissions/omissions'
 import { lessonFiles, readLesson } from './course'
 import { courseText } from './course-text'
 import { findStep, stepLabel, type Lesson } from './lesson'
@@ -44,32 +43,29 @@ function numbersByNext(lesson: Lesson, positions: readonly number[]): number[] {
   )
 }
 
-describe.each([...lessonFiles, ...Array.from(omissions, ([name, text]) => ({ name, text }))])(
-  '$name',
-  (file) => {
-    const lesson = readLesson(file)
-    const positions = numberedPositions(lesson, 'course')
-    const steps = publishedSteps[file.name] ?? lesson.steps.length
+describe.each(lessonFiles)('$name', (file) => {
+  const lesson = readLesson(file)
+  const positions = numberedPositions(lesson, 'course')
+  const steps = publishedSteps[file.name] ?? lesson.steps.length
 
-    it('goTo(state.step + 1) counts through the published numbers, from the start and from any step', () => {
-      expect(positions).toHaveLength(steps)
-      expect(countOn(lesson, positions, 1)).toEqual(upTo(steps))
-      for (const start of upTo(lesson.steps.length)) {
-        const reported = countOn(lesson, positions, start)
-        expect(reported).toEqual(upTo(steps).slice(-reported.length))
-      }
-    })
+  it('goTo(state.step + 1) counts through the published numbers, from the start and from any step', () => {
+    expect(positions).toHaveLength(steps)
+    expect(countOn(lesson, positions, 1)).toEqual(upTo(steps))
+    for (const start of upTo(lesson.steps.length)) {
+      const reported = countOn(lesson, positions, start)
+      expect(reported).toEqual(upTo(steps).slice(-reported.length))
+    }
+  })
 
-    it('next() first reports state.steps at the last position', () => {
-      expect(numbersByNext(lesson, positions).indexOf(steps) + 1).toBe(lesson.steps.length)
-    })
+  it('next() first reports state.steps at the last position', () => {
+    expect(numbersByNext(lesson, positions).indexOf(steps) + 1).toBe(lesson.steps.length)
+  })
 
-    it('as a copy in a link, it can be counted to its end', () => {
-      const linked = numberedPositions(lesson, 'link')
-      expect(countOn(lesson, linked, 1)).toEqual(upTo(Math.max(steps, lesson.steps.length)))
-    })
-  },
-)
+  it('as a copy in a link, it can be counted to its end', () => {
+    const linked = numberedPositions(lesson, 'link')
+    expect(countOn(lesson, linked, 1)).toEqual(upTo(Math.max(steps, lesson.steps.length)))
+  })
+})
 
 it.each([
   { name: 'first-leader', numbers: '1 2 2 2 2 3 4 5' },

@@ -19,6 +19,9 @@ const PracticePage = lazy(async () => ({
 const Figure2Page = lazy(async () => ({
   default: (await import('../course/pages/Figure2Page')).Figure2Page,
 }))
+const Figure2Run = lazy(async () => ({
+  default: (await import('../course/pages/Figure2Run')).Figure2Run,
+}))
 const ExamPage = lazy(async () => ({ default: (await import('../course/exam/ExamPage')).ExamPage }))
 const WholeCourse = lazy(async () => ({
   default: (await import('../course/pages/WholeCourse')).WholeCourse,
@@ -111,6 +114,11 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
   figure2: {
     part: Figure2Page,
     draw: ({ line }) => <Figure2Page line={line} />,
+  },
+  figure2Run: {
+    canPresent: true,
+    part: Figure2Run,
+    draw: ({ line, step }) => <Figure2Run key={line} line={line} step={step} />,
   },
   wholeCourse: { part: WholeCourse, draw: () => <WholeCourse /> },
   solution: {

@@ -176,7 +176,7 @@ function committed(server: Server, { commit, role }: InitialServer): Server {
   }
 }
 
-const emptyLeader: Omit<Leader, 'votes'> = {
+export const emptyLeader: Omit<Leader, 'votes'> = {
   type: 'leader',
   progress: {},
   heartbeatDeadline: micros(50_000),
@@ -227,7 +227,7 @@ function isMemberFor(leader: ServerId, id: ServerId, slots: readonly ServerSlot[
 }
 
 /** A follower matches up to the first entry that differs in its term or command. */
-function progressOf(
+export function progressOf(
   mine: readonly LogTerm[],
   theirs: readonly LogTerm[],
   isActive: boolean,

@@ -1,12 +1,10 @@
 import { useEffect, useRef } from 'react'
 
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
-import { ruleWords, type RuleName } from '../../../core/raft/rule-table'
 import { readLesson } from '../../../course/lesson/course'
 import { courseText } from '../../../course/lesson/course-text'
-import { figure2, figure2Lines, type Figure2Line } from '../../../course/lesson/figure-2'
-import { omissions } from '../../../course/omissions/omissions'
-import { lessonLink, ruleLink } from '../../../route'
+import { figure2, figure2Lines, verdictOf, type Figure2Line } from '../../../course/lesson/figure-2'
+import { saveInEntry } from '../../../playground/store/address'
+import { formatRoute, lessonLink } from '../../../route'
 import styles from './Figure2Page.module.css'
 import { ReadingPage } from './ReadingPage'
 import { Source } from '../lesson/Source'
@@ -18,11 +16,28 @@ export function Figure2Page({ line }: { readonly line: string | null }) {
     <ReadingPage title="Figure 2: all of Raft on one page" isPrintable>
       <p>
         These are the lines of the paper’s <Source text="Figure 2" />, in our own words. An RPC is a
-        request with its reply.{' '}
-        <span className={styles.screenOnly}>
-          Each line leads to its lesson, and most also lead to a run that goes wrong without them.
-        </span>
+        request with its reply.
       </p>
+      <p className={styles.screenOnly}>
+        Each line comes with one change, and with what that change breaks. To find the answer
+        yourself, ask: Which promise does this line keep? Who relies on it? What is the shortest run
+        in which that matters?
+      </p>
+      <details className={styles.screenOnly}>
+        <summary>How the answers were checked</summary>
+        <p>
+          Each change was made in the workshop’s Raft and run under three sets of rules: Figure 2
+          alone; with the no-op and chapter 7’s rule that a server ignores RequestVote while it
+          hears its leader; and with pre-vote and check quorum as well. The answer is the same for
+          all three, unless the line says otherwise.
+        </p>
+        <p>
+          Where a safety property breaks, others may break as a result. “Only progress” means that
+          even on a good network the cluster may never keep a leader, or never bring a server up to
+          date. “Only progress” and “nothing” rest on a search of random runs with faults, which is
+          not a proof.
+        </p>
+      </details>
       {isUnknown && <p role="alert">Figure 2 has no line “{line}”.</p>}
       <div className={styles.boxes}>
         {figure2.map(({ title, groups }) => (
@@ -46,8 +61,7 @@ export function Figure2Page({ line }: { readonly line: string | null }) {
 }
 
 function Line({ line, isTarget }: { readonly line: Figure2Line; readonly isTarget: boolean }) {
-  const { field, text, lesson, damage } = line
-  const { rules = [], omission, caveat, note } = damage
+  const { id, field, text, lesson, claim } = line
   const item = useRef<HTMLLIElement>(null)
   useEffect(() => {
     if (!isTarget) return
@@ -55,32 +69,34 @@ function Line({ line, isTarget }: { readonly line: Figure2Line; readonly isTarge
     item.current?.scrollIntoView({ block: 'center' })
   }, [isTarget])
   const [lessonName = '', step] = lesson.split('/')
-  const omitted = omissions.get(omission ?? '')
   return (
     <li ref={item} tabIndex={-1} className={styles.line} aria-current={isTarget || undefined}>
-      <p>
-        {field !== null && <code>{field}</code>} {text}
-      </p>
+      <div>
+        <p>
+          {field !== null && <code>{field}</code>} {text}
+        </p>
+        <p className={styles.links}>
+          <a href={lessonLink(lessonName, step)}>Lesson: {titleOf(courseText(lessonName))}</a>
+        </p>
+      </div>
       <p className={styles.links}>
-        <a href={lessonLink(lessonName, step)}>Lesson: {titleOf(courseText(lessonName))}</a>
-        {rules.map((rule) => (
-          <a key={rule} href={ruleLink(rule)}>
-            {runLabel(rule)}
-          </a>
-        ))}
-        {caveat !== undefined && <span>{caveat}</span>}
-        {omitted !== undefined && <a href={scenarioLink(omitted)}>{titleOf(omitted)}</a>}
-        {note !== undefined && (
-          <span>{note} No run shows this: the line has no switch of its own.</span>
-        )}
+        <span>Change: {claim.change}</span>{' '}
+        <span>
+          <b>{verdictOf(claim)}</b>{' '}
+          {claim.reason ?? (
+            <a
+              href={formatRoute({ page: 'figure2Run', line: id, step: null })}
+              // The browser's Back then returns to this line.
+              onClick={() => saveInEntry({}, formatRoute({ page: 'figure2', line: id }))}
+              aria-label={`Watch the run: ${claim.change}`}
+            >
+              Watch the run
+            </a>
+          )}
+        </span>
       </p>
     </li>
   )
-}
-
-function runLabel(rule: RuleName): string {
-  const { text, protects } = ruleWords[rule]
-  return `Without “${text}” (${protects === 'liveness' ? 'progress' : protects})`
 }
 
 const titleCache = new Map<string, string>()

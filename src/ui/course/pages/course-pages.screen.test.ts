@@ -158,26 +158,14 @@ describe('Figure 2', () => {
     expect(linksIn(line)).toMatchInlineSnapshot(`
       [
         "Lesson: What must be on disk? → #/learn/lost-vote/vote-lost",
-        "Without “A restarted server remembers its vote” (Election Safety) → #/run?rule=rememberVote",
+        "Watch the run → #/learn/figure-2/voted-for/run",
       ]
     `)
-    expect(linksIn(line.nextElementSibling as Element).map((link) => link.replace(/text=.*/u, '…')))
-      .toMatchInlineSnapshot(`
-      [
-        "Lesson: What must be on disk? → #/learn/lost-vote/entry-lost",
-        "Without “A server sends a promise only after it is durable” (Durability) → #/run?rule=answerWhenDurable",
-        "Without the log on disk → #/scenario?…",
-      ]
-    `)
-    expect(textsOf('li p + p > span').slice(0, 3)).toMatchInlineSnapshot(`
-      [
-        "Without it, a server would skip commands or execute them twice. No run shows this: the line has no switch of its own.",
-        "A wrong guess only costs messages.",
-        "Without it, a voter could spend this term’s vote on an election that is over. No run shows this: the line has no switch of its own.",
-      ]
-    `)
-    expect(textOf()).toContain('(progress)')
-    expect(textOf()).not.toContain('(liveness)')
+    expect(textOf(line)).toContain('forgets its vote. Election Safety breaks.')
+    expect(textOf()).toContain(
+      'Nothing breaks with Figure 2 alone. But progress breaks if servers ignore RequestVote',
+    )
+    expect(textOf()).toContain('Only progress breaks. No candidate learns of a vote')
     await app.press('Print')
     expect(print).toHaveBeenCalledOnce()
   })

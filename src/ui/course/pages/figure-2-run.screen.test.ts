@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest'
+
+import { openApp, sees, textOf, waitFor } from '../../app/testing/open-app'
+import { all, arrivesAt, find } from '../../app/testing/read-page'
+
+const showsLeaders = (count: number) =>
+  waitFor(() => expect(all('[data-server][data-role=leader]')).toHaveLength(count))
+
+it('a run opens at its beginning, ends in its damage, and leads back to its line', async () => {
+  const app = await openApp('#/learn/figure-2/candidate-term/run')
+  await sees('S1 becomes a candidate, but stays in term 0.')
+  expect(textOf()).not.toContain('Election Safety')
+  for (const step of [2, 3, 4]) {
+    await app.press('Next')
+    await arrivesAt(`#/learn/figure-2/candidate-term/run/${step}`)
+  }
+  await showsLeaders(2)
+  await sees('Election Safety breaks.')
+  await app.press('Back')
+  await showsLeaders(1)
+  await app.press('Next')
+  await app.press('Finish')
+  await sees('Figure 2: all of Raft on one page')
+  expect(textOf(find('li[aria-current]'))).toContain('Begins by adding 1 to currentTerm.')
+  expect(app.requests).toEqual([])
+})
+
+it('a step beyond the end is the last step', async () => {
+  await openApp('#/learn/figure-2/match-index/run/99')
+  await sees('3 of 3')
+  await sees('Nothing breaks.')
+})
+
+it.each(['leader-id', 'constructor'])('says that %s has no run', async (id) => {
+  await openApp(`#/learn/figure-2/${id}/run`)
+  await sees(`Figure 2 has no run “${id}”.`)
+})
+
+it('the figure has no verdict on the servers that an exercise has left behind', async () => {
+  await openApp('#/learn/figure-2', {
+    scenario: 'cluster S1 S2 S3\nopt oneVotePerTerm=false\ntimeout S1 S3\nsettle',
+  })
+  await sees('Figure 2: all of Raft on one page')
+  expect(all('[aria-label=Verdicts], [role=alert]')).toEqual([])
+})
