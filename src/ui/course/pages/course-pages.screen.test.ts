@@ -41,15 +41,15 @@ describe('the list of lessons', () => {
     expect(actions()).toEqual(['Start the course', 'Glossary'])
     expect(textsOf('[aria-label="The problem"] li > button, [aria-label="The problem"] summary'))
       .toMatchInlineSnapshot(`
-      [
-        "Lesson · 1 min One server One computer, one value, and a crash.",
-        "Lesson · 1 min Two copies A first attempt: send every command to two servers.",
-        "Lesson · 1 min One server in charge The same two writes, this time with Raft.",
-        "Lesson · 3 min How many copies? When may a client be told that its write is safe?",
-        "Practice Are these servers enough? A new question each time, as many as you like.",
-        "What to remember from chapter 1",
-      ]
-    `)
+        [
+          "Lesson · 3 min One server One computer, one value, and a crash.",
+          "Lesson · 2 min Two copies A first attempt: send every command to two servers.",
+          "Lesson · 2 min One server in charge The same two writes, this time with Raft.",
+          "Lesson · 5 min How many copies? When may a client be told that its write is safe?",
+          "Practice Are these servers enough? A new question each time, as many as you like.",
+          "What to remember from chapter 1",
+        ]
+      `)
     expect(linksIn(find('[aria-label=Elections]'))).toMatchInlineSnapshot(`
       [
         "Puzzle: Make a leader step down → #/learn/depose",
@@ -195,7 +195,7 @@ it('the whole course has every step with its answers, and folds the solutions of
   const crash = find('a[aria-label="Step 6 of One server"]', articleOf('one-server'))
   expect(crash.getAttribute('href')).toBe('#/learn/one-server/crash')
   expect(textOf(crash.parentElement as Element)).toMatchInlineSnapshot(
-    `"6 S1 crashes. That wipes its memory, but not its disk. S1 will start again. What can it know about x? That x is 2: It can apply its log again, from the first entry to the last. Nothing at all: The value is gone, but the commands that made it are on the disk. That x is 1: That is the result of entry 1 alone. Entry 2 is on the disk, too."`,
+    `"6 S1 crashes. It loses everything in its memory, but keeps what is on its disk. S1 will start again. What can it know about x? That x is 2: The log is still on the disk, so S1 can apply it again from the first entry to the last. That x is 1: That is the result of entry 1 alone. Entry 2 is on the disk, too. Nothing at all: The value of x is gone, but the commands that produced it are still on the disk."`,
   )
   const picture = crash.parentElement?.lastElementChild as Element
   await scrollTo(picture)
@@ -209,7 +209,7 @@ it('the whole course has every step with its answers, and folds the solutions of
   expect([...puzzle.children].slice(2).map((part) => textOf(part))).toMatchInlineSnapshot(`
     [
       "1 Three servers have just started, and none of them leads. You decide whose timer runs out. Your goal: Make S2 the leader.",
-      "Hints and a solution Hint: Only a candidate can win. What turns a follower into one? Hint: Let S2 time out. Then deliver its requests and the replies. 2 S2’s timer runs out, so it votes for itself and asks the others for their votes. 3 The first server to ask usually wins, because the others have no reason to refuse.",
+      "Hints and a solution Hint: Only a candidate can win. What turns a follower into a candidate? Hint: From the start: time out S2. Then deliver its requests and the replies. 2 S2’s timer runs out, so it votes for itself and asks the others for their votes. 3 The first server to ask usually wins, because the others have no reason to refuse.",
     ]
   `)
   const withValues =
