@@ -55,7 +55,7 @@ export class StoryRun {
     const size = statements.find((each) => each.type === 'cluster')?.servers.length ?? 0
     const seed = statements.find((each) => each.type === 'seed')?.seed ?? 1
     const boot: Program['boot'] = (api, probe) => {
-      const watch = (variables: Variables) => this.variables.set(api.me, variables)
+      const watch = (variables: Variables) => this.variables.set(String(api.me), variables)
       return program.boot(api, Object.create(probe, { watch: { value: watch } }))
     }
     this.run = newRun({ ...program, boot }, seed, size)
