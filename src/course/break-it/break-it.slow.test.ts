@@ -137,9 +137,7 @@ describe.each(exercises)('$name', (exercise) => {
 
     if (outcome !== right)
       it('its closing words name the rules that give another answer', () => {
-        expect(closing?.toLowerCase()).toContain(
-          set === 'production' ? 'chapter 8' : set.replace('-', ' '),
-        )
+        expect(closing?.toLowerCase()).toContain(set.replace('-', ' '))
       })
 
     // A fault that only other rules allow may bring the faults of the wrong answers with it.

@@ -61,7 +61,7 @@ export function Board({ lesson, puzzle }: BoardProps) {
   if (state === 'loading' || world === null) return null
   if (state === 'open') return <Moves lesson={lesson} goal={goal} world={world} />
   return (
-    <>
+    <div ref={scrollIntoView}>
       <p className={styles.outcome} data-solved={state === 'solved'}>
         <b>{title}</b>
         {why}
@@ -72,8 +72,13 @@ export function Board({ lesson, puzzle }: BoardProps) {
         </button>
       )}
       {codes !== null && <SolutionLink codes={codes} />}
-    </>
+    </div>
   )
+}
+
+/** On a phone, the outcome may begin below the edge. A frame must not scroll the page around it by itself. */
+function scrollIntoView(outcome: HTMLElement | null): void {
+  if (document.hasFocus()) outcome?.scrollIntoView({ block: 'nearest' })
 }
 
 /** Only the course's own puzzles have such a link: its reader must know what was asked. */

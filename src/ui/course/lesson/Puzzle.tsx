@@ -96,7 +96,7 @@ export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
         <b>Your goal: {goal.text}</b>
       </p>
       {state === 'open' && hint === undefined && isBreakIt(player.lesson) && (
-        <p className={styles.note}>
+        <p className={`${styles.note} ${styles.reminder}`}>
           Think of the line’s promise. What is the shortest run in which that matters?
         </p>
       )}

@@ -96,6 +96,14 @@ it('repeats saved moves, until the learner starts again', async () => {
   await until('ready 000')
 })
 
+it('keeps the saved moves up to one that can no longer be made', async () => {
+  const timeout = (id: string) =>
+    ({ type: 'timeout', server: serverId(id), timer: 'election' }) as const
+  const { player, until } = play({ moves: [timeout('S3'), timeout('S9'), timeout('S2')] })
+  await until('ready 001')
+  expect(player.playback.getState().problem).toBeNull()
+})
+
 it('names the line of an expectation that fails, and can go back from it', async () => {
   const { player, until } = play({ step: 3 }, text.replace('settle', 'expect leader=S2'))
   await until('Line 6 of the lesson')

@@ -2,6 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { createTaskQueue, type TaskQueue } from '../../../runtime/cluster/task-queue'
 import type { World } from '../../../core/world/world'
+import { RequestError } from '../../../core/lib/request-error'
 import type { Debugger } from '../../../playground/debug/debugger'
 import type { Answer, Lesson, Question } from '../../../course/lesson/lesson'
 import { ending } from '../../../route'
@@ -181,14 +182,22 @@ export class LessonPlayer {
         if (run.picture(0) === null) await cluster.caughtUp()
         if (!isLatest()) return
         const text = await run.show(index, isMoving(start) ? pacer : undefined)
-        for (const move of this.position.getState().moves)
-          if (isLatest()) await cluster.request(move)
+        await this.repeatMoves(cluster, isLatest)
         // The last event has happened, so there is nothing left to pause.
         clock.setPaused(false)
         set({ ...atRest, text, still: null, before: run.picture(index)?.before ?? null })
       })
     } catch (error) {
       set({ ...atRest, index, before: null, problem: problemText(error) })
+    }
+  }
+
+  /** Stops at a move that the cluster refuses, because the puzzle may have changed since the moves were saved. */
+  private async repeatMoves(cluster: Debugger, isLatest: () => boolean): Promise<void> {
+    try {
+      for (const move of this.position.getState().moves) if (isLatest()) await cluster.request(move)
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error
     }
   }
 

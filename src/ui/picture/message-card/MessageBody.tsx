@@ -15,7 +15,7 @@ interface MessageBodyProps {
   /** Null for a message that is no longer in flight, or goes to a client. */
   readonly receiver: Receiver | null
   /** A lesson leaves out what Figure 2 doesn't have, and conclusions while it asks. */
-  readonly inLesson?: { readonly isAsking: boolean; readonly isPast: boolean } | undefined
+  readonly inLesson?: { readonly isAsking: boolean; readonly isPast: boolean }
 }
 
 /** A message's fields as Figure 2 names them, and how they compare with its receiver. It reads no store. */
@@ -59,7 +59,7 @@ export function MessageBody({ message, receiver, inLesson }: MessageBodyProps) {
 function staleTerm(message: Message, receiver: Receiver | null): string | null {
   const term = receiver?.node?.currentTerm ?? 0
   return 'term' in message && message.term < term
-    ? `Stale term: ${message.to} was in term ${term}.`
+    ? `Old term: ${message.to} was in term ${term}.`
     : null
 }
 

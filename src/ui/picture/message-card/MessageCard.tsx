@@ -67,7 +67,7 @@ interface SelectedProps {
 function Selected({ id, layer, canDrop }: SelectedProps) {
   const { clusterStore, viewStore } = useStores()
   // The stories of Figure 2 are runs of another Raft, whose answer the core can't foresee.
-  const isOtherRaft = useFrameStore(viewStore, ({ route }) => route.page === 'figure2')
+  const isOtherRaft = useFrameStore(viewStore, ({ route }) => route.page === 'figure2Run')
   const world = useFrameStore(clusterStore, (state) => state.world)
   const isPaused = useFrameStore(clusterStore, isTimePaused)
   const flying = world === null ? undefined : get(world.inFlight, id)
@@ -101,8 +101,6 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
   const { run } = useRequest('notice')
   const card = useRef<HTMLElement>(null)
   const { id, from, to, message } = flight
-  const spec = usePicture()
-  const inLesson = spec === usualSpec ? undefined : { isAsking: spec.isAsking, isPast: false }
   usePlace(card, layer, flight)
   useKeyboardFocus(card, layer)
   useEffect(() => {
@@ -131,14 +129,32 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
           <Icon name="close" />
         </button>
       </div>
-      {spec.parts.has('logs') ? (
-        <MessageBody message={message} receiver={receiver} inLesson={inLesson} />
-      ) : (
-        <p>{summaryOf(message, spec.isAsking ? null : receiver, false)}</p>
-      )}
+      <Content message={message} receiver={receiver} />
       {drop !== null && !isGone && <Progress flight={flight} />}
       {drop !== null && <PausedActions id={id} />}
     </section>
+  )
+}
+
+/** A lesson may not have taught the fields yet, so it folds them away. While it asks, it foretells nothing. */
+function Content({ message, receiver }: Pick<InFlight, 'message'> & Pick<CardProps, 'receiver'>) {
+  const spec = usePicture()
+  if (spec === usualSpec) return <MessageBody message={message} receiver={receiver} />
+  const { parts, isAsking } = spec
+  return (
+    <div>
+      <p>{summaryOf(message, isAsking ? null : receiver, parts.has('logs'))}</p>
+      {parts.has('logs') && (
+        <details className={styles.fields}>
+          <summary>Fields</summary>
+          <MessageBody
+            message={message}
+            receiver={receiver}
+            inLesson={{ isAsking, isPast: false }}
+          />
+        </details>
+      )}
+    </div>
   )
 }
 

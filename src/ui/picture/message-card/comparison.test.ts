@@ -59,7 +59,7 @@ describe('an AppendEntries beside the log of its receiver', () => {
       { log: snapshotThrough(10) },
       'Index 8 is inside S5’s snapshot: committed, so it counts as a match. S5 would store entries 11 to 12.',
     ],
-    [{ currentTerm: term(4) }, `${match} Stale term: S5 is in term 4. It would refuse.`],
+    [{ currentTerm: term(4) }, `${match} Old term: S5 is in term 4. It would refuse.`],
     [
       { log: longerInTerm1, rules: { ...allRules, checkPreviousEntry: false } },
       `${conflict} S5 would delete its log from index 9 on and store entries 9 to 12.`,
@@ -113,7 +113,7 @@ it.each<[Partial<RaftNode>, string]>([
   ],
   [
     { log: snapshotThrough(9), currentTerm: term(5) },
-    'Both logs are equally up-to-date. Stale term: S5 is in term 5. It would refuse.',
+    'Both logs are equally up-to-date. Old term: S5 is in term 5. It would refuse.',
   ],
 ])('%#: a RequestVote compares the two last entries', (changes, expected) => {
   expect(sentences(vote.message, changes)).toBe(expected)

@@ -181,7 +181,7 @@ export function outcomeOf(message: Message, { node, now, loss }: Receiver): stri
   }
   const actions = decisions.flatMap((decision) => actionOf(decision, to) ?? [])
   const isOlder = message.term < node.currentTerm
-  const stale = isOlder ? `Stale term: ${to} is in term ${node.currentTerm}.` : null
+  const stale = isOlder ? `Old term: ${to} is in term ${node.currentTerm}.` : null
   if (actions.length === 0) return stale
   return `${stale === null ? to : `${stale} It`} would ${actions.join(' and ')}.`
 }

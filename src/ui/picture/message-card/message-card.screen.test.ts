@@ -137,7 +137,7 @@ describe('the message that a lesson looks at', () => {
 
   it('is not compared if its term was stale', async () => {
     const lines = await linesAfter('timeout S3 S3\ndeliver AE S1>S3')
-    expect(lines.at(-1)).toBe('Stale term: S3 was in term 4.')
+    expect(lines.at(-1)).toBe('Old term: S3 was in term 4.')
     expect(all('[data-good]')).toEqual([])
   })
 

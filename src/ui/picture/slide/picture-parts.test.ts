@@ -175,7 +175,7 @@ describe('a message', () => {
     const card = renderToStaticMarkup(
       createElement(MessageBody, { message: flight.message, receiver, inLesson }),
     )
-    expect(card).toMatch(/Stale term: S2 was in term \d/)
+    expect(card).toMatch(/Old term: S2 was in term \d/)
     expect(card).not.toContain('Match')
   })
 })

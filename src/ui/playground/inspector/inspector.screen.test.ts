@@ -303,7 +303,7 @@ describe('a message', () => {
     )
     expect(section('Progress')).toMatchInlineSnapshot(`"Progress 11.0 of 15.0 ms"`)
     expect(section('Fields')).toMatchInlineSnapshot(
-      `"Fields AppendEntries term 3 leaderId S1 prevLogIndex 11 prevLogTerm 3 entries[] empty leaderCommit 10 round 4 index 11 message term 3 prev S2’s log term 3 z=3 Match: S2 has term 3 at index 11 too. Stale term: S2 is in term 4. It would refuse."`,
+      `"Fields AppendEntries term 3 leaderId S1 prevLogIndex 11 prevLogTerm 3 entries[] empty leaderCommit 10 round 4 index 11 message term 3 prev S2’s log term 3 z=3 Match: S2 has term 3 at index 11 too. Old term: S2 is in term 4. It would refuse."`,
     )
     const bar = document.querySelector<HTMLElement>('section i[style]')
     expect(bar?.style.width).toMatch(/^73\.3/)

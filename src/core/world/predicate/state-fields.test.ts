@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest'
+
+import { parsePredicate } from './predicate-parse'
+
+it.each([
+  ['S1.termAt.2 == 1', '"argument":"2"'],
+  ['S1.termAt[2] == 1', '"argument":"2"'],
+  ['S1.termAt == 1', 'needs an index'],
+  ['S1.termAt.S2 == 1', 'an index is expected'],
+  ['S1.termAt.1.5 == 1', 'an index is expected'],
+])('a field that takes an index: %s gives %s', (text, part) => {
+  expect(JSON.stringify(parsePredicate(text))).toContain(part)
+})
