@@ -44,10 +44,13 @@ it.each(puzzles.filter(({ goal }) => goal.lost.length > 0))(
     const solution = lesson.steps
       .flatMap(({ lines }) => lines)
       .filter(({ statement }) => statement !== null)
-    for (let seed = 0; seed < 4 * Number(process.env['BREAK_IT_SEEDS'] ?? 1); seed++) {
+    for (let seed = 0; seed < 20 * Number(process.env['BREAK_IT_SEEDS'] ?? 1); seed++) {
       const trial = await startTrial(puzzle)
       for (const line of solution.slice(0, seed % solution.length)) await trial.run.take(line)
-      await playRandomly(trial, { seed, draws: 150, isWild: false })
+      // Chance alone seldom reaches a goal, so the solution goes on after a detour.
+      await playRandomly(trial, { seed, draws: 1 + (seed % 11), isWild: false })
+      for (const line of solution.slice(seed % solution.length)) await trial.run.take(line)
+      await playRandomly(trial, { seed, draws: 60, isWild: false })
       const reached = trial.steps.findIndex(
         ({ applied }) => evaluatePredicate(goal.condition, applied.world).holds,
       )
