@@ -36,10 +36,10 @@ export function historyExercise(random: Random, variant: number): Exercise | nul
   return {
     opening: ['show history', ...runLines(calls, firstPut(check(legalPart).order))],
     situation:
-      'Clients A and B put and read one value, which is 0 at first. The store that answers them may have a bug.',
+      'Clients A and B put and read a value that is 0 at first. Each call must seem to happen at one moment of its bar. A history fails at the first answer that makes this impossible.',
     ask: askLines('Is this history linearizable?', key.right, key.wrong),
     solution: [
-      'say "A history is linearizable if each call can take effect at one moment of its bar, so that every read gets the latest value."',
+      'say "Look for an order in which every read gets the value of the latest put. If one call ended before another began, it must come first. Calls that overlap can come in either order."',
       `say "${key.right.why}"`,
     ],
   }

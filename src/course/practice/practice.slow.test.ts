@@ -234,7 +234,7 @@ describe('the name of a question', () => {
     )
   })
 
-  // These digests are of the first release with practice. Unlike the file above, they are never updated.
+  // These digests are of the first release of each kind. Unlike the file above, they are never updated.
   it.each([
     ['majority', 1239618043],
     ['vote', 2736792807],
@@ -242,6 +242,7 @@ describe('the name of a question', () => {
     ['election', 3704675920],
     ['commit', 75139757],
     ['logs', 3073691534],
+    ['history', 3484434675],
     ['mixed', 3502152473],
   ] as const)('keeps the situations and answers of kind %s', (kind, digest) => {
     const questions = Array.from({ length: 40 }, (_, seed) => {

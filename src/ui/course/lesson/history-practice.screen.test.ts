@@ -46,6 +46,8 @@ it.each(seeds)('the picture of history %i hides its answer, and then shows it', 
     const wrong = callsAt(contradiction).at(-1) ?? expect.fail()
     expect(answerWords(right)).toContain(`${wrong.client}’s`)
     expect(right.why).toContain(`the old value ${valueAfter(wrong)}`)
-    expect(drawn(history, false)).toContain('data-contradicting="true"')
+    expect(drawn(history, false).match(/\d+(?=" data-contradicting="true")/gu)).toEqual([
+      String(operations.indexOf(wrong)),
+    ])
   }
 })

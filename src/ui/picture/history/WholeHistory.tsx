@@ -20,7 +20,9 @@ export function WholeHistory({ history, isAsking, width }: WholeHistoryProps) {
     ({ operation: { type, key } }) =>
       (type === 'put' || type === 'get') && key === operations[0]?.operation.key,
   )
-  const { orders, contradiction } = isAsking ? { orders: [], contradiction: [] } : history
+  const orders = isAsking ? [] : history.orders
+  // A wrong answer often has several proofs, and the lesson's text may give another one than the checker.
+  const contradiction = isAsking ? [] : history.contradiction.slice(-1)
   const shown = { operations, verdict, sentence, isRegister, orders, contradiction }
   const chart = chartOf(shown, [], 'all')
   const { shapes, height } = drawHistory(chart, { width, from: 0, columns: chart.positions.length })
@@ -34,7 +36,7 @@ export function WholeHistory({ history, isAsking, width }: WholeHistoryProps) {
         {operations.some(({ response }) => response === null) && ' A dashed call has no answer.'}
         <span>
           {contradiction.length > 0
-            ? ' No order explains the red calls.'
+            ? ' The red call has the first impossible answer.'
             : orders.length > 0 && ' The dots show one legal order.'}
         </span>
       </figcaption>
