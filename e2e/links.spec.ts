@@ -54,25 +54,26 @@ test('an error in the text of a link is named with its place, and the page goes 
   await raft.openedWithLeader()
 })
 
-/** What the reader of the README finds behind each link, by the link’s text. */
+/** What a visitor finds at each of these published addresses. */
 const promised: Readonly<Record<string, string>> = {
-  'A split vote': 'Who will lead term 1?',
-  'Figure 8, the moment that decides': 'who could vote for S5 in a new term?',
-  'Fix this Raft': 'One line of this Raft is wrong.',
-  'A puzzle': 'Two servers lead at the same time.',
-  'Cloudflare, November 2020': 'On 2 November 2020, Cloudflare’s dashboard and API had trouble',
-  'A trace of a faulty Raft': 'n1 votes for n3 in term 2',
-  'An article': 'When nobody wins the election',
+  '#/learn/split-vote/two-votes-each': 'Who will lead term 1?',
+  '#/learn/figure-8/tempting-rule': 'who could vote for S5 in a new term?',
+  '#/learn/workshop/fix': 'One line of this Raft is wrong.',
+  '#/learn/two-leaders': 'Two servers lead at the same time.',
+  '#/learn/cloudflare-2020': 'On 2 November 2020, Cloudflare’s dashboard and API had trouble',
+  '#/trace/sample': 'n1 votes for n3 in term 2',
+  'article.html': 'When nobody wins the election',
 }
 
-test('the links of the README open what they promise, in a browser that was never here', async ({
+test('published addresses and the README’s counterexample open in a browser that was never here', async ({
   elsewhere,
 }) => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8')
-  const links = [...readme.matchAll(/\[([^\]]+)\]\(http:\/\/localhost:4173\/([^)]*)\)/g)]
-  expect(links.map(([, name]) => name)).toEqual(Object.keys(promised))
-  for (const [, name = '', address = ''] of links) {
+  const [, verdict = 'a picture of the workshop'] =
+    /!\[(.+)\]\(\.github\/workshop\.png\)/.exec(readme) ?? []
+  const pages = { ...promised, '#/learn/workshop/a-generous-voter': verdict }
+  for (const [address, text] of Object.entries(pages)) {
     await elsewhere.page.goto(`./${address}`)
-    await expect(elsewhere.screen.text(promised[name] ?? '').first()).toBeVisible()
+    await expect(elsewhere.screen.text(text).first()).toBeVisible()
   }
 })

@@ -1,0 +1,143 @@
+// @ts-check
+import { execFileSync, spawnSync } from 'node:child_process'
+import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+
+import { chromium } from 'playwright'
+import { preview } from 'vite'
+
+import { launchOptions } from './chromium.mjs'
+import { root } from './install.mjs'
+
+/** Makes the README's pictures from the built site, by using it as a visitor does. ImageMagick writes the files. */
+
+/** @typedef {import('playwright').Page} Page */
+
+const viewport = { width: 1100, height: 660 }
+/** Frames are shown faster than they are taken, and the last frame of a scene stays. */
+const frameMs = { taken: 200, shown: 100, held: 2600 }
+const maxKb = 800
+
+const magick =
+  ['magick', 'convert'].find((name) => spawnSync(name, ['-version']).status === 0) ??
+  fail('ImageMagick is not installed.')
+if (!existsSync(join(root, 'dist', 'index.html'))) fail('Run `npm run build` first.')
+
+const scratch = mkdtempSync(join(tmpdir(), 'raft-pictures-'))
+const server = await preview({ root, preview: { host: '127.0.0.1', port: 0, open: false } })
+const browser = await chromium.launch(launchOptions())
+try {
+  await picture('workshop.png', '#/learn/workshop/a-generous-voter', counterexample)
+  await picture('demo.gif', '#/sandbox', demo)
+} finally {
+  await browser.close()
+  await server.close()
+  rmSync(scratch, { recursive: true, force: true })
+}
+
+/**
+ * @param {string} name
+ * @param {string} address
+ * @param {(page: Page) => Promise<string[]>} take resolves with the arguments for ImageMagick
+ */
+async function picture(name, address, take) {
+  const page = await browser.newPage({ viewport })
+  await page.goto(`${server.resolvedUrls?.local[0]}${address}`)
+  const args = await take(page)
+  await page.close()
+  const file = join(root, '.github', name)
+  execFileSync(magick, [...args, '-strip', file])
+  const kb = Math.round(statSync(file).size / 1000)
+  console.log(`.github/${name}: ${kb} kB`)
+  if (kb > maxKb) throw new Error(`${name} is larger than ${maxKb} kB.`)
+}
+
+/** @param {Page} page */
+async function counterexample(page) {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await page.locator('.cm-line.next').first().waitFor()
+  await page.getByRole('group', { name: 'Servers' }).waitFor()
+  await page.evaluate('document.fonts.ready')
+  const path = join(scratch, 'workshop.png')
+  await page.screenshot({ path, animations: 'disabled' })
+  return [path]
+}
+
+/**
+ * Writes on both sides of a partition, and heals it.
+ *
+ * @param {Page} page
+ */
+async function demo(page) {
+  const { frames, filmUntil } = createCamera(page)
+  /** @type {(command: string) => Promise<void>} */
+  const send = async (command) => {
+    const line = page.getByPlaceholder(/^put /)
+    await line.fill(command)
+    await line.press('Enter')
+    await line.blur()
+  }
+  /** @type {(item: string) => Promise<void>} */
+  const partition = async (item) => {
+    await page.getByRole('button', { name: 'Partition', exact: true }).click()
+    await page.getByRole('menuitem', { name: item }).click()
+    await page.mouse.move(0, 0)
+  }
+  await page
+    .getByText(/wins term/)
+    .first()
+    .waitFor()
+  const leaders = 'raft.state().servers.filter(({ role }) => role === "leader").map(({ id }) => id)'
+  const old = String(await page.evaluate(`${leaders}[0]`))
+  await send('put x=1')
+  await filmUntil(/put x=1 .* committed/)
+  await partition('Cut off the leader with a minority')
+  await filmUntil(new RegExp(`(?!${old})S\\d wins term`))
+  await send(`put x=2 @${old}`)
+  await filmUntil(/reaches 2 of 5/)
+  await send(`put x=3 @${String(await page.evaluate(`${leaders}.find((id) => id !== "${old}")`))}`)
+  await filmUntil(/done, index 5/)
+  await partition('Heal all')
+  await filmUntil(/S\d and S\d replace x=2/)
+
+  // With one palette and no dithering, a frame stores only the pixels that change.
+  const palette = join(scratch, 'palette.gif')
+  const held = frames.filter(({ ms }) => ms === frameMs.held).map(({ path }) => path)
+  execFileSync(magick, [...held, '-append', '+dither', '-colors', '127', '-unique-colors', palette])
+  const timed = frames.flatMap(({ path, ms }) => ['-delay', String(ms / 10), path])
+  return [...timed, '+dither', '-remap', palette, '-layers', 'Optimize', '-loop', '0']
+}
+
+/** @param {Page} page */
+function createCamera(page) {
+  /** @type {{ path: string, ms: number }[]} */
+  const frames = []
+  /** @param {number} ms */
+  async function shoot(ms) {
+    const path = join(scratch, `${frames.length}.png`)
+    frames.push({ path, ms })
+    await Promise.all([page.screenshot({ path }), sleep(frameMs.taken)])
+  }
+  /** @param {RegExp} text */
+  async function filmUntil(text) {
+    for (let left = 100; (await page.getByText(text).count()) === 0; left--) {
+      if (left === 0) throw new Error(`The page never said ${text}.`)
+      await shoot(frameMs.shown)
+    }
+    // The followers hear of it a moment later.
+    for (let i = 0; i < 5; i++) await shoot(frameMs.shown)
+    await shoot(frameMs.held)
+  }
+  return { frames, filmUntil }
+}
+
+/**
+ * @param {string} sentence
+ * @returns {never}
+ */
+function fail(sentence) {
+  console.error(sentence)
+  process.exit(1)
+}
