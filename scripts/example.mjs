@@ -9,11 +9,12 @@ import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 
 import { launchOptions } from './chromium.mjs'
+import { checkGuides } from './guides.mjs'
 import { npm, root } from './install.mjs'
 
 /**
  * Installs the package as a new user would, from `npm pack` in a fresh clone and from a git URL. Each goes into a copy of
- * the example, where the command line, the page and the kit must work.
+ * the example, where the command line, the page and the kit must work. The guides' commands run in the first copy.
  */
 const { version, devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 const scratch = mkdtempSync(join(tmpdir(), 'raft-example-'))
@@ -23,6 +24,7 @@ process.env['npm_config_prefer_offline'] = 'true'
 const clone = cloneWorkingTree()
 npm(['pack', '--loglevel=warn'], clone)
 await checkInstall('tarball', join(clone, `raft-playground-${version}.tgz`))
+checkGuides(join(scratch, 'tarball'))
 await checkInstall('git', `git+${pathToFileURL(clone).href}`)
 
 /** Clones the project with its uncommitted changes, and with the line endings that git prefers on Windows. */

@@ -1,0 +1,31 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+import { expect, it } from 'vitest'
+
+import { runPage } from './guides.mjs'
+import { root } from './install.mjs'
+
+const block = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\`\n\n`
+const sh = (text: string) => block('sh', text)
+
+it.each([
+  ['a file of the page', block('raft title="a.raft"', 'hb') + sh('grep hb a.raft'), 'passed'],
+  ['a file that only a clone has', sh('cat examples/go/trace.go'), 'failed'],
+  ['the same beside a placeholder', sh('cp examples/go/trace.go /path/to/lab'), 'failed'],
+  ['an installed file beside a placeholder', sh('cp node_modules/vite your-lab'), 'skipped'],
+  ['a placeholder in a comment', sh('false  # or your-node'), 'failed'],
+  ['announced exit codes', sh('false  # exits with 1\ntrue  # exits with 1'), 'passed failed'],
+  ['a continued line', sh('# Compare:\ntest 1 \\\n  = 1'), 'passed'],
+  ['true output', sh('true\necho one two') + block('text', 'one'), 'passed passed'],
+  ['stale output', sh('echo one') + block('text', 'two'), 'failed'],
+])('a guide with %s', (_, page, outcomes) => {
+  expect(runPage(page, root).map(({ outcome }) => outcome)).toEqual(outcomes.split(' '))
+})
+
+it('the README’s kit test is a part of the example, which `npm run example` runs', () => {
+  const read = (path: string) => readFileSync(join(root, path), 'utf8')
+  const [, code = ''] = /```ts\n([^]+?)```/u.exec(read('README.md')) ?? expect.fail()
+  for (const part of code.split('\n\n'))
+    expect(read('examples/playwright/tests/failover.spec.ts')).toContain(part)
+})
