@@ -59,7 +59,7 @@ const promised: Readonly<Record<string, string>> = {
   '#/learn/split-vote/two-votes-each': 'Who will lead term 1?',
   '#/learn/figure-8/tempting-rule': 'who could vote for S5 in a new term?',
   '#/learn/workshop/fix': 'One line of this Raft is wrong.',
-  '#/learn/two-leaders': 'Two servers lead at the same time.',
+  '#/learn/two-leaders': 'Have two leaders at the same time.',
   '#/learn/cloudflare-2020': 'On 2 November 2020, Cloudflare’s dashboard and API had trouble',
   '#/trace/sample': 'n1 votes for n3 in term 2',
   'article.html': 'When nobody wins the election',
