@@ -17,7 +17,7 @@ import { root } from './install.mjs'
 /** A command is run unless one of these rules matches it. */
 const skipRules = [
   { reason: 'it needs the reader’s own files', pattern: /\byour-|\/path\/to\// },
-  { reason: 'it is for a clone', pattern: /^npm (start|test|pack|run build)\b/ },
+  { reason: 'it is for a clone', pattern: /^(\w+=\S+ )*npm (start|test|pack|run)\b/ },
 ]
 
 /** Real processes never keep the same timing, so only the first word of this command's output is compared. */
@@ -98,7 +98,7 @@ function runCommand(command, shown, folder) {
 }
 
 /**
- * The package's files and flags that a skipped command names, but that don't exist.
+ * The package's files, flags and scripts that a skipped command names, but that don't exist.
  *
  * @param {string} command
  * @param {string} folder
@@ -110,7 +110,9 @@ function unknownNames(command, folder) {
   const known = new Set(
     flags.length > 0 ? shell(`${program} --help`, folder).output.match(flag) : [],
   )
+  const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
   return [
+    ...(command.match(/(?<=npm run )\S+/g) ?? []).filter((name) => !Object.hasOwn(scripts, name)),
     ...files.filter((file) => !existsSync(join(folder, file))),
     ...flags.filter((name) => !known.has(name)),
   ]

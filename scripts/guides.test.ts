@@ -16,6 +16,7 @@ it.each([
   ['an installed file beside a placeholder', sh('cp node_modules/vite your-lab'), 'skipped'],
   ['a placeholder in a comment', sh('false  # or your-node'), 'failed'],
   ['announced exit codes', sh('false  # exits with 1\ntrue  # exits with 1'), 'passed failed'],
+  ['scripts of the clone', sh('UPDATE=1 npm run unit\nnpm run gone'), 'skipped failed'],
   ['a continued line', sh('# Compare:\ntest 1 \\\n  = 1'), 'passed'],
   ['true output', sh('true\necho one two') + block('text', 'one'), 'passed passed'],
   ['stale output', sh('echo one') + block('text', 'two'), 'failed'],
