@@ -35,6 +35,7 @@ it.each<[string, Page]>([
   ['#/learn/all', { page: 'wholeCourse' }],
   ['#/learn/test', { page: 'exam', seed: null, step: null }],
   ['#/learn/test-42/3', { page: 'exam', seed: 42, step: 3 }],
+  ['#/learn/test-b42/3', { page: 'exam', seed: 'b42', step: 3 }],
   ['#/learn/test-0/end', { page: 'exam', seed: 0, step: Infinity }],
   ['#/learn/cap/3', lessonPage('minority-leader')],
   ['#/learn/practice-commit-5', lessonPage('practice-commit-5')],

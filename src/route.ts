@@ -66,7 +66,8 @@ export interface LessonPage {
 /** The final test, `#/learn/test-SEED/STEP`. Without a seed it is the learner's own, and without a step its first page. */
 export interface ExamRoute {
   readonly page: 'exam'
-  readonly seed: number | null
+  /** A `b` before the number asks for the second edition. */
+  readonly seed: number | `b${number}` | null
   readonly step: StepLabel | null
 }
 
@@ -420,7 +421,8 @@ export function debugPage(tab: DebugTab = 'next', link: string | null = null): P
 /** A lesson without answers, or the list of lessons. */
 export function lessonPage(name: string | null, step: StepLabel | null = null): Page {
   if (name === null) return { page: 'lessons' }
-  const [exam, seed] = /^test(?:-(\d{1,9}))?$/u.exec(name) ?? []
+  const [exam, edition, seed] = /^test(?:-(b?)(\d{1,9}))?$/u.exec(name) ?? []
+  if (edition === 'b') return { page: 'exam', seed: `b${Number(seed)}`, step }
   if (exam !== undefined)
     return { page: 'exam', seed: seed === undefined ? null : Number(seed), step }
   const replacement = replacedLessons.get(name)

@@ -127,7 +127,7 @@ export const ruleWords = {
   ),
   matchOnlyGrows: rule(
     'replication',
-    'An older answer never lowers matchIndex',
+    'An older answer lowers neither matchIndex nor commitIndex',
     'Figure 2',
     'State Machine Safety',
   ),

@@ -37,7 +37,7 @@ describe('the course', () => {
     expect(pathFrom('one-server')).toEqual([
       ...core.flatMap((chapter) => [
         ...namesOf(chapter),
-        progressName(`practice-${chapter.practice}`),
+        ...chapter.practice.map((kind) => progressName(`practice-${kind}`)),
       ]),
       'test',
     ])
@@ -46,7 +46,7 @@ describe('the course', () => {
     expect(pathFrom('depose').slice(0, 4)).toEqual([
       'depose',
       'no-winner',
-      'old-votes',
+      'many-votes',
       'practice-vote',
     ])
     expect(progressName('practice-service-3')).toBe('practice-mixed')

@@ -14,14 +14,14 @@ export interface Chapter {
   readonly about: string
   /** Core chapters build on each other. The others are optional, and build only on the core. */
   readonly isCore: boolean
-  /** Whether this is a good place for a break. The core takes three sittings of about an hour, and the test ends the last. */
+  /** Whether this is a good place for a break. The core takes three sittings of a little over an hour, and the test ends the last. */
   readonly endsSitting: boolean
   /** The path that Next follows. */
   readonly files: readonly LessonFile[]
   /** Further puzzles, beside the path. */
   readonly extras: readonly LessonFile[]
-  /** The kind of generated questions that closes the chapter. */
-  readonly practice: Practice['kind'] | null
+  /** The kinds of generated questions that close the chapter. */
+  readonly practice: readonly Practice['kind'][]
   /** What to remember from it. */
   readonly summary: readonly string[]
 }
@@ -36,7 +36,7 @@ const texts = new Map(
   ).map(([path, text]) => [path.replaceAll(/^.*\/\d*-?|\.raft$/gu, ''), text]),
 )
 
-const optional = { isCore: false, endsSitting: false, extras: [], practice: null, summary: [] }
+const optional = { isCore: false, endsSitting: false, extras: [], practice: [], summary: [] }
 
 export const chapters: readonly Chapter[] = [
   {
@@ -44,13 +44,14 @@ export const chapters: readonly Chapter[] = [
     about: 'How can a service go on when a computer fails?',
     isCore: true,
     endsSitting: false,
-    files: filesOf('one-server copies one-order majority'),
+    files: filesOf('one-server copies one-order majority reply-first'),
     extras: [],
-    practice: 'majority',
+    practice: ['majority'],
     summary: [
       'State machines that apply the same commands in the same order hold the same values. So the servers only have to agree on a log.',
-      'Any two majorities share a server. A cluster of 2f+1 servers goes on with f of them down.',
-      'Servers may crash and restart. Messages may be lost, late, repeated or out of order. No server lies.',
+      'Any two majorities share a server. A cluster works while a majority runs, so five servers can do without two.',
+      'Raft copes with crashes, and with messages that are lost, late, repeated or out of order. It assumes that no server lies.',
+      'When a rule changes, ask: Which promise does this line keep? Who relies on it? What is the shortest run in which that matters?',
     ],
   },
   {
@@ -58,17 +59,15 @@ export const chapters: readonly Chapter[] = [
     about: 'How do servers choose a leader without any help?',
     isCore: true,
     endsSitting: false,
-    files: filesOf(
-      'first-leader elect-s2 terms two-leaders split-vote many-votes vote-back timing',
-    ),
-    extras: filesOf('depose no-winner old-votes'),
-    practice: 'vote',
+    files: filesOf('first-leader elect-s2 terms two-leaders split-vote old-votes vote-back timing'),
+    extras: filesOf('depose no-winner many-votes'),
+    practice: ['vote'],
     summary: [
-      'A follower whose timer runs out becomes a candidate: it raises its term, votes for itself and sends RequestVote.',
-      'A server votes once in a term, and it takes a majority to win. So a term has at most one leader.',
-      'Granting a vote restarts the election timer. Refusing one doesn’t.',
-      'A server that sees a higher term adopts it and becomes a follower. It refuses requests of a lower term.',
-      'Election timeouts are random, far longer than a round trip, and far shorter than the time between crashes.',
+      'A follower whose timer runs out becomes a candidate. It raises its term, votes for itself and sends RequestVote.',
+      'A term has at most one leader, because each server votes once in a term and the winner needs a majority.',
+      'A server restarts its election timer when it grants a vote, but not when it refuses a vote.',
+      'A server that sees a higher term adopts that term and becomes a follower. It refuses requests of a lower term.',
+      'Election timeouts are random, so that ties are rare. They should be far longer than a round trip, and far shorter than the time between crashes.',
     ],
   },
   {
@@ -76,16 +75,14 @@ export const chapters: readonly Chapter[] = [
     about: 'How does a write get from the leader to every server?',
     isCore: true,
     endsSitting: true,
-    files: filesOf(
-      'commit stored-everywhere consistency-check no-check next-index reordered always-delete',
-    ),
-    extras: filesOf('two-crashed fewer-copies trust-commit'),
-    practice: 'append',
+    files: filesOf('commit stored-everywhere consistency-check next-index reordered whole-log'),
+    extras: filesOf('two-crashed fewer-copies no-check always-delete trust-commit'),
+    practice: ['append'],
     summary: [
-      'The leader appends, sends AppendEntries, hears from a majority, raises commitIndex, applies and answers. Followers learn commitIndex from its next message.',
-      'A follower accepts only if its entry at prevLogIndex has prevLogTerm. Then it deletes from the first conflict on, and appends what it lacks.',
-      'nextIndex is a guess: it begins after the leader’s last entry and goes back with each refusal. matchIndex is confirmed: it begins at 0 and only grows.',
-      'Late messages do no harm: a lower term is refused, a reply counts only in the term of its request, and only a conflict deletes entries.',
+      'The leader appends an entry and sends it in AppendEntries. When a majority has stored the entry, the leader raises commitIndex, applies the entry and answers the client. Its next message tells the followers.',
+      'A follower accepts entries only if its entry at prevLogIndex has the term prevLogTerm. It deletes its own entries only from the first conflict on.',
+      'nextIndex is the leader’s guess of what to send next, and each refusal lowers it. matchIndex is what a follower has confirmed, so the leader counts copies by matchIndex.',
+      'Late messages do no harm, because servers refuse lower terms, and a reply counts only in the term of its request.',
     ],
   },
   {
@@ -93,12 +90,13 @@ export const chapters: readonly Chapter[] = [
     about: 'After a crash the logs differ. Who may take over?',
     isCore: true,
     endsSitting: false,
-    files: filesOf('failover any-log conflict-repair figure-7 better-log'),
-    extras: filesOf('lost-write shorter-log jump-back'),
-    practice: 'election',
+    files: filesOf('failover conflict-repair figure-7 better-log'),
+    extras: filesOf('any-log lost-write shorter-log jump-back'),
+    practice: ['election'],
     summary: [
-      'A server votes only for a log that is at least as up-to-date as its own: the later last term wins, and with equal last terms the longer log.',
-      'The new leader makes the other logs equal to its own. An entry that was not committed may survive or vanish.',
+      'A server votes only for a candidate whose log is at least as up-to-date as its own. This keeps a server that lacks a committed entry from winning.',
+      'The log that ends in the later term is more up-to-date. If the last terms are equal, the longer log is more up-to-date.',
+      'The new leader makes the other logs equal to its own. An entry that was not committed may survive, or it may be replaced.',
     ],
   },
   {
@@ -106,13 +104,13 @@ export const chapters: readonly Chapter[] = [
     about: 'The hardest case in the paper.',
     isCore: true,
     endsSitting: false,
-    files: filesOf('figure-8 count-old-copies no-noop'),
-    extras: filesOf('one-by-one majority-undone'),
-    practice: 'commit',
+    files: filesOf('figure-8 one-by-one'),
+    extras: filesOf('count-old-copies no-noop majority-undone'),
+    practice: ['commit'],
     summary: [
-      'A leader raises commitIndex to N when a majority has entry N and that entry is of its own term. All earlier entries are committed with it.',
-      'An entry of an earlier term can be on a majority and still be replaced.',
-      'A new leader appends a no-op, so that older entries are committed without waiting for a client.',
+      'An entry of an earlier term can be on a majority and still be replaced, because a server whose log ends in a later term can win without it.',
+      'So a leader counts copies only for entries of its own term. When it commits such an entry, all entries before it are committed too.',
+      'A new leader appends a no-op, so that it can commit older entries without waiting for a client to write.',
     ],
   },
   {
@@ -120,14 +118,14 @@ export const chapters: readonly Chapter[] = [
     about: 'What can never happen, and what does that depend on?',
     isCore: true,
     endsSitting: true,
-    files: filesOf('five-properties safety-argument possible-logs forget-vote lost-vote'),
+    files: filesOf('five-properties safety-argument possible-logs forget-vote lost-vote two-saves'),
     extras: filesOf('forget-term three-histories same-term'),
-    practice: 'logs',
+    practice: ['logs'],
     summary: [
-      'Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety hold at every moment, whatever the timing.',
-      'A majority that stores an entry and a majority that votes share a server. With the election restriction and the commit rule, every later leader has the entry.',
-      'Along a log, terms never go down and no index is left out. Index and term identify an entry and all entries before it.',
-      'currentTerm, votedFor and the log are on disk before a server replies. commitIndex, lastApplied, nextIndex and matchIndex may be forgotten.',
+      'Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety hold at every moment, however slow servers and messages are.',
+      'The majority that stores a committed entry shares a server with every majority that votes later. Because of the election restriction and the commit rule, that server votes only for a candidate that has the entry.',
+      'Along a log, terms never go down. Two logs with the same term at an index are equal up to that index.',
+      'A server saves currentTerm, votedFor and its log before it replies, because others rely on them. It can rebuild everything else after a crash.',
     ],
   },
   {
@@ -136,16 +134,16 @@ export const chapters: readonly Chapter[] = [
     isCore: true,
     endsSitting: false,
     files: filesOf(
-      'minority-leader no-refusal sessions no-serials readindex one-at-a-time remove-server snapshot',
+      'minority-leader sessions answer-by-index readindex one-at-a-time remove-server no-refusal snapshot late-snapshot',
     ),
-    extras: filesOf('stale-leader two-at-once'),
-    practice: 'service',
+    extras: filesOf('stale-leader no-serials two-at-once'),
+    practice: ['service', 'history'],
     summary: [
-      'A client without an answer sends its command again with the same serial number. Sessions make it count once.',
-      'Before it answers a read, a leader must have committed an entry of its own term, and must hear from a majority again.',
-      'A configuration counts as soon as it is in a log. A leader changes one member at a time, once the last change and an entry of its own term are committed.',
-      'A leader that removes itself steps down when that is committed. A server that hears from its leader ignores RequestVote.',
-      'A snapshot replaces applied entries. A follower that needs one of those gets InstallSnapshot.',
+      'A client that gets no answer sends its command again with the same serial number. The client’s session makes sure that the command runs only once.',
+      'Before a leader answers a read, it must have committed an entry of its own term. It must also hear from a majority again, because another server may lead by now.',
+      'A server uses a configuration as soon as it is in its log. A leader changes one member at a time, after the previous change and an entry of its own term are committed.',
+      'A leader that removes itself steps down when that change is committed. A server that hears from a leader ignores RequestVote, so that removed servers can’t disturb it.',
+      'A snapshot replaces entries that are applied. If a follower needs one of those entries, the leader sends InstallSnapshot.',
     ],
   },
   {
@@ -199,18 +197,21 @@ export function lessonAfter(name: string): NextLesson | undefined {
       name: practiceName({ ...practice, seed: practice.seed + 1 }),
       label: 'Another question',
     }
+  if (name.startsWith('what-if-')) return { name: 'test', label: 'Back to the test' }
   const chapter = chapterOf(name)
   if (chapter === undefined) return undefined
   const row = chapter.extras.some((file) => file.name === name) ? chapter.extras : chapter.files
   const next = row[row.findIndex((file) => file.name === name) + 1]
   if (next !== undefined) return { name: next.name, label: nextLabels[kindOf(readLesson(next))] }
-  if (chapter.practice === null) return chapterAfter(name)
-  return { name: practiceName({ kind: chapter.practice, seed: 1 }), label: 'Next: practice' }
+  return chapterAfter(name)
 }
 
-/** The beginning of the next chapter, or the test that ends the core. Practice has no end, so this is the way on from it. */
+/** The chapter's next kind of practice, the next chapter, or the test that ends the core. Practice has no end, so this is the way on from it. */
 export function chapterAfter(name: string): NextLesson | undefined {
   const chapter = chapterOf(name)
+  const current = practiceOf(name)?.kind
+  const kind = chapter?.practice[current === undefined ? 0 : chapter.practice.indexOf(current) + 1]
+  if (kind !== undefined) return { name: practiceName({ kind, seed: 1 }), label: 'Next: practice' }
   const next = chapter && chapters[chapters.indexOf(chapter) + 1]
   if (chapter?.isCore === true && next?.isCore !== true)
     return { name: 'test', label: 'Next: the test' }
@@ -242,7 +243,8 @@ function chapterOf(name: string): Chapter | undefined {
   const kind = practiceOf(name)?.kind
   return chapters.find(
     ({ files, extras, practice }) =>
-      practice === kind || [...files, ...extras].some((file) => file.name === name),
+      practice.some((each) => each === kind) ||
+      [...files, ...extras].some((file) => file.name === name),
   )
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import { whatIfTexts } from '../what-if/what-if'
 import { chapters } from './course'
 import { examQuestions } from './exam'
 import { answerWords, type Question } from './lesson'
@@ -20,8 +21,24 @@ it('the final test asks about all seven chapters, with built answers and changes
   }
 })
 
-describe('guessing in the final test', () => {
-  const questions = exams.flat().map(({ question }) => question)
+const secondEdition = Array.from({ length: 40 }, (_, seed) => examQuestions(`b${seed}`))
+
+it('the second edition ends with a history and four changes that are kept for it', () => {
+  const path = chapters.flatMap(({ files }) => files.map(({ name }) => name))
+  for (const questions of secondEdition) {
+    expect(new Set(questions.map(({ name }) => name)).size).toBe(15)
+    expect(questions[10]?.name).toMatch(/^practice-history-/u)
+    expect(path).toEqual(expect.arrayContaining(questions.map(({ teaching }) => teaching)))
+  }
+  const changes = secondEdition.flatMap((questions) => questions.slice(11))
+  expect(new Set(changes.map(({ name }) => name))).toEqual(new Set(whatIfTexts.keys()))
+})
+
+describe.each([
+  { edition: 'first', tests: exams },
+  { edition: 'second', tests: secondEdition },
+])('guessing in the $edition edition', ({ tests }) => {
+  const questions = tests.flat().map(({ question }) => question)
   const chosen = questions.filter(({ isBuilt }) => !isBuilt)
   const built = questions.filter(({ isBuilt }) => isBuilt)
   const mean = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b) / numbers.length

@@ -5,6 +5,7 @@ import { answerIds, answerTo, examQuestions } from './exam'
 import type { Answer } from './lesson'
 
 const exam = examQuestions(1)
+const second = examQuestions('b1')
 
 describe('the final test', () => {
   // A class shares the seed, and printed forms name only that.
@@ -14,7 +15,11 @@ describe('the final test', () => {
     )
   })
 
-  it.each(exam)('finds a stored answer to $name again', (asked) => {
+  it('keeps the questions of its second edition', () => {
+    expect(second.map(({ name }) => name).join(' ')).toMatchInlineSnapshot(`"practice-majority-308487 practice-vote-465312 practice-append-935229 practice-election-845753 practice-commit-192273 practice-logs-493618 practice-retry-807279 practice-read-935250 practice-members-20752 practice-snapshot-483085 practice-history-51588 what-if-silent-check what-if-save-if-longer what-if-new-session what-if-switch-off-early"`)
+  })
+
+  it.each([...exam, ...second])('finds a stored answer to $name again', (asked) => {
     const { name, question } = asked
     const answer = (isRight: boolean): Answer => {
       const given = question.answers.filter((each) => each.isRight === isRight)

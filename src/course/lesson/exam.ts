@@ -8,7 +8,13 @@ import { courseText } from './course-text'
 import type { Answer, Lesson, Question } from './lesson'
 import { findPublishedAnswer, withRetiredAnswer } from './published-answers'
 
-/** A question of the final test: the first step of a practice question or of a *Break it*. */
+/**
+ * A number names a test of the first edition, and `b7` one of the second. A class shares a seed, and answers are stored
+ * under it, so an edition's lists never change.
+ */
+export type ExamSeed = number | `b${number}`
+
+/** A question of the final test: the first step of a practice question, or of a lesson about a changed rule. */
 export interface ExamQuestion {
   /** The name under which it can be opened and run. */
   readonly name: string
@@ -16,14 +22,14 @@ export interface ExamQuestion {
   readonly question: Question
   /** An answer's id is its position in the question's text. Unlike the order on the screen, it survives rewording. */
   readonly answersById: readonly Answer[]
-  /** The name of the lesson that teaches it. */
+  /** The name of the lesson that teaches it, or whose argument carries over to it. */
   readonly teaching: string
 }
 
 /** For each question's name, the ids of what was chosen or marked. The first release of the test stored words. */
 export type Responses = Readonly<Record<string, readonly (number | string)[]>>
 
-/** The kinds in the order of the course, and the lesson of each. A class shares a seed, so the list stays as it is. */
+/** The kinds in the order of the course, and the lesson of each. */
 const topics = {
   majority: 'majority',
   vote: 'terms',
@@ -37,9 +43,7 @@ const topics = {
   snapshot: 'snapshot',
 } as const satisfies Partial<Record<Practice['kind'], string>>
 
-type Topic = keyof typeof topics
-
-/** Changes to Figure 2, grouped by what fails: elections, logs, progress, nothing. Each group is as likely. */
+/** The first edition's exercises of *Break it*, grouped by what fails: elections, logs, progress, nothing. Each group is as likely. */
 const changes = [
   ['many-votes', 'old-votes', 'forget-vote'],
   ['fewer-copies', 'no-check', 'always-delete', 'trust-commit', 'any-log', 'count-old-copies'],
@@ -47,10 +51,40 @@ const changes = [
   ['vote-back', 'jump-back', 'one-by-one'],
 ]
 
+/**
+ * The second edition asks one change of each group: majorities and replies, the order of saving, clients, and snapshots
+ * and members. No lesson answers them. Each stands with the lesson whose argument carries over.
+ */
+const unseenChanges: readonly Readonly<Record<string, string>>[] = [
+  {
+    'half-commits': 'safety-argument',
+    'half-elects': 'split-vote',
+    'silent-check': 'next-index',
+    'silent-repeat': 'reordered',
+  },
+  {
+    'send-first': 'reply-first',
+    'term-first': 'two-saves',
+    'followers-save': 'reply-first',
+    'save-if-longer': 'lost-vote',
+  },
+  { 'late-heartbeat-reply': 'readindex', 'follower-reads': 'readindex', 'new-session': 'sessions' },
+  {
+    'snapshot-without-sessions': 'sessions',
+    'snapshot-without-members': 'one-at-a-time',
+    'switch-off-early': 'remove-server',
+  },
+]
+
 /** The questions of the test with this seed. Answers are built wherever a kind allows it. */
-export function examQuestions(seed: number): readonly ExamQuestion[] {
-  const random = createRandom(seedOf(seed, 'exam'))
-  const generated = (Object.keys(topics) as Topic[]).map((kind) => drawQuestion(kind, random))
+export function examQuestions(seed: ExamSeed): readonly ExamQuestion[] {
+  return typeof seed === 'number'
+    ? firstEdition(createRandom(seedOf(seed, 'exam')))
+    : secondEdition(createRandom(seedOf(Number(seed.slice(1)), 'exam b')))
+}
+
+function firstEdition(random: Random): readonly ExamQuestion[] {
+  const generated = drawTopics(random)
   const first = random.pick(changes)
   const changed = [first, random.pick(changes.filter((group) => group !== first))].map((group) => {
     const name = random.pick(group)
@@ -59,12 +93,27 @@ export function examQuestions(seed: number): readonly ExamQuestion[] {
   return [...generated, ...changed]
 }
 
-function drawQuestion(kind: Topic, random: Random): ExamQuestion {
+function secondEdition(random: Random): readonly ExamQuestion[] {
+  const generated = [...drawTopics(random), drawQuestion('history', 'readindex', random)]
+  const changed = unseenChanges.map((group) => {
+    const [change, teaching] = random.pick(Object.entries(group))
+    const name = `what-if-${change}`
+    return examQuestion(name, courseText(name) ?? '', teaching)
+  })
+  return [...generated, ...changed]
+}
+
+function drawTopics(random: Random): readonly ExamQuestion[] {
+  const kinds = Object.keys(topics) as (keyof typeof topics)[]
+  return kinds.map((kind) => drawQuestion(kind, topics[kind], random))
+}
+
+function drawQuestion(kind: Practice['kind'], teaching: string, random: Random): ExamQuestion {
   const practice = { kind, seed: random.integer(1, 999_999) }
-  const drawn = examQuestion(practiceName(practice), practiceText(practice, 'pick'), topics[kind])
+  const drawn = examQuestion(practiceName(practice), practiceText(practice, 'pick'), teaching)
   // These kinds lack their built form only if all marks are right, so the other form would give the answer away.
   const isUnfit = (kind === 'vote' || kind === 'commit') && !drawn.question.isBuilt
-  return isUnfit ? drawQuestion(kind, random) : drawn
+  return isUnfit ? drawQuestion(kind, teaching, random) : drawn
 }
 
 function examQuestion(name: string, text: string, teaching: string): ExamQuestion {

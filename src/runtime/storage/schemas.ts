@@ -46,7 +46,10 @@ export const view = v.looseObject({
   unfolded: field(listOf(v.string())),
 })
 
-export const examSeed = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(999_999_999))
+export const examSeed = v.union([
+  v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(999_999_999)),
+  v.custom<`b${number}`>((seed) => typeof seed === 'string' && /^b\d{1,9}$/u.test(seed)),
+])
 
 /** In milliseconds since 1970. The first releases stored no time. */
 const savedAt = v.fallback(v.number(), 0)

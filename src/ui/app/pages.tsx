@@ -154,5 +154,5 @@ export function partOf(page: Page): LazyPart | null {
 }
 
 function isPractice(name: string): boolean {
-  return name.startsWith('practice-')
+  return /^(practice|what-if)-/u.test(name)
 }

@@ -3,8 +3,9 @@ import { useEffect, useRef, type ReactNode } from 'react'
 import { count } from '../../../core/explain/words'
 import { readLesson } from '../../../course/lesson/course'
 import { courseText } from '../../../course/lesson/course-text'
-import type { ExamQuestion } from '../../../course/lesson/exam'
+import type { ExamQuestion, ExamSeed } from '../../../course/lesson/exam'
 import type { Answer } from '../../../course/lesson/lesson'
+import { practiceOf } from '../../../course/practice/practice'
 import { navigate } from '../../../playground/store/navigate'
 import { formatRoute, lessonPage } from '../../../route'
 import { printSheet } from '../lesson/PracticeSheet'
@@ -17,7 +18,7 @@ import styles from './Exam.module.css'
 import { newSeed } from './stored-responses'
 
 interface ExamOverviewProps {
-  readonly seed: number
+  readonly seed: ExamSeed
   readonly questions: readonly ExamQuestion[]
   /** The answer to each question, or null. */
   readonly given: readonly (Answer | null)[]
@@ -44,7 +45,7 @@ export function ExamOverview({ seed, questions, given, goTo, onClear }: ExamOver
         <p>
           {isBegun
             ? resultWords(open, questions.length - open - score)
-            : `${questions.length} questions from all seven chapters, in about ten minutes. Only your first answer counts, and it is explained at once. Your answers stay in this browser.`}
+            : `${questions.length} questions from all seven chapters, ${lengthWords(seed)} Only your first answer counts, and it is explained at once. Your answers stay in this browser.`}
         </p>
         <div className={styles.buttons}>
           {open > 0 && (
@@ -70,6 +71,12 @@ export function ExamOverview({ seed, questions, given, goTo, onClear }: ExamOver
   )
 }
 
+function lengthWords(seed: ExamSeed): string {
+  return typeof seed === 'number'
+    ? 'in about ten minutes.'
+    : 'in about twenty minutes. The last four ask about changes to Raft that no lesson has shown.'
+}
+
 function resultWords(open: number, wrong: number): string {
   if (open > 0) return `${count(open, 'question is', 'questions are')} still open.`
   return wrong === 0
@@ -86,6 +93,7 @@ function Results({
     <ol className={styles.results} aria-label="Your answers">
       {questions.map(({ name, lesson, teaching }, i) => {
         const isRight = given[i]?.isRight
+        const isPractice = practiceOf(name) !== null
         const state = isRight === undefined ? 'Open' : isRight ? 'Right' : 'Wrong'
         return (
           <li key={name} data-state={state}>
@@ -93,14 +101,18 @@ function Results({
               {isRight !== undefined && <Icon name={isRight ? 'ok' : 'bad'} />}
             </span>
             <a href={formatRoute({ page: 'exam', seed, step: i + 1 })}>
-              {i + 1}. {lesson.goal === null ? lesson.title : 'One rule is changed: what fails?'}
+              {i + 1}. {isPractice ? lesson.title : `A change: ${lesson.title}`}
             </a>
             {isRight === false && (
               <p>
                 <LessonLink name={teaching}>
                   {teaching === name ? 'Break it' : 'Repeat'}: {titleOf(teaching)}
                 </LessonLink>
-                {teaching !== name && <LessonLink name={name}>Run it, and practise</LessonLink>}
+                {teaching !== name && (
+                  <LessonLink name={name}>
+                    {isPractice ? 'Run it, and practise' : 'See the run'}
+                  </LessonLink>
+                )}
               </p>
             )}
           </li>

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 
-import { answerTo, examQuestions } from '../../../course/lesson/exam'
+import { answerTo, examQuestions, type ExamSeed } from '../../../course/lesson/exam'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
 import { ending, type ExamRoute } from '../../../route'
@@ -16,7 +16,7 @@ export function ExamPage({ route }: { readonly route: ExamRoute }) {
   return <Exam key={seed} seed={seed} step={route.step} />
 }
 
-function Exam({ seed, step }: { readonly seed: number; readonly step: ExamRoute['step'] }) {
+function Exam({ seed, step }: { readonly seed: ExamSeed; readonly step: ExamRoute['step'] }) {
   const { viewStore, clusterStore } = useStores()
   const [questions] = useState(() => examQuestions(seed))
   const { responses, respond, clear } = useResponses(seed)

@@ -2,6 +2,9 @@ import { useEffect, useState } from 'react'
 
 import type { ExamQuestion } from '../../../course/lesson/exam'
 import type { Answer, Lesson } from '../../../course/lesson/lesson'
+import { whatIfTexts } from '../../../course/what-if/what-if'
+import { navigate } from '../../../playground/store/navigate'
+import { lessonPage } from '../../../route'
 import { select } from '../../../playground/store/selection-store'
 import { QuestionForm } from '../lesson/QuestionForm'
 import { rehearse, type RehearsedStep } from '../lesson/rehearsal'
@@ -30,7 +33,8 @@ interface ExamSlideProps {
 /** One question over its still picture. It closes with the first answer. */
 export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamSlideProps) {
   const { name, lesson, question } = asked
-  const isPresenting = useFrameStore(useStores().viewStore, ({ route }) => route.isPresenting)
+  const { viewStore } = useStores()
+  const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
   const { picture, problem } = useFirstPicture(lesson)
   const text = lesson.steps[0]?.say.text ?? ''
   const still = picture?.stores ?? null
@@ -75,6 +79,15 @@ export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamS
           {given === null ? 'Skip for now' : number === count ? 'See the result' : 'Next'}
         </button>
         {given === null && <span>One try</span>}
+        {given !== null && whatIfTexts.has(name) && (
+          <button
+            type="button"
+            className="btn"
+            onClick={() => navigate(viewStore, lessonPage(name, 2))}
+          >
+            See the run
+          </button>
+        )}
       </Slide>
     </main>
   )

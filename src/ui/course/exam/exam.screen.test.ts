@@ -99,7 +99,7 @@ describe('the final test', () => {
           "Run it, and practise → #/learn/practice-vote-245066",
         ],
         [
-          "12. One rule is changed: what fails? → #/learn/test-5/12",
+          "12. A change: Accept without comparing → #/learn/test-5/12",
           "Break it: Accept without comparing → #/learn/no-check",
         ],
       ]
@@ -119,7 +119,27 @@ describe('the final test', () => {
     await app.press('Delete these answers')
     await sees('The final test')
     await app.press('Another test')
-    await arrivesAt(/^#\/learn\/test-[1-9]\d{0,4}$/u)
+    await arrivesAt(/^#\/learn\/test-b[1-9]\d{0,4}$/u)
+  })
+
+  it('shows the run of a change after its answer, and leads back to the same test', async () => {
+    const asked = examQuestions('b5')[12] as ExamQuestion
+    const { steps } = asked.lesson
+    const app = await openSlides('#/learn/test-b5/13')
+    await says(steps[0]?.say.text ?? '')
+    expect(all('pre > *').map(({ textContent }) => textContent)).toEqual(steps[0]?.code)
+    expect(controls('See the run')).toEqual([])
+    for (const choice of choicesFor(asked, true))
+      await app.press(answerWords(choice), questionForm())
+    await app.press('See the run')
+    for (const { say } of steps.slice(1)) {
+      await says(say.text)
+      await app.press(say === steps.at(-1)?.say ? 'Finish' : 'Next')
+    }
+    await app.press('Back to the test')
+    await sees('Test b5')
+    expect(headline()[0]).toBe('1 of 15 right')
+    expect(openResponses(5).read()).toEqual({})
   })
 
   it('says that it has no such question', async () => {

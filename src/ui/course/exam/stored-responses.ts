@@ -1,4 +1,10 @@
-import { answerIds, answerTo, type ExamQuestion, type Responses } from '../../../course/lesson/exam'
+import {
+  answerIds,
+  answerTo,
+  type ExamQuestion,
+  type ExamSeed,
+  type Responses,
+} from '../../../course/lesson/exam'
 import type { Answer } from '../../../course/lesson/lesson'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
@@ -13,7 +19,7 @@ export interface StoredResponses {
   subscribe(listener: () => void): () => void
 }
 
-export function openResponses(seed: number): StoredResponses {
+export function openResponses(seed: ExamSeed): StoredResponses {
   const ids = openStored(storageKeys.examAnswers)
   const words = openStored(storageKeys.examWords)
   const name = String(seed)
@@ -38,10 +44,11 @@ export function openResponses(seed: number): StoredResponses {
 }
 
 /** The seed of the test that was answered last, or else a new one. */
-export function ownSeed(): number {
+export function ownSeed(): ExamSeed {
   return openStored(storageKeys.examSeed).read('last') ?? newSeed()
 }
 
-export function newSeed(): number {
-  return Math.ceil(Math.random() * 99_999)
+/** A test of the latest edition. */
+export function newSeed(): ExamSeed {
+  return `b${Math.ceil(Math.random() * 99_999)}`
 }

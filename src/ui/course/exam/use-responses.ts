@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-import type { Responses } from '../../../course/lesson/exam'
+import type { ExamSeed, Responses } from '../../../course/lesson/exam'
 import { openResponses, type StoredResponses } from './stored-responses'
 
 interface ShownResponses extends Pick<StoredResponses, 'respond' | 'clear'> {
@@ -8,7 +8,7 @@ interface ShownResponses extends Pick<StoredResponses, 'respond' | 'clear'> {
 }
 
 /** The stored answers to one test. A component that shows another seed needs another key. */
-export function useResponses(seed: number): ShownResponses {
+export function useResponses(seed: ExamSeed): ShownResponses {
   const [stored] = useState(() => openResponses(seed))
   const [responses, setResponses] = useState(stored.read)
   useEffect(() => stored.subscribe(() => setResponses(stored.read())), [stored])

@@ -64,7 +64,7 @@ async function sheetQuestion({ name, lesson }: Asking): Promise<SheetQuestion> {
   const [step] = lesson.steps
   if (step?.question == null) throw new Error(`${name} asks nothing.`)
   const question = { ...step.question, name, step, world: null, history: null }
-  if (lesson.goal !== null) return question
+  if (practiceOf(name) === null) return question
   const { cluster, clusterStore } = (await rehearse(lesson)(0)).stores
   const { world } = clusterStore.getState()
   if (world === null || !step.parts.has('history')) return { ...question, world }

@@ -113,7 +113,9 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
             onOpen={() => openLesson(lesson.name)}
           />
         ))}
-        {practice !== null && <PracticeCard kind={practice} done={done} />}
+        {practice.map((kind) => (
+          <PracticeCard key={kind} kind={kind} done={done} />
+        ))}
       </ol>
       {extraLessons.length > 0 && (
         <p className={styles.links}>

@@ -46,6 +46,7 @@ describe('the list of lessons', () => {
           "Lesson · 2 min Two copies A first attempt: send every command to two servers.",
           "Lesson · 2 min One server in charge The same two writes, this time with Raft.",
           "Lesson · 5 min How many copies? When may a client be told that its write is safe?",
+          "Lesson · 4 min What if a rule changes? Three questions show what a rule is for.",
           "Practice Are these servers enough? A new question each time, as many as you like.",
           "What to remember from chapter 1",
         ]
@@ -54,7 +55,7 @@ describe('the list of lessons', () => {
       [
         "Puzzle: Make a leader step down → #/learn/depose",
         "Puzzle: An election without a winner → #/learn/no-winner",
-        "Break it: Count every vote that arrives → #/learn/old-votes",
+        "Break it: Vote for all who ask → #/learn/many-votes",
       ]
     `)
     expect(all('li > a').map((card) => card.getAttribute('href'))).toEqual(
@@ -94,7 +95,7 @@ describe('the list of lessons', () => {
       [
         "Continue the course",
         "Glossary",
-        "2 of 26 lessons finished",
+        "2 of 29 lessons finished",
       ]
     `)
     const marks = all('span').filter((span) => textOf(span) === 'done')
