@@ -19,7 +19,8 @@ import type { StageLayout } from '../layout/stage-layout'
 import { maxTags } from './tag'
 import { MessageShape } from './MessageShape'
 import { crossingOf, placeFlights } from './place-flights'
-import { fly, sizeOf, stillIntervalMs, translation, useFlying, useScene } from './use-flying'
+import { sizeOf, translation } from './standing'
+import { fly, stillIntervalMs, useFlying, useScene } from './use-flying'
 
 const MessageCard = lazy(async () => ({
   default: (await import('../message-card/MessageCard')).MessageCard,

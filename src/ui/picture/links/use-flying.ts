@@ -5,17 +5,13 @@ import type { InFlight, World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
-import type { Size } from '../../parts/use-size'
 import { cutPart, isSwallowed, partGone, shownPerMille } from '../layout/detail'
 import { pointAt, type Lane, type Point } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
 import { crossingOf, placeFlights, sceneOf, type Scene } from './place-flights'
+import { leadOf, sizeOf, standingPart, translation } from './standing'
 
-/** With reduced motion a message doesn't move. It is drawn here, before the middle. */
-const calmPart = 0.38
-/** While time stands still, a new message is drawn this far, where it is clear which link it is on. */
-const leastPart = { onSlide: 0.4, elsewhere: 0.2 }
 /** While time stands still, a message glides to its new place in this time. */
 const glideMs = 180
 /** How often places are checked while the compositor doesn't move the messages. */
@@ -52,6 +48,8 @@ export function useFlying(
   const links = useFrameStore(clusterStore, ({ world }) => world?.links)
   const scene = useScene(perMille)
   const [cramped, setCramped] = useState<Cramped | null>(null)
+  // The messages that a stage begins with were sent before, so they don't glide out of their senders.
+  const [first] = useState(flights)
   const areNamed = wantsNames && (cramped?.scene !== scene || cramped.flights !== flights)
   useLayoutEffect(() => {
     const bodies = bodiesOf(flights, list.current, layout, areNamed)
@@ -65,9 +63,8 @@ export function useFlying(
       }
       return
     }
-    const least = isOnSlide ? leastPart.onSlide : leastPart.elsewhere
     const partOf = ({ flight, lead }: Body, now: number) =>
-      isCalm ? calmPart + lead : Math.max(least + lead, partGone(flight, now))
+      standingPart(partGone(flight, now), lead, { isCalm, isOnSlide })
     const sized = bodies.map((body) => ({ ...body, ...sizeOf(body.element) }))
     return loop.add((now, world) => {
       const boxes = sized.map((body) => ({ ...body, part: partOf(body, now) }))
@@ -75,10 +72,27 @@ export function useFlying(
       if (areNamed && points.some(({ isCramped }) => isCramped)) setCramped({ scene, flights })
       else
         bodies.forEach((body, i) =>
-          stand(body, points[i] ?? body.lane.from, { world, now, isCalm }),
+          stand(body, points[i] ?? body.lane.from, {
+            world,
+            now,
+            isCalm: isCalm || flights === first,
+          }),
         )
     }, stillIntervalMs)
-  }, [list, flights, areNamed, layout, loop, isCalm, isOnSlide, perMille, links, scene, cluster])
+  }, [
+    list,
+    flights,
+    first,
+    areNamed,
+    layout,
+    loop,
+    isCalm,
+    isOnSlide,
+    perMille,
+    links,
+    scene,
+    cluster,
+  ])
   return areNamed
 }
 
@@ -91,11 +105,7 @@ function bodiesOf(
   return flights.flatMap((flight, i) => {
     const [lane, element] = [layout.lane(flight.from, flight.to), list?.children[i]]
     if (lane === null || !(element instanceof HTMLElement)) return []
-    const behind = flights.filter(
-      ({ from, to, place }) => from === flight.from && to === flight.to && place > flight.place,
-    )
-    const length = Math.hypot(lane.to.x - lane.from.x, lane.to.y - lane.from.y) || 1
-    const lead = (behind.length * (areNamed ? 4 : 2.5) * layout.font) / length
+    const lead = leadOf(flight, flights, lane, { font: layout.font, areNamed })
     return { flight, lane, lead, element }
   })
 }
@@ -108,12 +118,6 @@ export function useScene(perMille: number): Scene {
     () => sceneOf(layout, labels ?? [], divide?.points ?? []),
     [layout, labels, divide],
   )
-}
-
-/** The size of the shape in a message's element. */
-export function sizeOf(element: HTMLElement): Size {
-  const { offsetWidth = 0, offsetHeight = 0 } = element.querySelector('span') ?? {}
-  return { width: offsetWidth, height: offsetHeight }
 }
 
 /** A part of a lane. A message that stops before the end of its lane disappears there. */
@@ -166,8 +170,4 @@ function stand(
   if (isCalm || hasFlown || element.closest('[inert]') !== null) return
   const frames = { transform: [before || translation(lane.from), transform] }
   animations.set(element, { key: '', animation: element.animate(frames, glideMs) })
-}
-
-export function translation({ x, y }: Point): string {
-  return `translate(${Math.round(x)}px, ${Math.round(y)}px)`
 }

@@ -1,8 +1,7 @@
-import { memo, type CSSProperties } from 'react'
+import { memo } from 'react'
 
 import { EntryCell, type CellForm, type CellMark } from './EntryCell'
 import styles from './LogGrid.module.css'
-import type { LogLayout } from './log-layout'
 import type { CellState } from './log-view'
 
 export interface LogCellProps {
@@ -80,17 +79,3 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
     </td>
   )
 })
-
-/** The measures that the style sheet reads. */
-export function variablesOf(layout: LogLayout): CSSProperties & Record<`--${string}`, string> {
-  return {
-    '--font': `${layout.font}px`,
-    '--rowhead': `${layout.head}px`,
-    '--pitch': `${layout.wide}px`,
-    '--gap': `${layout.gap}px`,
-    '--values': `${layout.values}px`,
-    '--notes': `${layout.notes}px`,
-    '--cell-height': `${layout.cellHeight}px`,
-    '--rowh': `${layout.rowHeight}px`,
-  }
-}

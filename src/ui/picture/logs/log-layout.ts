@@ -1,3 +1,5 @@
+import type { CSSProperties } from 'react'
+
 import type { Size } from '../../parts/use-size'
 import { lengthOf } from './log-texts'
 
@@ -133,4 +135,18 @@ function heightBeside({ hasFoot }: LogContent): number {
 /** The height in which every row is still in view. */
 export function leastHeight(content: LogContent): number {
   return heightBeside(content) + content.rows * rowHeights.flat
+}
+
+/** The measures that the style sheet reads. */
+export function variablesOf(layout: LogLayout): CSSProperties & Record<`--${string}`, string> {
+  return {
+    '--font': `${layout.font}px`,
+    '--rowhead': `${layout.head}px`,
+    '--pitch': `${layout.wide}px`,
+    '--gap': `${layout.gap}px`,
+    '--values': `${layout.values}px`,
+    '--notes': `${layout.notes}px`,
+    '--cell-height': `${layout.cellHeight}px`,
+    '--rowh': `${layout.rowHeight}px`,
+  }
 }

@@ -1,10 +1,11 @@
-import { useEffect, useRef, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 
 import { micros, type ServerId } from '../../../core/raft/index'
 import { ownTime } from '../../../core/server/own-clock'
 import type { World } from '../../../core/world/world'
 import { leaseLeft, tintOf, type ServerView } from '../../parts/server-view'
 import { usePicture } from '../../parts/picture-context'
+import { useStores } from '../../parts/stores'
 import { useMedia } from '../../parts/use-media'
 import styles from './ServerDisc.module.css'
 import { fullDisc, haloRoom } from '../layout/ring'
@@ -132,6 +133,11 @@ function TimerArc({ id, kind, radius, width }: TimerArcProps) {
   const { loop } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   const arc = useRef<SVGCircleElement>(null)
+  const { cluster, clusterStore } = useStores()
+  const [first] = useState(() => {
+    const { world } = clusterStore.getState()
+    return world === null ? 0 : timeLeft(world, id, cluster.worldNow(), kind)
+  })
   useEffect(() => {
     let drawn = ''
     return loop.add((now, world) => {
@@ -151,7 +157,7 @@ function TimerArc({ id, kind, radius, width }: TimerArcProps) {
       r={radius}
       strokeWidth={width}
       pathLength="1"
-      strokeDasharray="0 1"
+      strokeDasharray={`${first.toFixed(3)} 1`}
       transform="rotate(-90)"
     />
   )
