@@ -16,7 +16,7 @@ import { launchOptions } from './chromium.mjs'
  * @typedef {import('../src/bench/report').Report} Report
  * @typedef {import('playwright').BrowserContext} BrowserContext
  * @typedef {import('playwright').Page} Page
- * @typedef {{ servers?: number, leader?: number, lesson?: number, sentence?: number, app?: number }} Seen milliseconds after the navigation began
+ * @typedef {{ servers?: number, leader?: number, lesson?: number, picture?: number, app?: number }} Seen milliseconds after the navigation began
  */
 /** Many, because chance decides how long an election takes. */
 const visits = 15
@@ -83,13 +83,15 @@ export async function slowLesson(dist) {
   const floor = middle(rounds.map((round) => round.floor))
   const ratioOf = (/** @type {keyof Seen} */ key) =>
     middle(rounds.map((round) => round[key])) / floor
-  const measured = `${ratioOf('sentence').toFixed(1)} times the floor`
+  const measured = `${ratioOf('picture').toFixed(1)} times the floor`
   return {
     lines: [
-      `The floor: ${floor.toFixed(0)} ms. The picture: ${ratioOf('lesson').toFixed(1)} times the floor.`,
+      `The floor: ${floor.toFixed(0)} ms. Milliseconds, median (and all):`,
+      `  sentence and picture ${inWords(rounds.map((round) => round.picture))}`,
+      `  the buttons work     ${inWords(rounds.map((round) => round.lesson))}`,
     ],
     findings: [
-      { what: 'title and sentence', measured, aim: 'at most 4', isMet: ratioOf('sentence') <= 4 },
+      { what: 'sentence and picture', measured, aim: 'at most 4', isMet: ratioOf('picture') <= 4 },
     ],
   }
 }
@@ -196,14 +198,14 @@ function watch() {
     const drawn = [...document.querySelectorAll('button[data-server], circle[data-server]')]
     const hasServers =
       drawn.filter((each) => each.checkVisibility({ visibilityProperty: true })).length === 5
-    const hasApp = hasServers && document.getElementById('first-frame') === null
+    const hasApp = hasServers && document.querySelector('#first-frame, #lesson-frame') === null
     note('servers', hasServers)
     note('app', hasApp)
     note(
       'lesson',
       hasApp && Boolean(document.querySelector('[data-testid=lesson-text]')?.textContent),
     )
-    note('sentence', document.getElementById('lesson-frame') !== null || seen.lesson !== undefined)
+    note('picture', hasServers && document.querySelector('[data-sentence]:not(:empty)') !== null)
     note('leader', document.querySelector('button[data-role=leader]') !== null)
     requestAnimationFrame(look)
   }

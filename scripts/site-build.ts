@@ -44,11 +44,12 @@ function hashOf(text: string): string {
 }
 
 /**
- * Adds the first page to the built HTML, and writes the lessons' sentences into a file of their own, so that a visitor
- * sees either before the app has arrived.
+ * Adds the first page to the built HTML, and writes the pages of each lesson into a file, so that a visitor sees either
+ * before the app has arrived.
  */
 function firstFrame(): Plugin {
   let firstPage = ''
+  let stills: Stills = { folder: '', names: [], files: {} }
   return {
     name: 'first-frame',
     apply: 'build',
@@ -64,34 +65,84 @@ function firstFrame(): Plugin {
       try {
         const page = await server.ssrLoadModule('/src/ui/app/first-run/first-frame-html.tsx')
         firstPage = String(page['firstFrameHtml']())
-        const lessons = await server.ssrLoadModule('/src/ui/app/first-run/lesson-texts.ts')
-        const source = JSON.stringify(await lessons['lessonTexts']())
-        this.emitFile({ type: 'asset', name: 'lesson-texts.json', source })
+        const course = await server.ssrLoadModule('/src/ui/app/lesson-still/draw-stills.tsx')
+        stills = await stillsOf(await course['drawCourse']())
       } finally {
         await server.close()
       }
     },
-    transformIndexHtml: (html) => html.replace('<div id="root">', (tag) => tag + firstPage),
+    transformIndexHtml: (html) => ({
+      html: html.replace('<div id="root">', (tag) => tag + firstPage),
+      tags: [
+        inHead('meta', { name: 'stills', content: [stills.folder, ...stills.names].join(' ') }),
+      ],
+    }),
+    generateBundle: {
+      order: 'post',
+      handler(_, bundle) {
+        const files = { ...stills.files, 'show.css': stylesFor(stills, bundle) }
+        for (const [name, source] of Object.entries(files))
+          this.emitFile({ type: 'asset', fileName: stills.folder + name, source })
+      },
+    },
   }
 }
 
-/** `src/start.ts` with everything that it imports. */
-async function firstScript(): Promise<string> {
-  const entry = join(root, 'src/start.ts')
+interface Stills {
+  /** Its name changes with its content. */
+  readonly folder: string
+  readonly names: readonly string[]
+  readonly files: Readonly<Record<string, string>>
+}
+
+async function stillsOf(lessons: Readonly<Record<string, unknown>>): Promise<Stills> {
+  const files: Record<string, string> = {
+    'show.js': await buildScript('src/ui/app/lesson-still/show-still.ts', 'es'),
+  }
+  for (const [name, lesson] of Object.entries(lessons))
+    files[`${name}.json`] = JSON.stringify(lesson)
+  return {
+    folder: `stills/${versionOf(Object.values(files))}/`,
+    names: Object.keys(lessons),
+    files,
+  }
+}
+
+/** The style sheets of lazy parts whose classes the stills use, in the app's order. */
+function stylesFor({ files }: Stills, bundle: Rolldown.OutputBundle): string {
+  const classesIn = (text: string) => text.match(/_[a-z]+_[a-z\d]+_\d+/giu) ?? []
+  const used = new Set(Object.values(files).flatMap(classesIn))
+  const scripts = Object.values(bundle).filter((file) => file.type === 'chunk')
+  const lesson = scripts.filter(({ name }) => name === 'lesson')
+  return withImports([...lesson, ...scripts], scripts)
+    .filter((file) => file.endsWith('.css') && !file.includes('/start-'))
+    .map((file) => textOf(bundle[file]))
+    .filter((sheet) => classesIn(sheet).some((name) => used.has(name)))
+    .join('')
+}
+
+function versionOf(contents: readonly string[]): string {
+  return createHash('sha256').update(contents.join()).digest('hex').slice(0, 12)
+}
+
+/** A source file with everything that it imports. */
+async function buildScript(file: string, format: 'iife' | 'es'): Promise<string> {
+  const entry = join(root, file)
   const built = await build({
     root,
     configFile: false,
     publicDir: false,
     logLevel: 'error',
-    // Old browsers must be able to read it, to say that they are too old.
+    // Old browsers must be able to read the first script, to say that they are too old.
     build: {
       write: false,
       target: ['chrome64', 'firefox67', 'safari12'],
-      lib: { entry, formats: ['iife'], name: 'start' },
+      lib: { entry, formats: [format], name: 'start' },
+      rolldownOptions: { output: { minify: true } },
     },
   })
   const [script] = [built].flat().flatMap((each) => ('output' in each ? each.output : []))
-  if (script?.type !== 'chunk') throw new Error('The first script was not built.')
+  if (script?.type !== 'chunk') throw new Error(`${file} was not built.`)
   return script.code.trim()
 }
 
@@ -105,7 +156,11 @@ const headOfSite: Plugin = {
   name: 'head-of-site',
   apply: 'build',
   async buildStart() {
-    this.emitFile({ type: 'asset', name: 'first-script.js', source: await firstScript() })
+    this.emitFile({
+      type: 'asset',
+      name: 'first-script.js',
+      source: await buildScript('src/start.ts', 'iife'),
+    })
   },
   transformIndexHtml: {
     order: 'post',
@@ -149,7 +204,6 @@ const headOfSite: Plugin = {
         }),
         inHead('meta', { name: 'later', content: later.join(' ') }),
         inHead('meta', { name: 'lesson-files', content: lessonFiles.join(' ') }),
-        inHead('meta', { name: 'lesson-texts', content: addressOf('/lesson-texts-') }),
         inHead('script', { defer: true, src: addressOf('/first-script-') }),
         {
           tag: 'script',
@@ -203,13 +257,16 @@ const offline: Plugin = {
   generateBundle: {
     order: 'post',
     handler(_, bundle) {
-      const built = Object.keys(bundle).filter((file) => !/^\.|\.map$|^index\.html$/.test(file))
+      // Stills are only shown while there is no service worker.
+      const built = Object.keys(bundle).filter(
+        (file) => !/^\.|\.map$|^index\.html$|^stills\//.test(file),
+      )
       const files = ['./', ...built.filter((file) => file.startsWith('assets/'))]
       const copied = publicFiles()
       const extras = [...copied, ...built.filter((file) => !files.includes(file))]
       const contents = copied.map((file) => readFileSync(join(root, 'public', file), 'utf8'))
       const all = [...files, ...extras, textOf(bundle['index.html']), ...contents]
-      const version = createHash('sha256').update(all.join()).digest('hex').slice(0, 12)
+      const version = versionOf(all)
       const values = Object.entries({ files, extras, version }).map(
         ([name, value]) => `const ${name} = ${JSON.stringify(value)}\n`,
       )

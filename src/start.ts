@@ -1,7 +1,7 @@
 import { isBrowserSupported, tooOld } from './browser-support'
 import { parseRoute, type LessonPage } from './route'
 import { isOtherPage, nextFrame, showFirstFrame } from './ui/app/first-run/first-frame'
-import { showLessonFrame, type LessonTexts } from './ui/app/first-run/lesson-frame'
+import type * as Still from './ui/app/lesson-still/show-still'
 
 /*
  * The first script. It is small, and everything else waits until its picture is drawn. The build puts it into the page,
@@ -25,9 +25,9 @@ async function start(file: string): Promise<void> {
   if (!document.querySelector<HTMLStyleElement>('style#first-styles')?.sheet) await loadStyles()
   const drawn = showFirstFrame(new URL(location.href)) ? nextFrame() : null
   const route = parseRoute(location.hash)
-  // On a slow network, the app's files would otherwise crowd the few words out.
+  // On a slow network, the app's files would otherwise crowd the still out.
   if (route?.page === 'lesson' && !isOtherPage(new URL(location.href).searchParams))
-    await requestLessonFrame(route)
+    await requestStill(route)
   // Not in the HTML: there, the browser would read the app before it draws.
   void addLink('modulepreload', app)
   if (route?.page === 'lesson') preloadLesson()
@@ -35,14 +35,25 @@ async function start(file: string): Promise<void> {
   await import(/* @vite-ignore */ app)
 }
 
-/** Resolves when the words begin to arrive. If they don't, the app shows them. */
-async function requestLessonFrame(route: LessonPage): Promise<void> {
+/** Shows a lesson's page as the build has drawn it. Resolves when it begins to arrive. If it doesn't, the app draws the page. */
+async function requestStill({ name, step }: LessonPage): Promise<void> {
   const { hash } = location
-  const response = await fetch(metaContent('lesson-texts')).catch(() => null)
-  response?.json().then(
-    (texts: LessonTexts) => location.hash === hash && showLessonFrame(texts, route),
-    () => {},
-  )
+  const [folder, ...names] = metaContent('stills').split(' ')
+  // A service worker has the app at hand. Frames without an origin may not ask for one.
+  if (!names.includes(name) || origin === 'null' || navigator.serviceWorker?.controller) return
+  const addressOf = (file: string) => new URL(folder + file, location.href).href
+  const response = fetch(addressOf(`${name}.json`))
+  Promise.all([
+    import(/* @vite-ignore */ addressOf('show.js')) as Promise<typeof Still>,
+    response.then((file) => file.json() as Promise<Still.LessonStills>),
+    addLink('stylesheet', addressOf('show.css'), { id: 'still-styles' }),
+  ])
+    .then(async ([{ showStill }, stills, { type }]) => {
+      if (location.hash === hash && type === 'load') await showStill(stills, step)
+    })
+    .catch(() => {})
+    .finally(() => document.getElementById('still-styles')?.remove())
+  await response.catch(() => {})
 }
 
 function metaContent(name: string): string {
@@ -56,7 +67,7 @@ async function loadStyles(): Promise<void> {
 }
 
 /** Resolves once the file has loaded or failed. */
-function addLink(rel: string, href: string, more: Partial<HTMLLinkElement> = {}): Promise<unknown> {
+function addLink(rel: string, href: string, more: Partial<HTMLLinkElement> = {}): Promise<Event> {
   return new Promise((resolve) => {
     const link = document.createElement('link')
     document.head.append(

@@ -13,7 +13,6 @@ import { all, arrivesAt, find } from '../testing/read-page'
 import { openSlides, stepRow } from '../testing/slides'
 import { isGreeted, showFirstFrame } from './first-frame'
 import { firstFrameHtml } from './first-frame-html'
-import { showLessonFrame } from './lesson-frame'
 
 const caption = () => textOf(find('[data-panel=narration] p'))
 const asked = ({ requests }: OpenedApp, type: Request['type']) =>
@@ -284,30 +283,4 @@ describe('before the app has arrived', () => {
     await waitFor(() => expect(all('[data-place]')).toHaveLength(5))
     await waitFor(() => expect(places(document.body)).toEqual(early))
   })
-
-  const texts = {
-    votes: {
-      title: 'Votes',
-      steps: [
-        { text: 'One.', labels: [1] },
-        { text: 'Two.', labels: ['two', 2] },
-      ],
-    },
-  }
-  it.each([
-    ['votes', null, ['Votes One.']],
-    ['votes', 'two', ['Votes Two.']],
-    ['votes', 3, []],
-    ['other', null, []],
-  ])(
-    'the lesson %s at step %s shows %j, until the app draws a sentence',
-    async (name, step, words) => {
-      const root = find('#root', addToPage('<div id="root"></div>'))
-      onTestFinished(() => void dispatchEvent(new Event('popstate')))
-      showLessonFrame(texts, lessonPage(name, step) as never)
-      expect(all('#lesson-frame').map((frame) => textOf(frame))).toEqual(words)
-      root.innerHTML = '<p data-sentence><b>One.</b></p>'
-      await waitFor(() => expect(all('#lesson-frame')).toEqual([]))
-    },
-  )
 })

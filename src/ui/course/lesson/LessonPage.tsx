@@ -47,11 +47,22 @@ export function useLesson(name: string | null, textOf: TextSource): Lesson | nul
 }
 
 function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
+  const player = usePlayer(lesson, usePosition(name, lesson))
+  return <LessonSlidePage name={name} player={player} />
+}
+
+/** The page of the player's step. The build draws it too, without a browser. */
+export function LessonSlidePage({
+  name,
+  player,
+}: {
+  readonly name: string
+  readonly player: LessonPlayer
+}) {
+  const { lesson, position } = player
   const stores = useStores()
   const openLesson = useOpenLesson()
   const isPresenting = useFrameStore(stores.viewStore, (state) => state.route.isPresenting)
-  const position = usePosition(name, lesson)
-  const player = usePlayer(lesson, position)
   const { step, solved, phase } = usePlayerState(player)
   const after = wayOn(name, player, openLesson)
   function next(): void {

@@ -233,7 +233,7 @@ export class LessonPlayer {
   }
 
   /** What is shown of a step before the servers move. Only the step after the shown one, and a replay, are played. */
-  private async startOf(index: number, isReplay: boolean): Promise<Playback> {
+  async startOf(index: number, isReplay: boolean): Promise<Playback> {
     const { text, stores, events } = await this.rehearsed(index)
     const hasMotion = events > 0
     const before = this.playback.getState()

@@ -30,8 +30,8 @@ interface PlayerState extends Playback, LessonPosition {
 export function usePlayerState(player: LessonPlayer): PlayerState {
   const { playback, position } = player
   return {
-    ...useSyncExternalStore(position.subscribe, position.getState),
-    ...useSyncExternalStore(playback.subscribe, playback.getState),
+    ...useSyncExternalStore(position.subscribe, position.getState, position.getState),
+    ...useSyncExternalStore(playback.subscribe, playback.getState, playback.getState),
     isAsking: player.openQuestion() !== null,
   }
 }

@@ -1,0 +1,151 @@
+import type { ReactNode } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { prerender } from 'react-dom/static'
+
+import { entries } from '../../../core/lib/persistent-map'
+import { partitionOf } from '../../../core/world/partition'
+import { serversOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { lessonFiles, readLesson, type LessonFile } from '../../../course/lesson/course'
+import { findStep, type Lesson } from '../../../course/lesson/lesson'
+import { createViewStore } from '../../../playground/store/selection-store'
+import { lessonPage, type StepLabel } from '../../../route'
+import { Header } from '../../controls/header/Header'
+import { LessonSlidePage } from '../../course/lesson/LessonPage'
+import { LessonPlayer } from '../../course/lesson/lesson-player'
+import { positionIn } from '../../course/lesson/position'
+import { DialogContext } from '../../parts/Dialog'
+import { PictureContext, type PictureSpec } from '../../parts/picture-context'
+import { StoresContext, type Stores } from '../../parts/stores'
+import { FirstSizeContext } from '../../parts/use-size'
+import { isLateReply, isQuiet, isSwallowed, partGone } from '../../picture/layout/detail'
+import { headingOf } from '../../picture/layout/lane'
+import { MessageShape } from '../../picture/links/MessageShape'
+import type { LogContent } from '../../picture/logs/log-layout'
+import { logsView } from '../../picture/logs/log-view'
+import { logContent } from '../../picture/logs/slide-texts'
+import { specOf } from '../../picture/slide/picture-spec'
+import styles from '../App.module.css'
+import { layoutOf, type StageFacts } from './fit-stage'
+import { createMarkup } from './markup'
+import type { Drawing, LessonStills, StepStill } from './show-still'
+
+/** A phone, half of a laptop's screen, and all of it. `valuesRoom` is in characters, as in `useGrid`. */
+const boxes = [
+  { size: { width: 390, height: 240 }, minWidth: 0, valuesRoom: 11 },
+  { size: { width: 640, height: 440 }, minWidth: 440, valuesRoom: 11 },
+  { size: { width: 1240, height: 440 }, minWidth: 716, valuesRoom: 16 },
+] as const
+
+/** The stills of all lessons, by their names. Only the build calls this. */
+export async function drawCourse(): Promise<Record<string, LessonStills>> {
+  const stills: Record<string, LessonStills> = {}
+  for (const file of lessonFiles) stills[file.name] = await drawStills(file)
+  return stills
+}
+
+/** Each step's page as the app first draws it for a link, so with its question still open. */
+export async function drawStills(file: LessonFile): Promise<LessonStills> {
+  const lesson = readLesson(file)
+  const { markup, add } = createMarkup()
+  const viewStore = createViewStore({ route: { ...lessonPage(file.name), isPresenting: false } })
+  const player = new LessonPlayer(lesson, positionIn(viewStore, file.name, lesson))
+  /** On a phone, and elsewhere. */
+  let headers: readonly string[] | undefined
+  const steps: StepStill[] = []
+  // A puzzle's later steps are its solution, which is reached from the puzzle.
+  const count = lesson.goal === null ? lesson.steps.length : 1
+  // Backwards, because a player would play the motion to a next step.
+  for (let index = count - 1; index >= 0; index--) {
+    player.goTo(index + 1)
+    player.playback.setState(await player.startOf(index, false))
+    const { still } = player.playback.getState()
+    const world = still?.clusterStore.getState().world
+    if (still === null || world == null)
+      throw new Error(`Step ${index + 1} of ${file.name} has no picture.`)
+    const stores = { ...still, viewStore }
+    headers ??= [false, true].map((canPresent) =>
+      renderToStaticMarkup(inApp(stores, <Header hasCluster={false} canPresent={canPresent} />)),
+    )
+    const spec = specOf(lesson, index)
+    const drawings: Drawing[] = []
+    for (const { size, minWidth, valuesRoom } of boxes.slice(0, spec.parts.has('ring') ? 2 : 3)) {
+      const html = await htmlOf(
+        inApp(
+          stores,
+          <FirstSizeContext value={size}>
+            <LessonSlidePage name={file.name} player={player} />
+          </FirstSizeContext>,
+        ),
+      )
+      const head = html.includes('data-names="term"') ? 'term' : 'name'
+      const page = add(`<div class="${styles.app}">${headers[minWidth === 0 ? 0 : 1]}${html}</div>`)
+      drawings.push({ size, minWidth, page, logs: logsOf(world, spec, head, valuesRoom) })
+    }
+    const facts = factsOf(world, still.cluster.worldNow(), spec, add)
+    steps.unshift({ ...facts, drawings, labels: labelsOf(lesson, index + 1) })
+  }
+  return { markup, steps }
+}
+
+function inApp(stores: Stores, part: ReactNode): ReactNode {
+  return (
+    <StoresContext value={stores}>
+      <DialogContext value={() => {}}>{part}</DialogContext>
+    </StoresContext>
+  )
+}
+
+/** Waits for lazy parts, and fails if a part can't be drawn without a browser. */
+async function htmlOf(page: ReactNode): Promise<string> {
+  const errors: unknown[] = []
+  const { prelude } = await prerender(page, {
+    progressiveChunkSize: Infinity,
+    onError: (error) => void errors.push(error),
+  })
+  if (errors.length > 0) throw errors[0]
+  return new Response(prelude).text()
+}
+
+function labelsOf(lesson: Lesson, step: number): readonly StepLabel[] {
+  const { name, was = [] } = lesson.steps[step - 1] ?? {}
+  return [...new Set([name ?? step, ...was, step])].filter(
+    (label) => findStep(lesson, label) === step,
+  )
+}
+
+function logsOf(
+  world: World,
+  spec: PictureSpec,
+  head: LogContent['head'],
+  valuesRoom: number,
+): LogContent {
+  const view = logsView(world, {
+    only: undefined,
+    showsProgress: false,
+    isLocal: true,
+    keepsCompacted: false,
+  })
+  return logContent(world, view, spec, head, valuesRoom)
+}
+
+function factsOf(
+  world: World,
+  now: number,
+  spec: PictureSpec,
+  add: (html: string) => number,
+): StageFacts {
+  const ring = { servers: serversOf(world), sides: partitionOf(world) }
+  const layout = layoutOf(ring, boxes[0].size)
+  const flights = [...entries(world.inFlight)].flatMap(([, flight]) => {
+    const { id, from, to, place, message } = flight
+    const lane = layout.lane(from, to)
+    if (lane === null) return []
+    const form = isQuiet(flight, world) || isLateReply(flight, world) ? 'quiet' : 'brief'
+    const shape = <MessageShape message={message} heading={headingOf(lane)} form={form} />
+    const brief = add(renderToStaticMarkup(<PictureContext value={spec}>{shape}</PictureContext>))
+    const gone = partGone(flight, now)
+    return { id, from, to, place, gone, brief, isSwallowed: isSwallowed(flight, world, gone) }
+  })
+  return { ...ring, flights }
+}

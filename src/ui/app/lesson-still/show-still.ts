@@ -1,0 +1,87 @@
+import type { StepLabel } from '../../../route'
+import type { Size } from '../../parts/use-size'
+import type { LogContent } from '../../picture/logs/log-layout'
+import { fitStage, type StageFacts } from './fit-stage'
+import { fitTable } from './fit-table'
+import { nodeAt, type Markup } from './markup'
+
+/** The pages of a lesson's steps, as the build has drawn them (`draw-stills.tsx`). */
+export interface LessonStills {
+  readonly markup: Markup
+  readonly steps: readonly StepStill[]
+}
+
+export interface StepStill extends StageFacts {
+  /** All that an address may call the step. */
+  readonly labels: readonly StepLabel[]
+  /** A small picture leaves words out, so there are several, the smallest first. */
+  readonly drawings: readonly Drawing[]
+}
+
+export interface Drawing {
+  /** The size of the stage and of the logs that it was drawn for. */
+  readonly size: Size
+  /** It serves boxes from this width on. */
+  readonly minWidth: number
+  /** Its place in the markup. */
+  readonly page: number
+  readonly logs: LogContent
+}
+
+/** Shows the page of a step until the app draws the same, or has something else to say. Resolves when it is gone. */
+export async function showStill(
+  { markup, steps }: LessonStills,
+  label: StepLabel | null,
+): Promise<void> {
+  const root = document.getElementById('root')
+  const step = steps.find(({ labels }) => label === null || labels.includes(label))
+  const isDrawn = () => root?.querySelector('[data-sentence]:not(:empty), [role=alert]') != null
+  if (root === null || step === undefined || isDrawn()) return
+  const frame = document.body.appendChild(document.createElement('div'))
+  frame.id = 'lesson-frame'
+  frame.style.cssText =
+    'position: fixed; inset: 0; z-index: 10; background: var(--surface); cursor: progress'
+  const shown = new AbortController()
+  const { signal } = shown
+  const redraw = () => draw(frame, markup, step)
+  try {
+    redraw()
+    addEventListener('resize', redraw, { signal })
+    // Text changes its size when its font arrives. Not every document has fonts.
+    const { fonts } = document as Partial<Document>
+    fonts?.addEventListener('loadingdone', redraw, { signal })
+    await new Promise((resolve) => {
+      const observer = new MutationObserver(() => isDrawn() && resolve(null))
+      observer.observe(root, { subtree: true, childList: true, characterData: true })
+      signal.addEventListener('abort', () => observer.disconnect())
+      addEventListener('popstate', resolve, { signal })
+    })
+    // The app's messages find their places one frame after its labels.
+    if (!document.hidden)
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))
+  } finally {
+    shown.abort()
+    frame.remove()
+  }
+}
+
+const boxes = { stage: '[data-stage]', logs: 'section[data-form]' }
+
+function draw(frame: HTMLElement, markup: Markup, step: StepStill): void {
+  const partAt = (place: number) => nodeAt(markup, place)
+  const drawingFor = (width: number) => step.drawings.findLast(({ minWidth }) => minWidth <= width)
+  const find = (box: string) => frame.querySelector<HTMLElement>(box)
+  // Most pictures have two halves. Only the layout knows for sure.
+  const likely = drawingFor(innerWidth / 2)
+  if (likely === undefined) return
+  frame.replaceChildren(partAt(likely.page))
+  const drawing =
+    drawingFor(find(boxes.stage)?.clientWidth || (find(boxes.logs)?.clientWidth ?? 0)) ?? likely
+  if (drawing !== likely) frame.replaceChildren(partAt(drawing.page))
+  const [stage, logs] = [find(boxes.stage), find(boxes.logs)]
+  if (stage !== null && stage.clientWidth > 0) fitStage(stage, step, drawing.size, partAt)
+  if (logs !== null && logs.clientWidth > 0) fitTable(logs, drawing.logs)
+  // The words can be read and scrolled, but no control works yet.
+  for (const control of frame.querySelectorAll<HTMLElement>('[data-slide], button:not(p *)'))
+    control.inert = true
+}
