@@ -34,7 +34,7 @@ export class Learn {
   card(title: string): Locator {
     return this.page
       .getByRole('listitem')
-      .getByRole('button')
+      .getByRole('link')
       .filter({ has: this.page.getByText(title, { exact: true }) })
   }
 

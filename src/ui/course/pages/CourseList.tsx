@@ -1,4 +1,4 @@
-import { useMemo, type ReactNode } from 'react'
+import { useMemo, useState, type ReactNode } from 'react'
 
 import { formatRoute, lessonLink } from '../../../route'
 import {
@@ -26,6 +26,9 @@ interface ParsedChapter extends Chapter {
   readonly extraLessons: readonly NamedLesson[]
 }
 
+/** The numbers of the chapters that end a sitting. */
+const breaks = chapters.flatMap(({ endsSitting }, i) => (endsSitting ? [i + 1] : []))
+
 /** The course in chapters. `children` stand beside the button that starts it. */
 export function CourseList({ children }: { readonly children?: ReactNode }) {
   const { viewStore } = useStores()
@@ -49,8 +52,9 @@ export function CourseList({ children }: { readonly children?: ReactNode }) {
       <h1>Learn how Raft works</h1>
       <p className={styles.intro}>
         Raft lets several computers act as one that doesn’t fail when one of them does. The numbered
-        chapters start from nothing, and take about two hours with their puzzles and the test. You
-        predict what happens, then watch real servers do it.
+        chapters start from nothing, and take about three and a half hours with their puzzles,
+        practice and the test. Plan three sittings, with breaks after chapters{' '}
+        {breaks.join(' and ')}. You predict what happens, then watch real servers do it.
       </p>
       <div className={styles.actions}>
         {next !== undefined && (
@@ -92,14 +96,15 @@ interface ChapterSectionProps {
 }
 
 function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
-  const openLesson = useOpenLesson()
   const { title, about, isCore, lessons, extraLessons, practice, summary } = chapter
   return (
     <section className={styles.chapter} aria-label={title}>
       <h2>
         <span>{isCore ? `${number}.` : 'Optional:'}</span> {title}
       </h2>
-      <p>{about}</p>
+      <p>
+        {about} About {lessons.reduce((sum, { minutes }) => sum + minutes, 0)} minutes.
+      </p>
       <ol className={styles.cards}>
         {lessons.map((lesson) => (
           <LessonCard
@@ -110,7 +115,6 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
             note={`${kindOf(lesson)} · ${lesson.minutes} min`}
             isDone={done.includes(lesson.name)}
             isNext={lesson.name === next}
-            onOpen={() => openLesson(lesson.name)}
           />
         ))}
         {practice.map((kind) => (
@@ -139,6 +143,12 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
             ))}
           </ul>
         </details>
+      )}
+      {chapter.endsSitting && (
+        <p className={styles.break}>
+          <b>A good place to stop.</b> This ends sitting {breaks.indexOf(number) + 1} of{' '}
+          {breaks.length + 1}. This browser remembers what you have finished.
+        </p>
       )}
     </section>
   )
@@ -236,7 +246,7 @@ function PracticeCard({
   readonly kind: Practice['kind']
   readonly done: readonly string[]
 }) {
-  const openLesson = useOpenLesson()
+  const [seed] = useState(() => Math.ceil(Math.random() * 9999))
   const example = practiceName({ kind, seed: 2 })
   return (
     <LessonCard
@@ -245,7 +255,7 @@ function PracticeCard({
       about="A new question each time, as many as you like."
       note="Practice"
       isDone={done.includes(progressName(example))}
-      onOpen={() => openLesson(practiceName({ kind, seed: Math.ceil(Math.random() * 9999) }))}
+      opens={practiceName({ kind, seed })}
     />
   )
 }

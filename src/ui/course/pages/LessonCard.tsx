@@ -1,9 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 
-import { readLesson } from '../../../course/lesson/course'
-import { courseText } from '../../../course/lesson/course-text'
-import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
 import type { World } from '../../../core/world/world'
+import { lessonLink } from '../../../route'
 import { Icon } from '../../parts/Icon'
 import styles from './CourseList.module.css'
 import { MomentPicture } from './MomentPicture'
@@ -16,7 +14,8 @@ interface LessonCardProps {
   readonly note: string
   readonly isDone: boolean
   readonly isNext?: boolean
-  readonly onOpen: () => void
+  /** The lesson that it opens, if that is not the pictured one. */
+  readonly opens?: string
 }
 
 /** A lesson in the list. It is played for its picture only when the card comes into view. */
@@ -27,7 +26,7 @@ export function LessonCard({
   note,
   isDone,
   isNext = false,
-  onOpen,
+  opens = name,
 }: LessonCardProps) {
   const item = useRef<HTMLLIElement>(null)
   const [world, setWorld] = useState<World | null>(null)
@@ -35,14 +34,15 @@ export function LessonCard({
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return
       observer.disconnect()
-      void cardMoment(name).then(setWorld)
+      // The list needs no simulator, and a card that can't load it does without its picture.
+      import('./card-moment').then(({ cardMoment }) => cardMoment(name)).then(setWorld, () => {})
     })
     if (item.current !== null) observer.observe(item.current)
     return () => observer.disconnect()
   }, [name])
   return (
     <li ref={item}>
-      <button type="button" className={styles.card} data-next={isNext} onClick={onOpen}>
+      <a href={lessonLink(opens)} className={styles.card} data-next={isNext}>
         <MomentPicture world={world} />
         <span className={styles.note}>
           {note}
@@ -50,7 +50,7 @@ export function LessonCard({
         </span>
         <strong>{title}</strong>
         <span>{about}</span>
-      </button>
+      </a>
     </li>
   )
 }
@@ -61,12 +61,4 @@ export function DoneMark() {
       <Icon name="ok" /> done
     </span>
   )
-}
-
-/** The moment of the first question, which gives no answer away. For a puzzle, its goal. */
-async function cardMoment(name: string): Promise<World | null> {
-  const { scenario, steps } = readLesson({ name, text: courseText(name) ?? '' })
-  const asked = steps.findIndex(({ question }) => question !== null)
-  const worlds = await lessonMoments(scenario, asked < 0 ? steps.length : asked + 1)
-  return worlds.at(-1) ?? null
 }

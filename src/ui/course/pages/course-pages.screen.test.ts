@@ -39,7 +39,7 @@ describe('the list of lessons', () => {
       ]
     `)
     expect(actions()).toEqual(['Start the course', 'Glossary'])
-    expect(textsOf('[aria-label="The problem"] li > button, [aria-label="The problem"] summary'))
+    expect(textsOf('[aria-label="The problem"] li > a, [aria-label="The problem"] summary'))
       .toMatchInlineSnapshot(`
         [
           "Lesson · 3 min One server One computer, one value, and a crash.",
@@ -51,14 +51,14 @@ describe('the list of lessons', () => {
           "What to remember from chapter 1",
         ]
       `)
-    expect(linksIn(find('[aria-label=Elections]'))).toMatchInlineSnapshot(`
+    expect(linksIn(find('[aria-label=Elections] ol + p'))).toMatchInlineSnapshot(`
       [
         "Puzzle: Make a leader step down → #/learn/depose",
         "Puzzle: An election without a winner → #/learn/no-winner",
         "Break it: Vote for all who ask → #/learn/many-votes",
       ]
     `)
-    expect(all('li > a').map((card) => card.getAttribute('href'))).toEqual(
+    expect(all('li > a:not(:has([aria-hidden]))').map((card) => card.getAttribute('href'))).toEqual(
       ['test', 'figure-2', 'workshop/fix', 'workshop/write', 'workshop/what-if'].map(
         (name) => `#/learn/${name}`,
       ),
@@ -75,9 +75,9 @@ describe('the list of lessons', () => {
 
     await app.press('Start the course')
     await arrivesAt('#/learn/one-server')
-    await app.user.click(find('button', card))
+    await app.user.click(find('a', card))
     await arrivesAt('#/learn/majority')
-    await app.user.click(find('button', cardOf('Who grants a vote?')))
+    await app.user.click(find('a', cardOf('Who grants a vote?')))
     await arrivesAt(/^#\/learn\/practice-vote-[1-9]\d{0,3}$/u)
   })
 
