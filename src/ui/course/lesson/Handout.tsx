@@ -1,8 +1,9 @@
 import { instructionOf, solutionOf } from '../../../course/lesson/answers'
+import { serversOf } from '../../../core/world/queries'
 import type { Lesson, Question } from '../../../course/lesson/lesson'
 import { isBreakIt } from '../../../course/lesson/puzzle'
 import { StoresContext, type Stores } from '../../parts/stores'
-import { SlidePicture } from '../../picture/slide/SlidePicture'
+import { SlidePicture, viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
 import { showAside } from '../../picture/slide/still'
 import { StepCode } from './StepCode'
@@ -13,11 +14,16 @@ import { rehearse, type RehearsedStep } from './rehearsal'
 
 /** Prints a lesson: a picture for each step, its sentences and its question, and all reasons at the end. */
 export async function printLesson(lesson: Lesson): Promise<void> {
-  const rehearsed = rehearse(lesson)
-  const stills = await Promise.all(lesson.steps.map((_, i) => rehearsed(i)))
-  const { remove } = await showAside(styles.handout, <Handout lesson={lesson} stills={stills} />)
+  const { remove } = await showHandout(lesson)
   addEventListener('afterprint', remove, { once: true })
   print()
+}
+
+/** Draws the handout beside the screen. Until it is removed, it is printed instead of the page. */
+export async function showHandout(lesson: Lesson): ReturnType<typeof showAside> {
+  const rehearsed = rehearse(lesson)
+  const stills = await Promise.all(lesson.steps.map((_, i) => rehearsed(i)))
+  return showAside(styles.handout, <Handout lesson={lesson} stills={stills} />)
 }
 
 function Handout({
@@ -33,20 +39,7 @@ function Handout({
       <p>
         {lesson.about} {lesson.source !== '' && `(${lesson.source})`}
       </p>
-      <ol>
-        {stills.map(({ text, stores }, i) => (
-          <li
-            key={i}
-            data-asks={lesson.steps[i]?.question != null || (i === 0 && lesson.goal !== null)}
-          >
-            <StepPicture lesson={lesson} index={i} stores={stores} />
-            <div className={styles.step}>
-              <b>{i + 1}.</b>
-              <StepWords lesson={lesson} index={i} text={text} />
-            </div>
-          </li>
-        ))}
-      </ol>
+      <PaperSteps lesson={lesson} stills={stills} />
       {lesson.steps.some(({ question }) => question !== null) && (
         <section>
           <h2>Answers</h2>
@@ -58,6 +51,69 @@ function Handout({
       )}
     </>
   )
+}
+
+interface PaperStepsProps {
+  readonly lesson: Lesson
+  readonly stills: readonly RehearsedStep[]
+  readonly isAnswered?: boolean
+}
+
+/** The steps on paper, each with its picture below its sentence. */
+export function PaperSteps({ lesson, stills, isAnswered = false }: PaperStepsProps) {
+  const isOpen = (index: number) =>
+    !isAnswered &&
+    index < stills.length - 1 &&
+    (lesson.steps[index]?.question != null || (index === 0 && lesson.goal !== null))
+  return (
+    <ol>
+      {stills.map(({ text, stores }, index) => (
+        <li key={index} className={styles.step}>
+          <div className={styles.figure}>
+            <b>{index + 1}.</b>
+            <StepSentence {...{ lesson, index, text }} />
+            <PaperPicture {...{ lesson, index, stores }} />
+          </div>
+          <div className={styles.task}>
+            <StepTask {...{ lesson, index, isAnswered }} />
+            {isOpen(index) && (
+              <p className={styles.stop}>
+                Decide first, and cover what follows. It may show the answer.
+              </p>
+            )}
+          </div>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+/** A picture is drawn as for a laptop, where its labels have room, and printed smaller. */
+const paperScale = 2 / 3
+
+function PaperPicture({ lesson, index, stores }: StepProps & { readonly stores: Stores }) {
+  const height = pictureHeight(
+    { lesson, index },
+    serversOf(stores.clusterStore.getState().world).length,
+  )
+  return (
+    <div className={styles.picture} style={{ height: height * paperScale }}>
+      <div style={{ width: `${100 / paperScale}%`, height, scale: String(paperScale) }}>
+        <StepPicture lesson={lesson} index={index} stores={stores} />
+      </div>
+    </div>
+  )
+}
+
+/** The pixels that a step's picture needs, before it is scaled. */
+function pictureHeight({ lesson, index }: StepProps, servers: number): number {
+  const { parts, look } = specOf(lesson, index)
+  const view = viewOf(parts)
+  const hasInset = parts.has('history') || (parts.has('fields') && look?.type === 'message')
+  if (parts.has('timing')) return 400
+  if (hasInset) return view === 'both' ? 420 : 320
+  if (view === 'logs') return 90 + servers * (parts.has('sessions') ? 60 : 46)
+  return servers === 1 ? 170 : servers <= 3 ? 295 : 375
 }
 
 interface StepProps {
@@ -76,15 +132,18 @@ export function StepPicture({ lesson, index, stores }: StepProps & { readonly st
 }
 
 /** All that a step says and asks. With `isAnswered`, the reasons take the place of the choices. */
-export function StepWords({
-  lesson,
-  index,
-  text,
-  isAnswered = false,
-}: StepProps & { readonly text: string; readonly isAnswered?: boolean }) {
-  const question = lesson.steps[index]?.question ?? null
-  // The goal would give an open prediction away.
-  const goalStep = isBreakIt(lesson) && !isAnswered ? 1 : 0
+export function StepWords(
+  props: StepProps & { readonly text: string; readonly isAnswered: boolean },
+) {
+  return (
+    <div className={styles.words}>
+      <StepSentence {...props} />
+      <StepTask {...props} />
+    </div>
+  )
+}
+
+function StepSentence({ lesson, index, text }: StepProps & { readonly text: string }) {
   return (
     <div className={styles.words}>
       <p>
@@ -92,6 +151,16 @@ export function StepWords({
         {text}
       </p>
       <StepCode step={lesson.steps[index]} />
+    </div>
+  )
+}
+
+function StepTask({ lesson, index, isAnswered }: StepProps & { readonly isAnswered: boolean }) {
+  const question = lesson.steps[index]?.question ?? null
+  // The goal would give an open prediction away.
+  const goalStep = isBreakIt(lesson) && !isAnswered ? 1 : 0
+  return (
+    <div className={styles.words}>
       {index === goalStep && lesson.goal !== null && <b>Your goal: {lesson.goal.text}</b>}
       {question !== null && (
         <b>

@@ -1,7 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react'
 
 import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
-import { glossary } from '../../../course/lesson/glossary'
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
 import { formatRoute, lessonPage } from '../../../route'
 import { ReadingPage } from './ReadingPage'
@@ -10,10 +9,12 @@ import type { Stores } from '../../parts/stores'
 import { StepPicture, StepWords } from '../lesson/Handout'
 import styles from './WholeCourse.module.css'
 import { rehearse } from '../lesson/rehearsal'
+import { GlossaryText, useCoursePrint } from './use-course-print'
 
 /** The handouts of all lessons as one page. All words are there for the browser's search; pictures only near the view. */
 export function WholeCourse() {
   const page = useLastScroll()
+  const { progress, start, cancel } = useCoursePrint()
   const goTo = (title: string) => {
     const heading = page.current?.querySelector<HTMLElement>(`[data-title="${CSS.escape(title)}"]`)
     heading?.focus({ preventScroll: true })
@@ -21,9 +22,22 @@ export function WholeCourse() {
   }
   return (
     <ReadingPage title="The whole course as one page">
+      <div className={styles.bar}>
+        <PlaceMenu page={page} />
+        <button type="button" className="btn" onClick={progress === null ? () => start() : cancel}>
+          {progress === null ? 'Print' : 'Cancel'}
+        </button>
+        {progress !== null && (
+          <label>
+            Drawing the pictures <progress value={progress} />
+          </label>
+        )}
+      </div>
+      <p className={styles.paperNote}>To print the pictures too, use this page’s button Print.</p>
       <p>
         Every lesson, with the answers to its questions. Search it with your browser. The number of
-        a step opens it in its lesson, where it moves.
+        a step opens it in its lesson, where it moves. On paper it takes over a hundred pages, so
+        each chapter can be printed alone.
       </p>
       <nav className={styles.contents} aria-label="Chapters">
         {[...chapters.map(({ title }) => title), 'Glossary'].map((title) => (
@@ -34,18 +48,54 @@ export function WholeCourse() {
       </nav>
       <div ref={page} className={styles.course}>
         {chapters.map((chapter) => (
-          <ChapterText key={chapter.title} chapter={chapter} />
+          <ChapterText key={chapter.title} chapter={chapter} onPrint={() => start(chapter)} />
         ))}
-        <h2 tabIndex={-1} data-title="Glossary">
+        <h2 tabIndex={-1} data-title="Glossary" data-section="glossary">
           Glossary
         </h2>
-        {glossary.map(({ word, meaning }) => (
-          <p key={word}>
-            <b>{word}</b>: {meaning}
-          </p>
-        ))}
+        <GlossaryText />
       </div>
     </ReadingPage>
+  )
+}
+
+/** Names the lesson that is being read, and leads to any other. */
+function PlaceMenu({ page }: { readonly page: RefObject<HTMLElement | null> }) {
+  const [current, setCurrent] = useState('')
+  useEffect(() => {
+    const scroller = page.current?.closest('main')
+    if (scroller == null) return
+    const sections = [...scroller.querySelectorAll<HTMLElement>('[data-section]')]
+    const follow = () => {
+      const read = sections.findLast((each) => each.getBoundingClientRect().top < innerHeight / 2)
+      setCurrent(read?.dataset['section'] ?? '')
+    }
+    scroller.addEventListener('scroll', follow)
+    return () => scroller.removeEventListener('scroll', follow)
+  }, [page])
+  function goTo(name: string): void {
+    setCurrent(name)
+    if (name === '') page.current?.closest('main')?.scrollTo(0, 0)
+    else page.current?.querySelector(`[data-section="${name}"]`)?.scrollIntoView()
+  }
+  return (
+    <select
+      aria-label="Go to a lesson"
+      value={current}
+      onChange={({ target }) => goTo(target.value)}
+    >
+      <option value="">Contents</option>
+      {chapters.map(({ title, files, extras }) => (
+        <optgroup key={title} label={title}>
+          {[...files, ...extras].map((file) => (
+            <option key={file.name} value={file.name}>
+              {readLesson(file).title}
+            </option>
+          ))}
+        </optgroup>
+      ))}
+      <option value="glossary">Glossary</option>
+    </select>
   )
 }
 
@@ -67,7 +117,9 @@ function useLastScroll(): RefObject<HTMLDivElement | null> {
 
 function ChapterText({
   chapter: { title, about, files, extras, summary },
+  onPrint,
 }: {
+  readonly onPrint: () => void
   readonly chapter: Chapter
 }) {
   return (
@@ -76,6 +128,9 @@ function ChapterText({
         {title}
       </h2>
       <p>{about}</p>
+      <button type="button" className="btn" onClick={onPrint}>
+        Print this chapter
+      </button>
       {[...files, ...extras].map((file) => (
         <LessonText key={file.name} file={file} />
       ))}
@@ -110,7 +165,7 @@ function LessonText({ file }: { readonly file: LessonFile }) {
     </div>
   ))
   return (
-    <article aria-busy={sentences === null}>
+    <article data-section={file.name} aria-busy={sentences === null}>
       <h3>
         <a href={formatRoute(lessonPage(file.name))}>{lesson.title}</a>
       </h3>

@@ -19,14 +19,26 @@ export function stillOf(stores: Stores, selection: Selection | null): Stores {
   }
 }
 
-/**
- * Shows pictures beside the screen in the light theme, and resolves when they are drawn, with a function that removes them. They have a
- * root of their own, since the page may arrange itself anew, for example for the width of paper.
- */
+export interface Aside {
+  readonly element: HTMLElement
+  readonly remove: () => void
+}
+
+/** Shows pictures beside the screen, and resolves when they are drawn. */
 export async function showAside(
   className: string | undefined,
   pictures: ReactNode,
-): Promise<{ readonly element: HTMLElement; readonly remove: () => void }> {
+): Promise<Aside> {
+  const aside = drawAside(className, pictures)
+  await untilDrawn(aside.element)
+  return aside
+}
+
+/**
+ * Puts pictures beside the screen at once, in the light theme. They have a root of their own, since the page may
+ * arrange itself anew, for example for the width of paper.
+ */
+export function drawAside(className: string | undefined, pictures: ReactNode): Aside {
   const element = document.createElement('div')
   element.className = className ?? ''
   element.dataset['theme'] = 'light'
@@ -34,9 +46,17 @@ export async function showAside(
   document.body.append(element)
   const root = createRoot(element)
   flushSync(() => root.render(pictures))
-  // They measure themselves first.
+  const remove = () => {
+    root.unmount()
+    element.remove()
+  }
+  return { element, remove }
+}
+
+/** Resolves when the pictures have measured themselves, and have their lazy parts and what threads compute for them. */
+export async function untilDrawn(element: HTMLElement): Promise<void> {
   const isDrawn =
-    ':has([data-supposed], [data-server][data-role], [data-view=logs] [data-head], [data-timing] [aria-busy=false], [role=alert])'
+    ':has([data-supposed], [data-server][data-role], [data-view=logs] [data-head], [data-history][data-ready], [data-timing] [aria-busy=false], [role=alert])'
   const lacksInset = '[data-inset]:not([data-inset=futures], :has([data-ready], [role=alert]))'
   const lacksLogs =
     ':is([data-view=both], [data-view=logs]):not(:has([data-loading=false], [role=alert]))'
@@ -46,9 +66,4 @@ export async function showAside(
       `[data-slide]:not(${isDrawn}), ${lacksInset}, ${lacksLogs}, [data-reading]`,
     ) !== null
   )
-  const remove = () => {
-    root.unmount()
-    element.remove()
-  }
-  return { element, remove }
 }
