@@ -138,6 +138,26 @@ test('a link shows its words before the app, and its picture and keys before the
   await expect(learn.card(figure8.title)).toContainText('done')
 })
 
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+])
+  test(`a link’s early picture is where the app draws it, ${viewport.width} pixels wide`, async ({
+    page,
+    learn,
+  }) => {
+    await page.setViewportSize(viewport)
+    // Another font may break the sentence into other lines.
+    await page.addInitScript(() => Object.assign(document.fonts, { add() {} }))
+    const sendApp = await learn.delayApp()
+    await page.goto('./?speed=0#/learn/figure-8/4', { waitUntil: 'commit' })
+    await expect(learn.earlyServers).toHaveCount(5)
+    const early = await learn.places('lesson-frame')
+    sendApp()
+    await expect(learn.earlyText).toHaveCount(0)
+    expect(await learn.places('root')).toEqual(early.map((place) => expect.closeTo(place, -1)))
+  })
+
 test('a server or a message of the picture can be the answer', async ({ raft, learn, view }) => {
   const text = `cluster S1 S2 S3\ntimeout S1\nsay "S1 asks."\nask "Which?"\nright RV S1>S2 "Yes."\nwrong S3 "No."`
   await raft.visit(`./?speed=0#/scenario?text=${encodeURIComponent(text)}`)
@@ -301,6 +321,24 @@ test('the whole course is one page, whose steps lead to their lesson and back', 
   await learn.expectStep(figure8.say(tempting))
   await raft.page.goBack()
   await expect(link).toBeInViewport()
+})
+
+test('the whole course prints a chapter with its pictures, and Ctrl+P draws them all', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  await raft.visit('./?speed=0#/learn/all')
+  await learn.placeMenu.selectOption('figure-8')
+  await expect(view.text(figure8.say(1))).toBeInViewport()
+  await expect(learn.placeMenu).toBeInViewport()
+  const { steps, text } = await learn.print(() => learn.act('Print this chapter').nth(4).click())
+  expect(steps).toBeGreaterThan(figure8.steps)
+  expect(text).toContain(figure8.say(tempting))
+  await view.press('Control+p')
+  await expect(learn.paper.first()).toContainText('The problem')
+  await learn.act('Cancel').dispatchEvent('click')
+  await expect(learn.paper).toHaveCount(0)
 })
 
 test('a step tells what it skips, and can be replayed and paused', async ({

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 
-import { build, createServer, type HtmlTagDescriptor, type Plugin, type Rolldown } from 'vite'
+import { build, type HtmlTagDescriptor, type Plugin, type Rolldown } from 'vite'
 
 /** The Vite plugins that complete the built site: its first frame, its security policy and its service worker. */
 export function sitePlugins(): Plugin[] {
@@ -54,22 +55,9 @@ function firstFrame(): Plugin {
     name: 'first-frame',
     apply: 'build',
     async buildStart() {
-      const server = await createServer({
-        root,
-        configFile: false,
-        appType: 'custom',
-        logLevel: 'error',
-        optimizeDeps: { noDiscovery: true },
-        server: { middlewareMode: true, watch: null, ws: false },
-      })
-      try {
-        const page = await server.ssrLoadModule('/src/ui/app/first-run/first-frame-html.tsx')
-        firstPage = String(page['firstFrameHtml']())
-        const course = await server.ssrLoadModule('/src/ui/app/lesson-still/draw-stills.tsx')
-        stills = await stillsOf(await course['drawCourse']())
-      } finally {
-        await server.close()
-      }
+      const drawing = await loadPrerender()
+      firstPage = drawing.firstFrameHtml()
+      stills = await stillsOf(await drawing.drawCourse())
     },
     transformIndexHtml: (html) => ({
       html: html.replace('<div id="root">', (tag) => tag + firstPage),
@@ -86,6 +74,35 @@ function firstFrame(): Plugin {
       },
     },
   }
+}
+
+interface Prerender {
+  readonly firstFrameHtml: () => string
+  readonly drawCourse: () => Promise<Record<string, unknown>>
+}
+
+/** Bundles the app's components for Node. That loads and runs much faster than their modules one by one. */
+async function loadPrerender(): Promise<Prerender> {
+  const outDir = mkdtempSync(join(tmpdir(), 'raft-prerender-'))
+  // Lazy parts may be loaded until the build ends.
+  process.once('exit', () => rmSync(outDir, { recursive: true, force: true }))
+  await build({
+    root,
+    configFile: false,
+    publicDir: false,
+    logLevel: 'error',
+    ssr: { noExternal: true },
+    build: {
+      ssr: 'src/ui/app/prerender.ts',
+      outDir,
+      rolldownOptions: {
+        // No drawn page needs the workshop, whose scripts take plugins and time.
+        external: /\/WorkshopPage$/u,
+        output: { entryFileNames: '[name].mjs', chunkFileNames: '[hash].mjs' },
+      },
+    },
+  })
+  return import(pathToFileURL(join(outDir, 'prerender.mjs')).href)
 }
 
 interface Stills {

@@ -48,23 +48,36 @@ export class Learn {
     return this.page.getByLabel(`Step ${step} of ${title}`, { exact: true })
   }
 
+  get placeMenu(): Locator {
+    return this.page.getByLabel('Go to a lesson')
+  }
+
+  /** The sections that are drawn for printing. */
+  get paper(): Locator {
+    return this.page.locator('body > [inert]')
+  }
+
   answer(text: string): Locator {
     return this.page.getByRole('group').getByRole('button', { name: text, exact: true })
   }
 
   /** Prints the lesson, and returns what would be on paper. */
-  async print(): Promise<{ readonly steps: number; readonly text: string }> {
+  async print(
+    start: () => Promise<void> = () => this.chooseTool('Print'),
+  ): Promise<{ readonly steps: number; readonly text: string }> {
     const paper = this.page.evaluate(
       () =>
         new Promise<{ readonly steps: number; readonly text: string }>((resolve) => {
           window.print = () => {
-            const sheet = document.querySelector<HTMLElement>('body > [inert]')
-            const steps = sheet?.querySelectorAll('li [data-server="S1"][data-role]').length ?? 0
-            resolve({ steps, text: sheet?.innerText ?? '' })
+            const sheets = [...document.querySelectorAll<HTMLElement>('body > [inert]')]
+            const steps = document.querySelectorAll(
+              'body > [inert] li [data-server="S1"][data-role]',
+            ).length
+            resolve({ steps, text: sheets.map((sheet) => sheet.innerText).join('\n') })
           }
         }),
     )
-    await this.chooseTool('Print')
+    await start()
     return paper
   }
 
@@ -110,9 +123,22 @@ export class Learn {
     await activate(this.next, { position: { x: 10, y: 10 } })
   }
 
-  /** The title and sentence that a lesson's link shows before the app has arrived. */
+  /** The page that a lesson's link shows before the app has arrived. */
   get earlyText(): Locator {
     return this.page.locator('#lesson-frame')
+  }
+
+  get earlyServers(): Locator {
+    return this.earlyText.locator('[data-place]')
+  }
+
+  /** Where the servers, the entries and the sentence stand, in the early page or in the app's. */
+  async places(page: 'lesson-frame' | 'root'): Promise<readonly number[]> {
+    return this.page
+      .locator(`#${page} :is([data-place], [data-entry], [data-sentence])`)
+      .evaluateAll((parts) =>
+        parts.map((part) => part.getBoundingClientRect()).flatMap(({ x, y }) => [x, y]),
+      )
   }
 
   /** Holds the app's script back. Returns a function that lets it arrive. */

@@ -30,8 +30,9 @@ import { layoutOf, type StageFacts } from './fit-stage'
 import { createMarkup } from './markup'
 import type { Drawing, LessonStills, StepStill } from './show-still'
 
-/** A phone, half of a laptop's screen, and all of it. `valuesRoom` is in characters, as in `useGrid`. */
+/** A phone with low rows and with high ones, half of a laptop's screen, and all of it. `valuesRoom` is in characters, as in `useGrid`. */
 const boxes = [
+  { size: { width: 390, height: 120 }, minWidth: 0, valuesRoom: 11 },
   { size: { width: 390, height: 240 }, minWidth: 0, valuesRoom: 11 },
   { size: { width: 640, height: 440 }, minWidth: 440, valuesRoom: 11 },
   { size: { width: 1240, height: 440 }, minWidth: 716, valuesRoom: 16 },
@@ -69,8 +70,13 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
     )
     const spec = specOf(lesson, index)
     const drawings: Drawing[] = []
-    for (const { size, minWidth, valuesRoom } of boxes.slice(0, spec.parts.has('ring') ? 2 : 3)) {
-      const html = await htmlOf(
+    for (const { size, minWidth, valuesRoom } of boxes.slice(
+      spec.parts.has('logs') ? 0 : 1,
+      spec.parts.has('ring') ? 3 : 4,
+    )) {
+      // The first drawing loads the lazy parts. The others can take the faster way.
+      const render = drawings.length === 0 ? htmlOf : renderToStaticMarkup
+      const html = await render(
         inApp(
           stores,
           <FirstSizeContext value={size}>
@@ -136,7 +142,7 @@ function factsOf(
   add: (html: string) => number,
 ): StageFacts {
   const ring = { servers: serversOf(world), sides: partitionOf(world) }
-  const layout = layoutOf(ring, boxes[0].size)
+  const layout = layoutOf(ring, boxes[1].size)
   const flights = [...entries(world.inFlight)].flatMap(([, flight]) => {
     const { id, from, to, place, message } = flight
     const lane = layout.lane(from, to)

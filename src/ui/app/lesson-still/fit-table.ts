@@ -31,6 +31,12 @@ export function fitTable(logs: HTMLElement, content: LogContent): void {
   table.parentElement?.style.removeProperty('width')
   // In a box that is too small, the app will draw other cells.
   table.style.zoom = String(
-    Math.min(1, logs.clientWidth / table.offsetWidth, (room.height + 2) / table.offsetHeight),
+    Math.min(1, room.width / table.scrollWidth, (room.height + 2) / table.offsetHeight),
   )
+}
+
+/** Whether the box is so low that a cell has its term beside its command. */
+export function needsFlatCells(logs: HTMLElement, content: LogContent): boolean {
+  const room = { width: logs.clientWidth, height: logs.clientHeight }
+  return fitLogs(content, room, () => 0, 'readable').form === 'flat'
 }

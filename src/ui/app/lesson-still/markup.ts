@@ -5,8 +5,7 @@
 export type Markup = readonly Part[]
 
 /** A text, or an element. Its children are places in the table. */
-type Part = string | ElementPart
-type ElementPart = [tag: string, attributes: Record<string, string>, children: number[]]
+type Part = string | [tag: string, attributes: Record<string, string>, children: number[]]
 
 /** Collects HTML as React writes it. `add` takes one element, and returns its place in `markup`. */
 export function createMarkup(): {
@@ -16,17 +15,24 @@ export function createMarkup(): {
   const markup: Part[] = []
   const places = new Map<string, number>()
   function add(html: string): number {
-    const open: ElementPart[] = []
+    const open: { readonly tag: string; readonly children: number[] }[] = []
     let place = -1
-    for (const [token, tag] of html.matchAll(/<([\w-]+)[^>]*>|<[^>]*>|[^<]+/gu)) {
-      if (tag !== undefined) open.push([tag, attributesIn(token), []])
-      const isEnd = token.startsWith('</') || token.endsWith('/>')
-      const part = isEnd ? open.pop() : token.startsWith('<') ? undefined : unescaped(token)
-      if (part === undefined) continue
-      const key = JSON.stringify(part)
-      place = places.get(key) ?? markup.push(part) - 1
+    function close(key: string, partOf: () => Part): void {
+      place = places.get(key) ?? markup.push(partOf()) - 1
       places.set(key, place)
-      open.at(-1)?.[2].push(place)
+      open.at(-1)?.children.push(place)
+    }
+    for (const token of html.match(/<[^>]*>|[^<]+/gu) ?? []) {
+      if (!token.startsWith('<')) close(token, () => unescaped(token))
+      if (/^<\w/u.test(token)) open.push({ tag: token, children: [] })
+      const ended = token.startsWith('</') || token.endsWith('/>') ? open.pop() : undefined
+      if (ended === undefined) continue
+      const { tag, children } = ended
+      close(tag + children.join(), () => [
+        /[\w-]+/u.exec(tag)?.[0] ?? '',
+        attributesIn(tag),
+        children,
+      ])
     }
     return place
   }

@@ -2,7 +2,7 @@ import type { StepLabel } from '../../../route'
 import type { Size } from '../../parts/use-size'
 import type { LogContent } from '../../picture/logs/log-layout'
 import { fitStage, type StageFacts } from './fit-stage'
-import { fitTable } from './fit-table'
+import { fitTable, needsFlatCells } from './fit-table'
 import { nodeAt, type Markup } from './markup'
 
 /** The pages of a lesson's steps, as the build has drawn them (`draw-stills.tsx`). */
@@ -51,9 +51,17 @@ export async function showStill(
     const { fonts } = document as Partial<Document>
     fonts?.addEventListener('loadingdone', redraw, { signal })
     await new Promise((resolve) => {
-      const observer = new MutationObserver(() => isDrawn() && resolve(null))
-      observer.observe(root, { subtree: true, childList: true, characterData: true })
+      const observer = new MutationObserver(
+        () => isDrawn() && isComplete(root, frame) && resolve(null),
+      )
+      observer.observe(root, {
+        subtree: true,
+        childList: true,
+        characterData: true,
+        attributeFilter: ['aria-busy'],
+      })
       signal.addEventListener('abort', () => observer.disconnect())
+      addEventListener('keydown', () => isDrawn() && resolve(null), { signal })
       addEventListener('popstate', resolve, { signal })
     })
     // The app's messages find their places one frame after its labels.
@@ -63,6 +71,15 @@ export async function showStill(
     shown.abort()
     frame.remove()
   }
+}
+
+/** What the app loads after its first frame. It would vanish for a moment if the still went before. */
+const lazyParts = ['fieldset', '[data-ready]', '[data-timing]']
+
+function isComplete(root: Element, frame: Element): boolean {
+  const has = (page: Element, part: string) => page.querySelector(part) !== null
+  const isSettled = has(root, '[data-sentence][aria-busy=false], [role=alert]')
+  return isSettled || lazyParts.every((part) => has(root, part) || !has(frame, part))
 }
 
 const boxes = { stage: '[data-stage]', logs: 'section[data-form]' }
@@ -80,7 +97,17 @@ function draw(frame: HTMLElement, markup: Markup, step: StepStill): void {
   if (drawing !== likely) frame.replaceChildren(partAt(drawing.page))
   const [stage, logs] = [find(boxes.stage), find(boxes.logs)]
   if (stage !== null && stage.clientWidth > 0) fitStage(stage, step, drawing.size, partAt)
-  if (logs !== null && logs.clientWidth > 0) fitTable(logs, drawing.logs)
+  if (logs !== null && logs.clientWidth > 0) {
+    const source = needsFlatCells(logs, drawing.logs)
+      ? step.drawings[0]
+      : drawingFor(logs.clientWidth)
+    const other =
+      source && source !== drawing
+        ? (partAt(source.page) as Element).querySelector<HTMLElement>(boxes.logs)
+        : null
+    if (other !== null) logs.replaceWith(other)
+    fitTable(other ?? logs, (source ?? drawing).logs)
+  }
   // The words can be read and scrolled, but no control works yet.
   for (const control of frame.querySelectorAll<HTMLElement>('[data-slide], button:not(p *)'))
     control.inert = true

@@ -107,11 +107,12 @@ function PaperPicture({ lesson, index, stores }: StepProps & { readonly stores: 
 
 /** The pixels that a step's picture needs, before it is scaled. */
 function pictureHeight({ lesson, index }: StepProps, servers: number): number {
-  const { parts, look } = specOf(lesson, index)
+  const { parts, look, supposition } = specOf(lesson, index)
   const view = viewOf(parts)
   const hasInset = parts.has('history') || (parts.has('fields') && look?.type === 'message')
   if (parts.has('timing')) return 400
-  if (hasInset) return view === 'both' ? 420 : 320
+  if (supposition !== undefined) return 290
+  if (hasInset) return view === 'both' ? 440 : 300
   if (view === 'logs') return 90 + servers * (parts.has('sessions') ? 60 : 46)
   return servers === 1 ? 170 : servers <= 3 ? 295 : 375
 }

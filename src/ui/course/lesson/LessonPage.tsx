@@ -90,6 +90,8 @@ export function LessonSlidePage({
     <SlidePage
       {...content}
       {...closing}
+      // While the servers load, a rehearsed picture shows the step's end.
+      isMoving={phase === 'loading' ? content.still == null : phase !== 'ready'}
       title={lesson.title}
       tools={(inspect) => <LessonMenu name={name} lesson={lesson} onInspect={inspect} />}
       keys={{ next, previous, toggleMotion, isWatched: puzzle === null }}

@@ -1,8 +1,10 @@
 import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'react'
+import { flushSync } from 'react-dom'
 
 import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
 import { glossary } from '../../../course/lesson/glossary'
 import { useRequest } from '../../parts/use-request'
+import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { drawAside, untilDrawn, type Aside } from '../../picture/slide/still'
 import { PaperSteps } from '../lesson/Handout'
 import styles from '../lesson/Handout.module.css'
@@ -41,14 +43,14 @@ export function useCoursePrint(): CoursePrint {
       await untilDrawn(aside.element)
     }
     if (isPrinting || job.current !== drawn) return
-    setProgress(null)
+    flushSync(() => setProgress(null))
     print()
   }
   const start = (only?: Chapter) => run(() => draw(only ? sectionsOf(only) : allSections(), false))
   const onEvent = useEffectEvent((event: Event) => {
     if (event.type === 'afterprint') cancel()
-    else if (event.type === 'beforeprint' && job.current === null)
-      run(() => draw(allSections(), true))
+    else if (event.type === 'beforeprint' && (job.current === null || progress !== null))
+      run(() => draw([chartsNote, ...allSections()], true))
     else if (isPrintKey(event)) {
       event.preventDefault()
       if (progress === null) start()
@@ -56,6 +58,7 @@ export function useCoursePrint(): CoursePrint {
   })
   const onLeave = useEffectEvent(cancel)
   useEffect(() => {
+    preloadPictures()
     const open = new AbortController()
     for (const type of ['keydown', 'beforeprint', 'afterprint'])
       addEventListener(type, (event) => onEvent(event), { signal: open.signal })
@@ -78,6 +81,13 @@ function isPrintKey(event: Event): boolean {
 
 /** A part of the paper. They are drawn one by one, so that the page stays responsive. */
 type Section = () => ReactNode | Promise<ReactNode>
+
+const chartsNote: Section = () => (
+  <p>
+    The charts of timing and of histories are empty here, because the browser’s menu doesn’t wait
+    for them. The page’s button Print includes them.
+  </p>
+)
 
 function allSections(): readonly Section[] {
   return [

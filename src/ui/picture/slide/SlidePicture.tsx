@@ -33,6 +33,12 @@ const SupposedLeader = lazy(async () => ({
   default: (await import('./SupposedLeader')).SupposedLeader,
 }))
 
+/** Loads the lazy parts of lessons' pictures, for a page that may have to draw them at once. */
+export function preloadPictures(): void {
+  for (const part of [SlideHistory, SlideMessage, ElectionTiming, SupposedLeader])
+    void part.preload()
+}
+
 export type PictureView = 'ring' | 'logs' | 'both' | 'none'
 
 interface SlidePictureProps {

@@ -5,10 +5,11 @@ import { serverId, type ServerId } from '../../../core/raft/index'
 import { leaderOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
-import { chapters, readLesson } from '../../../course/lesson/course'
+import { chapters, lessonFiles, readLesson } from '../../../course/lesson/course'
 import { storyOf } from '../../../playground/debug/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { showHandout } from '../../course/lesson/Handout'
 import { rehearse } from '../../course/lesson/rehearsal'
 import '../../parts/base.css'
 import { PictureContext, usualSpec } from '../../parts/picture-context'
@@ -170,6 +171,39 @@ it.each(coreLessons)('nothing overprints on the stage of the lesson $name', asyn
   expect(faults).toEqual([])
   expect(shortened).toEqual([])
 })
+
+/** Of an A4 page, in pixels. A part that can't be split leaves at most its own height empty on the page before. */
+const halfPage = 520
+
+it.each(lessonFiles)(
+  'the handout of $name neither overprints nor wastes half a page',
+  async (file) => {
+    const { element, remove } = await showHandout(readLesson(file))
+    const faults = [...element.querySelectorAll<HTMLElement>('[data-slide]')].flatMap((frame, i) =>
+      [...faultsIn(frame), ...cutOffIn(frame)].map((text) => `step ${i + 1}: ${text}`),
+    )
+    const wasteful = [
+      ...element.querySelectorAll<HTMLElement>('ol > li, li > div, section, section > div'),
+    ]
+      .filter((part) => {
+        const { breakInside, breakBefore } = getComputedStyle(part)
+        return breakBefore === 'page' || (breakInside === 'avoid' && part.offsetHeight > halfPage)
+      })
+      .map((part) => part.textContent)
+    remove()
+    expect(faults).toEqual([])
+    expect(wasteful).toEqual([])
+  },
+)
+
+/** The logs and cards that would have to scroll, which paper can't. */
+function cutOffIn(frame: HTMLElement): readonly string[] {
+  return [...frame.querySelectorAll('section[data-form] > div, [data-ready]')]
+    .filter(
+      (box) => box.scrollHeight > box.clientHeight + 8 || box.scrollWidth > box.clientWidth + 8,
+    )
+    .map((box) => `${box.textContent.slice(0, 30)} is cut off`)
+}
 
 /** Five servers: a partition, a write on each side, the heal, and the replacement. */
 async function playPartitionDemo(): Promise<Stores> {
