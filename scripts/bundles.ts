@@ -135,6 +135,10 @@ const bundles = {
 /** The bundles that are not split, because their importers need most of them. */
 const inOneFile = ['start', 'common', 'linearizability', 'foresee', 'playback', 'scenario']
 
+/** The texts of the course have a file of their own, because other pages need only the language that they are written in. */
+const courseTexts =
+  /\/src\/course\/((lessons|challenges|failures|puzzles|break-it)\/|lesson\/course\.ts)|\/written-text\.ts/u
+
 interface ModuleGraph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null
 }
@@ -145,6 +149,7 @@ const src = fileURLToPath(new URL('../src', import.meta.url))
 export function createChunkNames(): (id: string, graph: ModuleGraph) => string | null {
   let contents: readonly { name: string; modules: ReadonlySet<string> }[] | undefined
   return (id, graph) => {
+    if (courseTexts.test(id)) return 'course-texts'
     contents ??= Object.entries(bundles).map(([name, files]) => ({
       name,
       modules: withImports(files, graph),

@@ -51,9 +51,13 @@ export async function showStill(
     const { fonts } = document as Partial<Document>
     fonts?.addEventListener('loadingdone', redraw, { signal })
     await new Promise((resolve) => {
-      const observer = new MutationObserver(
-        () => isDrawn() && isComplete(root, frame) && resolve(null),
-      )
+      const observer = new MutationObserver(() => {
+        if (!isDrawn()) return
+        // From now on, clicks and screen readers reach the app behind it.
+        frame.inert = true
+        frame.ariaHidden = 'true'
+        if (isComplete(root, frame)) resolve(null)
+      })
       observer.observe(root, {
         subtree: true,
         childList: true,
@@ -61,7 +65,8 @@ export async function showStill(
         attributeFilter: ['aria-busy'],
       })
       signal.addEventListener('abort', () => observer.disconnect())
-      addEventListener('keydown', () => isDrawn() && resolve(null), { signal })
+      for (const type of ['keydown', 'click'])
+        addEventListener(type, () => isDrawn() && resolve(null), { signal })
       addEventListener('popstate', resolve, { signal })
     })
     // The app's messages find their places one frame after its labels.
@@ -74,7 +79,7 @@ export async function showStill(
 }
 
 /** What the app loads after its first frame. It would vanish for a moment if the still went before. */
-const lazyParts = ['fieldset', '[data-ready]', '[data-timing]']
+const lazyParts = ['fieldset', '[data-ready]', '[data-timing]', '[data-supposed]']
 
 function isComplete(root: Element, frame: Element): boolean {
   const has = (page: Element, part: string) => page.querySelector(part) !== null

@@ -1,6 +1,12 @@
 import { useEffect, useMemo } from 'react'
 
-import { chapterAfter, lessonAfter, progressName, readLesson } from '../../../course/lesson/course'
+import {
+  chapterAfter,
+  chapters,
+  lessonAfter,
+  progressName,
+  readLesson,
+} from '../../../course/lesson/course'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { practiceOf } from '../../../course/practice/practice'
 import { ending, isLinked, sections } from '../../../route'
@@ -119,10 +125,16 @@ function NextChapter({ name }: { readonly name: string }) {
   const openLesson = useOpenLesson()
   const next = practiceOf(name) === null ? undefined : chapterAfter(name)
   if (next === undefined) return null
+  const isBreak = chapters.some(
+    ({ endsSitting }, i) => endsSitting && chapters[i + 1]?.files[0]?.name === next.name,
+  )
   return (
-    <button type="button" className="btn" onClick={() => openLesson(next.name)}>
-      {next.label}
-    </button>
+    <>
+      <button type="button" className="btn" onClick={() => openLesson(next.name)}>
+        {next.label}
+      </button>
+      {isBreak && <span>A good place for a break</span>}
+    </>
   )
 }
 

@@ -338,13 +338,19 @@ describe('a teacher', () => {
       'Two questions',
       'A short lesson. (§5.2, Figure 8)',
     ])
-    expect(textsOf('li[data-asks] > :last-child', handout)).toMatchInlineSnapshot(`
-      [
-        "1. All three wait.",
-        "2. S1 asks in round 1. Who wins? A) S2 B) No one C) S1",
-        "3. Skipped: A writes x. S3 is down. Who runs? Mark all that apply. A) S1 B) S2 C) S3",
-      ]
-    `)
+    expect(
+      textsOf(':scope > ol > li > div > :not(:has([data-slide]))', handout).filter(Boolean),
+    ).toEqual([
+      '1.',
+      'All three wait.',
+      '2.',
+      'S1 asks in round 1.',
+      'Who wins? A) S2 B) No one C) S1',
+      'Decide first, and cover what follows. It may show the answer.',
+      '3.',
+      'Skipped: A writes x. S3 is down.',
+      'Who runs? Mark all that apply. A) S1 B) S2 C) S3',
+    ])
     expect(textsOf(':scope > section > div', handout)).toMatchInlineSnapshot(`
       [
         "2. C. Who wins? S1: It asked first. S2: It has not asked. No one: Two of three are enough.",
@@ -356,17 +362,12 @@ describe('a teacher', () => {
       'candidate',
       'leader',
     ])
-    expect(all('li[data-asks]', handout).map(({ dataset }) => dataset['asks'])).toEqual([
-      'false',
-      'true',
-      'true',
-    ])
   })
 
   it('prints the goal of a “Break it” only after its prediction', async () => {
     const app = await openLesson('many-votes')
     const handout = await printedBy(() => app.press('Print'))
-    const hasGoal = textsOf('li[data-asks]', handout).map((step) =>
+    const hasGoal = textsOf(':scope > ol > li', handout).map((step) =>
       step.includes('Your goal: Give one term two leaders.'),
     )
     expect(hasGoal).toEqual([false, true, false, false, false])

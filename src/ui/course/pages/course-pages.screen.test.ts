@@ -81,6 +81,13 @@ describe('the list of lessons', () => {
     await arrivesAt(/^#\/learn\/practice-vote-[1-9]\d{0,3}$/u)
   })
 
+  it('says where to stop between sittings', async () => {
+    await openList([])
+    expect(textOf()).toContain('breaks after chapters 3 and 6')
+    const stops = all('section').filter((each) => textOf(each).includes('A good place to stop'))
+    expect(stops.map((each) => textOf(find('h2 span', each)))).toEqual(['3.', '6.'])
+  })
+
   it('marks what is done, counts only lessons of the core, and continues at the first open one', async () => {
     const app = await openList([
       'one-server',
