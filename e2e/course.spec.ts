@@ -28,7 +28,7 @@ test('a seed is a question that can be run and printed', async ({ raft, learn })
   await learn.answer('Up to entry 2').click()
   await expect(learn.reason).toContainText('Not quite.')
   await learn.act('Show me').click()
-  await learn.expectStep('Entry 5 is the last of term 6 on a majority.')
+  await learn.expectStep('Entry 5 is the last entry of term 6 that is on a majority.')
 
   await learn.print()
   await raft.page.emulateMedia({ media: 'print' })

@@ -66,6 +66,8 @@ export class RaftPage {
    */
   async visit(address = './'): Promise<void> {
     await this.page.goto(address.includes('?') ? address : `${address}?speed=1`)
+    // A lesson's early page looks like the app, but takes no input. Its styles come before it, and go with it.
+    await this.page.locator('#still-styles').waitFor({ state: 'detached' })
   }
 
   async close(): Promise<void> {

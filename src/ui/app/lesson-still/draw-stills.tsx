@@ -30,10 +30,11 @@ import { layoutOf, type StageFacts } from './fit-stage'
 import { createMarkup } from './markup'
 import type { Drawing, LessonStills, StepStill } from './show-still'
 
-/** A phone with low rows and with high ones, half of a laptop's screen, and all of it. `valuesRoom` is in characters, as in `useGrid`. */
+/** Low logs, a phone on its side and upright, and half and all of a laptop. `valuesRoom` is in characters, as in `useGrid`. */
 const boxes = [
   { size: { width: 390, height: 120 }, minWidth: 0, valuesRoom: 11 },
-  { size: { width: 390, height: 240 }, minWidth: 0, valuesRoom: 11 },
+  { size: { width: 270, height: 310 }, minWidth: 0, valuesRoom: 11 },
+  { size: { width: 390, height: 240 }, minWidth: 356, valuesRoom: 11 },
   { size: { width: 640, height: 440 }, minWidth: 440, valuesRoom: 11 },
   { size: { width: 1240, height: 440 }, minWidth: 716, valuesRoom: 16 },
 ] as const
@@ -72,7 +73,7 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
     const drawings: Drawing[] = []
     for (const { size, minWidth, valuesRoom } of boxes.slice(
       spec.parts.has('logs') ? 0 : 1,
-      spec.parts.has('ring') ? 3 : 4,
+      spec.parts.has('ring') ? 4 : 5,
     )) {
       // The first drawing loads the lazy parts. The others can take the faster way.
       const render = drawings.length === 0 ? htmlOf : renderToStaticMarkup
@@ -85,7 +86,9 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
         ),
       )
       const head = html.includes('data-names="term"') ? 'term' : 'name'
-      const page = add(`<div class="${styles.app}">${headers[minWidth === 0 ? 0 : 1]}${html}</div>`)
+      const page = add(
+        `<div class="${styles.app}">${headers[size.width < 600 ? 0 : 1]}${html}</div>`,
+      )
       drawings.push({ size, minWidth, page, logs: logsOf(world, spec, head, valuesRoom) })
     }
     const facts = factsOf(world, still.cluster.worldNow(), spec, add)
@@ -142,7 +145,7 @@ function factsOf(
   add: (html: string) => number,
 ): StageFacts {
   const ring = { servers: serversOf(world), sides: partitionOf(world) }
-  const layout = layoutOf(ring, boxes[1].size)
+  const layout = layoutOf(ring, boxes[2].size)
   const flights = [...entries(world.inFlight)].flatMap(([, flight]) => {
     const { id, from, to, place, message } = flight
     const lane = layout.lane(from, to)

@@ -94,7 +94,7 @@ function draw(frame: HTMLElement, markup: Markup, step: StepStill): void {
   const drawingFor = (width: number) => step.drawings.findLast(({ minWidth }) => minWidth <= width)
   const find = (box: string) => frame.querySelector<HTMLElement>(box)
   // Most pictures have two halves. Only the layout knows for sure.
-  const likely = drawingFor(innerWidth / 2)
+  const likely = drawingFor(innerWidth > innerHeight ? innerWidth / 2 : innerWidth)
   if (likely === undefined) return
   frame.replaceChildren(partAt(likely.page))
   const drawing =
