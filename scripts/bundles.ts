@@ -129,6 +129,8 @@ const bundles = {
   ],
   editor: ['ui/course/editor/LessonEditor.tsx', 'ui/playground/scenarios/ScenarioPanel.tsx'],
   workshop: ['ui/workshop/WorkshopPage.tsx'],
+  // Without this line, a link to a run would load the frames' player and the course.
+  link: ['ui/app/sharing/LinkPage.tsx'],
   embed: ['ui/app/embed/open-embed.tsx'],
 } satisfies Record<string, readonly string[]>
 

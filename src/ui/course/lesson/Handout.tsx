@@ -112,7 +112,7 @@ function pictureHeight({ lesson, index }: StepProps, servers: number): number {
   const hasInset = parts.has('history') || (parts.has('fields') && look?.type === 'message')
   if (parts.has('timing')) return 400
   if (supposition !== undefined) return 290
-  if (hasInset) return view === 'both' ? 440 : 300
+  if (hasInset) return view !== 'both' ? 300 : parts.has('history') ? 375 : 440
   if (view === 'logs') return 90 + servers * (parts.has('sessions') ? 60 : 46)
   return servers === 1 ? 170 : servers <= 3 ? 295 : 375
 }
