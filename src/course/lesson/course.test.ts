@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+
 import { describe, expect, it } from 'vitest'
 
 import { practiceText } from '../practice/practice-text'
@@ -12,6 +14,7 @@ import {
   readLesson,
   type Chapter,
 } from './course'
+import { courseText } from './course-text'
 import { answerWords, type Lesson, type Question } from './lesson'
 import { picturePartNames, type PicturePart } from '../../runtime/scenario/language/picture-parts'
 import { sourceLinks } from './source-links'
@@ -21,6 +24,15 @@ const core = chapters.filter(({ isCore }) => isCore)
 const questionsOf = ({ steps }: Lesson) =>
   steps.flatMap(({ question }) => (question?.isBuilt === false ? question : []))
 
+/** The names through which Next leads, with one question of each practice. */
+function namesFrom(name: string | undefined): string[] {
+  if (name === undefined) return []
+  const next = name.startsWith('practice') ? chapterAfter(name) : lessonAfter(name)
+  return [name, ...namesFrom(next?.name)]
+}
+
+const pathFrom = (name: string | undefined) => namesFrom(name).map(progressName)
+
 describe('the course', () => {
   it('has every lesson and puzzle once', () => {
     const texts = [...lessons, ...puzzles].map(({ text }) => text)
@@ -28,11 +40,6 @@ describe('the course', () => {
   })
 
   it('leads through the core to the test, with practice after each chapter', () => {
-    const pathFrom = (name: string | undefined): string[] => {
-      if (name === undefined) return []
-      const next = name.startsWith('practice') ? chapterAfter(name) : lessonAfter(name)
-      return [progressName(name), ...pathFrom(next?.name)]
-    }
     const namesOf = ({ files }: Chapter) => files.map(({ name }) => name)
     expect(pathFrom('one-server')).toEqual([
       ...core.flatMap((chapter) => [
@@ -65,7 +72,8 @@ describe('the course', () => {
       expect(readLesson(file).goal?.hints.length, file.name).toBeGreaterThan(1)
   })
 
-  it('has sentences that fit on a phone', () => {
+  // Characters only approximate the layout. On a phone on its side, long answers can still make a step scroll.
+  it('has no sentence that is too long for a phone', () => {
     const tooLong = course.flatMap(({ goal, steps }) =>
       steps.filter(({ say, question }, i) => {
         // A puzzle's last sentence also gets the room of the board.
@@ -77,25 +85,44 @@ describe('the course', () => {
   })
 })
 
-const path = core.flatMap(({ files }) => files.map(readLesson))
 const measured = await Promise.all(
-  path
+  lessonFiles
+    .map((file) => ({ name: file.name, ...readLesson(file) }))
     .filter(({ goal }) => goal === null)
     .map(async (lesson) => ({ ...lesson, lengths: await measureLesson(lesson) })),
 )
 
+it.each(measured)('$title takes the minutes that it states', ({ lengths, minutes }) => {
+  expect(Math.abs(minutes - minutesOf(lengths))).toBeLessThan(1)
+})
+
+/** No estimate knows how long a learner thinks about a puzzle or the test, so their stated minutes count. */
+async function minutesFor(name: string): Promise<number> {
+  if (name === 'test') return 20
+  const lesson = readLesson({ name, text: courseText(name) ?? '' })
+  if (lesson.goal !== null) return lesson.minutes
+  const known = measured.find((each) => each.name === name)
+  return minutesOf(known?.lengths ?? (await measureLesson(lesson)))
+}
+
 describe('the core', () => {
-  it.each(measured)(
-    '$title plays few events in a step, and takes the minutes that it states',
-    ({ lengths, minutes }) => {
-      const tooLong = lengths.filter(({ events }) => events > 16)
-      expect(tooLong.map(({ step, events }) => ({ step: step.name, events }))).toEqual([])
-      expect(Math.abs(minutes - minutesOf(lengths))).toBeLessThan(1)
-    },
-  )
+  const path = namesFrom('one-server')
+  const coreLessons = measured.filter(({ name }) => path.includes(name))
+
+  it('takes the time that Learn states, with its puzzles, practice and the test', async () => {
+    const page = readFileSync('src/ui/course/pages/CourseList.tsx', 'utf8')
+    const total = (await Promise.all(path.map(minutesFor))).reduce((sum, each) => sum + each)
+    expect(page.replaceAll(/\s+/gu, ' ')).toContain('about three and a half hours')
+    expect(Math.abs(total - 3.5 * 60)).toBeLessThan(15)
+  })
+
+  it.each(coreLessons)('$title plays few events in a step', ({ lengths }) => {
+    const tooLong = lengths.filter(({ events }) => events > 16)
+    expect(tooLong.map(({ step, events }) => ({ step: step.name, events }))).toEqual([])
+  })
 
   it('has a few events in a typical step', () => {
-    const steps = measured.flatMap(({ lengths }) => lengths)
+    const steps = coreLessons.flatMap(({ lengths }) => lengths)
     expect(median(steps.map(({ events }) => events))).toBeLessThanOrEqual(4)
   })
 })
