@@ -150,7 +150,7 @@ function useMotion(worlds: readonly (readonly World[])[], index: number): Motion
     const frames = worlds[shown.index] ?? []
     const show = (world: World | undefined) => world && stores.clusterStore.setState({ world })
     select(stores.viewStore, null)
-    if (shown.motion === null) return void show(frames.at(-1))
+    if (shown.motion === null) return show(frames.at(-1))
     const clock = new MotionClock(shown.motion === 'replay')
     let isStale = false
     async function playFrames(): Promise<void> {

@@ -43,3 +43,11 @@ it('the figure has no verdict on the servers that an exercise has left behind', 
   await sees('Figure 2: all of Raft on one page')
   expect(all('[aria-label=Verdicts], [role=alert]')).toEqual([])
 })
+
+it('a message’s card doesn’t predict the answer of a changed server', async () => {
+  const app = await openApp('#/learn/figure-2/prev-log/run/2')
+  await app.user.click(await waitFor(() => find('[data-message] button')))
+  const card = await waitFor(() => find('[aria-label="Selected message"]'))
+  expect(textOf(card)).toContain('prevLogTerm')
+  expect(textOf(card)).not.toContain('would')
+})
