@@ -93,6 +93,7 @@ function named(
         return [
           { type: 'say', text: name, values: [] },
           { type: 'step', name: `s-${i}`, was: [2 * i + 1, 2 * i + 2].slice(0, draft.numbers) },
+          { type: 'code', text: name },
           { type: 'skip', text: name },
         ]
       case 'mark':

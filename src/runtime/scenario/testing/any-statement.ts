@@ -93,6 +93,7 @@ export function anyPlainStatement(servers: readonly ServerId[]): fc.Arbitrary<St
         { duplicatePercent: 0, delayMinMs: 5, delayMaxMs: 90 },
       ]),
     }),
+    anySupposition(servers),
     anyTarget(servers).map((at): Statement => ({ type: 'look', at })),
   ]
   const amongPeers: fc.Arbitrary<Statement>[] =
@@ -131,6 +132,18 @@ export function anyQuestion(servers: readonly ServerId[]): fc.Arbitrary<readonly
 const anyText = fc
   .string({ unit: one(Array.from('ab #=>é日😀')), minLength: 1, maxLength: 12 })
   .filter((text) => !/^ | $| {2}/.test(text))
+
+function anySupposition(servers: readonly ServerId[]): fc.Arbitrary<Statement> {
+  const small = fc.integer({ min: 1, max: 12 })
+  const log = fc.option(fc.record({ type: is('log'), terms: fc.array(small, { maxLength: 4 }) }))
+  return fc.record({
+    type: is('suppose'),
+    leader: one(servers),
+    voters: some(servers),
+    entry: fc.record({ type: is('entry'), server: one(servers), index: small.map(logIndex) }),
+    log,
+  })
+}
 
 function anyTarget(servers: readonly ServerId[]): fc.Arbitrary<Target> {
   const entry = fc.record({
