@@ -57,12 +57,12 @@ export function isDefiniteError(reply: Body): boolean {
   return definiteErrors.has(errorCodeOf(reply))
 }
 
-const serialName = /seq|serial|uuid|nonce|token|(^|req(uest)?|op|cmd|command|call)_?(id|no|num)/i
+const notASerial = /^(type|msg_id|key|value|from|to|create_if_not_exists|client(_?id)?|timeout.*)$/i
 
 /** Whether two requests have the same operation, and the same value in a field that may be a serial number. */
 export function mayBeRetry(request: Body, earlier: Body): boolean {
   const hasSameSerial = Object.entries(request).some(
-    ([name, value]) => serialName.test(name) && textOf(value) === textOf(earlier[name]),
+    ([name, value]) => !notASerial.test(name) && textOf(value) === textOf(earlier[name]),
   )
   return hasSameSerial && textOf(operationOf(request)) === textOf(operationOf(earlier))
 }

@@ -109,7 +109,7 @@ it.each([
   (serials, assumes) => {
     const t = readsStrangeValue({ complete: true })
     for (const [id, seq] of serials.entries())
-      t.send('c2', 'a', { type: 'write', msg_id: id, key: 0, value: 1, seq })
+      t.send('c2', 'a', { type: 'write', msg_id: id, key: 0, value: 1, session: seq && { seq } })
     expect(explainClients(t.text()).assumes).toEqual(assumes)
   },
 )
@@ -117,4 +117,12 @@ it.each([
 it('checks a client that has a boot line', () => {
   const lines = readsStrangeValue().text().split('\n').toSpliced(1, 0, '{"ev":"boot","node":"c1"}')
   expect(explainClients(lines.join('\n')).verdict).toBe('illegal')
+})
+
+it('counts a request once if a proxy with a boot line passes it on', () => {
+  const t = replicated()
+  t.add({ ev: 'boot', node: 'proxy' })
+  t.send('c1', 'proxy', { type: 'write', msg_id: 1, key: 0, value: 7 })
+  t.send('proxy', 'a', { type: 'write', msg_id: 1, key: 0, value: 7 })
+  expect(explainClients(t.text()).operations).toHaveLength(1)
 })

@@ -30,6 +30,8 @@ export class TraceClients {
   private requestReceiver: string | null = null
   /** Empty unless the start line names all servers. */
   private fixedMembers: readonly string[] = []
+  /** The names that have got a client's request: servers, or proxies in front of them. */
+  private readonly receivers = new Set<string>()
   private readonly clients = new Set<string>()
   /** The names that send or get every message of the run. */
   private hubs: readonly string[] | null = null
@@ -95,6 +97,7 @@ export class TraceClients {
     if (!isRequest) this.answers.push({ line, at })
     const copy = this.run.add({ src, dest, body }, at, line)
     if (copy === null) return
+    this.receivers.add(dest)
     this.requests.set(sent, copy)
     this.undelivered.add(copy)
   }
@@ -108,6 +111,7 @@ export class TraceClients {
   private isOutsider(name: string): boolean {
     const { fixedMembers, knowledge } = this
     if (fixedMembers.length === 0 || fixedMembers.includes(name)) return false
+    if (this.receivers.has(name)) return false
     return knowledge?.servers.get(name)?.highestSent == null
   }
 
@@ -160,9 +164,9 @@ export class TraceClients {
     } = this.run.history()
     const suffix = this.runs.length === 0 ? '' : ` of run ${this.runs.length + 1}`
     const isWhole = !this.isIncomplete && this.knowledge?.late !== true && !this.isOneView()
+    if (isWhole) this.unreadAnswer ??= unreadAnswer
     if (operations.length > 0 && isWhole) {
       this.unread ??= unread
-      this.unreadAnswer ??= unreadAnswer
       if (this.notes.length === 0) this.notes = notes
       for (const each of assumes) this.assumes.add(each)
       this.noteGap()
@@ -175,6 +179,7 @@ export class TraceClients {
     this.run = new MaelstromHistory((name) => this.isServer(name))
     this.answers = []
     this.clients.clear()
+    this.receivers.clear()
     this.forwarders.clear()
     this.hubs = null
     this.lastAnswerTime = -Infinity
