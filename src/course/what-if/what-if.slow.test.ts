@@ -115,7 +115,7 @@ function randomRun(text: string, seed: number): string {
   const dice = createDice(seed, 'what if')
   const servers = /^cluster (.*)$/mu.exec(text)?.[1]?.split(' ') ?? []
   const rounds = Array.from({ length: 20 }, (_, round) => {
-    const [server, other] = [dice.pick(servers), dice.pick(servers)]
+    const [server, other] = [dice.oneOf(servers) ?? '', dice.oneOf(servers) ?? '']
     const apart = servers.filter((each) => each !== server && dice.chance(45))
     const near = servers.filter((each) => !apart.includes(each))
     const faults = [
@@ -129,7 +129,7 @@ function randomRun(text: string, seed: number): string {
       apart.length > 0 ? `part ${near.join(',')}|${apart.join(',')}` : 'heal',
       dice.chance(50) ? `timeout ${server}\nsettle` : `hb ${server}`,
       ...servers.map((each) => `put w${round}${each} x=${round}${each} @${each}`),
-      dice.pick(faults),
+      dice.oneOf(faults) ?? '',
       'settle',
       `get r${round} x @${other} mode=readindex`,
       'settle',

@@ -169,7 +169,7 @@ const finalPages: Pages = {
   pages: [
     {
       name: 'test',
-      note: 'Test · 10 min',
+      note: 'Test · 20 min',
       title: 'The test',
       about: 'Questions from all chapters, with a score and what to repeat.',
     },
