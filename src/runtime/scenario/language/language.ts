@@ -46,7 +46,7 @@ interface LanguageWord {
 export function languageDocument(): string {
   return [
     '# The scenario language',
-    'This document is generated from `language.ts`, like the help on the page. Its examples are one scenario when read from top to bottom, and a test runs it.',
+    'Except for its last section, this document is generated from `language.ts`, like the help on the page. Its examples are one scenario when read from top to bottom, and a test runs it.',
     ...language.flatMap(sectionText),
   ]
     .join('\n\n')
