@@ -6,7 +6,7 @@ import { builtAnswer } from './answers'
 import { readLesson } from './course'
 import { courseText } from './course-text'
 import type { Answer, Lesson, Question } from './lesson'
-import { findPublishedAnswer, withRetiredAnswer } from './published-answers'
+import { findPublishedAnswer, inPrintedOrder, withRetiredAnswer } from './published-answers'
 
 /**
  * A number names a test of the first edition, and `b7` one of the second. A class shares a seed, and answers are stored
@@ -126,7 +126,10 @@ function examQuestion(name: string, text: string, teaching: string): ExamQuestio
   const inOrder = question.answers.toSorted(
     (a, b) => written.indexOf(a.answer) - written.indexOf(b.answer),
   )
-  return { name, lesson, question, answersById: withRetiredAnswer(name, inOrder), teaching }
+  const asked = { ...question, answers: inPrintedOrder(name, inOrder) ?? question.answers }
+  const steps = lesson.steps.map((step, i) => (i === 0 ? { ...step, question: asked } : step))
+  const answersById = withRetiredAnswer(name, inOrder)
+  return { name, lesson: { ...lesson, steps }, question: asked, answersById, teaching }
 }
 
 /** What is stored of an answer: the ids of what was chosen or marked. */

@@ -2,8 +2,10 @@ import { readFileSync } from 'node:fs'
 
 import { describe, expect, it } from 'vitest'
 
+import { readLesson } from './course'
+import { courseText } from './course-text'
 import { answerTo, examQuestions, type ExamQuestion } from './exam'
-import { answerWords, type Answer } from './lesson'
+import { answerWords, type Answer, type Question } from './lesson'
 
 /**
  * Each line is a question of the test's first release: a seed, a name, and the answers in the order of their ids. A plus
@@ -79,3 +81,50 @@ it.each([
   expect(resolve(after, 0)).toBe(answersById[0])
   expect(resolve(after, oldWords)).toBe(answersById[0])
 })
+
+// A teacher may have printed these keys with the first release. They never change.
+describe('a printed key still fits', () => {
+  it.each([
+    [1, 'a c d bce abcdef a a b b b a c'],
+    [2, 'b a b bde abcd c c c c bd c a'],
+    [3, 'b a a ad abcdef a d d abc ac c b'],
+    [4, 'c b c abd abcdef d c a c ac b c'],
+    [5, 'c d d abd abcde c c c b c b a'],
+    [7, 'c abd c bde abcde b d a ab bd c c'],
+    [8, 'd ac c acd abcde d c d c ac b b'],
+    [9, 'd abd b abc abc b c a ad ad c a'],
+    [11, 'd ad d bcd abcdefg b d b bcd b c a'],
+    [19, 'c d d cde abcde b b b abd bc b b'],
+  ])('test %i', (seed, key) => {
+    expect(
+      examQuestions(seed)
+        .map(({ question }) => rightLetters(question))
+        .join(' '),
+    ).toBe(key)
+  })
+
+  // Answers are mixed by the words of the situation and the question, so those words must stay.
+  it.each([
+    ['majority', 'd d c d a c'],
+    ['vote', 'a b d a b c'],
+    ['append', 'd b b d b d'],
+    ['election', 'd b c d a a'],
+    ['commit', 'c c a d a c'],
+    ['logs', 'c c d b d b'],
+    ['retry', 'd d b b d c'],
+    ['read', 'a a b d a b'],
+    ['members', 'bd abd ac ab acd c'],
+    ['snapshot', 'ad bd bc cd ac b'],
+  ])('the first sheet of practice-%s', (kind, key) => {
+    const letters = [1, 2, 3, 4, 5, 6].map((seed) => {
+      const name = `practice-${kind}-${seed}`
+      const [step] = readLesson({ name, text: courseText(name) ?? '' }).steps
+      return rightLetters(step?.question ?? expect.fail(`${name} asks nothing`))
+    })
+    expect(letters.join(' ')).toBe(key)
+  })
+})
+
+function rightLetters({ answers }: Question): string {
+  return answers.map(({ isRight }, i) => (isRight ? 'abcdefgh'[i] : '')).join('')
+}

@@ -36,6 +36,17 @@ export function withRetiredAnswer(name: string, written: readonly Answer[]): rea
   return [...written.with(id, { answer: leaderDeletes, why, isRight: false }), successor]
 }
 
+/**
+ * The answers of a *Break it* under the letters that they have on a printed key, given in the order of its text.
+ * Undefined for any other question.
+ */
+export function inPrintedOrder(
+  name: string,
+  written: readonly Answer[],
+): readonly Answer[] | undefined {
+  return printedOrders.get(name)?.flatMap((id) => written[id] ?? [])
+}
+
 function numbersIn(words: string): string | undefined {
   return words.match(/\d+/gu)?.join(' ')
 }
@@ -75,4 +86,21 @@ const breakItAnswers: ReadonlyMap<string, readonly string[]> = new Map([
   ['vote-back', [nothing, twoLeaders, entryLost, onlyProgress]],
   ['jump-back', [nothing, logsDiffer, entryLost, onlyProgress]],
   ['one-by-one', [nothing, entryLost, appliedDiffer, onlyProgress]],
+])
+
+/** The ids of each one's answers, in the order of their published letters. */
+const printedOrders: ReadonlyMap<string, readonly number[]> = new Map([
+  ['many-votes', [0, 2, 1, 3]],
+  ['old-votes', [1, 0, 3, 2]],
+  ['forget-vote', [2, 0, 3, 1]],
+  ['fewer-copies', [1, 0, 2, 3]],
+  ['no-check', [0, 1, 3, 2]],
+  ['always-delete', [2, 1, 0, 3]],
+  ['trust-commit', [0, 1, 2, 3]],
+  ['any-log', [0, 3, 2, 1]],
+  ['count-old-copies', [1, 2, 0, 3]],
+  ['better-log', [3, 1, 0, 2]],
+  ['vote-back', [3, 0, 2, 1]],
+  ['jump-back', [2, 0, 1, 3]],
+  ['one-by-one', [0, 2, 1, 3]],
 ])

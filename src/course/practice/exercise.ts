@@ -4,6 +4,7 @@ import { createDice } from '../../core/lib/dice'
 export interface Exercise {
   /** The lines that make the picture. */
   readonly opening: readonly string[]
+  /** Its words decide the order of the answers, and so the letters on a printed key. */
   readonly situation: string
   /** The form in which one answer is chosen. */
   readonly ask?: readonly string[]

@@ -175,7 +175,7 @@ describe('the final test', () => {
         "8. (c) Waits for a commit in its own term",
         "9. (b) S1+S2+S3+S4",
         "10. (c) S4",
-        "11. (c) Two servers can lead the same term",
+        "11. (b) Two servers can lead the same term",
         "12. (a) Logs can end alike, but differ earlier",
       ]
     `)
