@@ -38,6 +38,8 @@ export interface Lesson extends LessonHead {
 export interface Goal extends Condition {
   /** Once one of these has held, the goal can't be reached any more. */
   readonly lost: readonly Condition[]
+  /** The moves of the solution, if a `par` line states them. */
+  readonly par?: number
   /** The most moves that the learner has. Infinity without a `moves` line. */
   readonly mostMoves: number
   /** From the gentlest to the most direct. */
@@ -158,8 +160,9 @@ function headOf({ lines }: Scenario): LessonHead {
 export function goalOf({ lines }: Scenario): Goal | null {
   let goal: Condition | null = null
   const lost: Condition[] = []
-  const counts = { mostMoves: Infinity }
+  const counts: { par?: number; mostMoves: number } = { mostMoves: Infinity }
   for (const { statement } of lines) {
+    if (statement?.type === 'par') counts.par = statement.count
     if (statement?.type === 'moves') counts.mostMoves = statement.count
     if (statement?.type !== 'goal' && statement?.type !== 'lost') continue
     const parsed = parsePredicate(statement.condition)

@@ -1,16 +1,24 @@
-import type { LessonFile } from './course'
+import { fileText, readLesson } from './course'
+import type { Lesson } from './lesson'
 
 /**
- * A puzzle with the goal under which it was first published, so that a link that solved it then still counts. Null if
+ * A puzzle with the goal under which it was first published, so that links and saved moves still fit. Null if
  * every solution of that goal reaches today's goal too.
  */
-export function withPublishedGoal({ name, text }: LessonFile): LessonFile | null {
+export function publishedPuzzle(name: string): Lesson | null {
   const lines = publishedLines.get(name)
   if (lines === undefined) return null
   const replace = (whole: string, line: string) =>
     whole.replace(new RegExp(`^${line.split(' ', 1).join('')} .*$`, 'mu'), line)
-  return { name, text: lines.reduce(replace, text) }
+  // Today's hints and closing words are about today's goal.
+  const text = lines
+    .reduce(replace, fileText(name) ?? '')
+    .replaceAll(/^hint .*$/gmu, '')
+    .replace(/^say .*$(?![^]*^say )/mu, closingLine)
+  return readLesson({ name, text })
 }
+
+const closingLine = 'say "That was the goal of an earlier release. Start again for today’s puzzle."'
 
 /** Each line takes the place of the puzzle's first line with the same keyword. They never change. */
 const publishedLines: ReadonlyMap<string, readonly string[]> = new Map([

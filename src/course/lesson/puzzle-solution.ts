@@ -7,7 +7,7 @@ import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { startScenario, type RunningScenario } from '../../runtime/scenario/run/run'
 import { lessonFiles, readLesson } from './course'
 import type { Goal, Lesson } from './lesson'
-import { withPublishedGoal } from './published-goals'
+import { publishedPuzzle } from './published-goals'
 import { progressIn, type Progress } from './puzzle'
 import { boardMoves } from './puzzle-moves'
 import { checksum, maxCodes } from './solution-link'
@@ -37,8 +37,7 @@ export async function judgeSolution(link: string): Promise<SolutionVerdict> {
     return unreadable('The link is incomplete, or was changed. Ask for it again.')
   const file = lessonFiles.find((each) => each.name === name)
   const lesson = file && readLesson(file)
-  if (file === undefined || lesson?.goal == null)
-    return unreadable(`The course has no puzzle “${name.slice(0, 40)}”.`)
+  if (lesson?.goal == null) return unreadable(`The course has no puzzle “${name.slice(0, 40)}”.`)
   const codes = moves === '' ? [] : moves.split('-')
   if (codes.length > maxCodes) return unreadable(`The link has more than ${maxCodes} moves.`)
 
@@ -48,8 +47,7 @@ export async function judgeSolution(link: string): Promise<SolutionVerdict> {
     isEarlierGoal: false,
     ...(await replay(lesson, lesson.goal, codes)),
   } as const
-  const published = verdict.failure === null ? null : withPublishedGoal(file)
-  const earlier = published && readLesson(published)
+  const earlier = verdict.failure === null ? null : publishedPuzzle(name)
   if (earlier?.goal == null) return verdict
   const replayed = await replay(earlier, earlier.goal, codes)
   return replayed.failure === null ? { ...verdict, ...replayed, isEarlierGoal: true } : verdict

@@ -314,7 +314,7 @@ const puzzles: LanguageSection = {
       does: 'when and why the goal can’t be reached any more',
     },
     { line: 'hint "Who times out first?"', does: 'help on request; several are shown one by one' },
-    { line: 'par 2', does: 'the moves of the solution; the page doesn’t show it' },
+    { line: 'par 2', does: 'the moves of the solution' },
     { line: 'moves 4', does: 'the most moves that the learner has; no limit if left out' },
   ],
   words: [],

@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 
 import {
   chapterAfter,
@@ -8,6 +8,7 @@ import {
   readLesson,
 } from '../../../course/lesson/course'
 import type { Lesson } from '../../../course/lesson/lesson'
+import { publishedPuzzle } from '../../../course/lesson/published-goals'
 import { practiceOf } from '../../../course/practice/practice'
 import { ending, isLinked, sections } from '../../../route'
 import { useOpenLesson, useStores } from '../../parts/stores'
@@ -53,7 +54,13 @@ export function useLesson(name: string | null, textOf: TextSource): Lesson | nul
 }
 
 function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
-  const player = usePlayer(lesson, usePosition(name, lesson))
+  // Moves that an earlier release has saved may need that release's puzzle. It stays for as long as they do.
+  const published = useMemo(() => publishedPuzzle(name), [name])
+  const [earlier, setEarlier] = useState<Lesson | null>(null)
+  const player = usePlayer(earlier ?? lesson, usePosition(name, lesson))
+  const { moves, hasRefusedMove = false } = usePlayerState(player)
+  const needed = moves.length === 0 ? null : hasRefusedMove ? published : earlier
+  if (needed !== earlier) setEarlier(needed)
   return <LessonSlidePage name={name} player={player} />
 }
 

@@ -100,6 +100,11 @@ export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
           Think of the line’s promise. What is the shortest run in which that matters?
         </p>
       )}
+      {goal.par !== undefined && (
+        <p className={styles.note}>
+          It can be done in {count(goal.par, 'move')}. You have made {moves}.
+        </p>
+      )}
       {state === 'open' && goal.mostMoves < Infinity && (
         <p className={styles.note}>
           You have {count(goal.mostMoves - moves, 'move')} left. Several messages in a row are one

@@ -33,6 +33,8 @@ export interface Playback {
   /** The answer whose reason is shown. */
   readonly chosen: Answer | null
   readonly problem: string | null
+  /** Whether a saved move could not be repeated. */
+  readonly hasRefusedMove?: boolean
 }
 
 /** Makes sentences and servers follow a position in a lesson. The position may change at any time. */
@@ -182,22 +184,25 @@ export class LessonPlayer {
         if (run.picture(0) === null) await cluster.caughtUp()
         if (!isLatest()) return
         const text = await run.show(index, isMoving(start) ? pacer : undefined)
-        await this.repeatMoves(cluster, isLatest)
+        const hasRefusedMove = !(await this.repeatMoves(cluster, isLatest))
         // The last event has happened, so there is nothing left to pause.
         clock.setPaused(false)
-        set({ ...atRest, text, still: null, before: run.picture(index)?.before ?? null })
+        const before = run.picture(index)?.before ?? null
+        set({ ...atRest, text, still: null, before, hasRefusedMove })
       })
     } catch (error) {
       set({ ...atRest, index, before: null, problem: problemText(error) })
     }
   }
 
-  /** Stops at a move that the cluster refuses, because the puzzle may have changed since the moves were saved. */
-  private async repeatMoves(cluster: Debugger, isLatest: () => boolean): Promise<void> {
+  /** Stops with false at a move that the cluster refuses, because the puzzle may have changed since the moves were saved. */
+  private async repeatMoves(cluster: Debugger, isLatest: () => boolean): Promise<boolean> {
     try {
       for (const move of this.position.getState().moves) if (isLatest()) await cluster.request(move)
+      return true
     } catch (error) {
       if (!(error instanceof RequestError)) throw error
+      return false
     }
   }
 

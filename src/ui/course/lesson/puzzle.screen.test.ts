@@ -94,12 +94,32 @@ describe('a puzzle', () => {
     await hasMade(0)
   })
 
+  it('repeats the moves of an earlier release under its rules, until the learner starts again', async () => {
+    const app = await openSlides('#/learn/figure-2')
+    // Today the leader ignores this request, so there is no vote to deliver.
+    const moves = [
+      { type: 'timeout', server: 'S2', timer: 'election' },
+      { type: 'deliver', message: 'S2.1/2.0+0' },
+      { type: 'deliver', message: 'S1.1/2.0+0' },
+    ]
+    const place = '#/learn/no-refusal'
+    history.pushState({ place, moves }, '', place)
+    dispatchEvent(new Event('popstate'))
+    await waitFor(() => expect(pieces()).toContain('S2, leader'))
+    expect(goal()).toContain('S1 still leads beside a newer leader')
+    expect(app.viewStore.getState().route).toMatchObject({ moves })
+    await app.press('Start again')
+    await hasMade(0)
+    await sees('Your goal: Make a write wait')
+  })
+
   it('says what a move would do, and how many are left if its author sets a limit', async () => {
     const puzzle =
       'cluster S1 S2 S3\ngoal "S2 leads." S2.role == leader\npar 2\nmoves 5\nsay "Go."\ntimeout S2\nsettle\nsay "Won."'
     const app = await openSlides(scenarioLink(puzzle))
     await move(app, 'S3, follower', 'Crash S3')
     await sees('You have 4 moves left.')
+    await sees('It can be done in 2 moves.')
     await waitFor(() => expect(controls('Time out S3')[0]?.matches(':disabled')).toBe(true))
     await app.user.selectOptions(find('select'), 'S2, follower')
     await sees('If its timer runs')
