@@ -27,7 +27,7 @@ async function start(file: string): Promise<void> {
   const route = parseRoute(location.hash)
   // On a slow network, the app's files would otherwise crowd the still out.
   if (route?.page === 'lesson' && !isOtherPage(new URL(location.href).searchParams))
-    await requestStill(route)
+    await requestStill(route).catch(() => {})
   // Not in the HTML: there, the browser would read the app before it draws.
   void addLink('modulepreload', app)
   if (route?.page === 'lesson') preloadLesson()
@@ -35,25 +35,20 @@ async function start(file: string): Promise<void> {
   await import(/* @vite-ignore */ app)
 }
 
-/** Shows a lesson's page as the build has drawn it. Resolves when it begins to arrive. If it doesn't, the app draws the page. */
+/** Shows a lesson's page as the build has drawn it. Resolves when it has arrived. If it doesn't, the app draws the page. */
 async function requestStill({ name, step }: LessonPage): Promise<void> {
   const { hash } = location
   const [folder, ...names] = metaContent('stills').split(' ')
-  // A service worker has the app at hand. Frames without an origin may not ask for one.
-  if (!names.includes(name) || origin === 'null' || navigator.serviceWorker?.controller) return
-  const addressOf = (file: string) => new URL(folder + file, location.href).href
-  const response = fetch(addressOf(`${name}.json`))
-  Promise.all([
-    import(/* @vite-ignore */ addressOf('show.js')) as Promise<typeof Still>,
-    response.then((file) => file.json() as Promise<Still.LessonStills>),
-    addLink('stylesheet', addressOf('show.css'), { id: 'still-styles' }),
+  // A service worker has the app at hand.
+  if (!names.includes(name) || navigator.serviceWorker?.controller) return
+  const [{ showStill }, stills] = await Promise.all([
+    import(/* @vite-ignore */ new URL(`${folder}show.js`, location.href).href) as Promise<
+      typeof Still
+    >,
+    fetch(`${folder}${name}.json`).then((file) => file.json() as Promise<Still.LessonStills>),
+    addLink('stylesheet', `${folder}show.css`, { id: 'still-styles' }),
   ])
-    .then(async ([{ showStill }, stills, { type }]) => {
-      if (location.hash === hash && type === 'load') await showStill(stills, step)
-    })
-    .catch(() => {})
-    .finally(() => document.getElementById('still-styles')?.remove())
-  await response.catch(() => {})
+  void showStill(stills, step, hash)
 }
 
 function metaContent(name: string): string {
@@ -67,7 +62,7 @@ async function loadStyles(): Promise<void> {
 }
 
 /** Resolves once the file has loaded or failed. */
-function addLink(rel: string, href: string, more: Partial<HTMLLinkElement> = {}): Promise<Event> {
+function addLink(rel: string, href: string, more: Partial<HTMLLinkElement> = {}): Promise<unknown> {
   return new Promise((resolve) => {
     const link = document.createElement('link')
     document.head.append(

@@ -42,10 +42,13 @@ export function createMarkup(): {
 /** Ids would be there twice once the app draws, and nothing in a still can be reached or pointed at. */
 const omitted = new Set(['id', 'data-testid', 'aria-label', 'title', 'tabindex', 'popoverTarget'])
 
+/** More digits move nothing, and don't compress. */
+const longFraction = /(\.\d{3})\d+/gu
+
 function attributesIn(tag: string): Record<string, string> {
   const attributes: Record<string, string> = {}
   for (const [, name = '', value = ''] of tag.matchAll(/ ([\w:-]+)="([^"]*)"/gu))
-    if (!omitted.has(name)) attributes[name] = unescaped(value)
+    if (!omitted.has(name)) attributes[name] = unescaped(value).replaceAll(longFraction, '$1')
   return attributes
 }
 

@@ -28,8 +28,25 @@ export interface Drawing {
   readonly logs: LogContent
 }
 
-/** Shows the page of a step until the app draws the same, or has something else to say. Resolves when it is gone. */
+/** Shows the page of a step, unless the visitor has left the address `hash` meanwhile. The first script has added its styles. */
 export async function showStill(
+  stills: LessonStills,
+  label: StepLabel | null,
+  hash: string,
+): Promise<void> {
+  const styles = document.querySelector<HTMLLinkElement>('link#still-styles')
+  // The first script requests the app meanwhile, so that the network is busy during the drawing.
+  await new Promise(requestAnimationFrame)
+  try {
+    if (location.hash === hash && styles?.sheet?.cssRules.length)
+      await showUntilDrawn(stills, label)
+  } finally {
+    styles?.remove()
+  }
+}
+
+/** Resolves when the app draws the same page, or has something else to say. */
+async function showUntilDrawn(
   { markup, steps }: LessonStills,
   label: StepLabel | null,
 ): Promise<void> {
