@@ -74,6 +74,9 @@ export default defineConfig({
       // `scripts/bundles.ts` decides where a module goes, and the first frame is meant to take time.
       checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
       output: {
+        // The first page carries the names of all lazy files, and hashes don't compress.
+        chunkFileNames: 'assets/[name]-[hash:7].js',
+        assetFileNames: 'assets/[name]-[hash:6][extname]',
         codeSplitting: {
           groups: [{ name: createChunkNames(), debugName: 'bundles' }],
           includeDependenciesRecursively: false,
