@@ -62,9 +62,7 @@ interface PaperStepsProps {
 /** The steps on paper, each with its picture below its sentence. */
 export function PaperSteps({ lesson, stills, isAnswered = false }: PaperStepsProps) {
   const isOpen = (index: number) =>
-    !isAnswered &&
-    index < stills.length - 1 &&
-    (lesson.steps[index]?.question != null || (index === 0 && lesson.goal !== null))
+    !isAnswered && (lesson.steps[index]?.question != null || (index === 0 && lesson.goal !== null))
   return (
     <ol>
       {stills.map(({ text, stores }, index) => (

@@ -350,6 +350,7 @@ describe('a teacher', () => {
       '3.',
       'Skipped: A writes x. S3 is down.',
       'Who runs? Mark all that apply. A) S1 B) S2 C) S3',
+      'Decide first, and cover what follows. It may show the answer.',
     ])
     expect(textsOf(':scope > section > div', handout)).toMatchInlineSnapshot(`
       [
