@@ -16,7 +16,9 @@ describe('the final test', () => {
   })
 
   it('keeps the questions of its second edition', () => {
-    expect(second.map(({ name }) => name).join(' ')).toMatchInlineSnapshot(`"practice-majority-308487 practice-vote-465312 practice-append-935229 practice-election-845753 practice-commit-192273 practice-logs-493618 practice-retry-807279 practice-read-935250 practice-members-20752 practice-snapshot-483085 practice-history-51588 what-if-silent-check what-if-save-if-longer what-if-new-session what-if-switch-off-early"`)
+    expect(second.map(({ name }) => name).join(' ')).toMatchInlineSnapshot(
+      `"practice-majority-308487 practice-vote-465312 practice-append-935229 practice-election-845753 practice-commit-192273 practice-logs-493618 practice-retry-807279 practice-read-935250 practice-members-20752 practice-snapshot-483085 practice-history-51588 what-if-silent-check what-if-save-if-longer what-if-new-session what-if-switch-off-early"`,
+    )
   })
 
   it.each([...exam, ...second])('finds a stored answer to $name again', (asked) => {

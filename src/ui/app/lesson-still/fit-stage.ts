@@ -3,7 +3,12 @@ import type { Side } from '../../../core/world/partition'
 import type { InFlight } from '../../../core/world/world'
 import type { Size } from '../../parts/use-size'
 import { arrangeRing } from '../../picture/layout/arrange'
-import { arrangeNotes, fresh, groundOf, outside } from '../../picture/layout/arrange-notes'
+import {
+  arrangeNotes,
+  emptyArrangement,
+  groundOf,
+  pointOutsideRing,
+} from '../../picture/layout/arrange-notes'
 import { divideOf, type Divide } from '../../picture/layout/divide'
 import { distance, headingOf, pointAt, type Lane, type Point } from '../../picture/layout/lane'
 import type { Box, NoteWish } from '../../picture/layout/place-notes'
@@ -90,7 +95,7 @@ function fitNotes(stage: HTMLElement, drawn: Layout, layout: Layout): readonly B
     dataset['note'] = JSON.stringify({ ...wish, anchor, towards: moved(wish.towards) })
   }
   const ground = groundOf(layer, layout, layout.divide?.points ?? [])
-  return arrangeNotes(layer, ground, fresh).notes.flatMap(({ box }) => box ?? [])
+  return arrangeNotes(layer, ground, emptyArrangement).notes.flatMap(({ box }) => box ?? [])
 }
 
 /** The points that notes stand at, in the same order for every size. */
@@ -98,7 +103,11 @@ function landmarksOf(layout: Layout): readonly Point[] {
   const { size, servers, links, divide } = layout
   return [
     ...[0, size.width].flatMap((x) => [0, size.height].map((y) => ({ x, y }))),
-    ...[...servers.values()].flatMap((at) => [at, outside(at, layout), layout.clientPlace(at)]),
+    ...[...servers.values()].flatMap((at) => [
+      at,
+      pointOutsideRing(at, layout),
+      layout.clientPlace(at),
+    ]),
     ...links.flatMap(({ a, b }) => layout.line(a, b) ?? []).map((line) => pointAt(line, 0.5)),
     ...(divide === null ? [] : [divide.end]),
   ]

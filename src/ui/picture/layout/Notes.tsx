@@ -8,7 +8,7 @@ import {
 } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 
-import { arrangeNotes, fresh, groundOf, outside } from './arrange-notes'
+import { arrangeNotes, emptyArrangement, groundOf, pointOutsideRing } from './arrange-notes'
 import type { Point } from './lane'
 import styles from './Notes.module.css'
 import type { Box, Ground } from './place-notes'
@@ -45,10 +45,10 @@ export function Notes({
   useLayoutEffect(() => {
     const { current } = layer
     if (current === null) return
-    let last = fresh
+    let last = emptyArrangement
     const arrange = () => {
       const ground = { ...groundOf(current, layout, linePoints), mostFilled }
-      last = arrangeNotes(current, ground, steadyKey === null ? fresh : last)
+      last = arrangeNotes(current, ground, steadyKey === null ? emptyArrangement : last)
       const boxes = last.notes.flatMap(({ box }) => box ?? [])
       places?.setState(boxes, true)
     }
@@ -98,7 +98,7 @@ export function Note({
     anchor,
     isMenu,
     isOptional,
-    towards: towards ?? (isServer ? outside(point, layout) : point),
+    towards: towards ?? (isServer ? pointOutsideRing(point, layout) : point),
   }
   return (
     <div

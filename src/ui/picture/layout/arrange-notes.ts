@@ -32,9 +32,9 @@ interface Arrangement {
   readonly notes: readonly PlacedNote[]
 }
 
-export const fresh: Arrangement = { omitted: 0, notes: [] }
+export const emptyArrangement: Arrangement = { omitted: 0, notes: [] }
 
-export function outside({ x, y }: Point, { size, disc }: StageLayout): Point {
+export function pointOutsideRing({ x, y }: Point, { size, disc }: StageLayout): Point {
   return { x: x + (x < size.width / 2 - 1 ? -2 : 2) * disc, y }
 }
 
@@ -62,7 +62,8 @@ export function arrangeNotes(layer: HTMLElement, ground: Ground, last: Arrangeme
   const measured = elements.map((element) => measure(element, last))
   const wishes = measured.filter(({ isOut }) => !isOut)
   const boxes = (omitted < omissions.length ? placeIfRoomy : placeNotes)(wishes, ground)
-  if (boxes === null) return arrangeNotes(layer, ground, { ...fresh, omitted: omitted + 1 })
+  if (boxes === null)
+    return arrangeNotes(layer, ground, { ...emptyArrangement, omitted: omitted + 1 })
   const notes = measured.map((note) => ({ ...note, box: boxes[wishes.indexOf(note)] ?? null }))
   for (const { element, anchor, box } of notes) {
     element.style.visibility = box === null ? '' : 'inherit'

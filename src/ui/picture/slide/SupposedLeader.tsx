@@ -35,7 +35,9 @@ export function SupposedLeader({ supposition, spec }: SupposedLeaderProps) {
   const own = logs.find(({ id }) => id === server)?.log
   const entry = own && entryAt(own, index)
   if (own === undefined || entry === undefined)
-    return <p className={styles.figure} data-supposed>{`${server} has no entry at index ${index}.`}</p>
+    return (
+      <p className={styles.figure} data-supposed>{`${server} has no entry at index ${index}.`}</p>
+    )
   const name = textAt(own, index) || `entry ${index}`
   const holders = logs.filter(({ log }) => termAt(log, index) === entry.term)
   const voter = holders.find(({ id }) => supposition.voters.includes(id))
