@@ -7,7 +7,7 @@ describe('an address opens its page', () => {
     ['#/sandbox', 'No leader. Writes have to wait.'],
     ['#/debug', 'The first event happens next.'],
     ['#/learn', 'Learn how Raft works'],
-    ['#/learn/figure-8', 'When may a leader tell a client “done”?'],
+    ['#/learn/figure-8', 'When may a leader tell a client that its write is done?'],
     ['#/learn/test-5', 'The final test'],
     ['#/learn/workshop/fix', 'Repair 1: Nobody wins'],
     ['#/trace/sample', 'n1 votes for n3 in term 2, after voting for n2'],

@@ -283,7 +283,7 @@ describe('the course', () => {
   })
 
   it('closes a chapter with what to remember', async () => {
-    const app = await openLesson('majority', Infinity)
+    const app = await openLesson('reply-first', Infinity)
     await sees(/To remember from this chapter State machines that apply the same commands/u)
     await app.press('Next: practice')
     await arrivesAt('#/learn/practice-majority-1')
