@@ -53,7 +53,7 @@ export const figure2: readonly Figure2Box[] = [
     'On every server, lost in a crash': [
       field('commit-index', 'commitIndex', 'How far this server knows its log to be committed. It begins at 0 and only grows.', 'commit/commit-index',
         { change: 'A late message can lower a follower’s commitIndex.', breaks: 'nothing' }),
-      field('last-applied', 'lastApplied', 'How far the state machine has executed the log. It begins at 0 and only grows.', 'commit/last-applied',
+      field('last-applied', 'lastApplied', 'How far the state machine has applied the log. It begins at 0 and only grows.', 'commit/last-applied',
         { change: 'lastApplied survives a crash, although the state machine doesn’t.', breaks: 'linearizability' }),
     ],
     'On a leader, for each follower, new after every election': [
@@ -66,7 +66,7 @@ export const figure2: readonly Figure2Box[] = [
   box('RequestVote RPC', {
     'A candidate sends': [
       field('vote-term', 'term', 'The term that it wants to lead.', 'first-leader/term',
-        { change: 'A voter takes every RequestVote for a request of its own term.', breaks: 'Election Safety' }),
+        { change: 'A voter treats every RequestVote as if it had the voter’s own term.', breaks: 'Election Safety' }),
       field('candidate-id', 'candidateId', 'Its name, which the voter keeps in votedFor.', 'first-leader/one-vote',
         { change: 'A voter knows only that it has voted, and not for which candidate.', breaks: 'nothing' }),
       field('last-log', 'lastLogIndex, lastLogTerm', 'The index and the term of its last entry.', 'failover/last-log',
@@ -90,7 +90,7 @@ export const figure2: readonly Figure2Box[] = [
   box('AppendEntries RPC', {
     'A leader sends': [
       field('append-term', 'term', 'The term that it leads.', 'terms/old-heartbeat',
-        { change: 'A server takes every AppendEntries for a request of its own term.', breaks: 'Leader Completeness' }),
+        { change: 'A server treats every AppendEntries as if it had the server’s own term.', breaks: 'Leader Completeness' }),
       field('leader-id', 'leaderId', 'Its name, so that a follower can send clients to it.', 'commit/leader-id',
         { change: 'AppendEntries has no leaderId.', breaks: 'nothing', reason: 'No rule reads it, but clients must then search for the leader.' }),
       field('prev-log', 'prevLogIndex, prevLogTerm', 'The index and the term of the entry just before the new ones.', 'consistency-check/previous-entry',
@@ -115,14 +115,14 @@ export const figure2: readonly Figure2Box[] = [
     'The reply': [
       field('append-reply-term', 'term', 'The follower’s currentTerm. It tells an outdated leader to step down.', 'terms/step-down',
         { change: 'The reply repeats the term of the request, and hides a newer term.', breaks: 'nothing', withLaterRules: 'progress' }),
-      field('success', 'success', 'Whether the follower accepted. It vouches for the log up to the end of this message, and no further.', 'next-index/success',
+      field('success', 'success', 'Whether the follower accepted. It confirms the log up to the end of this message, and no further.', 'next-index/success',
         { change: 'A follower that accepts a message confirms its whole log.', breaks: 'Leader Completeness' }),
     ],
   }),
   box('Rules for servers', {
     'Every server': [
-      rule('apply', 'Executes the entries after lastApplied in order, as far as commitIndex.', 'commit/last-applied',
-        { change: 'A server executes each entry as soon as the entry is in its log.', breaks: 'State Machine Safety' }),
+      rule('apply', 'Applies the entries after lastApplied in order, as far as commitIndex.', 'commit/last-applied',
+        { change: 'A server applies each entry as soon as the entry is in its log.', breaks: 'State Machine Safety' }),
       rule('higher-term', 'On any request or reply with a term above currentTerm: adopts that term, with no vote in it yet, and becomes a follower.', 'terms/step-down',
         { change: 'A server adopts the higher term, but keeps its role.', breaks: 'Election Safety' }),
     ],

@@ -89,7 +89,8 @@ function outcomeOf(
 ): Pick<CommandCard, 'state' | 'outcome'> {
   const { operation, result, index } = command
   if (command.isReplaced) return { state: 'replaced', outcome: 'replaced' }
-  if (command.isLost === true) return { state: 'replaced', outcome: 'done, but lost' }
+  if (command.isLost === true && parts.has('commit'))
+    return { state: 'replaced', outcome: 'done, but lost' }
   if (result === null || result.type === 'unknown') {
     // The reason would answer an open question, or speak of leaders before the lesson has.
     // It stays away after the answer, because a card that grows moves its neighbours.

@@ -21,8 +21,8 @@ interface EntryCellProps {
   readonly term: number | null
   /** `x=3`, as `cellText` writes it. Without a text, the cell shows its term. */
   readonly text: string
-  /** Whether the server knows that the entry is committed. */
-  readonly isCommitted: boolean
+  /** Whether the server knows that the entry is committed. Null where that is not shown. */
+  readonly isCommitted: boolean | null
   /** Whether it is no command of a user, and so recedes. By default, no-ops and sessions do. */
   readonly isQuiet?: boolean | undefined
   readonly form?: CellForm | undefined

@@ -15,7 +15,7 @@ export interface LogCellProps {
   readonly term: number | null
   readonly text: string
   readonly form: CellForm
-  readonly isCommitted: boolean
+  readonly isCommitted: boolean | null
   readonly isQuiet?: boolean
   readonly tries?: string | undefined
   readonly mark?: CellMark | undefined

@@ -255,7 +255,7 @@ function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<Lo
   return {
     state: hasCommit ? cell.state : 'applied',
     ...texts,
-    isCommitted: !hasCommit || cell.seal === 'known',
+    isCommitted: hasCommit ? cell.seal === 'known' : null,
     mark: isTorn ? 'torn' : isLost ? 'lost' : isNew ? 'new' : undefined,
     subtitle: texts.form === 'narrow' ? '' : serial,
     isCounted: copies?.index === first && copies.term === entry.term,

@@ -44,6 +44,9 @@ export interface Aside {
   readonly lines: readonly string[]
 }
 
+/** So many columns fit on every screen. */
+const shortLog = 3
+
 /** The rows of a world, with what has changed since the world `before`. */
 export function rowsOf(
   world: World | null,
@@ -69,7 +72,7 @@ export function rowsOf(
     const hasOwnColumns =
       gone !== null &&
       gone.first > lastIndex(log) &&
-      lastIndex(gone.log) <= Math.max(view.end, gone.first + maxGhosts - 1)
+      lastIndex(gone.log) <= Math.max(view.end, gone.first + maxGhosts - 1, shortLog)
     const lost = hasOwnColumns ? gone.log : null
     const aside = (hasOwnColumns ? null : ghostsOf(change, spec, maxGhosts)) ?? torn
     const serverBefore = before === null ? undefined : (before.servers[id]?.server ?? null)

@@ -107,6 +107,20 @@ it.each([
 })
 
 it.each([
+  ['copies', 'first-commands', false],
+  ['reply-first', 'lost', true],
+])('agrees with %s/%s on whether a write is lost', async (lesson, step, isLost) => {
+  const picture = await drawStep(courseText(lesson) ?? '', step)
+  expect(textOf(find('[data-client=A]', picture)).includes('lost')).toBe(isLost)
+})
+
+it('draws no entry as committed where commitment is hidden', async () => {
+  const picture = await drawStep(courseText('majority') ?? '', 'minority')
+  expect(textsOf('td[data-entry]', picture)).toContain('x=2')
+  expect(textsOf('td [data-committed]', picture)).toEqual([])
+})
+
+it.each([
   ['', ['no x=1']],
   ['log=1,3', ['term 1 x=1', 'term 3']],
   ['log=1,3; ask "Well?"; right "Yes" "It is."', ['?', 'term 3']],

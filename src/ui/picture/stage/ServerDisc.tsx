@@ -33,10 +33,12 @@ export function ServerDisc({ id, view, arc, isSelected, isChanged }: ServerDiscP
   const hasTimer =
     view.status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(view.role)
   const ring = disc / 2 + 0.42 * font
+  // Labels begin just outside of this.
+  const outer = disc / 2 + Math.min(haloRoom, 0.68 * font)
   return (
     <Disc name={id} disc={disc} view={view} term={term}>
-      {isSelected && <circle className={styles.halo} r={disc / 2 + Math.min(haloRoom, font)} />}
-      {isChanged && <circle className={styles.changed} r={ring + 0.28 * font} />}
+      {isSelected && <circle className={styles.halo} r={outer} />}
+      {isChanged && <circle className={styles.changed} r={outer} />}
       {arc !== null && (hasTimer || arc === 'lease') && (
         <TimerArc id={id} kind={arc} radius={ring} width={0.25 * font} />
       )}
