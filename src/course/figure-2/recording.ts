@@ -74,7 +74,11 @@ export function worldsOf({ servers, steps }: Recording): readonly (readonly Worl
     frames.map((frame) => {
       const slots = Object.values(blank.servers).flatMap((slot) => {
         const recorded = frame.servers[slot.id]
-        return recorded === undefined ? [] : [[slot.id, slotOf(slot, recorded)] as const]
+        if (recorded === undefined) return []
+        const was = world.servers[slot.id] ?? slot
+        const restarts = was.status === 'down' && recorded.role !== 'down'
+        const incarnation = was.incarnation + Number(restarts)
+        return [[slot.id, { ...slotOf(slot, recorded), incarnation }] as const]
       })
       world = noteCommitted({
         ...world,

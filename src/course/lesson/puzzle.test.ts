@@ -55,6 +55,7 @@ it.each([
   ['04-no-winner', 'timeout S1, settle', 'timeout S2 S3 S4, settle'],
   ['05-stored-everywhere', 'put a x=2 @S1, drop AE S1>S3, settle', 'put b x=3 @S1, deliver AE'],
   ['07-shorter-log', 'hb S1, settle', 'put a x=3 @S1, deliver AE S1>S2, drop AE, restart S5, timeout S3, settle'],
+  ['09-better-log', 'crash S1, timeout S3', 'settle'],
   ['09-better-log', 'timeout S2, settle', 'crash S1'],
   ['09-better-log', 'timeout S2, settle', 'timeout S1, settle, timeout S3, settle'],
   ['15-forget-term', 'put a x=5 @S2, drop AE', 'crash S3, restart S3, put b x=2 @S1, deliver AE S1>S3, deliver AER'],

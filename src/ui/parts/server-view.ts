@@ -121,8 +121,10 @@ function noteOf(world: World, slot: ServerSlot): string {
   const { status, id, server } = slot
   if (status === 'frozen') return `${count(waitingFor(world, id), 'message')} waiting`
   if (status === 'refused') return 'unreadable disk'
-  if (status === 'down')
-    return isLeftToRecovery(slot.fault) ? 'damaged disk' : `term ${currentTermOf(slot)} on disk`
+  if (status === 'down') {
+    if (isLeftToRecovery(slot.fault)) return 'damaged disk'
+    return world.rules.rememberTerm ? `term ${currentTermOf(slot)} on disk` : 'term forgotten'
+  }
   const role = server?.raft.role
   if (role?.type === 'leader' && role.transfer !== null) return `makes ${role.transfer.to} leader`
   return ''

@@ -114,6 +114,17 @@ it.each([
   expect(textOf(find('[data-client=A]', picture)).includes('lost')).toBe(isLost)
 })
 
+it('calls only the added server a new voter, even if it alone holds the change', async () => {
+  const picture = await drawStep(courseText('membership-2015') ?? '', 'add-s5')
+  expect(textOf(find('[data-label=S5]', picture))).toContain('new voter')
+  expect(textOf(picture).match(/new voter/gu)).toHaveLength(1)
+})
+
+it('shows no term on a disk that keeps none', async () => {
+  const picture = await draw('opt rememberTerm=false; crash S3; say "Look."')
+  expect(textOf(find('[data-label=S3]', picture))).toContain('term forgotten')
+})
+
 it('draws no entry as committed where commitment is hidden', async () => {
   const picture = await drawStep(courseText('majority') ?? '', 'minority')
   expect(textsOf('td[data-entry]', picture)).toContain('x=2')

@@ -10,6 +10,8 @@ export function isNewVoter(world: World | null, id: ServerId): boolean {
   const own = world?.servers[id]
   if (own === undefined || slot === undefined || before === undefined || last === undefined)
     return false
+  // A server that has just joined doesn't know which of the others voted before.
+  if (before.configuration.voters.length === 0 && id !== holder) return false
   return (
     last.index === lastIndex(logOf(slot)) &&
     standingOf(placedOf(own).configuration, id) === 'voter' &&
