@@ -15,13 +15,18 @@ test('an answer that is built in the picture counts once, and survives a reload'
     await expect(learn.answer(id)).toHaveAttribute('aria-pressed', 'true')
   }
   await learn.answer('Check').click()
-  await expect(learn.reason).toContainText('too much')
+  await expect(learn.reason).toContainText('should not be marked')
   await raft.page.reload()
-  await expect(learn.reason).toContainText('too much')
+  await expect(learn.reason).toContainText('should not be marked')
   await expect(learn.answer('Check')).toBeDisabled()
   await raft.page.goto('./?speed=0#/learn/test')
   await expect(exam.score).toHaveText('0 of 12 right')
   await expect(exam.repeatLinks).toHaveAttribute('href', '#/learn/terms')
+  // On a phone, the links of a mistake stand below its title.
+  await raft.page.setViewportSize({ width: 390, height: 844 })
+  const title = await exam.questionLink(2).boundingBox()
+  const repeat = await exam.repeatLinks.boundingBox()
+  expect(repeat?.x).toBe(title?.x)
 })
 
 test('without random timeouts, no run finds a leader', async ({ raft }) => {

@@ -17,6 +17,11 @@ export class Exam {
     this.randomExtra = page.getByRole('slider', { name: 'Random extra' })
   }
 
+  /** A question in the list of results. */
+  questionLink(number: number): Locator {
+    return this.page.getByRole('link', { name: new RegExp(`^${number}\\. `) })
+  }
+
   /** A server in the picture. */
   server(id: string): Locator {
     return this.page.locator(`button[data-server="${id}"]`)

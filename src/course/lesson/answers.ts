@@ -1,11 +1,11 @@
 import { answerWords, type Answer, type Question } from './lesson'
 
-/** The answer that consists of what the learner has marked. Its reason says what is missing or too much. */
+/** The answer that consists of what the learner has marked. Its reason says what is missing or wrongly marked. */
 export function builtAnswer(question: Question, marked: readonly Answer[]): Answer {
   if (question.isOrdered === true) return orderedAnswer(question, marked)
   const mistakes = byReason(mistakesIn(question, marked)).map(({ answers, why, isRight }) => {
     const verb = answers.length === 1 ? 'is' : 'are'
-    return `${listed(answers)} ${verb} ${isRight ? 'missing' : 'too much'}: ${why}`
+    return `${listed(answers)} ${isRight ? `${verb} missing` : 'should not be marked'}: ${why}`
   })
   const answer = listed(marked) || 'None'
   return { answer, why: mistakes.join(' '), isRight: mistakes.length === 0, marked }

@@ -98,7 +98,8 @@ export function LessonSlidePage({
   }
   const previous = puzzle?.undo ?? (() => player.previous())
   const toggleMotion = () => player.toggleMotion()
-  const skipLabel = practiceOf(name) === null ? 'Just show me' : 'Show me'
+  const isPractice = practiceOf(name) !== null
+  const skipLabel = isPractice ? 'Show me' : 'Just show me'
   return (
     <SlidePage
       {...content}
@@ -118,6 +119,7 @@ export function LessonSlidePage({
           player={player}
           onNext={next}
           skipLabel={isPresenting ? 'Show the answer' : skipLabel}
+          playsAnswer={isPractice}
           lastLabel={after.label}
         >
           {step > 1 && <NextChapter name={name} />}

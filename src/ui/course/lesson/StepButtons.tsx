@@ -9,6 +9,8 @@ interface StepButtonsProps {
   readonly onNext: () => void
   /** The label of Next while a question is open. */
   readonly skipLabel?: string
+  /** Whether the following steps explain a question's answer, so that Next need not reveal it first. */
+  readonly playsAnswer?: boolean
   /** The label of Next at the last step, if it leads anywhere. */
   readonly lastLabel?: string
   /** Whether another button pauses, so that the motion's button only replays. */
@@ -18,7 +20,7 @@ interface StepButtonsProps {
 
 /** Back, Next, pause or replay, and the number of the step. */
 export function StepButtons(props: StepButtonsProps) {
-  const { player, onNext, skipLabel = 'Just show me', lastLabel } = props
+  const { player, onNext, skipLabel = 'Just show me', playsAnswer = false, lastLabel } = props
   const { index, phase, problem, isAsking } = usePlayerState(player)
   const { steps, goal } = player.lesson
   const isLast = index === steps.length - 1
@@ -26,6 +28,9 @@ export function StepButtons(props: StepButtonsProps) {
     if (problem !== null) return 'Try again'
     if (isAsking) return isMoving({ phase }) ? 'Skip ahead' : skipLabel
     return isLast ? lastLabel : 'Next'
+  }
+  function revealOrGoOn(): void {
+    if (playsAnswer || problem !== null || !player.reveal()) onNext()
   }
   return (
     <>
@@ -42,7 +47,7 @@ export function StepButtons(props: StepButtonsProps) {
         className={isAsking ? 'btn' : 'btn ink'}
         data-next
         disabled={label() === undefined}
-        onClick={onNext}
+        onClick={revealOrGoOn}
       >
         {label() ?? 'Next'}
       </button>

@@ -114,7 +114,7 @@ describe('a lesson', () => {
     expect(verdict()).toBe('Right. It asked first.')
   })
 
-  it('takes several marks as one answer, and says what is missing or too much', async () => {
+  it('takes several marks as one answer, and says what is missing or wrongly marked', async () => {
     const app = await openLesson(link, 'down')
     await says(lastSentence)
     expect(textOf(find('legend', questionForm()))).toBe('Who runs? Mark all that apply.')
@@ -125,7 +125,9 @@ describe('a lesson', () => {
     expect(marked.map((each) => each.type === 'server' && each.server)).toEqual(['S1', 'S3'])
     expect(selection).toBeNull()
     await app.press('Check')
-    expect(verdict()).toBe('Not quite. S2 is missing: It answers. S3 is too much: It is down.')
+    expect(verdict()).toBe(
+      'Not quite. S2 is missing: It answers. S3 should not be marked: It is down.',
+    )
     expect(answerMarks()).toEqual(['S1, pressed, right', 'S2', 'S3, pressed, wrong'])
     expect(reasons()).toEqual(['Right: S1: It answers.'])
     await app.press('S3', questionForm())
@@ -189,6 +191,8 @@ right "Lead" "It needs votes."`)
     await says('S1 asks in round 1.')
     expect(questionForm().dataset['waiting']).toBe('false')
     await app.press('Just show me')
+    expect(verdict()).toBe('Right. It asked first.')
+    await app.press('Next')
     await app.press('Pause')
     expect(textOf(find('[data-covered=true] > p'))).toBe('Skipped: A writes x.')
   })
