@@ -8,7 +8,7 @@ test('an answer that is built in the picture counts once, and survives a reload'
   const exam = new Exam(raft.page)
   await raft.visit('./?speed=0#/learn/test-1/2')
   await learn.expectStep('Look at each server’s term and vote.')
-  const candidate = /(S\d)’s timer/.exec(await learn.text.innerText())?.[1]
+  const candidate = /(S\d)’s election timer/.exec(await learn.text.innerText())?.[1]
   // No question has all of its marks right.
   for (const id of ['S1', 'S2', 'S3', 'S4', 'S5'].filter((each) => each !== candidate)) {
     await exam.server(id).click()
