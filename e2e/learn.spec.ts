@@ -4,7 +4,9 @@ import { expect, test } from './pages/test'
 const election = lessonFile('first-leader')
 const figure8 = lessonFile('figure-8')
 const tempting = figure8.position('tempting-rule')
-const firstChapter = ['one-server', 'copies', 'one-order', 'majority'].map(lessonFile)
+const firstChapter = ['one-server', 'copies', 'one-order', 'majority', 'reply-first'].map(
+  lessonFile,
+)
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

@@ -22,7 +22,7 @@ import {
  *   # run under chapter-7 production: a; b    the lines that show it there, if the solution doesn't
  */
 
-const seeds = Number(process.env['BREAK_IT_SEEDS'] ?? 1)
+const seeds = Number(process.env['BREAK_IT_SEEDS'] ?? 2)
 const theChange = /^opt .* # the change$/mu
 
 const isSafety = (outcome: string) => outcome !== 'progress' && outcome !== 'nothing'
