@@ -60,6 +60,11 @@ it.each(puzzles.filter(({ goal }) => goal.lost.length > 0))(
   },
 )
 
+it('a link still counts if its goal held only until a server sent its messages', async () => {
+  const link = solutionLink('no-refusal', ['c3', 'p1', 'x12', 'x13', 't2'])
+  expect(await judgeSolution(link)).toMatchObject({ failure: null, isEarlierGoal: false })
+})
+
 it('a run with a move that the board doesn’t offer has no link', async () => {
   const { lesson, goal } = puzzles.find(({ name }) => name === 'elect-s2') ?? expect.fail()
   const { make, start, steps } = await startAttempt(lesson, goal)

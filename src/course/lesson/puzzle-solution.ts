@@ -1,5 +1,6 @@
 import { queryOf } from '../../route'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
+import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
@@ -72,8 +73,12 @@ async function replay(lesson: Lesson, goal: Goal, codes: readonly string[]): Pro
     await attempt.make(move.request)
     moments.push({ label: move.told, world: attempt.world() })
   }
-  const { isReached, lost } = attempt.progress()
-  const failure = isReached ? null : (impossible ?? lost ?? 'The moves end before the goal.')
+  const { lost } = attempt.progress()
+  // Earlier releases gave out a link as soon as the goal held, even before a server had sent its messages.
+  const hasHeld = attempt.steps.some(
+    ({ applied }) => evaluatePredicate(goal.condition, applied.world).holds,
+  )
+  const failure = hasHeld ? null : (impossible ?? lost ?? 'The moves end before the goal.')
   return { lesson, goal, moments, failure }
 }
 

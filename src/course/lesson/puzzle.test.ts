@@ -58,6 +58,8 @@ it.each([
   ['09-better-log', 'crash S1, timeout S3', 'settle'],
   ['09-better-log', 'timeout S2, settle', 'crash S1'],
   ['09-better-log', 'timeout S2, settle', 'timeout S1, settle, timeout S3, settle'],
+  ['17-no-refusal', 'crash S3, timeout S2, settle, put a x=2 @S1', 'settle'],
+  ['17-no-refusal', 'crash S3, put a x=2 @S1, drop AE, timeout S2', 'settle'],
   ['15-forget-term', 'put a x=5 @S2, drop AE', 'crash S3, restart S3, put b x=2 @S1, deliver AE S1>S3, deliver AER'],
 ])('%s stays open after %s, and is solved by %s', async (name, detour, rest) => {
   expect(await progressAfter(name, detour)).toMatchObject({ isReached: false, lost: null })

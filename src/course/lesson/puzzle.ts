@@ -47,10 +47,11 @@ export function progressIn(
       beforeAction = step.event - 1
     }
     before = step.applied.world
+    if (isMidAction(before)) continue
     const isTrue = (each: Predicate) => evaluatePredicate(each, before).holds
     if (progress.moves <= mostMoves && isTrue(condition))
       return { ...progress, isReached: true, lost: null, beforeLoss: null }
-    if (progress.lost !== null || isMidAction(before)) continue
+    if (progress.lost !== null) continue
     const why = lost.find((each) => isTrue(each.condition))
     if (why !== undefined) progress = { ...progress, lost: why.text, beforeLoss: beforeAction }
   }
@@ -66,7 +67,7 @@ export function progressIn(
 function isMidAction({ disk, servers }: World): boolean {
   return (
     disk !== 'hand' &&
-    Object.values(servers).some(({ server, writing }) => server !== null && writing !== null)
+    Object.values(servers).some(({ status, writing }) => status === 'up' && writing !== null)
   )
 }
 
