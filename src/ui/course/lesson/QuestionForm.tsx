@@ -18,6 +18,8 @@ interface QuestionFormProps {
   readonly question: Question
   /** The answer whose reason is shown. */
   readonly chosen: Answer | null
+  /** Whether the learner has asked to see `chosen`, instead of finding it. */
+  readonly isRevealed?: boolean
   /** waiting: it has its room, but is not shown yet. closed: it takes no more answers, and shows all reasons. */
   readonly state: 'waiting' | 'open' | 'closed'
   /** The picture, unless it is the cluster's. */
@@ -26,7 +28,14 @@ interface QuestionFormProps {
 }
 
 /** A question with its answers and their reasons. What an answer means can be clicked in the picture, too. */
-export function QuestionForm({ question, chosen, state, still, onAnswer }: QuestionFormProps) {
+export function QuestionForm({
+  question,
+  chosen,
+  isRevealed = false,
+  state,
+  still,
+  onAnswer,
+}: QuestionFormProps) {
   const { text, answers, isBuilt, isOrdered = false } = question
   const [marked, setMarked] = useState<readonly Answer[]>([])
   const isOpen = state === 'open'
@@ -73,7 +82,7 @@ export function QuestionForm({ question, chosen, state, still, onAnswer }: Quest
           </button>
         )}
       </div>
-      <Feedback question={question} chosen={chosen} state={state} />
+      <Feedback question={question} chosen={chosen} isRevealed={isRevealed} state={state} />
     </fieldset>
   )
 }
@@ -110,14 +119,19 @@ function judge(
 function Feedback({
   question,
   chosen,
+  isRevealed = false,
   state,
-}: Pick<QuestionFormProps, 'question' | 'chosen' | 'state'>) {
+}: Pick<QuestionFormProps, 'isRevealed' | 'question' | 'chosen' | 'state'>) {
   const { answers, isBuilt, isOrdered = false } = question
   const given = chosen === null ? [] : partsOf(question, chosen)
   const explained = isBuilt ? mistakesIn(question, given) : given
   return (
     <div data-feedback={isOrdered ? 'short' : 'long'}>
-      <Verdict chosen={chosen} why={isBuilt && chosen?.isRight === true ? '' : chosen?.why} />
+      <Verdict
+        isRevealed={isRevealed}
+        chosen={chosen}
+        why={isBuilt && chosen?.isRight === true ? '' : chosen?.why}
+      />
       {chosen !== null && (
         <details
           key={state}
@@ -159,9 +173,11 @@ function layoutOf({
 
 function Verdict({
   chosen,
+  isRevealed,
   why,
 }: {
   readonly chosen: Answer | null
+  readonly isRevealed: boolean
   readonly why: string | undefined
 }) {
   const element = useRef<HTMLParagraphElement>(null)
@@ -174,10 +190,14 @@ function Verdict({
     <p ref={element} className={styles.why} role="status">
       {chosen !== null && (
         <>
-          <b data-right={chosen.isRight}>
-            <Icon name={chosen.isRight ? 'ok' : 'bad'} />
-            {chosen.isRight ? 'Right.' : 'Not quite.'}
-          </b>{' '}
+          {isRevealed ? (
+            <b>The answer is marked.</b>
+          ) : (
+            <b data-right={chosen.isRight}>
+              <Icon name={chosen.isRight ? 'ok' : 'bad'} />
+              {chosen.isRight ? 'Right.' : 'Not quite.'}
+            </b>
+          )}{' '}
           {why}
         </>
       )}
