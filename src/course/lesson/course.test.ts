@@ -33,6 +33,20 @@ function namesFrom(name: string | undefined): string[] {
 
 const pathFrom = (name: string | undefined) => namesFrom(name).map(progressName)
 
+it.each(['bad-mesh', 'cloudflare-2020'])(
+  '%s names the rule under which its leader would stay',
+  async (name) => {
+    const text = courseText(name) ?? ''
+    const opening = text.slice(0, text.indexOf('\nask '))
+    expect(opening).toContain('never ignore RequestVote')
+    const calm =
+      'opt sticky=true\nhb S3\nsettle\nrun 1s\nexpect leader=S3 S3.term=1\nsay "S3 stays."'
+    await expect(
+      measureLesson(readLesson({ name, text: `${opening}\n${calm}` })),
+    ).resolves.not.toEqual([])
+  },
+)
+
 describe('the course', () => {
   it('has every lesson and puzzle once', () => {
     const texts = [...lessons, ...puzzles].map(({ text }) => text)

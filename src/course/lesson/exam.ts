@@ -110,7 +110,9 @@ function drawTopics(random: Random): readonly ExamQuestion[] {
 
 function drawQuestion(kind: Practice['kind'], teaching: string, random: Random): ExamQuestion {
   const practice = { kind, seed: random.integer(1, 999_999) }
-  const drawn = examQuestion(practiceName(practice), practiceText(practice, 'pick'), teaching)
+  // Practice hides the roles until they are taught. By the test, a learner looks for the leader's mark.
+  const text = practiceText(practice, 'pick').replace(/^(hide.*) roles\b/mu, '$1')
+  const drawn = examQuestion(practiceName(practice), text, teaching)
   // These kinds lack their built form only if all marks are right, so the other form would give the answer away.
   const isUnfit = (kind === 'vote' || kind === 'commit') && !drawn.question.isBuilt
   return isUnfit ? drawQuestion(kind, teaching, random) : drawn

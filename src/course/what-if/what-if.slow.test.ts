@@ -18,6 +18,12 @@ describe.each(watchedChanges)('$name', ({ text, right, wrong }) => {
     expect(kinds.toSorted()).toEqual(['harm', 'harm', 'nothing', 'progress'])
   })
 
+  it('asks about safety first, because an unsafe change may get stuck too', () => {
+    expect(readLesson({ name: 'run', text }).steps[0]?.question?.text).toMatch(
+      /^Is Raft still safe\?/u,
+    )
+  })
+
   it('has a run that ends as its right answer says', async () => {
     expect(await play(text)).toEqual({ outcome: right, failures: [] })
   })

@@ -32,6 +32,11 @@ describe('the votes below the servers', () => {
     ['timeout S1; settle; timeout S3', true, '2 of 3 votes |  | 1 of 3 votes'],
     ['timeout S1; settle; crash S1; timeout S3', false, ' |  | 1 of 3 votes'],
     ['timeout S1; deliver RV S1>S2; timeout S1', false, '1 of 3 votes |  | '],
+    [
+      'timeout S1 S3; deliver RV S1>S2; timeout S1',
+      true,
+      '1 of 3 votes | voted for S1 | 1 of 3 votes',
+    ],
     ['timeout S1; timeout S3; settle', false, ' |  | '],
     ['timeout S1; timeout S3; settle; crash S1', false, ' |  | '],
     ['timeout S1; settle; part S1,S2|S3; timeout S3', false, ' |  | 1 of 3 votes'],

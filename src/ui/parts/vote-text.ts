@@ -1,3 +1,4 @@
+import { entries } from '../../core/lib/persistent-map'
 import type { ServerId } from '../../core/raft/index'
 import { isLinked } from '../../core/world/partition'
 import type { World } from '../../core/world/world'
@@ -12,8 +13,16 @@ export function voteText(world: World | null, id: ServerId, hasTally: boolean): 
   if (tally !== '') return `${tally} votes`
   if (votedFor === null || (!hasTally && isElectionOver(world, id, view.term))) return ''
   // Beside the candidates of a later term, it would be read as a vote in their election.
-  if (hasLaterCandidate(world, id, view.term)) return ''
+  if (hasLaterCandidate(world, id, view.term) && !isStillAsked(world, id, view.term)) return ''
   return `voted for\u00a0${votedFor === id ? 'itself' : votedFor}`
+}
+
+/** Whether a request for a server's vote in this term is on its way, so that the vote still matters. */
+function isStillAsked(world: World, id: ServerId, term: number): boolean {
+  return [...entries(world.inFlight)].some(
+    ([, { message }]) =>
+      message.type === 'RequestVote' && message.to === id && message.term === term,
+  )
 }
 
 /** Whether a server can be asked for its vote in a later term. A pre-candidate asks for the term after its own. */

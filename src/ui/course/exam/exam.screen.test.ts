@@ -191,7 +191,7 @@ describe('the final test', () => {
           "1. S2 leads a cluster of 4 servers. S1, S3 and S4 have crashed. A client wants to write x=1. How many servers must come back, at least, before the write is committed?",
           "Server",
           "S1 crashed",
-          "S2 runs",
+          "S2 leader",
           "S3 crashed",
           "S4 crashed",
         ],

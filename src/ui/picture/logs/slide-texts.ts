@@ -60,7 +60,8 @@ export interface NotesColumn {
 
 /** The column between the entries and the values. Without the ring, it shows an election. */
 export function notesColumn(world: World | null, parts: Parts): NotesColumn {
-  if (parts.has('sessions')) return { title: 'sessions', linesOf: sessionTexts }
+  if (parts.has('sessions'))
+    return { title: 'sessions', linesOf: (slot) => sessionTexts(world, slot) }
   if (parts.has('applied')) return { title: 'progress', linesOf: appliedTexts }
   const hasTally = parts.has('tally')
   if (parts.has('ring') || !parts.has('roles') || !(hasTally || isCampaign(world)))
@@ -168,15 +169,18 @@ function appliedTexts({ server }: ServerSlot): readonly string[] {
 const maxSessions = 3
 
 /** A server's session table: each client's latest serial number and its answer, such as `c1 #2 → 5`. */
-function sessionTexts(slot: ServerSlot): readonly string[] {
+function sessionTexts(world: World | null, slot: ServerSlot): readonly string[] {
   const { server } = slot
   if (server === null) return []
   if (!server.raft.rules.executeOnce) return ['not used']
-  const log = logOf(slot)
-  const commands = Array.from({ length: Math.min(lookBack, lastIndex(log)) }, (_, i) => {
-    const entry = entryAt(log, logIndex(lastIndex(log) - i))
-    return (entry?.type === 'command' && decodeCommand(entry.command)) || []
-  }).flat()
+  // A session doesn't say what was asked. After a snapshot, only another server's log does.
+  const commands = [slot, ...Object.values(world?.servers ?? {})].flatMap((each) => {
+    const log = logOf(each)
+    return Array.from({ length: Math.min(lookBack, lastIndex(log)) }, (_, i) => {
+      const entry = entryAt(log, logIndex(lastIndex(log) - i))
+      return (entry?.type === 'command' && decodeCommand(entry.command)) || []
+    }).flat()
+  })
   const lines = [...entries(server.store.sessions)].flatMap(([client, session]) => {
     const own = commands.filter((command) => command.client === client)
     const last = session.replies.at(-1)

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 
 import { entries } from '../../../core/lib/persistent-map'
 import { lastIndex, serverId } from '../../../core/raft/index'
+import { examQuestions } from '../../../course/lesson/exam'
 import { parseLesson } from '../../../course/lesson/lesson'
 import { logOf } from '../../../core/world/queries'
 import { rehearse } from '../../course/lesson/rehearsal'
@@ -38,6 +39,11 @@ async function pictureOf(before: string, after = '', sentence = 'Look.') {
   const name = (id: string) => spokenOnSlide(world, serverId(id), spec).replaceAll('\u00a0', ' ')
   return { state, world, spec, slot, cells, name }
 }
+
+it.each([1, 'b1'] as const)('marks the leader in the first question of test %s', (seed) => {
+  const { lesson } = examQuestions(seed)[0] ?? expect.fail('no question')
+  expect(specOf(lesson, 0).parts).toContain('roles')
+})
 
 it('lets no word of a sentence switch a part on', async () => {
   const [plain, wordy] = await Promise.all([
@@ -122,6 +128,18 @@ describe('the logs', () => {
       'show sessions',
     )
     expect(notesColumn(world, spec.parts).linesOf(slot('S1'))).toEqual(lines)
+  })
+
+  it('show the same session alike, also where a snapshot has replaced its entry', async () => {
+    const { world, spec, slot } = await pictureOf(
+      `${led}; put c1.a x=2 @S1 seq=1; settle; hb S1; settle; snapshot S1`,
+      'show sessions',
+    )
+    const { linesOf } = notesColumn(world, spec.parts)
+    expect(['S1', 'S2'].flatMap((id) => linesOf(slot(id)))).toEqual([
+      'c1 #1 → done',
+      'c1 #1 → done',
+    ])
   })
 
   it('show the votes and refusals of the newest term only', async () => {
