@@ -228,12 +228,12 @@ test('the picture of a lesson’s step opens that step elsewhere', async ({
   share,
 }) => {
   await raft.visit('./?speed=0#/learn/figure-8/4')
-  await learn.expectStep('3 of 5')
+  await learn.expectStep('Let us try that rule')
   await raft.screen.button('Menu').click()
   await raft.screen.button('Share, save and open…').click()
   const picture = await share.download('Download as SVG')
   expect(picture.text).toContain('>S5</text>')
   await elsewhere.open()
   await elsewhere.share.drop(picture)
-  await expect(elsewhere.screen.text('3 of 5').first()).toBeVisible()
+  await expect(elsewhere.screen.text('Let us try that rule').first()).toBeVisible()
 })
