@@ -10,7 +10,7 @@ import {
 } from '../../src/judge/linearizability/explain-history'
 import type { History } from '../../src/judge/linearizability/history'
 import { TraceClients } from '../../src/judge/trace-run/trace-clients'
-import { noHistory, resultOf } from '../../src/judge/trace-run/trace-result'
+import { hasNoHistory, noHistory, resultOf } from '../../src/judge/trace-run/trace-result'
 import { TraceJudge } from '../../src/judge/traces/judge'
 import { type Mapping, parseMapping } from '../../src/judge/traces/mapping'
 import { verdictJson, verdictLines } from '../../src/judge/traces/report'
@@ -58,7 +58,7 @@ const exitCodes = {
 
 /** `clients` is null if their history did not fit into memory. */
 function checkClients(clients: History | null, progress: Input['progress']): ExplainedHistory {
-  if (clients?.operations.length === 0) return noHistory
+  if (clients !== null && hasNoHistory(clients)) return noHistory
   if (clients !== null && hasRoomToSearch(clients))
     return explainHistory(clients, (used) => progress('searching', used))
   const sentence = `Not known: the clients' history ${needsMoreMemory()}`

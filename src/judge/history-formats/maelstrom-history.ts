@@ -27,8 +27,8 @@ interface OpenRequest {
   readonly call: Call
   /** Those that were sent and have got no error. */
   readonly copies: RequestCopy[]
-  /** A copy has got a definite error. */
-  isRefused?: boolean
+  /** The position of the latest definite error for a copy. */
+  refusedAt?: number
   /** A copy has got an error that leaves its outcome unknown. */
   mayHappen: boolean
   /** The copies that were sent after such an error, and have got no answer. */
@@ -102,14 +102,16 @@ export class MaelstromHistory {
     if (this.firstCalls.get(copy.requestId) !== null) this.invoke({ ...copy }, at, line)
   }
 
-  /** This copy was never delivered. If all others were refused, its request can't have taken effect. */
-  lose(copy: RequestCopy): void {
-    const request = this.pending.get(copy.requestId)
-    if (!request?.isRefused || !request.copies.includes(copy)) return
-    request.copies.splice(request.copies.indexOf(copy), 1)
-    if (request.copies.length > 0 || request.mayHappen) return
-    this.pending.delete(copy.requestId)
-    this.operations.delete(request.call)
+  /** A refused request can take effect only through its other copies, and so no sooner than the first of them can. */
+  narrowRefused(earliestEffect: (copy: RequestCopy) => number): void {
+    for (const { call, copies, refusedAt, mayHappen } of this.pending.values()) {
+      if (refusedAt === undefined || mayHappen) continue
+      const earliest = copies.reduce((min, copy) => Math.min(min, earliestEffect(copy)), Infinity)
+      // A refusal after that may have been for this copy, and an older one may be open instead.
+      if (earliest <= refusedAt) continue
+      if (earliest === Infinity) this.operations.delete(call)
+      else call.invokedAt = earliest
+    }
   }
 
   history(): History {
@@ -260,7 +262,7 @@ export class MaelstromHistory {
       request.mayHappen = true
       return
     }
-    request.isRefused = true
+    request.refusedAt = answer.at
     if (request.copies.length > 0 && request.call.operation.type !== 'get')
       this.note('partialRefusal', answer.place)
     const isLast = request.copies.length === 0 && !request.mayHappen

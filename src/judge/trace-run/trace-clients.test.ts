@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { explainHistory } from '../linearizability/explain-history'
 import { replicated, type TraceBuilder } from '../traces/testing/trace-builder'
 import { readTrace } from './read-trace'
+import { hasNoHistory } from './trace-result'
 
 /** A refused write is read, in lines 10 to 17. The message of line `without` and its recv are left out. */
 function explain(without = 0) {
@@ -16,11 +17,13 @@ function explain(without = 0) {
   return explainClients(lines.join('\n'))
 }
 
-function explainClients(text: string) {
+const explainClients = (text: string) => explainHistory(clientsOf(text))
+
+function clientsOf(text: string) {
   const reading = readTrace(text)
   let next = reading.next()
   while (!next.done) next = reading.next()
-  return explainHistory(next.value.clients)
+  return next.value.clients
 }
 
 it('names the refused write that a client reads, and what that assumes', () => {
@@ -66,12 +69,16 @@ describe('a write that b refuses, and that is then read,', () => {
   const write = { type: 'write', msg_id: 1, key: 0, value: 7 }
   const refusal = { type: 'error', code: 11, in_reply_to: 1 }
 
-  function explainWith(between: (t: TraceBuilder, request: number) => void) {
+  function explainWith(
+    between: (t: TraceBuilder, request: number) => void,
+    after?: (t: TraceBuilder) => void,
+  ) {
     const t = replicated({ complete: true })
     between(t, t.send('c2', 'b', write))
     t.send('b', 'c2', refusal)
     t.send('c1', 'a', { type: 'read', msg_id: 1, key: 0 })
     t.send('a', 'c1', { type: 'read_ok', value: 7, in_reply_to: 1 })
+    after?.(t)
     return explainClients(t.text())
   }
 
@@ -86,6 +93,31 @@ describe('a write that b refuses, and that is then read,', () => {
 
   it('may come from a second delivery', () => {
     expect(explainWith((t, id) => t.add({ ev: 'recv', id })).verdict).toBe('linearizable')
+  })
+
+  it('can’t come from a copy at a follower that passes nothing on', () => {
+    const { verdict, sentence } = explainWith((t) => {
+      t.send('c2', 'c', write)
+      t.accept(t.append('a', 'c', 1))
+    })
+    expect(verdict).toBe('illegal')
+    expect(sentence).toContain('reported as failed')
+  })
+
+  it.each([
+    ['before', 'linearizable'],
+    ['after', 'illegal'],
+  ])('with a copy that a follower forwards %s the read, is %s', (when, verdict) => {
+    const forward = (t: TraceBuilder) => t.send('c', 'a', { type: 'forward', request: write })
+    const explained = explainWith(
+      (t) => {
+        t.send('c2', 'c', write)
+        if (when === 'before') forward(t)
+      },
+      (t) => when === 'after' && forward(t),
+    )
+    expect(explained.verdict).toBe(verdict)
+    expect(explained.sentence).toMatch(/^Linearizable|reported as failed/)
   })
 
   it('can’t come from a copy that was lost', () => {
@@ -126,3 +158,28 @@ it('counts a request once if a proxy with a boot line passes it on', () => {
   t.send('proxy', 'a', { type: 'write', msg_id: 1, key: 0, value: 7 })
   expect(explainClients(t.text()).operations).toHaveLength(1)
 })
+
+it('doesn’t pass over the only call if it is refused and then succeeds', () => {
+  const t = replicated()
+  t.send('c1', 'a', { type: 'write', msg_id: 1, key: 0, value: 7 })
+  t.send('a', 'c1', { type: 'error', code: 11, in_reply_to: 1 })
+  expect(hasNoHistory(clientsOf(t.text()))).toBe(true)
+  t.send('a', 'c1', { type: 'write_ok', in_reply_to: 1 })
+  expect(hasNoHistory(clientsOf(t.text()))).toBe(false)
+  expect(explainClients(t.text()).verdict).toBe('unknown')
+})
+
+it.each(['a', 'b'])(
+  'a refusal may be for the retry at %s, and the first copy was read',
+  (server) => {
+    const t = replicated({ complete: true })
+    const write = { type: 'write', msg_id: 1, key: 0, value: 7 }
+    t.send('c2', 'a', write)
+    t.send('c1', 'a', { type: 'read', msg_id: 1, key: 0 })
+    t.send('a', 'c1', { type: 'read_ok', value: 7, in_reply_to: 1 })
+    t.send('c2', server, write)
+    if (server === 'b') t.send('b', 'a', { type: 'forward', request: write })
+    t.send('a', 'c2', { type: 'error', code: 11, in_reply_to: 1 })
+    expect(explainClients(t.text()).verdict).toBe('linearizable')
+  },
+)

@@ -1,11 +1,12 @@
 import { type Assumption, wholeAndInOrder } from '../../core/lib/assumptions'
-import { MaelstromHistory, type RequestCopy } from '../history-formats/maelstrom-history'
+import { MaelstromHistory } from '../history-formats/maelstrom-history'
 import type { History, HistoryOperation } from '../linearizability/history'
 import { count } from '../../core/explain/words'
 import type { Knowledge } from '../traces/knowledge'
 import type { SendEvent, Sent, TraceEvent } from '../traces/trace'
 import type { Verdict } from '../traces/verdict'
 import { emptyMap } from '../../core/lib/persistent-map'
+import { RequestCopies } from './request-copies'
 
 /** Collects what Maelstrom's clients saw in a trace, for the page and the command line alike. */
 export class TraceClients {
@@ -14,9 +15,7 @@ export class TraceClients {
   private unreadAnswer: string | undefined
   /** Those of the first run that has any. */
   private notes: readonly string[] = []
-  /** The requests of this run, and those of them that have had no `recv`. */
-  private readonly requests = new Map<Sent, RequestCopy>()
-  private readonly undelivered = new Set<RequestCopy>()
+  private copies = new RequestCopies()
   private readonly failed: (readonly HistoryOperation[])[] = []
   private readonly gaps: { text: string; from: number; to: number }[] = []
   /** The line and the position of each answer in this run. */
@@ -56,6 +55,7 @@ export class TraceClients {
     if (event.ev === 'gap') this.isIncomplete = true
     if (event.ev === 'recv') this.deliver(event.sent, at, event.line)
     if (event.ev !== 'send') return
+    this.copies.takeSend(event.sent, at)
     const { src, dest, message } = event.sent
     this.hubs = (this.hubs ?? [src, dest]).filter((hub) => hub === src || hub === dest)
     const hasClient = message.kind === 'other' && (this.isOutsider(src) || this.isOutsider(dest))
@@ -98,13 +98,12 @@ export class TraceClients {
     const copy = this.run.add({ src, dest, body }, at, line)
     if (copy === null) return
     this.receivers.add(dest)
-    this.requests.set(sent, copy)
-    this.undelivered.add(copy)
+    this.copies.add(sent, copy)
   }
 
   private deliver(sent: Sent, at: number, line: number): void {
-    const copy = this.requests.get(sent)
-    if (copy !== undefined && !this.undelivered.delete(copy)) this.run.duplicate(copy, at, line)
+    const repeated = this.copies.takeRecv(sent)
+    if (repeated !== null) this.run.duplicate(repeated, at, line)
   }
 
   /** A client may have a boot line too, which makes the judge take it for a server. */
@@ -149,11 +148,8 @@ export class TraceClients {
 
   /** Each run begins with an empty store, so later runs get keys of their own. */
   private endRun(): void {
-    // Some recorders write no `recv` for clients.
-    if (this.undelivered.size < this.requests.size)
-      for (const copy of this.undelivered) this.run.lose(copy)
-    this.requests.clear()
-    this.undelivered.clear()
+    this.run.narrowRefused((copy) => this.copies.earliestEffect(copy))
+    this.copies = new RequestCopies()
     const {
       operations,
       failed = [],

@@ -1,4 +1,5 @@
 import type { ExplainedHistory } from '../linearizability/explain-history'
+import type { History } from '../linearizability/history'
 import type { Verdict } from '../traces/verdict'
 
 export type TraceResult = Verdict['result'] | 'not linearizable'
@@ -21,4 +22,9 @@ export const noHistory: ExplainedHistory = {
     'No answer to a client was checked. That takes Maelstrom’s read, write or cas, answered in a run without gaps.',
   orders: [],
   contradiction: [],
+}
+
+/** Whether `noHistory` stands for these clients. An answer that wasn't read counts even if every call was refused. */
+export function hasNoHistory({ operations, unreadAnswer }: History): boolean {
+  return operations.length === 0 && unreadAnswer === undefined
 }

@@ -34,10 +34,10 @@ export class Findings {
 
   /**
    * Withdraws the findings from line `from` on that a doubt undermines. This is the only place where that happens.
-   * Returns the doubts that have withdrawn a finding before the first one that stands.
+   * Returns the doubts that have withdrawn a finding before the first one that stands, each with the first such finding.
    */
-  weigh(doubts: readonly Doubt[], from: number): ReadonlySet<Doubt> {
-    const withdrawn: { doubt: Doubt; line: number }[] = []
+  weigh(doubts: readonly Doubt[], from: number): ReadonlyMap<Doubt, Finding> {
+    const withdrawn = new Map<Doubt, Finding>()
     for (const [key, group] of this.groups)
       for (const doubt of doubts.filter((each) => undermines(each, group))) {
         const firstInDoubt = Math.max(from, doubt.from ?? 0)
@@ -45,11 +45,11 @@ export class Findings {
         repeats.length = repeats.findLastIndex((line) => line < firstInDoubt) + 1
         if (first.line < firstInDoubt) continue
         this.groups.delete(key)
-        withdrawn.push({ doubt, line: first.line })
+        if (!withdrawn.has(doubt)) withdrawn.set(doubt, first)
       }
     const [standing] = this.groups.values()
-    const decisive = withdrawn.filter(({ line }) => line < (standing?.first.line ?? Infinity))
-    return new Set(decisive.map(({ doubt }) => doubt))
+    const standingLine = standing?.first.line ?? Infinity
+    return new Map([...withdrawn].filter(([, { line }]) => line < standingLine))
   }
 
   choose(): Pick<Verdict, 'finding' | 'earlier' | 'later'> {

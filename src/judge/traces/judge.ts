@@ -272,7 +272,7 @@ export class TraceJudge {
   /** Lets doubts withdraw the findings from line `from` on, and reports those that matter as problems. */
   private weigh(doubts: readonly Doubt[], from = 0, mapping = this.reader.mapping): void {
     if (this.simulatorFinding !== null) return
-    const { problems, harmlessDoubts } = this
+    const { harmlessDoubts } = this
     const decisive = this.findings.weigh(doubts, from)
     const reported = [
       ...doubts.filter((doubt) => !doubt.allowsPass),
@@ -282,12 +282,21 @@ export class TraceJudge {
       if (remark !== undefined && !harmlessDoubts.has(remark)) harmlessDoubts.set(remark, text)
     for (const [at, { text, fields }] of reported.entries()) {
       const hasNewFields = fields !== undefined && fields !== reported[at - 1]?.fields
-      const sentence = hasNewFields ? `${text} Its fields: ${fields}.` : text
-      const problem = printable(sentence, maxProblemLength)
-      if (problems.length < maxProblems && !problems.includes(problem)) problems.push(problem)
+      this.addProblem(hasNewFields ? `${text} Its fields: ${fields}.` : text)
     }
+    for (const [{ tellsFinding }, { line, text }] of decisive)
+      if (tellsFinding && reported.length === 1)
+        this.addProblem(
+          `A missing message may explain what the other lines show: at line ${line}, ${text}.`,
+        )
     const parts = reported.flatMap(({ draft }) => (draft ? [draft] : []))
     this.draft = mergeDrafts(this.draft ?? mapping.json, parts) ?? this.draft
+  }
+
+  private addProblem(sentence: string): void {
+    const { problems } = this
+    const problem = printable(sentence, maxProblemLength)
+    if (problems.length < maxProblems && !problems.includes(problem)) problems.push(problem)
   }
 
   private endMapping(): void {

@@ -2,7 +2,7 @@ import { useEffect, useState, type ReactNode } from 'react'
 
 import type { ExplainedHistory } from '../../judge/linearizability/explain-history'
 import { explainInWorker } from '../../runtime/cluster/live/checker-thread'
-import { noHistory } from '../../judge/trace-run/trace-result'
+import { hasNoHistory, noHistory } from '../../judge/trace-run/trace-result'
 import type { TraceRun, TraceStep } from '../../judge/trace-run/trace-run'
 import { reasonOf } from '../../core/lib/reason-of'
 import historyStyles from '../picture/history/History.module.css'
@@ -144,7 +144,7 @@ function Tabbed({ panels }: { readonly panels: Readonly<Record<Tab, ReactNode>> 
 
 /** Null while the check runs. */
 function useExplained({ clients }: TraceRun): ExplainedHistory | null {
-  const isEmpty = clients.operations.length === 0
+  const isEmpty = hasNoHistory(clients)
   const [history, setHistory] = useState(isEmpty ? noHistory : null)
   useEffect(() => {
     if (isEmpty) return

@@ -95,6 +95,12 @@ describe('the file speaks against an assumption', () => {
     )
   })
 
+  it('the finding that a jump withdraws is still told', () => {
+    expect(judgeLines(renumbered(mismatch(), jumping))).toMatchObject(
+      refused('A missing message may explain what the other lines show: at line 12, c accepts'),
+    )
+  })
+
   it('a full proof stands all the same', () => {
     const t = mismatch()
     t.append('c', 'b', 1)

@@ -122,6 +122,7 @@ export class MissingLines {
       text: `Line ${after.line}: the ids jump from ${before.id} to ${after.id}, so messages seem to be missing. Record every message, heartbeats too. If none is missing, count the ids up by one, or write them like "m${after.id}".`,
       from: before.line + 1,
       remark: 'ids-jump',
+      tellsFinding: true,
     }
   }
 

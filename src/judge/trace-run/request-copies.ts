@@ -1,0 +1,48 @@
+import type { RequestCopy } from '../history-formats/maelstrom-history'
+import { put } from '../traces/knowledge'
+import { isReply, type Message, type Sent } from '../traces/trace'
+
+/** Follows each copy of the clients' requests through one run, to tell from when on it can have an effect. */
+export class RequestCopies {
+  private readonly copies = new Map<Sent, RequestCopy>()
+  private readonly undelivered = new Set<RequestCopy>()
+  /** By server, the copies that it can't have acted on so far. */
+  private readonly waiting = new Map<string, RequestCopy[]>()
+  /** The position of the first message with which its server may have acted on a copy. */
+  private readonly actedAt = new Map<RequestCopy, number>()
+
+  add(sent: Sent, copy: RequestCopy): void {
+    this.copies.set(sent, copy)
+    this.undelivered.add(copy)
+    this.actedAt.set(copy, Infinity)
+    const waiting = this.waiting.get(copy.server) ?? put(this.waiting, copy.server, [])
+    waiting.push(copy)
+  }
+
+  /** Takes every message that is sent. */
+  takeSend({ src, message }: Sent, at: number): void {
+    const waiting = this.waiting.get(src)
+    if (waiting === undefined || !mayActOnRequest(message)) return
+    for (const copy of waiting) this.actedAt.set(copy, at)
+    this.waiting.delete(src)
+  }
+
+  /** Takes every delivery. Returns the copy if it has been delivered before. */
+  takeRecv(sent: Sent): RequestCopy | null {
+    const copy = this.copies.get(sent)
+    return copy === undefined || this.undelivered.delete(copy) ? null : copy
+  }
+
+  /** At the end of the run: the position before which nobody can have seen a copy's effect. It may be Infinity. */
+  earliestEffect(copy: RequestCopy): number {
+    // Some recorders write no `recv` for clients.
+    const hasRecv = this.undelivered.size < this.copies.size
+    if (hasRecv && this.undelivered.has(copy)) return Infinity
+    return this.actedAt.get(copy) ?? 0
+  }
+}
+
+/** A server that only replies to Raft's requests, or asks for votes, has neither replicated nor forwarded anything. */
+function mayActOnRequest(message: Message): boolean {
+  return !isReply(message) && message.kind !== 'RequestVote' && message.kind !== 'PreVote'
+}
