@@ -62,7 +62,8 @@ const notASerial = /^(type|msg_id|key|value|from|to|create_if_not_exists|client(
 /** Whether two requests have the same operation, and the same value in a field that may be a serial number. */
 export function mayBeRetry(request: Body, earlier: Body): boolean {
   const hasSameSerial = Object.entries(request).some(
-    ([name, value]) => !notASerial.test(name) && textOf(value) === textOf(earlier[name]),
+    ([name, value]) =>
+      value !== null && !notASerial.test(name) && textOf(value) === textOf(earlier[name]),
   )
   return hasSameSerial && textOf(operationOf(request)) === textOf(operationOf(earlier))
 }

@@ -21,6 +21,8 @@ export interface RequestCopy {
   readonly client: string
   readonly server: string
   readonly operation: Operation
+  /** A line has shown its delivery. */
+  isDelivered?: boolean
 }
 
 interface OpenRequest {
@@ -43,6 +45,8 @@ const noteTexts = {
     'a request comes again after its success, and counts as a retry. If it is a new call, give it a new msg_id.',
   partialRefusal:
     'a write is refused that has another copy, and a refusal speaks for one copy only. If a server forwarded it, record that server as src.',
+  lateRefusal:
+    'a write that was sent once is refused after its success. Only the success counts, because the refusal may be for a forward that came twice.',
   strayAnswer: 'an answer fits no request of its client, so it is not checked.',
 }
 type NoteKind = keyof typeof noteTexts
@@ -224,6 +228,8 @@ export class MaelstromHistory {
     const seen = observationOf(first.operation, body)
     if (first.operation.type !== 'get') {
       const wasRefused = !this.requests.has(requestId)
+      const hasSucceeded = !wasRefused && !this.repeated.has(requestId)
+      if (hasSucceeded && isDefiniteError(body)) this.note('lateRefusal', answer.place)
       if (!wasRefused || !writeSuccesses.has(body['type'])) return
       if (!this.repeated.has(requestId)) {
         this.unreadAnswer ??= `${answer.place ?? 'a message'} has a success for a request that was sent once and refused. Only one of these answers can be true.`
@@ -238,11 +244,12 @@ export class MaelstromHistory {
 
   /** Closes the copy that a server's error is about. False if the server only repeats an error. */
   private closeCopy(requestId: string, { copies }: OpenRequest, server: string): boolean {
+    const deliveredFirst = [...copies.filter((each) => each.isDelivered), ...copies]
     // A server that got no copy from the client answers one that was forwarded.
-    const forwarder = this.errorRoutes.get(requestId + server) ?? copies[0]?.server
+    const forwarder = this.errorRoutes.get(requestId + server) ?? deliveredFirst[0]?.server
     const copy =
-      copies.find((each) => each.server === server) ??
-      copies.find((each) => each.server === forwarder)
+      deliveredFirst.find((each) => each.server === server) ??
+      deliveredFirst.find((each) => each.server === forwarder)
     if (copy === undefined) return false
     this.errorRoutes.set(requestId + server, copy.server)
     copies.splice(copies.indexOf(copy), 1)

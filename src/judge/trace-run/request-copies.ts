@@ -5,7 +5,8 @@ import { isReply, type Message, type Sent } from '../traces/trace'
 /** Follows each copy of the clients' requests through one run, to tell from when on it can have an effect. */
 export class RequestCopies {
   private readonly copies = new Map<Sent, RequestCopy>()
-  private readonly undelivered = new Set<RequestCopy>()
+  /** Some recorders write no `recv` for clients. */
+  private hasRecv = false
   /** By server, the copies that it can't have acted on so far. */
   private readonly waiting = new Map<string, RequestCopy[]>()
   /** The position of the first message with which its server may have acted on a copy. */
@@ -13,7 +14,6 @@ export class RequestCopies {
 
   add(sent: Sent, copy: RequestCopy): void {
     this.copies.set(sent, copy)
-    this.undelivered.add(copy)
     this.actedAt.set(copy, Infinity)
     const waiting = this.waiting.get(copy.server) ?? put(this.waiting, copy.server, [])
     waiting.push(copy)
@@ -30,14 +30,16 @@ export class RequestCopies {
   /** Takes every delivery. Returns the copy if it has been delivered before. */
   takeRecv(sent: Sent): RequestCopy | null {
     const copy = this.copies.get(sent)
-    return copy === undefined || this.undelivered.delete(copy) ? null : copy
+    if (copy === undefined) return null
+    if (copy.isDelivered) return copy
+    copy.isDelivered = true
+    this.hasRecv = true
+    return null
   }
 
   /** At the end of the run: the position before which nobody can have seen a copy's effect. It may be Infinity. */
   earliestEffect(copy: RequestCopy): number {
-    // Some recorders write no `recv` for clients.
-    const hasRecv = this.undelivered.size < this.copies.size
-    if (hasRecv && this.undelivered.has(copy)) return Infinity
+    if (this.hasRecv && !copy.isDelivered) return Infinity
     return this.actedAt.get(copy) ?? 0
   }
 }

@@ -120,6 +120,14 @@ describe('a write that b refuses, and that is then read,', () => {
     expect(explained.sentence).toMatch(/^Linearizable|reported as failed/)
   })
 
+  it('can’t come from a first copy that never reached b', () => {
+    const { verdict } = explainWith((t, first) => {
+      t.undelivered(first)
+      t.send('c2', 'b', write)
+    })
+    expect(verdict).toBe('illegal')
+  })
+
   it('can’t come from a copy that was lost', () => {
     expect(explainWith((t) => t.undelivered(t.send('c2', 'a', write))).verdict).toBe('illegal')
   })
@@ -136,6 +144,7 @@ it.each([
   [[1, 1], ['no-hidden-retries']],
   [[1, 2], []],
   [[undefined, undefined], []],
+  [[null, null], []],
 ])(
   'beside equal writes with the serial numbers %j, a wrong answer assumes %j',
   (serials, assumes) => {
@@ -146,14 +155,17 @@ it.each([
   },
 )
 
-it('checks a client that has a boot line', () => {
-  const lines = readsStrangeValue().text().split('\n').toSpliced(1, 0, '{"ev":"boot","node":"c1"}')
+it.each([{}, { membersChange: true }])('checks a client that has a boot line, with %j', (start) => {
+  const lines = readsStrangeValue(start)
+    .text()
+    .split('\n')
+    .toSpliced(1, 0, '{"ev":"boot","node":"c1"}')
   expect(explainClients(lines.join('\n')).verdict).toBe('illegal')
 })
 
-it('counts a request once if a proxy with a boot line passes it on', () => {
+it.each([true, false])('counts a request once if a proxy passes it on (boot line: %s)', (boots) => {
   const t = replicated()
-  t.add({ ev: 'boot', node: 'proxy' })
+  if (boots) t.add({ ev: 'boot', node: 'proxy' })
   t.send('c1', 'proxy', { type: 'write', msg_id: 1, key: 0, value: 7 })
   t.send('proxy', 'a', { type: 'write', msg_id: 1, key: 0, value: 7 })
   expect(explainClients(t.text()).operations).toHaveLength(1)
@@ -183,3 +195,11 @@ it.each(['a', 'b'])(
     expect(explainClients(t.text()).verdict).toBe('linearizable')
   },
 )
+
+it('tells of a refusal that follows the success of a write', () => {
+  const t = replicated()
+  t.send('c1', 'a', { type: 'write', msg_id: 1, key: 0, value: 7 })
+  t.send('a', 'c1', { type: 'write_ok', in_reply_to: 1 })
+  t.send('a', 'c1', { type: 'error', code: 11, in_reply_to: 1 })
+  expect(explainClients(t.text()).notes).toEqual([expect.stringContaining('after its success')])
+})

@@ -27,8 +27,8 @@ export class TraceClients {
   private isIncomplete = false
   /** The receiver of the request that is being added. No message may have shown yet that it is a server. */
   private requestReceiver: string | null = null
-  /** Empty unless the start line names all servers. */
-  private fixedMembers: readonly string[] = []
+  /** The servers that the start line names. */
+  private listedMembers: readonly string[] = []
   /** The names that have got a client's request: servers, or proxies in front of them. */
   private readonly receivers = new Set<string>()
   private readonly clients = new Set<string>()
@@ -47,7 +47,7 @@ export class TraceClients {
   take(event: TraceEvent, knowledge: Knowledge, at: number): void {
     if (event.ev === 'start') {
       this.endRun()
-      this.fixedMembers = event.membersChange ? [] : event.nodes
+      this.listedMembers = event.nodes
       // Initial entries beyond a placeholder may have written values that the trace doesn't show.
       this.isIncomplete = (event.base ?? 0) > 1
     }
@@ -108,15 +108,15 @@ export class TraceClients {
 
   /** A client may have a boot line too, which makes the judge take it for a server. */
   private isOutsider(name: string): boolean {
-    const { fixedMembers, knowledge } = this
-    if (fixedMembers.length === 0 || fixedMembers.includes(name)) return false
+    const { listedMembers, knowledge } = this
+    if (listedMembers.length === 0 || listedMembers.includes(name)) return false
     if (this.receivers.has(name)) return false
     return knowledge?.servers.get(name)?.highestSent == null
   }
 
   private isServer(name: string): boolean {
     const { knowledge } = this
-    if (name === this.requestReceiver) return true
+    if (name === this.requestReceiver || this.receivers.has(name)) return true
     if (this.isOutsider(name)) return false
     return knowledge !== null && (knowledge.members.has(name) || knowledge.servers.has(name))
   }
