@@ -12,6 +12,7 @@ it.each([
   [election, /^Done: the scenario has no expectations\.$/],
   [`${election}expect leader=S1 S1.term=1`, /^Passed: 2 expectations are met\.$/],
   [`${election}expect leader=S2 S1.term=7`, /^Failed at line 4: .*S2.* \(1 more failure\)$/],
+  [`${election}expect leader=S1 lin=false`, /^Failed at line 4: lin=false is not met\. Expected/],
   [`say "Go."\ngoal "Elect" S1.role == leader\n${election}`, /^Passed: the goal is reached\.$/],
 ])('run begins and ends with the verdict on %j', async (text, verdict) => {
   const lines = (await cli('run', scenario(text))).stdout.split('\n')

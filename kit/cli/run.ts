@@ -5,6 +5,7 @@ import { printable } from '../../src/core/lib/printable'
 import type { Violation } from '../../src/core/invariants/checker'
 import { openSimulatedCluster } from '../../src/runtime/cluster/simulated/simulated-cluster'
 import { parseScenario } from '../../src/runtime/scenario/language/parse'
+import { wordsOf } from '../../src/runtime/scenario/language/print'
 import type { Scenario, ScenarioLine } from '../../src/runtime/scenario/language/syntax'
 import { goalOf } from '../../src/course/lesson/lesson'
 import { progressIn } from '../../src/course/lesson/puzzle'
@@ -93,7 +94,7 @@ function verdictOf(scenario: Scenario, { failures, violations }: Outcome): strin
   const [first, ...others] = failures
   if (first !== undefined) {
     const more = others.length > 0 ? ` (${count(others.length, 'more failure')})` : ''
-    return `Failed at line ${first.line}: ${first.sentence}${more}`
+    return `Failed at line ${first.line}: ${unmetExpectation(scenario, first)}${first.sentence}${more}`
   }
   const { length } = scenario.lines.flatMap(({ statement }) =>
     statement?.type === 'expect' ? statement.expectations : [],
@@ -106,6 +107,13 @@ function verdictOf(scenario: Scenario, { failures, violations }: Outcome): strin
     met.length > 0 ? `Passed: ${met.join(', and ')}.` : 'Done: the scenario has no expectations.'
   const broken = violations.map(({ invariant }) => invariant).join(', ')
   return broken === '' ? result : `${result} The run breaks ${broken}.`
+}
+
+/** A sentence that names the expectation of a failure, with a space after it. Empty for any other failure. */
+function unmetExpectation({ lines }: Scenario, { line, column }: ScenarioFailure): string {
+  const { statement, columns = [] } = lines.find(({ number }) => number === line) ?? {}
+  const at = columns.indexOf(column)
+  return statement?.type === 'expect' && at > 0 ? `${wordsOf(statement)[at]} is not met. ` : ''
 }
 
 interface Outcome extends Pick<ScenarioRun, 'transcript' | 'failures'> {
