@@ -20,6 +20,11 @@ it.each([
   expect(verdictOn(write(`[7 ${written}]`) + read(`[7 ${seen}]`, '[7 nil]'))).toBe(verdict)
 })
 
+it('finds a stale read among values of several forms', () => {
+  expect(verdictOn(write('{:a 1}') + write('{:b 1}') + read('{:a 1}'))).toBe('illegal')
+  expect(verdictOn(write('{:b 1}') + read('{:a 0}'), '{:a 0}')).toBe('illegal')
+})
+
 it('takes a map as the first value', () => {
   expect(verdictOn(read('{:a 0}'), '{:a 0}')).toBe('linearizable')
 })
@@ -28,6 +33,8 @@ it.each([
   [write('1') + write('2') + read('[1 2]'), 'another workload'],
   [write('{:x 1}') + write('{:y 2}') + read('{:x 1 :y 2}'), 'another workload'],
   [write('{:k 1 :v 1}') + read('{:k 2 :v nil}', '{:k 2}'), 'another workload'],
+  [write('{:x 1 :y 1}') + write('{:x 2}') + read('{:x 2 :y 1}'), 'another workload'],
+  [write('[1]') + write('[2]') + read('[1 2]'), 'another workload'],
   [write('[#{1}]') + read('[#{2}]'), 'another workload'],
   [write('[1 5]') + write('[2 6]') + read('[1 5]'), '[key value]'],
 ])('does not take %j for one register', (text, problem) => {

@@ -28,7 +28,7 @@ export function hasPairs(rows: Iterable<Row>): boolean {
  */
 export function checkCollections(history: History, rows: Iterable<Row>, isPaired: boolean): void {
   if (!history.operations.some(hasCollection)) return
-  const doubt = findDoubt(rows, isPaired, history.isRegister === true)
+  const doubt = findDoubt(rows, isPaired, history)
   if (doubt !== null && checkLinearizability(history).type === 'illegal') refuse(...doubt)
 }
 
@@ -40,10 +40,12 @@ function hasCollection({ operation, response }: HistoryOperation): boolean {
 function findDoubt(
   rows: Iterable<Row>,
   isPaired: boolean,
-  isRegister: boolean,
+  { isRegister = false, assumed = null }: History,
 ): readonly [line: number, problem: string] | null {
   const writtenShapes = new Set<string>()
-  const readShapes = new Map<string, number>()
+  const writtenValues = new Set([assumed])
+  /** The first read of each value. */
+  const reads = new Map<string | null, { shape: string; line: number }>()
   /** What the open read of each process was called with. */
   const asked = new Map<string | null, unknown>()
   let firstLine: number | undefined
@@ -61,12 +63,19 @@ function findDoubt(
     firstLine ??= line
     areAllPairs &&= isPair(value)
     const shape = shapeOf(value)
-    if (f !== 'read') writtenShapes.add(shape)
-    else if (!readShapes.has(shape)) readShapes.set(shape, line)
+    const text = printEdn(value)
+    if (f !== 'read') {
+      writtenShapes.add(shape)
+      writtenValues.add(text)
+    } else if (!reads.has(text)) reads.set(text, { shape, line })
   }
-  for (const [shape, line] of readShapes)
+  for (const [text, { shape, line }] of reads) {
+    if (writtenValues.has(text)) continue
     if (!writtenShapes.has(shape) && (shape !== '{}' || writtenShapes.size === 0))
       return [line, `This read returns a map or list of a form that no write has. ${otherWorkload}`]
+    if (writtenShapes.size > 1)
+      return [line, `This read may combine writes of different forms. ${otherWorkload}`]
+  }
   if (firstLine === undefined || !isRegister || !areAllPairs) return null
   return [
     firstLine,
@@ -77,7 +86,7 @@ function findDoubt(
 const otherWorkload = 'Is this another workload? Only registers can be checked.'
 
 function shapeOf(collection: object): string {
-  if (Array.isArray(collection)) return '[]'
+  if (Array.isArray(collection)) return `[${collection.length}]`
   const keys = entriesOf(collection).map(([key]) => printEdn(key) ?? '')
   return `{${keys.sort().join(' ')}}`
 }

@@ -203,3 +203,19 @@ it('tells of a refusal that follows the success of a write', () => {
   t.send('a', 'c1', { type: 'error', code: 11, in_reply_to: 1 })
   expect(explainClients(t.text()).notes).toEqual([expect.stringContaining('after its success')])
 })
+
+it.each([
+  [8, 'linearizable'],
+  [7, 'illegal'],
+])('a proxy that forwards 7, writes 8 itself and reads %d is %s', (value, verdict) => {
+  const t = replicated()
+  t.send('c1', 'proxy', { type: 'write', msg_id: 1, key: 0, value: 7 })
+  t.send('proxy', 'a', { type: 'write', msg_id: 1, key: 0, value: 7 })
+  t.send('a', 'proxy', { type: 'write_ok', in_reply_to: 1 })
+  t.send('proxy', 'c1', { type: 'write_ok', in_reply_to: 1 })
+  t.send('proxy', 'a', { type: 'write', msg_id: 2, key: 0, value: 8 })
+  t.send('a', 'proxy', { type: 'write_ok', in_reply_to: 2 })
+  t.send('proxy', 'a', { type: 'read', msg_id: 3, key: 0 })
+  t.send('a', 'proxy', { type: 'read_ok', in_reply_to: 3, value })
+  expect(explainClients(t.text())).toMatchObject({ verdict, operations: { length: 3 }, notes: [] })
+})

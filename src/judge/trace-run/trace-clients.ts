@@ -6,6 +6,7 @@ import type { Knowledge } from '../traces/knowledge'
 import type { SendEvent, Sent, TraceEvent } from '../traces/trace'
 import type { Verdict } from '../traces/verdict'
 import { emptyMap } from '../../core/lib/persistent-map'
+import { Proxies } from './proxies'
 import { RequestCopies } from './request-copies'
 
 /** Collects what Maelstrom's clients saw in a trace, for the page and the command line alike. */
@@ -16,6 +17,7 @@ export class TraceClients {
   /** Those of the first run that has any. */
   private notes: readonly string[] = []
   private copies = new RequestCopies()
+  private proxies = new Proxies()
   private readonly failed: (readonly HistoryOperation[])[] = []
   private readonly gaps: { text: string; from: number; to: number }[] = []
   /** The line and the position of each answer in this run. */
@@ -86,6 +88,8 @@ export class TraceClients {
     const { src, dest } = sent
     this.requestReceiver = null
     const isRequest = !this.isServer(src) && body.in_reply_to === undefined
+    if (isRequest && !this.isServer(dest)) this.proxies.takeRequest(dest, body)
+    if (this.proxies.isForward(sent, body)) return
     if (isRequest) this.requestReceiver = dest
     else this.lastAnswerTime = Math.max(this.lastAnswerTime, t ?? -Infinity)
     const isNewClient = isRequest && 'key' in body && !this.clients.has(src)
@@ -116,7 +120,7 @@ export class TraceClients {
 
   private isServer(name: string): boolean {
     const { knowledge } = this
-    if (name === this.requestReceiver || this.receivers.has(name)) return true
+    if (name === this.requestReceiver) return true
     if (this.isOutsider(name)) return false
     return knowledge !== null && (knowledge.members.has(name) || knowledge.servers.has(name))
   }
@@ -150,6 +154,7 @@ export class TraceClients {
   private endRun(): void {
     this.run.narrowRefused((copy) => this.copies.earliestEffect(copy))
     this.copies = new RequestCopies()
+    this.proxies = new Proxies()
     const {
       operations,
       failed = [],

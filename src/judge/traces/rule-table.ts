@@ -94,7 +94,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
       "Every entry has a term. Along a log, terms never fall, and none exceeds the leader's.",
     section: '§5.3',
     cause:
-      'The entries share memory with the log and change before they are sent: copy them while holding the lock. Or a retry keeps the term of an earlier leadership. Or prevLogIndex is inside the snapshot, where InstallSnapshot is needed.',
+      'The entries share memory with the log and change before they are sent: copy them while holding the lock. Or a retry keeps the term of an earlier leadership. Or prevLogIndex is inside the snapshot, where InstallSnapshot is needed. Or prevLogTerm is not the term of the entry at prevLogIndex.',
     lesson: 'possible-logs',
   },
   'commit-without-majority': {

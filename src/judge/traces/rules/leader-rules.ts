@@ -1,4 +1,4 @@
-import type { Assumption } from '../../../core/lib/assumptions'
+import { type Assumption, wholeAndInOrder } from '../../../core/lib/assumptions'
 import { entryName, label, logEnding } from '../citations'
 import { endOf, type LeaderMessage } from '../delivery'
 import { checkElected } from './election-rules'
@@ -134,13 +134,14 @@ function positionsIn(
   return positions
 }
 
-/** Returns false if the leader has named another term for that index before. */
+/** Returns false if the leader has named a position before that no log can have beside this one. */
 function addToLog(run: Knowledge, leader: Leader, position: Sighting): boolean {
   const isEntry = run.isEntry(position)
   // Followers may ignore the term at index 0 and under `base`, so leaders may write anything there.
   if (!isEntry && position.index <= Math.max(0, run.base)) return true
   const earlier = leader.log.get(position.index) ?? leader.placeholders.get(position.index)
   if (earlier === undefined) {
+    if (isEntry && contradictsOwnLog(run, leader, position)) return false
     checkLimit('entries', ++run.sightings, position.line)
     const named = isEntry ? leader.log : leader.placeholders
     named.set(position.index, position)
@@ -158,6 +159,36 @@ function addToLog(run: Knowledge, leader: Leader, position: Sighting): boolean {
       position.index,
     )
   return earlier === undefined || earlier.term === position.term
+}
+
+/** Accuses a leader if no log can have this position beside its last known entry, or beside the one that it stood with. */
+function contradictsOwnLog(
+  run: Knowledge,
+  { node, term, last }: Leader,
+  position: Sighting,
+): boolean {
+  const falls = (low: Position, high: Position) => low.index < high.index && low.term > high.term
+  function accuse(other: Sighting, verb: string, needs: readonly Assumption[]): true {
+    run.report.accuse(
+      'malformed',
+      `${label(node)} names ${entryName(position)}, although its log has ${entryName(other)}`,
+      [{ line: other.line, text: `${label(node)} ${verb} ${entryName(other)}` }],
+      position.index,
+      needs,
+    )
+    return true
+  }
+  if (last !== null && (falls(position, last) || falls(last, position)))
+    return accuse(last, 'names', [])
+  const { candidacies, holding } = run.server(node)
+  const stood = candidacies.get(term)
+  if (stood === undefined || !run.isEntry(stood)) return false
+  // Some candidates give their log's length, so that index itself counts only if the server was seen to hold it.
+  const isHeld = holding?.index === stood.index && holding.term === stood.term
+  const differs = isHeld && position.index === stood.index && position.term !== stood.term
+  if (!differs && !falls(position, stood)) return false
+  // It may have lost that candidacy in a crash, and stood again with another log.
+  return accuse(stood, 'stands with', wholeAndInOrder)
 }
 
 function checkEntry(

@@ -322,8 +322,11 @@ export function forgetUnsaved(server: ServerFacts): void {
   if (saved?.currentTerm === undefined || highestSent === null) return
   const firstLost = saved.currentTerm + (saved.votedFor === null ? 0 : 1)
   const lowest = Math.max(firstLost, highestSent.term - maxTermsBack)
-  for (let term = highestSent.term; term >= lowest; term--)
-    if (server.votedFor.get(term)?.node === server.name) server.votedFor.delete(term)
+  for (let term = highestSent.term; term >= lowest; term--) {
+    if (server.votedFor.get(term)?.node !== server.name) continue
+    server.votedFor.delete(term)
+    server.candidacies.delete(term)
+  }
   if (saved.currentTerm < highestSent.term)
     server.highestSent = { term: saved.currentTerm, line: saved.line }
 }
