@@ -45,6 +45,9 @@ export class RowOrder {
   /** True while each client's rows are all in one part, as in files of different clients that were joined. */
   private areClientsApart = true
   private isSorted = false
+  /** True while each answer directly follows its call, and has the latest time so far. */
+  private mayBeWrittenOnReturn = true
+  private lastClient: string | undefined
 
   /** Takes the next row of a client. Returns its position, from 1. */
   add(row: Row, client: string): number {
@@ -79,6 +82,9 @@ export class RowOrder {
     const type = nameOf(fields.type)
     if (type === 'invoke' && time === lastAnswer?.time && client !== lastAnswer.client)
       first.tie ??= line
+    if (type !== 'invoke' && client !== this.lastClient) this.mayBeWrittenOnReturn = false
+    if (type !== 'invoke' && time < this.latest) this.mayBeWrittenOnReturn = false
+    this.lastClient = client
     if (type === 'ok') this.lastAnswer = { client, time }
     if (time > this.latest) this.latest = time
     this.clients.set(client, { part: this.part, latest: this.latest })
@@ -121,6 +127,7 @@ export class RowOrder {
    */
   confirm(history: History): History {
     this.checkIndexAgainstTime(history)
+    this.checkWrittenOnReturn(history)
     if (this.isConfirmed()) return { ...history, assumes: [] }
     if (this.isSorted) this.checkClockStep(history)
     else this.checkJoinedFiles(history)
@@ -161,6 +168,16 @@ export class RowOrder {
       refuse(
         index,
         'The :index and the times give different orders, and the verdict depends on which is right. Sort the lines by :index, or remove it.',
+      )
+  }
+
+  private checkWrittenOnReturn(history: History): void {
+    const { back, untimed } = this.first
+    if (!this.mayBeWrittenOnReturn || this.isSorted || untimed !== undefined) return
+    if (back !== undefined && changesVerdict(history, ranksOf(this.times)))
+      refuse(
+        back,
+        'This call seems to be written only when it returned, and the times give another verdict than the lines. If so, sort the lines by time, without :index. If the clock stepped back, remove the times.',
       )
   }
 

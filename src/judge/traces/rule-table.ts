@@ -77,7 +77,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     statement: 'A leader has every entry that was committed in an earlier term.',
     section: '§5.4',
     cause:
-      'An entry was committed too early, or voters have lost it. If members change, two majorities may not overlap.',
+      'An entry was committed too early, or voters have lost it. If members change, two majorities may not overlap. Or prevLogTerm is not the term of the entry at prevLogIndex.',
     lesson: 'figure-8',
   },
   'entry-differs': {

@@ -371,7 +371,7 @@ function readEntries(draft: Draft, prevLogIndex: number): number {
 }
 
 /** In {op: "put", key, value}, all three are the command. A read's value may be its result, filled in later. */
-function withOperands(op: unknown, entry: unknown): unknown {
+export function withOperands(op: unknown, entry: unknown): unknown {
   const key = typeof op === 'string' ? valueAt(entry, ['key']) : undefined
   if (typeof op !== 'string' || key === undefined) return op
   return { op, key, value: /get|read/i.test(op) ? null : valueAt(entry, ['value']) }

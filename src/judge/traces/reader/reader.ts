@@ -10,7 +10,7 @@ import { canonicalCommand } from '../json-lines'
 import { put } from '../knowledge'
 import { LineReader } from './line-reader'
 import { type Mapping, parseMapping } from '../mapping'
-import { readMessage } from './read-message'
+import { readMessage, withOperands } from './read-message'
 import { readState } from './read-state'
 import { reportedRules, type RuleName } from '../rule-names'
 import { ruleNames } from '../rule-table'
@@ -140,7 +140,8 @@ export class TraceReader {
     const index = integer(json.index)
     if (index === null) return this.gap('apply has no index')
     const readsCommands = this.mapping.json.entryCommand !== null
-    const command = readsCommands ? canonicalCommand(json.command ?? json.cmd ?? json.op) : null
+    const written = withOperands(json.command ?? json.cmd ?? json.op, json)
+    const command = readsCommands ? canonicalCommand(written) : null
     return { ev, line, t, node, index, command, isSnapshot: eventFlag(json, 'snapshot', line) }
   }
 

@@ -49,3 +49,11 @@ it('forgets a candidacy that a crash has kept from the disk', () => {
   t.append('c', 'b', 2, [2, 1])
   expect(t.verdict().result).toBe('nothing forbidden')
 })
+
+it('doesn’t claim to know that a leader lacks a committed entry that it may only misname', () => {
+  const t = replicated()
+  t.append('a', 'b', 1, [2, 1], [], 2)
+  t.elect('b', 'c', 2, [2, 1])
+  t.append('b', 'a', 2, [2, 2])
+  expect(t.verdict().finding?.text).toContain('or names a wrong term')
+})

@@ -297,7 +297,10 @@ function checkHasCommitted(run: Knowledge, leader: Leader, positions: readonly S
   )
   const conflict = wasElectedWithout ? undefined : compared.find(contradicts)
   if (!wasElectedWithout && conflict === undefined) return
-  const because = conflict === undefined ? '' : `: no log has both that and ${entryName(conflict)}`
+  const because =
+    conflict === undefined
+      ? ''
+      : `, or names a wrong term: no log has both that entry and ${entryName(conflict)}`
   run.report.accuse(
     'leader-lacks-committed',
     `${label(node)} leads term ${term} without the committed ${entryName(committed)}${because}`,

@@ -440,3 +440,10 @@ describe('remarks', () => {
     expect(remarks.map((remark) => remark.text).join('\n')).toContain(text)
   })
 })
+
+it('compares the key and the value beside the command of an apply line', () => {
+  const t = replicated()
+  t.add({ ev: 'apply', node: 'a', index: 1, command: 'put', key: 'k', value: 1 })
+  t.add({ ev: 'apply', node: 'b', index: 1, command: 'put', key: 'k', value: 2 })
+  expect(t.verdict().finding?.rule).toBe('applies-differently')
+})

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest'
+
+import { checkLinearizability } from '../linearizability/linearizability'
+import { readHistory } from './read-history'
+
+/** Each call is written together with its answer. By the times, the second write overlaps the read. */
+function writtenOnReturn(read: number, hasIndex: boolean): string {
+  const calls = [
+    { process: 0, f: 'write', value: 1, times: [1, 2] },
+    { process: 1, f: 'read', value: read, times: [4, 5] },
+    { process: 0, f: 'write', value: 2, times: [3, 6] },
+  ]
+  return calls
+    .flatMap(({ times, ...call }) => [
+      { ...call, type: 'invoke', time: times[0] },
+      { ...call, type: 'ok', time: times[1] },
+    ])
+    .map((row, index) => JSON.stringify(hasIndex ? { ...row, index } : row))
+    .join('\n')
+}
+
+it.each([true, false])(
+  'refuses calls written on return only if that decides (index: %s)',
+  (hasIndex) => {
+    const verdictOn = (read: number) =>
+      checkLinearizability(readHistory(writtenOnReturn(read, hasIndex))).type
+    expect(() => verdictOn(2)).toThrow('written only when it returned')
+    expect([verdictOn(1), verdictOn(9)]).toEqual(['linearizable', 'illegal'])
+  },
+)
