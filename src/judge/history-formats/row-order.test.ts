@@ -24,7 +24,22 @@ it.each([true, false])(
   (hasIndex) => {
     const verdictOn = (read: number) =>
       checkLinearizability(readHistory(writtenOnReturn(read, hasIndex))).type
-    expect(() => verdictOn(2)).toThrow('written only when it returned')
+    expect(() => verdictOn(2)).toThrow('seem to be written late')
     expect([verdictOn(1), verdictOn(9)]).toEqual(['linearizable', 'illegal'])
   },
 )
+
+it('assumes the order of a growing index if the times could be true as well', () => {
+  expect(readHistory(writtenOnReturn(9, true)).assumes).toEqual(['lines-in-order'])
+})
+
+it('refuses an index against times that go back again and again, but never for one process', () => {
+  const rows = [0, 10].flatMap((start) => [
+    { process: 0, type: 'invoke', f: 'write', value: start, time: start + 1 },
+    { process: 0, type: 'ok', f: 'write', value: start, time: start + 5 },
+    { process: 1, type: 'invoke', f: 'read', value: null, time: start + 2 },
+    { process: 1, type: 'ok', f: 'read', value: start === 0 ? null : 0, time: start + 3 },
+  ])
+  const text = rows.map((row, index) => JSON.stringify({ ...row, index })).join('\n')
+  expect(() => readHistory(text)).toThrow('seem to be written late')
+})

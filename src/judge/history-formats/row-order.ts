@@ -13,6 +13,8 @@ interface FirstLines {
   back?: number
   /** The time is before one that came no later than the same client's last row. */
   conflict?: number
+  /** The time is before that of the same client's last row, which only a step of the clock explains. */
+  clockStep?: number
   /** A call has the time of another client's answer above it. */
   tie?: number
   /** The `:index` does not grow. */
@@ -31,8 +33,8 @@ export const timeNames = { time: ['t', 'ts', 'timestamp', 'at', 'time_ns', 'time
 export class RowOrder {
   private readonly times: Time[] = []
   private readonly indexes: number[] = []
-  /** Of each client's last row: its part of the file, and the latest time up to it. */
-  private readonly clients = new Map<string, { part: number; latest: Time }>()
+  /** Of each client's last row: its part of the file, its time, and the latest time up to it. */
+  private readonly clients = new Map<string, { part: number; time: Time; latest: Time }>()
   private readonly first: FirstLines = {}
   private readonly files = new JoinedFiles()
   private rows = 0
@@ -79,6 +81,7 @@ export class RowOrder {
     const last = this.clients.get(client)
     if (last !== undefined && last.part !== this.part) this.areClientsApart = false
     if (last !== undefined && time < last.latest) first.conflict ??= line
+    if (last !== undefined && time < last.time) first.clockStep ??= line
     const type = nameOf(fields.type)
     if (type === 'invoke' && time === lastAnswer?.time && client !== lastAnswer.client)
       first.tie ??= line
@@ -87,7 +90,7 @@ export class RowOrder {
     this.lastClient = client
     if (type === 'ok') this.lastAnswer = { client, time }
     if (time > this.latest) this.latest = time
-    this.clients.set(client, { part: this.part, latest: this.latest })
+    this.clients.set(client, { part: this.part, time, latest: this.latest })
     this.times.push(time)
   }
 
@@ -127,7 +130,7 @@ export class RowOrder {
    */
   confirm(history: History): History {
     this.checkIndexAgainstTime(history)
-    this.checkWrittenOnReturn(history)
+    this.checkLateRows(history)
     if (this.isConfirmed()) return { ...history, assumes: [] }
     if (this.isSorted) this.checkClockStep(history)
     else this.checkJoinedFiles(history)
@@ -151,11 +154,11 @@ export class RowOrder {
   }
 
   private isConfirmed(): boolean {
-    const { back, untimed, tie } = this.first
+    const { back, clockStep, untimed, tie } = this.first
     if (this.isSorted) return new Set(this.indexes).size === this.rows
     // Files may have been numbered after they were joined.
     if (this.files.doesTimeGoBack && this.files.secondFile() !== undefined) return false
-    if (this.doesIndexGrow()) return back === undefined || !this.areClientsApart
+    if (this.doesIndexGrow()) return back === undefined || clockStep !== undefined
     return back === undefined && untimed === undefined && (this.isLog || tie === undefined)
   }
 
@@ -171,13 +174,19 @@ export class RowOrder {
       )
   }
 
-  private checkWrittenOnReturn(history: History): void {
-    const { back, untimed } = this.first
-    if (!this.mayBeWrittenOnReturn || this.isSorted || untimed !== undefined) return
-    if (back !== undefined && changesVerdict(history, ranksOf(this.times)))
+  /** A clock hardly steps back again and again without any client seeing it. Rows that were buffered look like that. */
+  private checkLateRows(history: History): void {
+    const { back, clockStep, conflict, untimed } = this.first
+    if (back === undefined || clockStep !== undefined || untimed !== undefined) return
+    if (this.isSorted || this.isLog) return
+    const mayBeBuffered = conflict !== undefined && this.part > 1 && !this.areClientsApart
+    if (
+      (mayBeBuffered || this.mayBeWrittenOnReturn) &&
+      changesVerdict(history, ranksOf(this.times))
+    )
       refuse(
         back,
-        'This call seems to be written only when it returned, and the times give another verdict than the lines. If so, sort the lines by time, without :index. If the clock stepped back, remove the times.',
+        'From here on, rows seem to be written late, and their times give another verdict than their lines. If the times are true, sort the lines by time, without :index. If the clock stepped back, remove the times.',
       )
   }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { explainHistory } from '../linearizability/explain-history'
-import { replicated, type TraceBuilder } from '../traces/testing/trace-builder'
+import { replicated, TraceBuilder } from '../traces/testing/trace-builder'
 import { readTrace } from './read-trace'
 import { hasNoHistory } from './trace-result'
 
@@ -218,4 +218,14 @@ it.each([
   t.send('proxy', 'a', { type: 'read', msg_id: 3, key: 0 })
   t.send('a', 'proxy', { type: 'read_ok', in_reply_to: 3, value })
   expect(explainClients(t.text())).toMatchObject({ verdict, operations: { length: 3 }, notes: [] })
+})
+
+it('checks the clients although no AppendEntries can be read', () => {
+  const t = new TraceBuilder()
+  t.elect('a', 'b', 1)
+  t.send('a', 'b', { type: 'AppendEntries', term: 1, entries: ['x', 'y'] })
+  t.elect('b', 'c', 2, [2, 1])
+  t.send('c1', 'a', { type: 'read', msg_id: 1, key: 0 })
+  t.send('a', 'c1', { type: 'read_ok', value: 7, in_reply_to: 1 })
+  expect(explainClients(t.text()).verdict).toBe('illegal')
 })

@@ -19,7 +19,7 @@ export const noHistory: ExplainedHistory = {
   operations: [],
   verdict: 'empty',
   sentence:
-    'No answer to a client was checked. That takes Maelstrom’s read, write or cas, answered in a run without gaps. If servers restart, the start line must list them as "nodes".',
+    'No answer to a client was checked. That takes Maelstrom’s read, write or cas, with key, msg_id and in_reply_to directly in the bodies, in a run without gaps. If servers restart, the start line must list them as "nodes".',
   orders: [],
   contradiction: [],
 }

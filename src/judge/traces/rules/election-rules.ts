@@ -113,6 +113,8 @@ function allowInitialEntries(run: Knowledge, last: Position): void {
     if (last.index === 0) run.origin = 0
     return
   }
+  // A message that is missing or unreadable may have carried them.
+  if (run.hasGap) return
   run.late = true
   run.report.remark(
     'initial-entries',
