@@ -136,7 +136,7 @@ function Feedback({
         <details
           key={state}
           className={styles.others}
-          open={state !== 'open' && !isOrdered}
+          ref={state !== 'open' && !isOrdered ? openIfItFits : undefined}
           onToggle={({ currentTarget: details }) => {
             // Reasons that open by themselves must not push the verdict out of view.
             if (details.matches(':focus-within')) details.scrollIntoView({ block: 'nearest' })
@@ -151,6 +151,15 @@ function Feedback({
       )}
     </div>
   )
+}
+
+/** Opens the reasons, unless the box that they scroll in would cut them off. */
+function openIfItFits(details: HTMLDetailsElement | null): void {
+  if (details === null) return
+  let box = details.parentElement
+  while (box !== null && getComputedStyle(box).overflowY !== 'auto') box = box.parentElement
+  details.open = true
+  if (box !== null && box.scrollHeight > box.clientHeight) details.open = false
 }
 
 /** What the chosen answer consists of. The player names the solution of a built question by its first part. */
