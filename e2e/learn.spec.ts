@@ -2,6 +2,7 @@ import { lessonFile } from './pages/lesson-file'
 import { expect, test } from './pages/test'
 
 const election = lessonFile('first-leader')
+const figure7 = lessonFile('figure-7')
 const figure8 = lessonFile('figure-8')
 const tempting = figure8.position('tempting-rule')
 const firstChapter = ['one-server', 'copies', 'one-order', 'majority', 'reply-first'].map(
@@ -59,6 +60,25 @@ for (const viewport of [
     await expect(learn.reason).toBeInViewport({ ratio: 0.99 })
     expect(await view.server('S3').boundingBox()).toEqual(before)
   })
+
+test('a phone shows the ends of Figure 7’s logs beside the votes, and no half reasons', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  const { page } = raft
+  await page.setViewportSize({ width: 390, height: 844 })
+  await raft.visit('./?speed=0#/learn/figure-8/tempting-rule')
+  await learn.expectStep(figure8.say(tempting))
+  await learn.answer(figure8.right(tempting)).click()
+  await expect(learn.reason).toContainText('Right.')
+  await expect(learn.reasons).toBeHidden()
+  await learn.openReasons()
+  await expect(learn.reasons).toBeInViewport({ ratio: 0.99 })
+  await page.goto('./?speed=0#/learn/figure-7/s2-wins')
+  await learn.expectStep(figure7.say(figure7.position('s2-wins')))
+  for (const index of [1, 12]) await expect(view.entry('S5', index)).toBeInViewport()
+})
 
 test('a chapter is done by keyboard, with at most 15 controls at every step', async ({
   raft,

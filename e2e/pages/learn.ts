@@ -9,6 +9,8 @@ export class Learn {
   readonly text: Locator
   /** Why the chosen answer is right or wrong. */
   readonly reason: Locator
+  /** The list below “All reasons”. */
+  readonly reasons: Locator
   readonly next: Locator
   /** Says that an address names no lesson. */
   readonly missing: Locator
@@ -21,6 +23,7 @@ export class Learn {
     this.page = page
     this.text = page.getByTestId('lesson-text')
     this.reason = page.getByRole('group').getByRole('status')
+    this.reasons = page.locator('[data-feedback] ul')
     this.missing = page.getByText(/^There is no lesson/)
     this.next = page.getByRole('navigation', { name: 'Steps' }).locator('[data-next]')
     this.all = page.getByRole('banner').getByRole('link', { name: 'Learn' })
@@ -29,6 +32,10 @@ export class Learn {
 
   async show(): Promise<void> {
     await this.all.click()
+  }
+
+  async openReasons(): Promise<void> {
+    await this.page.getByText('All reasons').click()
   }
 
   card(title: string): Locator {

@@ -19,7 +19,9 @@ const shapes = {
   matchIndex: <circle r="4.5" fill="var(--text)" />,
   nextIndex: <path d="M0-5l5 9h-10z" fill="var(--text)" />,
   cut: <path d="M-11 0h5M6 0h5M-3-3l6 6m0-6l-6 6" stroke="var(--bad)" strokeWidth="1.75" />,
-  lease: <path d="M0-6.5a6.5 6.5 0 1 1-6.5 6.5" fill="none" stroke="var(--ok)" strokeWidth="2.5" />,
+  lease: (
+    <path d="M0-6.5a6.5 6.5 0 1 1-6.5 6.5" fill="none" stroke="var(--text)" strokeWidth="2.5" />
+  ),
   timer: (
     <path d="M0-6.5a6.5 6.5 0 1 1-6.5 6.5" fill="none" stroke="var(--muted)" strokeWidth="2.5" />
   ),

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { serverId, type ServerId } from '../../core/raft/index'
 import { sampleWorld } from '../../core/world/testing/sample-world'
 import type { ServerSlot } from '../../core/world/world'
-import { isCampaign, serverView, spokenServer } from './server-view'
+import { serverView, spokenServer } from './server-view'
+import { isCampaign } from './vote-text'
 
 function viewOf(name: string, change: Partial<ServerSlot> = {}) {
   const world = sampleWorld()

@@ -15,7 +15,6 @@ import {
   logOf,
   membersOf,
   placedOf,
-  serversOf,
   standingOf,
   type Standing,
 } from '../../core/world/queries'
@@ -137,14 +136,6 @@ function waitingFor(world: World, id: ServerId): number {
     if (flight.to === id && !flight.isStray && flight.due <= world.at) waiting++
   }
   return waiting
-}
-
-/** Whether any server is asking for votes. */
-export function isCampaign(world: World | null): boolean {
-  return serversOf(world).some((id) => {
-    const role = world?.servers[id]?.server?.raft.role.type
-    return role === 'candidate' || role === 'preCandidate'
-  })
 }
 
 export const roleWords: Readonly<Record<DrawnRole, string>> = {

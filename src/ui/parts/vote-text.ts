@@ -1,6 +1,7 @@
 import { entries } from '../../core/lib/persistent-map'
 import type { ServerId } from '../../core/raft/index'
 import { isLinked } from '../../core/world/partition'
+import { serversOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
 import { serverView } from './server-view'
 
@@ -11,10 +12,27 @@ export function voteText(world: World | null, id: ServerId, hasTally: boolean): 
   const { tally, votedFor, role } = view
   if (role === 'leader' && (!hasTally || tally === '')) return ''
   if (tally !== '') return `${tally} votes`
+  if (role === 'outside' && votedFor === id) return ''
   if (votedFor === null || (!hasTally && isElectionOver(world, id, view.term))) return ''
   // Beside the candidates of a later term, it would be read as a vote in their election.
-  if (hasLaterCandidate(world, id, view.term) && !isStillAsked(world, id, view.term)) return ''
+  const stillMatters = isStillAsked(world, id, view.term) || hasTwoLeaders(world, view.term)
+  if (hasLaterCandidate(world, id, view.term) && !stillMatters) return ''
   return `voted for\u00a0${votedFor === id ? 'itself' : votedFor}`
+}
+
+/** Whether any server is asking for votes. */
+export function isCampaign(world: World | null): boolean {
+  return serversOf(world).some((id) => {
+    const role = world?.servers[id]?.server?.raft.role.type
+    return role === 'candidate' || role === 'preCandidate'
+  })
+}
+
+function hasTwoLeaders(world: World, term: number): boolean {
+  const leaders = Object.values(world.servers).filter(
+    ({ server }) => server?.raft.role.type === 'leader' && server.raft.currentTerm === term,
+  )
+  return leaders.length > 1
 }
 
 /** Whether a request for a server's vote in this term is on its way, so that the vote still matters. */

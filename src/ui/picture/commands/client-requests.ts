@@ -139,8 +139,10 @@ function fold(requests: Map<string, LastRequest>, { record, applied, event }: Re
       const request = requests.get(id)
       if (request === undefined || !isTaken(request, message)) continue
       const result = resultOf(message.outcome, isInSomeLog(applied.world, id))
-      const entry =
-        result.type === 'done' ? entryOf(applied.world, message.from, id) : request.entry
+      // A server that breaks the rules may confirm an entry that it no longer has.
+      const confirmed = result.type === 'done' ? entryOf(applied.world, message.from, id) : null
+      const mayBeCompacted = result.type === 'done' && hasCompacted(applied.world, message.from)
+      const entry = confirmed ?? (mayBeCompacted ? null : request.entry)
       requests.set(id, { ...request, server: message.from, entry, result, event })
     }
   }
@@ -172,6 +174,11 @@ function isSuperseded(earlier: LastRequest, next: LastRequest, world: World): bo
     operation.key === next.operation.key
   const isOver = result !== null || isReplacedIn(world, commandId(client, serial), earlier)
   return operation === null || isRetry || isOver
+}
+
+function hasCompacted(world: World, server: ServerId): boolean {
+  const slot = world.servers[server]
+  return slot !== undefined && logOf(slot).baseIndex > 0
 }
 
 function entryOf(world: World, server: ServerId, id: string): LastRequest['entry'] {

@@ -14,7 +14,7 @@ import styles from './Notes.module.css'
 import type { Box, Ground } from './place-notes'
 import type { StageLayout } from './stage-layout'
 
-interface NotesProps extends Pick<Ground, 'mostFilled'> {
+interface NotesProps extends Pick<Ground, 'mostFilled' | 'outline'> {
   readonly layout: StageLayout
   /** Is told the places of the notes whenever they change. */
   readonly places?: StoreApi<readonly Box[]>
@@ -39,6 +39,7 @@ export function Notes({
   linePoints = noPoints,
   steadyKey = null,
   mostFilled,
+  outline,
   children,
 }: NotesProps) {
   const layer = useRef<HTMLDivElement>(null)
@@ -47,7 +48,7 @@ export function Notes({
     if (current === null) return
     let last = emptyArrangement
     const arrange = () => {
-      const ground = { ...groundOf(current, layout, linePoints), mostFilled }
+      const ground = { ...groundOf(current, layout, linePoints), mostFilled, outline }
       last = arrangeNotes(current, ground, steadyKey === null ? emptyArrangement : last)
       const boxes = last.notes.flatMap(({ box }) => box ?? [])
       places?.setState(boxes, true)
@@ -63,9 +64,9 @@ export function Notes({
       observer.disconnect()
       fonts?.removeEventListener('loadingdone', arrange)
     }
-  }, [layout, linePoints, places, steadyKey, mostFilled])
+  }, [layout, linePoints, places, steadyKey, mostFilled, outline])
   return (
-    <div ref={layer} className={styles.layer}>
+    <div ref={layer} className={styles.layer} data-outline={outline !== undefined}>
       <LayoutContext value={layout}>{children}</LayoutContext>
     </div>
   )

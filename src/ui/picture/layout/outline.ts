@@ -1,4 +1,4 @@
-import { distance, nearestOn, type Point } from './lane'
+import { distance, nearestOn, type Disc, type Point } from './lane'
 
 /** The corners of the smallest convex polygon around some points, clockwise on the screen. */
 export function hullOf(points: readonly Point[]): readonly Point[] {
@@ -57,6 +57,18 @@ export function outlineAround(points: readonly Point[], distance: number): strin
     return `${i === 0 ? `M${start}` : ''}L${end}A${distance} ${distance} 0 0 1 ${next?.start ?? start}`
   })
   return `${path.join('')}Z`
+}
+
+/** Circles along the sides of a polygon, whose outer edges follow `outlineAround`. */
+export function discsAlong(points: readonly Point[], radius: number): readonly Disc[] {
+  return points.flatMap(({ x, y }, i) => {
+    const to = points[(i + 1) % points.length] ?? { x, y }
+    return [0, 0.2, 0.4, 0.6, 0.8].map((part) => ({
+      x: x + (to.x - x) * part,
+      y: y + (to.y - y) * part,
+      radius,
+    }))
+  })
 }
 
 /** Moves one side of the outline outwards. The order is clockwise on the screen, so outwards is to the left. */

@@ -33,6 +33,8 @@ export interface Ground {
   readonly boxes: readonly Box[]
   /** Points of a straight line. A note covers or crosses it only if it would otherwise be far from its anchor. */
   readonly linePoints: readonly Point[]
+  /** Circles that together cover the lines around groups of servers. A note keeps off them if it can. */
+  readonly outline?: readonly Disc[] | undefined
 }
 
 const stepPx = 6
@@ -171,7 +173,7 @@ function overlapOf(a: Box, b: Box): number {
 function coveringCost(
   box: Box,
   { anchor, isMenu }: NoteWish,
-  { size, discs, boxes, linePoints }: Ground,
+  { size, discs, boxes, linePoints, outline }: Ground,
   notes: readonly Box[],
 ): number {
   const overlapCost = (depth: number) =>
@@ -179,6 +181,7 @@ function coveringCost(
   let cost = linePoints.some((point) => gapTo(box, point) < 6) ? costs.line : 0
   if (anchor.radius > 0 && sideOf(box, linePoints) !== sideOf(anchor, linePoints))
     cost += costs.line
+  if (outline?.some((disc) => gapTo(box, disc) < disc.radius)) cost += costs.line
   const toEdge = Math.min(box.x, size.width - box.x) - box.width / 2
   if (size.height >= lowStage) cost += Math.max(0, edgeRoom - toEdge) * costs.edgePerPx
   if (isMenu && gapTo(box, anchor) < anchor.radius) cost += costs.ownServer

@@ -39,7 +39,10 @@ export function layoutRing(count: number, size: Size, angles = anglesOf(count)):
   // Labels and cards stand beside the ring. Many servers need that room themselves.
   const isLow = size.height < lowStage
   const besideLow = size.width < narrowStage ? 0.248 : 0.21
-  const beside = size.width * (count > 5 ? 0.07 : isLow ? besideLow : 0.14)
+  // A narrow, upright stage has its room in the corners.
+  const isUpright = !isLow && size.width < Math.min(narrowStage, size.height)
+  const beside =
+    size.width * (count > 5 || (isUpright && count > 3) ? 0.07 : isLow ? besideLow : 0.14)
   const fitsX = Math.max(0, size.width - wanted - 2 * beside) / (right - left || 1)
   const fitsY =
     Math.max(0, size.height - wanted - 2 * (isLow ? 9 : haloRoom + 2)) / (bottom - top || 1)

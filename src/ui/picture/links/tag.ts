@@ -35,7 +35,8 @@ export function tagOf(message: Message, parts: Parts): Tag {
   const detail = term === null ? '' : `term ${term}`
   if (term === null && brief.cells.length > 0) return brief
   // A lesson that has not come to terms or roles has not named the messages either.
-  const isUnnamed = !parts.has('roles') && brief.isYes === null
+  const isEarly = !parts.has('roles') || (term === null && message.type === 'AppendEntries')
+  const isUnnamed = isEarly && brief.isYes === null
   return { ...brief, title: isUnnamed ? 'update' : slideName(message), detail }
 }
 

@@ -5,7 +5,7 @@ import styles from './EntryCell.module.css'
 import { isQuiet as isQuietText } from './log-texts'
 
 /**
- * stacked: "term 2" above the text. flat: the number of the term beside it, for low rows. inline: the text only, for
+ * stacked: "term 2" above the text. flat: "t2" beside it, for low rows. inline: the text only, for
  * a message or a sentence. narrow: the term only, as "t2", for a long log. blank: no writing, for a thumbnail.
  */
 export type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow' | 'blank'
@@ -50,7 +50,7 @@ export function EntryCell(props: EntryCellProps) {
       data-mark={mark}
     >
       {form === 'stacked' && term !== null && <small>{isNumber ? 'term' : `term ${term}`}</small>}
-      {form === 'flat' && term !== null && !isNumber && <small>{term}</small>}
+      {form === 'flat' && term !== null && !isNumber && <small>{`t${term}`}</small>}
       {isNumber && (
         <b>
           {form === 'narrow' && <small>t</small>}

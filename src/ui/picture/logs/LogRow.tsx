@@ -83,7 +83,7 @@ export function LogRow(props: LogRowProps) {
           {row.aside && <Ghosts {...row.aside} grid={grid} hasTerms={spec.parts.has('terms')} />}
         </td>
       )}
-      {layout.notes > 0 && <LogNotes lines={props.notes.linesOf(slot)} />}
+      {layout.notes > 0 && <LogNotes title={props.notes.title} lines={props.notes.linesOf(slot)} />}
       {layout.values > 0 && (
         <LogValues
           slot={slot}
@@ -205,10 +205,11 @@ function snapshotProps({ row, grid, spec }: LogRowProps, width: number): Partial
   const saysKept = kept > 0 && !hasValues
   const keptTexts = [`log still has ${keptRange}`, `keeps ${keptRange}`, `${kept} kept`]
   const label = `${row.id}, snapshot to index ${last}, term ${row.snapshotTerm}`
+  const shorter = hasValues ? [`to index ${last}, term ${row.snapshotTerm}`] : []
   const values = hasValues ? `, ${holds}` : ''
   return {
     state: 'snapshot',
-    text: fitting([saysKept ? `${title} ${holds}` : title, 'snapshot']) || '…',
+    text: fitting([saysKept ? `${title} ${holds}` : title, ...shorter, 'snapshot']) || '…',
     subtitle: saysKept ? fitting(keptTexts, boldScale) : fitting([holds]),
     mark: row.change.isSnapshotNew ? 'new' : undefined,
     label: `${label}${values}${kept > 0 ? `; the log keeps index ${log.baseIndex + 1} on` : ''}`,

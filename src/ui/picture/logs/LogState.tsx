@@ -49,9 +49,15 @@ function whyNoValues({ server, status }: ServerSlot, hasTwoLines: boolean): stri
 }
 
 /** Lines beside a log: the voters of its last configuration, or the server's sessions. */
-export function LogNotes({ lines }: { readonly lines: readonly string[] }) {
+export function LogNotes({
+  title,
+  lines,
+}: {
+  readonly title: string
+  readonly lines: readonly string[]
+}) {
   return (
-    <td role="gridcell" className={styles.notes}>
+    <td role="gridcell" className={styles.notes} data-notes={title}>
       <div>
         {lines.map((line) => (
           <span key={line}>{line}</span>

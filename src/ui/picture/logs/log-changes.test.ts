@@ -72,7 +72,7 @@ describe('what has changed', () => {
 
   it.each([
     [repaired, 3, 'z=8 z=9 were at index 2–3'],
-    [repaired, 1, 'z=8 and 1 more at index 2–3'],
+    [repaired, 1, 'z=8 2 entries were at index 2–3'],
     ['crash S3 lose=1', 3, ''],
     ['crash S3 erase', 1, ''],
     ['crash S3 tear', 3, 'torn record'],

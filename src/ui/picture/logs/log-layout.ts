@@ -78,7 +78,7 @@ export function logLayout(content: LogContent, font: number, room: number): LogL
   const widthOf = (length: number, letter: number) =>
     length === 0 ? 0 : Math.ceil(length * letter + font)
   const heads = { none: 0, name: 3.2, term: form === 'flat' ? 7 : 4 }
-  const margin = Math.ceil(gap + 0.4 * font + 3 + (form === 'flat' ? term + 4 : 0))
+  const margin = Math.ceil(gap + 0.4 * font + 3 + (form === 'flat' ? term + 8 : 0))
   return {
     form,
     font,

@@ -95,7 +95,7 @@ function ghostsOf({ gone }: LogChange, spec: PictureSpec, most: number): Aside |
   const last = lastIndex(log)
   const more = ghosts.reduce((left, { times }) => left - times, last - first + 1)
   const indexes = `index ${rangeText(first, last)}`
-  if (more > 0) return { ghosts, lines: [`and ${more} more`, `at ${indexes}`] }
+  if (more > 0) return { ghosts, lines: [`${last - first + 1} entries were`, `at ${indexes}`] }
   return { ghosts, lines: [ghosts.length > 1 ? 'were at' : 'was at', indexes] }
 }
 
@@ -245,12 +245,16 @@ function isRetryInPassing(
   return attempt < change.firstNew && !isCommittedNow && !isCatchUp
 }
 
-/** How wide each column would like to be. `conflict` is the first index at which logs differ. */
+/**
+ * How wide each column would like to be. `conflict` is the first index at which logs differ, and `lookedAt`
+ * the index that a lesson points at.
+ */
 export function wishesOf(
   columns: readonly Column[],
   pieces: readonly Piece[],
   layout: LogLayout,
   conflict: number | null,
+  lookedAt: number | null,
 ): readonly Wish[] {
   return columns.map((column, at): Wish => {
     if (column.type !== 'entries') {
@@ -266,11 +270,9 @@ export function wishesOf(
     const width = Math.max(isShared ? layout.narrow : layout.wide, label, ...needs)
     const wholes = own.map((piece) => widthOfCell(piece.whole ?? piece, layout) / piece.span)
     const whole = Math.ceil(Math.max(width, ...wholes))
-    return {
-      width,
-      whole,
-      rank: rankOf(own, column.first === conflict || column.last > column.first),
-    }
+    const isLookedAt = own.length > 0 && column.first === lookedAt
+    const isUrgent = column.first === conflict || column.last > column.first
+    return { width, whole, rank: isLookedAt ? 'changed' : rankOf(own, isUrgent) }
   })
 }
 

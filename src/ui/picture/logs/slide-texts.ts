@@ -23,12 +23,15 @@ import { diskOf } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import { showsSerials, type Parts, type PictureSpec } from '../../parts/picture-context'
-import { isCampaign } from '../../parts/server-view'
-import { voteText } from '../../parts/vote-text'
+import { isCampaign, voteText } from '../../parts/vote-text'
 import type { LogContent } from './log-layout'
 import { cellText, fitText, maxCommandLength, rangeText } from './log-texts'
 import { longest, minValuesLength, textLengths, voterTexts } from './state-texts'
 import type { LogsView } from './log-view'
+
+const minNotesLength = 12
+/** In narrow logs a vote takes two lines, which leaves the width to the entries. */
+const wrappedVoteLength = 8
 
 /** What the logs have to show with these parts of the picture. `valuesRoom` is in characters. */
 export function logContent(
@@ -37,17 +40,20 @@ export function logContent(
   { parts, hasWrites = false }: PictureSpec,
   head: LogContent['head'],
   valuesRoom: number,
+  hasLowRows = false,
 ): LogContent {
   const { valuesLength, votersLength, termLength } = textLengths(world, valuesRoom)
   const notes = notesColumn(world, parts)
   const lines = Object.values(world?.servers ?? {}).flatMap(notes.linesOf)
   const voters = parts.has('members') ? votersLength : 0
+  const isWrapped = notes.title === 'votes' && valuesRoom < minNotesLength && !hasLowRows
+  const others = isWrapped ? wrappedVoteLength : Math.max(minNotesLength, longest(lines))
   return {
     rows: view.servers.length,
     head,
     termLength: parts.has('terms') ? termLength : 0,
     valuesLength: parts.has('values') ? Math.max(valuesLength, hasWrites ? minValuesLength : 0) : 0,
-    notesLength: notes.title === 'voters' ? voters : Math.max(12, longest(lines)),
+    notesLength: notes.title === 'voters' ? voters : others,
     hasSerials: showsSerials(parts),
     hasFoot: !view.isLocal || parts.has('copies'),
   }

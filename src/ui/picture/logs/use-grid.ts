@@ -84,6 +84,8 @@ const givesWay = {
 /** The size before the first layout, and the space beside the table. */
 const firstSize = { width: 360, height: 220 }
 const sideMargins = 16
+/** The height of a row with two lines of small print. */
+const twoLinesHeight = 26
 
 /** Chooses the columns that are drawn, and their widths. `before` is the world that changes are marked against. */
 export function useGrid(
@@ -101,7 +103,9 @@ export function useGrid(
   const { start, end } = span
 
   const pinned = conflict === null ? null : columnOf(conflict)
-  const followed = followedColumn(span, pinned, columnOf(lastIndex(view.reference)))
+  // Voters compare the ends of their logs.
+  const newest = spec.parts.has('tally') ? view.end : lastIndex(view.reference)
+  const followed = followedColumn(span, pinned, columnOf(newest))
   const step = plan.layout.narrow
   const scroll = useColumnScroll(scroller, { min: start, max: lastPage(span), followed, step })
   const places = placesFrom(span, scroll.first, scroll.isFollowing ? pinned : null)
@@ -154,10 +158,12 @@ interface Pictured {
 function planGrid({ world, before, view, spec, head }: Pictured, box: Size) {
   const fullWidth = box.width - sideMargins
   const isSlide = view.isLocal
-  const content = logContent(world, view, spec, head, fullWidth < 700 ? 11 : 16)
+  const hasLowRows = box.height < (view.servers.length + 1) * twoLinesHeight
+  const content = logContent(world, view, spec, head, fullWidth < 700 ? 11 : 16, hasLowRows)
   const logs = rowsOf(world, before, view, spec, fullWidth < 700 ? 1 : 3)
   const slots = Object.values(world?.servers ?? {})
   const conflict = firstConflict(logs.map(({ log }) => log))
+  const lookedAt = spec.look?.type === 'entry' ? spec.look.index : null
 
   const { columnOf, indexOf } = foldsOf(logs)
   const start = columnOf(view.start)
@@ -174,7 +180,7 @@ function planGrid({ world, before, view, spec, head }: Pictured, box: Size) {
     })
     const rows = logs.map((row) => ({ ...row, pieces: piecesOf(row, columns, slots, view, spec) }))
     const pieces = rows.flatMap((row) => row.pieces)
-    const wishesIn = (layout: LogLayout) => wishesOf(columns, pieces, layout, conflict)
+    const wishesIn = (layout: LogLayout) => wishesOf(columns, pieces, layout, conflict, lookedAt)
     return { columns, rows, wishesIn }
   }
 

@@ -1,11 +1,14 @@
+import { useMemo } from 'react'
+
 import { isJoint } from '../../../core/raft/index'
 import { configurationIn, halvesOf, type Half } from '../../../core/world/queries'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './Halves.module.css'
+import type { Disc } from '../layout/lane'
 import { Note } from '../layout/Notes'
 import { pointsOf } from '../layout/sides'
-import { hullOf, outlineAround } from '../layout/outline'
+import { discsAlong, hullOf, outlineAround } from '../layout/outline'
 import { useStage } from '../layout/stage-context'
 
 /** The distances of the lines from the discs: outside the timers, and apart from each other. */
@@ -24,20 +27,27 @@ export function Halves() {
   )
 }
 
+/** In pixels. On a narrower slide only a short key fits, in the corner that labels leave free. */
+const narrowKey = 440
+
 /** Explains the two lines, with the majority that each needs. */
 export function HalvesKey() {
-  const { size } = useStage().layout
+  const {
+    layout: { size },
+    isOnSlide,
+  } = useStage()
+  const isShort = isOnSlide && size.width < narrowKey
   const halves = useHalves()
   if (halves.length === 0) return null
   return (
-    <Note at={{ x: size.width, y: 0 }}>
+    <Note at={{ x: isShort ? 0 : size.width, y: 0 }}>
       <ul className={styles.key} aria-label="Joint consensus">
         {halves.map(({ name, voters, needed }) => (
           <li key={name}>
             <svg width="22" height="8" viewBox="0 0 22 8" aria-hidden="true">
               <path className={styles.half} data-half={name} d="M0 4h22" />
             </svg>
-            {`${name} majority ${needed} of ${voters.length}`}
+            {isShort ? name : `${name} majority ${needed} of ${voters.length}`}
           </li>
         ))}
       </ul>
@@ -45,10 +55,25 @@ export function HalvesKey() {
   )
 }
 
+/** Circles along the two lines, for notes to keep off. Undefined outside joint consensus. */
+export function useHalvesOutline(): readonly Disc[] | undefined {
+  const { layout } = useStage()
+  const halves = useHalves()
+  return useMemo(() => {
+    if (halves.length === 0) return undefined
+    return halves.flatMap(({ name, voters }) =>
+      discsAlong(hullOf(pointsOf(voters, layout)), layout.disc / 2 + rooms[name] + 3),
+    )
+  }, [halves, layout])
+}
+
 /** Empty outside joint consensus. */
 function useHalves(): readonly Half[] {
   const configuration = useFrameStore(useStores().clusterStore, ({ world }) =>
     world === null ? null : configurationIn(world),
   )
-  return configuration !== null && isJoint(configuration) ? halvesOf(configuration) : []
+  return useMemo(
+    () => (configuration !== null && isJoint(configuration) ? halvesOf(configuration) : []),
+    [configuration],
+  )
 }

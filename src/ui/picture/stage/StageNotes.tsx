@@ -5,9 +5,10 @@ import type { Side } from '../../../core/world/partition'
 import { windowsStore } from '../../../playground/store/cluster-store'
 import type { FaultPlace } from '../../actions/active-faults'
 import { usePicture } from '../../parts/picture-context'
-import { isCampaign, serverView } from '../../parts/server-view'
+import { serverView } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { isCampaign } from '../../parts/vote-text'
 import { CommandCards } from '../commands/CommandCards'
 import type { FaultChipProps, FaultSummaryProps } from '../faults/FaultChip'
 import faultStyles from '../faults/FaultChip.module.css'
@@ -21,7 +22,7 @@ import { fullDisc } from '../layout/ring'
 import { StepContext, useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
 import linkStyles from '../links/LinkLine.module.css'
-import { HalvesKey } from './Halves'
+import { HalvesKey, useHalvesOutline } from './Halves'
 import { ServerLabel } from './ServerLabel'
 import { labelWord, otherStandingText, slideNotes } from './slide-labels'
 
@@ -42,6 +43,7 @@ export function StageNotes({ sides, Chip, Summary, children }: StageNotesProps) 
   const { layout, notes, isOnSlide } = useStage()
   const { parts } = usePicture()
   const divide = useMemo(() => divideOf(sides, layout), [sides, layout])
+  const outline = useHalvesOutline()
   // A lesson holds messages and writes to show them one by one. That is no fault for its reader.
   const faults = useFaults().filter(({ verb }) => !isOnSlide || verb !== 'Release')
   const chipsOf = (id: string) =>
@@ -62,6 +64,7 @@ export function StageNotes({ sides, Chip, Summary, children }: StageNotesProps) 
         layout={layout}
         places={notes}
         linePoints={divide?.points}
+        outline={parts.has('members') ? outline : undefined}
         steadyKey={steadyKey}
         mostFilled={isOnSlide ? undefined : mostFilled}
       >

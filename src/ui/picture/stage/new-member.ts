@@ -19,11 +19,3 @@ export function isNewVoter(world: World | null, id: ServerId): boolean {
     standingOf(before.configuration, id) !== 'voter'
   )
 }
-
-/** Whether the cluster has added a server that does not have that entry yet. */
-export function isJoining(world: World, id: ServerId): boolean {
-  const { configuration, index } = membersOf(world)
-  // An entry that is not committed may be the server's own attempt to leave.
-  const own = membersOf(world, id)
-  return standingOf(configuration, id) !== 'outside' && own.isCommitted && own.index < index
-}

@@ -1,6 +1,12 @@
 import { isJoint, micros, type ServerId } from '../../../core/raft/index'
 import { ownTime } from '../../../core/server/own-clock'
-import { configurationIn, halvesOf, serversOf } from '../../../core/world/queries'
+import {
+  configurationIn,
+  halvesOf,
+  membersOf,
+  serversOf,
+  standingOf,
+} from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import { copiesOf } from '../logs/copies'
 import type { Parts, PictureSpec } from '../../parts/picture-context'
@@ -12,7 +18,7 @@ import {
   type ServerView,
 } from '../../parts/server-view'
 import { voteText } from '../../parts/vote-text'
-import { isJoining, isNewVoter } from './new-member'
+import { isNewVoter } from './new-member'
 
 /** Without roles, every running server is drawn as a follower is. */
 export function viewWith(view: ServerView, parts: Parts): ServerView {
@@ -33,6 +39,14 @@ export function labelWord(world: World, id: ServerId, parts: Parts, isOnSlide: b
   if (view.role === 'follower' && serversOf(world).length > 5) return ''
   const isPlain = view.role === 'follower' || view.role === 'leader'
   return isPlain && !isOnSlide ? '' : roleWords[view.role]
+}
+
+/** Whether the cluster has added a server that does not have that entry yet. */
+function isJoining(world: World, id: ServerId): boolean {
+  const { configuration, index } = membersOf(world)
+  // An entry that is not committed may be the server's own attempt to leave.
+  const own = membersOf(world, id)
+  return standingOf(configuration, id) !== 'outside' && own.isCommitted && own.index < index
 }
 
 /** The role in a spoken name; empty for one that is hidden. */
