@@ -97,6 +97,16 @@ it('writes an old entry’s own term inside a message of a later term', async ()
 })
 
 it.each([
+  ['figure-8', 's5-wins', '[data-label=S3]', /voted for\sS5/u],
+  ['two-saves', 'two-leaders', '[data-label=S3]', /voted for\sS5/u],
+  ['remove-server', 'removal-unfinished', '[data-label=S1]', /^not a member$/u],
+  ['answer-by-index', 'done', '[data-client=A]', /done, but lost/u],
+  ['lost-vote', 'write-lost', '[data-client=A]', /done, but lost/u],
+])('draws what the sentence of %s/%s is about', async (name, step, selector, text) => {
+  expect(textOf(find(selector, await drawStep(courseText(name) ?? '', step)))).toMatch(text)
+})
+
+it.each([
   ['replaced', 'done, index 2', []],
   ['write-lost', 'done, but lost', ['term 2 x=cat']],
   ['s5-refused', 'done, index 2', []],
