@@ -27,6 +27,8 @@ export type Invariant =
 export interface Violation {
   readonly invariant: Invariant
   readonly detail: string
+  /** The name for people, if that of the invariant would claim more than was observed. */
+  readonly shownAs?: string
 }
 
 /**

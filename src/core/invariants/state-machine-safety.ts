@@ -19,7 +19,7 @@ interface Seen {
 }
 
 /**
- * No two servers ever apply different entries at the same index (§5.4.3). So a running server never reverts
+ * No two servers ever apply different entries at the same index (§5.4.3). Also, a running server never reverts
  * what it has committed or applied. Servers that have applied up to the same index have equal values, whether
  * they executed the log or installed a snapshot (§7). If an entry is compacted in the step that applies it,
  * only the values are compared.
@@ -76,10 +76,15 @@ function otherAt(known: Memory<number, Seen>, index: number, mine: Seen): Server
 function checkNoRegression(before: Server, after: Server): Violation | null {
   const { id } = after
   if (after.lastApplied < before.lastApplied) {
-    return violation(`${id} went back from entry ${before.lastApplied} to ${after.lastApplied}.`)
+    return regression(`${id} went back from entry ${before.lastApplied} to ${after.lastApplied}.`)
   }
   const [was, is] = [before.raft.commitIndex, after.raft.commitIndex]
-  return is < was ? violation(`${id} went back from commit index ${was} to ${is}.`) : null
+  return is < was ? regression(`${id} went back from commit index ${was} to ${is}.`) : null
+}
+
+/** Figure 2 says that both indexes only grow. A fall doesn't show that two servers apply different entries. */
+function regression(detail: string): Violation {
+  return { ...violation(detail), shownAs: 'Monotonic Indexes' }
 }
 
 function violation(detail: string): Violation {

@@ -129,7 +129,7 @@ export const ruleWords = {
     'replication',
     'An older answer lowers neither matchIndex nor commitIndex',
     'Figure 2',
-    'State Machine Safety',
+    'Monotonic Indexes',
   ),
   answerOlderTerms: rule(
     'replication',
@@ -179,7 +179,7 @@ export const ruleWords = {
     'snapshots',
     'A snapshot of committed entries is ignored',
     '§7',
-    'State Machine Safety',
+    'Monotonic Indexes',
   ),
   dropConflictingLog: rule(
     'snapshots',

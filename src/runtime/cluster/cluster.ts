@@ -61,6 +61,7 @@ export interface Audit {
   /** The invariants that broke, each once. */
   readonly violations: readonly {
     readonly invariant: string
+    readonly shownAs?: string
     readonly detail: string
     readonly event: number
   }[]

@@ -1,3 +1,4 @@
+import { shownName } from '../../core/invariants/shown-name'
 import { withoutRunIds } from '../../core/explain/words'
 import { dismissNotice } from '../../playground/store/cluster-store'
 import { asInLiveBranch, type FoundViolation } from '../../playground/store/debug-store'
@@ -79,5 +80,5 @@ function Alarm() {
 function alarmSentence(first: FoundViolation | undefined, divergence: string | null): string {
   if (divergence !== null) return `The replay differs from the running servers: ${divergence}`
   if (first === undefined) return ''
-  return `${first.invariant} was broken at event ${first.event}: ${withoutRunIds(first.detail)}`
+  return `${shownName(first)} was broken at event ${first.event}: ${withoutRunIds(first.detail)}`
 }

@@ -1,3 +1,4 @@
+import { shownName } from '../../../core/invariants/shown-name'
 import type { Audit, RecordedStep } from '../../../runtime/cluster/cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { worldHash } from '../../../core/world/hash'
@@ -128,8 +129,8 @@ export function createBranchTree(): BranchTree {
     violate(id, violation) {
       const found = stored(branches, id)
       if (found.branch.violations.some((each) => each.invariant === violation.invariant)) return
-      const { event, invariant, detail } = violation
-      const timeline = withViolation(found.branch.timeline, event, invariant, detail)
+      const { event, detail } = violation
+      const timeline = withViolation(found.branch.timeline, event, shownName(violation), detail)
       const violations = [...found.branch.violations, violation]
       found.branch = { ...found.branch, timeline, violations }
     },

@@ -1,3 +1,4 @@
+import { shownName } from '../../../core/invariants/shown-name'
 import type { Audit, RecordedStep } from '../../../runtime/cluster/cluster'
 import type { World } from '../../../core/world/world'
 import type { Breakpoint, SetBreakpoint } from './breakpoint'
@@ -98,7 +99,7 @@ export function createBreakpointState(): BreakpointState {
       const violation = violations.find((each) => each.event === event)
       const isOn = all().some(({ breakpoint }) => breakpoint.type === 'violation')
       if (violation === undefined || !isOn) return null
-      return { sentence: `${violation.invariant} is violated`, breakpoint: { type: 'violation' } }
+      return { sentence: `${shownName(violation)} is violated`, breakpoint: { type: 'violation' } }
     },
     hit: (before, step) => first(looked(), before, step),
     hitNow(before, step) {

@@ -1,3 +1,4 @@
+import { shownName } from '../../../core/invariants/shown-name'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
@@ -55,8 +56,8 @@ export function startRehearsal(
       timeline = (isInStandIn ? steps.map(withoutUser) : steps).reduce(extendTimeline, timeline)
     }
     if (event.type === 'audit')
-      for (const { event: at, invariant, detail } of event.audit.violations)
-        timeline = withViolation(timeline, at, invariant, detail)
+      for (const violation of event.audit.violations)
+        timeline = withViolation(timeline, violation.event, shownName(violation), violation.detail)
   })
 
   async function take(statement: Statement): Promise<boolean> {

@@ -1,3 +1,4 @@
+import { shownName } from '../../../core/invariants/shown-name'
 import { lastIndex, serverId, type ServerId } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
@@ -47,8 +48,9 @@ export function tellRun(
   let timeline = newTimeline(first)
   const timelines = withRepliesInOrder(steps).map((step) => {
     timeline = extendTimeline(timeline, step)
-    for (const { event, invariant, detail } of violations)
-      if (event === step.event) timeline = withViolation(timeline, event, invariant, detail)
+    for (const violation of violations)
+      if (violation.event === step.event)
+        timeline = withViolation(timeline, step.event, shownName(violation), violation.detail)
     return timeline
   })
   const story = storyOf(timeline)

@@ -54,6 +54,23 @@ it.each(rules)('%s: the run opens at its damage, beside the run with the rule', 
 })
 
 it.each([
+  ['matchOnlyGrows', 'Monotonic Indexes'],
+  ['ignoreStaleSnapshots', 'Monotonic Indexes'],
+  ['commitOnlyMatched', 'State Machine Safety'],
+] as const)(
+  '%s: people are told of %s, and programs read the released name',
+  async (rule, name) => {
+    const debug = openDebugger(openSimulatedCluster(plainHeader))
+    await debug.open((await recordRuleRun(rule)).run)
+    const withoutRule = debug.state().branches[2]
+    expect(withoutRule?.timeline.violations.map(({ invariant }) => invariant)).toContain(name)
+    expect(withoutRule?.violations.map(({ invariant }) => invariant)).toContain(
+      'State Machine Safety',
+    )
+  },
+)
+
+it.each([
   ['majorityElects', 'becameLeader'],
   ['readWhenApplied', 'readAnswered'],
   ['ignoreStaleSnapshots', 'snapshotInstalled'],

@@ -1,3 +1,4 @@
+import { shownName } from '../../../core/invariants/shown-name'
 import type { Invariant } from '../../../core/invariants/checker'
 import type { Audit } from '../../../runtime/cluster/cluster'
 import type { Branch } from '../../../playground/debug/debugger'
@@ -24,7 +25,7 @@ export function safetyWords(
     const found =
       violation === undefined
         ? answer?.sentence
-        : `${violation.invariant}: ${withoutRunIds(violation.detail)}`
+        : `${shownName(violation)}: ${withoutRunIds(violation.detail)}`
     return {
       state: 'unknown',
       text: 'safety not known',
@@ -36,8 +37,13 @@ export function safetyWords(
     const text = `${count(invariantsOf(violations).length, 'safety rule')} broken`
     if (answer !== undefined && answer.event < violation.event)
       return { state: 'bad', text, detail: answer.sentence, event: answer.event }
-    const { invariant, detail, event } = violation
-    return { state: 'bad', text, detail: `${invariant}: ${withoutRunIds(detail)}`, event }
+    const { detail, event } = violation
+    return {
+      state: 'bad',
+      text,
+      detail: `${shownName(violation)}: ${withoutRunIds(detail)}`,
+      event,
+    }
   }
   if (answer !== undefined) {
     const text = answer.operation.type === 'get' ? 'a read was wrong' : 'an answer was wrong'
@@ -77,16 +83,17 @@ const faultWords = new Map(
     'Log Matching': null,
     'Leader Completeness': null,
     'State Machine Safety': null,
+    'Monotonic Indexes': 'commitIndex or lastApplied fell',
     Durability: 'a promise was not on disk',
     'Terms and Votes': 'a term or vote was forgotten',
     'Exactly Once': 'a command ran twice',
     'Configuration Overlap': 'majorities need not overlap',
     Linearizability: 'an answer was wrong',
-  } satisfies Record<Invariant, string | null>),
+  } satisfies Record<Invariant | 'Monotonic Indexes', string | null>),
 )
 
 function invariantsOf(violations: Audit['violations']): readonly string[] {
-  return [...new Set(violations.map(({ invariant }) => invariant))]
+  return [...new Set(violations.map(shownName))]
 }
 
 /** What the checks find in a replay that differs may never have happened in the run. */
