@@ -34,6 +34,16 @@ it('the second edition ends with a history and four changes that are kept for it
   expect(new Set(changes.map(({ name }) => name))).toEqual(new Set(whatIfTexts.keys()))
 })
 
+it.each([12, 13, 14, 15])(
+  'question %i of the second edition has its right answer under every letter',
+  (number) => {
+    const places = secondEdition.map((questions) =>
+      questions[number - 1]?.question.answers.findIndex(({ isRight }) => isRight),
+    )
+    expect(new Set(places)).toEqual(new Set([0, 1, 2, 3]))
+  },
+)
+
 describe.each([
   { edition: 'first', tests: exams },
   { edition: 'second', tests: secondEdition },

@@ -21,6 +21,11 @@ describe('the final test', () => {
     )
   })
 
+  it('draws the roles, even in the question of the first chapter', () => {
+    for (const { name, lesson } of [...exam, ...second])
+      expect(lesson.steps[0]?.parts, name).toContain('roles')
+  })
+
   it.each([...exam, ...second])('finds a stored answer to $name again', (asked) => {
     const { name, question } = asked
     const answer = (isRight: boolean): Answer => {

@@ -5,7 +5,7 @@ import { practiceText } from '../practice/practice-text'
 import { builtAnswer } from './answers'
 import { readLesson } from './course'
 import { courseText } from './course-text'
-import type { Answer, Lesson, Question } from './lesson'
+import type { Answer, Lesson, LessonStep, Question } from './lesson'
 import { findPublishedAnswer, inPrintedOrder, withRetiredAnswer } from './published-answers'
 
 /**
@@ -95,12 +95,23 @@ function firstEdition(random: Random): readonly ExamQuestion[] {
 
 function secondEdition(random: Random): readonly ExamQuestion[] {
   const generated = [...drawTopics(random), drawQuestion('history', 'readindex', random)]
-  const changed = unseenChanges.map((group) => {
-    const [change, teaching] = random.pick(Object.entries(group))
-    const name = `what-if-${change}`
-    return examQuestion(name, courseText(name) ?? '', teaching)
-  })
+  const changed = unseenChanges
+    .map((group) => random.pick(Object.entries(group)))
+    .map(([change, teaching]) => {
+      const name = `what-if-${change}`
+      // A group has few changes, so a fixed order would give a question the same right letter in most tests.
+      return examQuestion(name, courseText(name) ?? '', teaching, (written) =>
+        shuffled(written, random),
+      )
+    })
   return [...generated, ...changed]
+}
+
+function shuffled(answers: readonly Answer[], random: Random): readonly Answer[] {
+  return answers.reduce<readonly Answer[]>(
+    (mixed, answer) => mixed.toSpliced(random.integer(0, mixed.length), 0, answer),
+    [],
+  )
 }
 
 function drawTopics(random: Random): readonly ExamQuestion[] {
@@ -110,15 +121,18 @@ function drawTopics(random: Random): readonly ExamQuestion[] {
 
 function drawQuestion(kind: Practice['kind'], teaching: string, random: Random): ExamQuestion {
   const practice = { kind, seed: random.integer(1, 999_999) }
-  // Practice hides the roles until they are taught. By the test, a learner looks for the leader's mark.
-  const text = practiceText(practice, 'pick').replace(/^(hide.*) roles\b/mu, '$1')
-  const drawn = examQuestion(practiceName(practice), text, teaching)
+  const drawn = examQuestion(practiceName(practice), practiceText(practice, 'pick'), teaching)
   // These kinds lack their built form only if all marks are right, so the other form would give the answer away.
   const isUnfit = (kind === 'vote' || kind === 'commit') && !drawn.question.isBuilt
   return isUnfit ? drawQuestion(kind, teaching, random) : drawn
 }
 
-function examQuestion(name: string, text: string, teaching: string): ExamQuestion {
+function examQuestion(
+  name: string,
+  text: string,
+  teaching: string,
+  order = (written: readonly Answer[]) => inPrintedOrder(name, written),
+): ExamQuestion {
   const lesson = readLesson({ name, text })
   const question = lesson.steps[0]?.question
   if (question == null) throw new Error(`${name} asks nothing.`)
@@ -128,8 +142,13 @@ function examQuestion(name: string, text: string, teaching: string): ExamQuestio
   const inOrder = question.answers.toSorted(
     (a, b) => written.indexOf(a.answer) - written.indexOf(b.answer),
   )
-  const asked = { ...question, answers: inPrintedOrder(name, inOrder) ?? question.answers }
-  const steps = lesson.steps.map((step, i) => (i === 0 ? { ...step, question: asked } : step))
+  const asked = { ...question, answers: order(inOrder) ?? question.answers }
+  const steps = lesson.steps.map((step, i): LessonStep => ({
+    ...step,
+    question: i === 0 ? asked : step.question,
+    // Practice hides the roles until they are taught. By the test, a learner looks for the leader's mark.
+    parts: new Set([...step.parts, 'roles']),
+  }))
   const answersById = withRetiredAnswer(name, inOrder)
   return { name, lesson: { ...lesson, steps }, question: asked, answersById, teaching }
 }

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 
 import { readLesson } from './course'
 import { courseText } from './course-text'
-import { answerTo, examQuestions, type ExamQuestion } from './exam'
+import { answerTo, examQuestions, type ExamQuestion, type ExamSeed } from './exam'
 import { answerWords, type Answer, type Question } from './lesson'
 
 /**
@@ -82,9 +82,9 @@ it.each([
   expect(resolve(after, oldWords)).toBe(answersById[0])
 })
 
-// A teacher may have printed these keys with the first release. They never change.
+// A teacher may have printed these keys. They never change.
 describe('a printed key still fits', () => {
-  it.each([
+  it.each<[ExamSeed, string]>([
     [1, 'a c d bce abcdef a a b b b a c'],
     [2, 'b a b bde abcd c c c c bd c a'],
     [3, 'b a a ad abcdef a d d abc ac c b'],
@@ -95,7 +95,16 @@ describe('a printed key still fits', () => {
     [9, 'd abd b abc abc b c a ad ad c a'],
     [11, 'd ad d bcd abcdefg b d b bcd b c a'],
     [19, 'c d d cde abcde b b b abd bc b b'],
-  ])('test %i', (seed, key) => {
+    // Together, these have every change that is kept for the second edition.
+    ['b1', 'c abc d bcd abcde c d d c bc c c a c c'],
+    ['b2', 'b ab d bd abcde b c c ad ab d d d b d'],
+    ['b3', 'a bcd b bce a d a a d ad d a b a d'],
+    ['b4', 'a ac d abd abcd a a b abc ab c a d b b'],
+    ['b5', 'd bcd d ade a d b a ac bc d d b a a'],
+    ['b6', 'c abc d cde a a d b a ac c d d b c'],
+    ['b7', 'd acd c ab abcd c d b ac ad a d d b d'],
+    ['b33', 'a c a abd abcde c a a bc a a a d b a'],
+  ])('test %s', (seed, key) => {
     expect(
       examQuestions(seed)
         .map(({ question }) => rightLetters(question))
