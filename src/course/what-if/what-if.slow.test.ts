@@ -9,8 +9,54 @@ import { startScenario } from '../../runtime/scenario/run/run'
 import { fileText, readLesson } from '../lesson/course'
 import { ruleSets } from '../testing/break-it-claims'
 import { harms, watchedChanges } from '../testing/watched-changes'
+import { whatIfTexts } from './what-if'
 
 const seeds = Number(process.env['BREAK_IT_SEEDS'] ?? 1)
+
+/** What a reason says would happen, where the lesson's own run doesn't show it. The lines follow the first picture. */
+// prettier-ignore
+const sideRuns: readonly (readonly [name: string, words: string, lines: string])[] = [
+  ['follower-reads', 'may miss a write that was done after the read began',
+    'get B x @S3 mode=readindex; deliver RI; deliver AE; deliver AER; hold RIR; put A x=2 @S1; drop AE S1>S3; settle; expect op.A=ok op.B=pending; release; settle; expect op.B=ok:1 lin=true'],
+  ['half-commits', 'the old leader finds no partner',
+    'part S1|S2,S3,S4; timeout S2; settle; heal; put A x=2 @S1; settle; expect leader=S2 op.A=pending S1.commit=1 S2.last=1 S3.last=1 S4.last=1'],
+  ['half-elects', 'Any two voters include one of the three servers with the entry',
+    'timeout S1; settle; put A x=2 @S1; drop AE S1>S4; settle; timeout S4; settle; expect op.A=ok leader=none S4.votes=1'],
+  ['late-heartbeat-reply', 'reads are answered sooner',
+    'hb S1; deliver AE; get B x @S1 mode=readindex; deliver AER; expect op.B=ok:1'],
+  ['new-session', 'they all treat each command alike',
+    'incr A.first n @S1; settle; register B @S1 limit=1; incr A.second n @S1; settle; hb S1; settle; expect op.A.second=fail:expired S2.applied=4 S3.applied=4 S1.kv.n=1 S2.kv.n=1 S3.kv.n=1'],
+  ['new-session', 'so the client gets an answer',
+    'incr A.first n @S1; register B @S1 limit=1; settle; register A @S1; settle; incr A.again n @S1; settle; expect op.A.again=ok:2'],
+  ['send-first', 'another entry at that index only in a later term',
+    'put A x=2 @S1; drop AE S1>S3; deliver AE; complete S2; crash S1; opt disk=auto; settle; restart S1; expect S1.role=follower S2.log=1,1; timeout S1; settle; put B x=3 @S1; settle; expect S1.log=1,2 S2.log=1,2 op.A=pending violation=none'],
+  ['silent-repeat', 'A repeated AppendEntries adds no entry',
+    'incr A n @S1; dup AE; settle; hb S1; settle; expect S2.last=2 S2.kv.n=1'],
+  ['silent-repeat', 'Unless another write',
+    'put A x=2 @S1; deliver AE; drop AER; put B x=3 @S1; settle; expect op.A=ok'],
+  ['snapshot-without-members', 'every server recognizes a retry',
+    'incr A.first n @S1; drop AE S1>S3; settle; snapshot S1; hb S1; settle; timeout S3; settle; incr A.retry n @S3 seq=1; settle; expect S3.snapshot=2 op.A.retry=ok:1 S3.kv.n=1'],
+  // The members become S1, S3 and S4. Only S3 is up-to-date, and it doesn't know that it may ask S4.
+  ['snapshot-without-members', 'Raft may get stuck too',
+    'cut S1>S3; conf S1 S1,S2,S3,S4; settle; conf S1 S1,S3,S4; settle; crash S2; snapshot S1; heal; hb S1; settle; put A x=2 @S1; drop AE S1>S4; settle; crash S1; run 3s; expect op.A=ok S4.voters=S1S3S4 leader=none'],
+  ['snapshot-without-sessions', 'the logs still agree',
+    'put A.first x=2 @S1; drop AE S1>S3; settle; snapshot S1; hb S1; settle; crash S2; put A.second x=3 @S1; settle; expect op.A.second=ok S3.snapshot=2 S3.log=1 S1.log=1 violation=none'],
+  ['term-first', 'No candidate counts the old vote unless it asks again',
+    'crash S3; timeout S1; expect S1.term=2 S1.votes=1; settle; expect leader=S1 S1.votes=2 broken=none'],
+]
+
+/** The changes that are no option of the servers, as the lines that a round of a random run gets. */
+const changedMoves: Readonly<Record<string, (server: string, round: number) => string>> = {
+  'what-if-new-session': (server, round) =>
+    `put A.${round} z=${round} @${server}\nregister ${round % 2 === 0 ? 'B' : 'A'} @${server} limit=1`,
+  'what-if-switch-off-early': (server) => `conf ${server} S1,S2,S3\ncrash S4`,
+}
+
+it.each(sideRuns)('%s: a run shows “%s”', async (name, words, lines) => {
+  const text = whatIfTexts.get(`what-if-${name}`) ?? ''
+  expect(text).toContain(words)
+  expect((await play([openingOf(text), ...lines.split('; ')].join('\n'))).failures).toEqual([])
+})
 
 describe.each(watchedChanges)('$name', ({ text, right, wrong }) => {
   it('offers two harms, getting stuck and nothing', () => {
@@ -52,11 +98,11 @@ describe.each(Object.values(ruleSets))('with %s', (rules) => {
     expect((await play(withoutChange(text))).outcome).toBe('nothing')
   })
 
-  it.each(inWords.filter(({ text }) => /^opt .* # the change$/mu.test(text)))(
+  it.each(inWords)(
     'random runs of $name do nothing that a wrong answer names',
-    async ({ text, right, wrong }) => {
+    async ({ name, text, right, wrong }) => {
       for (let seed = 1; seed <= seeds; seed++) {
-        const { outcome } = await play(under(rules, randomRun(text, seed)))
+        const { outcome } = await play(under(rules, randomRun(text, seed, changedMoves[name])))
         if (right === 'nothing') expect(outcome, `seed ${seed}`).toBe('nothing')
         else
           expect(
@@ -117,7 +163,11 @@ async function play(text: string): Promise<{ outcome: string; failures: string[]
 }
 
 /** The opening of a text, then random partitions, crashes, snapshots, reads and writes, and then a time without faults. */
-function randomRun(text: string, seed: number): string {
+function randomRun(
+  text: string,
+  seed: number,
+  change?: (server: string, round: number) => string,
+): string {
   const dice = createDice(seed, 'what if')
   const servers = /^cluster (.*)$/mu.exec(text)?.[1]?.split(' ') ?? []
   const rounds = Array.from({ length: 20 }, (_, round) => {
@@ -135,6 +185,7 @@ function randomRun(text: string, seed: number): string {
       apart.length > 0 ? `part ${near.join(',')}|${apart.join(',')}` : 'heal',
       dice.chance(50) ? `timeout ${server}\nsettle` : `hb ${server}`,
       ...servers.map((each) => `put w${round}${each} x=${round}${each} @${each}`),
+      change?.(server, round) ?? '',
       dice.oneOf(faults) ?? '',
       'settle',
       `get r${round} x @${other} mode=readindex`,
@@ -148,5 +199,9 @@ function randomRun(text: string, seed: number): string {
     ...servers.map((each) => `put last${each} y=1 @${each}`),
     'settle',
   ]
-  return [text.slice(0, text.indexOf('\nsay ')), 'say "Go."', ...rounds.flat(), ...calm].join('\n')
+  return [openingOf(text), ...rounds.flat(), ...calm].join('\n')
+}
+
+function openingOf(text: string): string {
+  return `${text.slice(0, text.indexOf('\nsay '))}\nsay "Go."`
 }

@@ -40,7 +40,7 @@ it.each(inCode)('$name shows lines of the workshop’s Raft', ({ code }) => {
 describe.each(ruleSets)('with %s', (rules) => {
   const unchanged = compile(raftWith(rules, null))
 
-  describe.each(inCode)('$name', ({ name, code, right }) => {
+  describe.each(inCode)('$name', ({ name, code, right, wrong }) => {
     const changed = compile(patched(raftWith(rules, null), code))
 
     it(`a run shows “${right}”, and does no harm without the change`, () => {
@@ -49,7 +49,18 @@ describe.each(ruleSets)('with %s', (rules) => {
       expect(damageOf(run(unchanged), 'all')).toEqual(['nothing'])
     })
 
-    if (right !== 'nothing' && right !== 'progress') return
+    if (right !== 'nothing' && right !== 'progress') {
+      it(`in ${seeds} runs with faults, no harm of a wrong answer comes first`, () => {
+        for (let seed = 1; seed <= seeds; seed++) {
+          const first = firstBrokenIn(runWithFaults(changed, seed))
+          expect(
+            wrong.filter((each) => first.includes(each)),
+            `seed ${seed}`,
+          ).toEqual([])
+        }
+      })
+      return
+    }
     it(`${seeds} runs with faults show nothing worse`, () => {
       for (let seed = 1; seed <= seeds; seed++) {
         const run = runWithFaults(changed, seed)
@@ -63,6 +74,14 @@ describe.each(ruleSets)('with %s', (rules) => {
 it('lines that our Raft doesn’t have are refused', () => {
   expect(() => patched(correctRaft, ['  votedFor = me', '- save()'])).toThrow('0 times')
 })
+
+function firstBrokenIn({ steps }: Run): readonly string[] {
+  if (brokenIn({ steps }).length === 0) return []
+  for (let length = 1; ; length++) {
+    const broken = brokenIn({ steps: steps.slice(0, length) })
+    if (broken.length > 0) return broken
+  }
+}
 
 /** Applies a diff. It ignores comments and line breaks, and `…` stands for code that is left out and stays as it is. */
 function patched(source: string, diff: readonly string[]): string {

@@ -32,7 +32,11 @@ export function damageOf(run: Run, connected: 'all' | 'majority'): readonly Dama
   return [isStuck ? 'progress' : 'nothing']
 }
 
-export function brokenIn({ steps }: Run): readonly SafetyProperty[] {
+export function brokenIn({
+  steps,
+}: {
+  readonly steps: readonly Step[]
+}): readonly SafetyProperty[] {
   return (Object.keys(holds) as SafetyProperty[]).filter((property) => !holds[property](steps))
 }
 
