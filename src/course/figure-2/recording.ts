@@ -12,12 +12,14 @@ import {
   type ServerId,
 } from '../../core/raft/index'
 import { executeEntries } from '../../core/server/execute'
-import { messageId } from '../../core/server/messages'
+import { clientId, messageId, type Message } from '../../core/server/messages'
+import { quietly } from '../../core/world/applied'
 import { noteCommitted } from '../../core/world/committed'
+import type { RecordedStep } from '../../core/world/recorded-step'
 import type { InFlight, ServerSlot, World } from '../../core/world/world'
 import { defaultScenarioOptions } from '../../runtime/scenario/language/options'
 import type { PicturePart } from '../../runtime/scenario/language/picture-parts'
-import { declaredClient } from '../../runtime/scenario/language/syntax'
+import { declaredClient, type Target } from '../../runtime/scenario/language/syntax'
 import { emptyLeader, firstWorld, progressOf } from '../../runtime/scenario/run/first-world'
 
 /**
@@ -28,14 +30,23 @@ export interface Recording {
   readonly servers: readonly ServerId[]
   /** The parts of the picture that the story asks for. */
   readonly parts: readonly PicturePart[]
+  /** The clients whose answer is not linearizable. */
+  readonly wrongClients: readonly string[]
   /** The frames of a step lead to the moment that its text describes. */
-  readonly steps: readonly { readonly text: string; readonly frames: readonly Frame[] }[]
+  readonly steps: readonly {
+    readonly text: string
+    /** The message whose fields the text speaks of. */
+    readonly look?: Target
+    readonly frames: readonly Frame[]
+  }[]
 }
 
 export interface Frame {
   /** Only those that have changed since the frame before. */
   readonly servers: Readonly<Record<string, RecordedServer>>
   readonly inFlight: readonly RecordedMessage[]
+  readonly lost?: readonly RecordedMessage[]
+  readonly clients?: readonly ClientEvent[]
 }
 
 export interface RecordedServer {
@@ -52,9 +63,17 @@ export interface RecordedServer {
   readonly matchIndex: Readonly<Record<string, number>>
 }
 
-export type RecordedEntry =
-  | readonly [term: number, type: 'noop' | 'get']
-  | readonly [term: number, type: 'put', value: string]
+/** A client makes one request, about the key x. */
+export interface ClientEvent {
+  readonly type: 'request' | 'answer'
+  readonly client: string
+  readonly server: ServerId
+  /** What a request writes, or what a read returns. Otherwise null. */
+  readonly value: string | null
+}
+
+/** A no-op has no client, and a read has no value. */
+export type RecordedEntry = readonly [term: number, client?: string, value?: string]
 
 /** The core's message, with its entries in short. */
 export interface RecordedMessage extends Pick<RaftMessage, 'type' | 'from' | 'to'> {
@@ -62,14 +81,23 @@ export interface RecordedMessage extends Pick<RaftMessage, 'type' | 'from' | 'to
   readonly entries?: readonly RecordedEntry[]
 }
 
-/** For each step, its frames as worlds. They can be drawn and read, but the core can't go on from them. */
-export function worldsOf({ servers, steps }: Recording): readonly (readonly World[])[] {
+/** A frame as the picture reads it. The core can't go on from its world. */
+export interface Scene {
+  readonly world: World
+  /** The clients' requests and answers so far. */
+  readonly recent: readonly RecordedStep[]
+  readonly lost: readonly InFlight[]
+}
+
+/** For each step, the scenes of its frames. */
+export function scenesOf({ servers, steps }: Recording): readonly (readonly Scene[])[] {
   const statement = { type: 'cluster', servers } as const
   const blank = firstWorld(
     { lines: [{ number: 1, statement, columns: [], comment: null }] },
     defaultScenarioOptions,
   )
   let world = blank
+  let recent: Scene['recent'] = []
   return steps.map(({ frames }) =>
     frames.map((frame) => {
       const slots = Object.values(blank.servers).flatMap((slot) => {
@@ -86,10 +114,12 @@ export function worldsOf({ servers, steps }: Recording): readonly (readonly Worl
         perMille: 0,
         servers: { ...world.servers, ...Object.fromEntries(slots) },
         inFlight: frame.inFlight
-          .map(flightOf)
+          .map(recordedFlight)
           .reduce((all, flight) => set(all, flight.id, flight), emptyMap<InFlight>()),
       })
-      return world
+      const { clients = [], lost = [] } = frame
+      recent = recent.concat(clients.map((event) => clientStep(event, world)))
+      return { world, recent, lost: lost.map(lostFlight) }
     }),
   )
 }
@@ -104,7 +134,7 @@ function slotOf(blank: ServerSlot, recorded: RecordedServer): ServerSlot {
   const disk = { ...blank.disk, ...saved }
   if (recorded.role === 'down' || blank.server === null)
     return { ...blank, disk, status: 'down', server: null }
-  const writes = x === null ? [] : [entryOf([0, 'put', x])]
+  const writes = x === null ? [] : [entryOf([0, declaredClient, x])]
   const { store } = executeEntries(blank.server.store, logIndex(1), writes, false)
   const raft = {
     ...blank.server.raft,
@@ -138,35 +168,84 @@ function roleOf({ role, votes: voters, nextIndex, matchIndex }: RecordedServer):
   return { ...emptyLeader, votes, progress: Object.fromEntries(progress) }
 }
 
-function entryOf([created, type, value]: RecordedEntry): Entry {
-  if (type === 'noop') return { type, term: term(created) }
-  const operation = type === 'put' ? { type, key: 'x', value } : { type, key: 'x' }
-  const command = encodeCommand({
+function entryOf([created, client, value]: RecordedEntry): Entry {
+  if (client === undefined) return { type: 'noop', term: term(created) }
+  return { type: 'command', term: term(created), command: commandOf(client, value ?? null) }
+}
+
+function recordedFlight({ id, entries, ...fields }: RecordedMessage): InFlight {
+  const message = { ...fields, round: 0, ...(entries && { entries: entries.map(entryOf) }) }
+  return flightOf(id, message as RaftMessage)
+}
+
+/** The picture draws a cross for a lost message that has gone half of its way. */
+function lostFlight(message: RecordedMessage): InFlight {
+  return { ...recordedFlight(message), sentAt: micros(-1) }
+}
+
+/** The step in which a server takes a request or answers it. The picture reads its clients' cards from such steps. */
+function clientStep({ type, client, server, value }: ClientEvent, world: World): RecordedStep {
+  const { count: event, at } = world
+  const record = {
+    type: 'step',
+    server,
+    incarnation: 1,
+    n: event,
+    at,
+    now: at,
+    inputs: [],
+  } as const
+  const applied = quietly(world)
+  if (type === 'answer') {
+    const outcome = { type: 'done', reply: { type: 'ok', value }, mode: 'log' } as const
+    const answer = flightOf(0, {
+      type: 'ClientResponse',
+      from: server,
+      to: clientId(client),
+      serial: 1,
+      outcome,
+    })
+    return { event, record, applied: { ...applied, sent: [answer] } }
+  }
+  const command = commandOf(client, value)
+  const request = {
+    type: 'ClientRequest',
+    from: clientId(client),
+    to: server,
+    serial: 1,
+    command,
+  } as const
+  return {
+    event,
+    record: { ...record, inputs: [{ type: 'ask', ask: { type: 'request', request } }] },
+    applied,
+  }
+}
+
+/** A write of x, or a read if there is no value. */
+function commandOf(client: string, value: string | null): string {
+  return encodeCommand({
     type: 'operation',
-    client: declaredClient,
-    operation,
+    client,
+    operation: value === null ? { type: 'get', key: 'x' } : { type: 'put', key: 'x', value },
     serial: 1,
     lowest: 1,
   })
-  return { type: 'command', term: term(created), command }
 }
 
-function flightOf({ id, entries, ...fields }: RecordedMessage): InFlight {
-  const { from, to } = fields
+/** A message that has just been sent. */
+function flightOf(place: number, message: Message): InFlight {
+  const { from, to } = message
   return {
-    id: messageId(from, 1, id, 0, 0),
-    message: {
-      ...fields,
-      round: 0,
-      ...(entries && { entries: entries.map(entryOf) }),
-    } as RaftMessage,
+    id: messageId(from, 1, place, 0, 0),
+    message,
     from,
     to,
     sentAt: micros(0),
     due: micros(1),
     isStray: false,
     isHeld: false,
-    place: id,
+    place,
     digest: 0,
   }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { lessonFiles, readLesson } from './course'
+import { chapters, lessonFiles, readLesson } from './course'
 import { figure2Lines } from './figure-2'
 
 it('every line keeps its published id', () => {
@@ -18,4 +18,17 @@ it('every line links to a step of the course', () => {
     ...readLesson(file).steps.map(({ name }) => `${file.name}/${name}`),
   ])
   expect(figure2Lines.filter(({ lesson }) => !addresses.includes(lesson))).toEqual([])
+})
+
+it('a folded answer links to an exercise on the course’s path', () => {
+  const path = chapters.flatMap(({ files }) => files.map(({ name }) => name))
+  const exercises = figure2Lines.flatMap(({ claim }) => claim.askedIn ?? [])
+  expect(exercises.filter((name) => path.includes(name))).toEqual([
+    'forget-vote',
+    'old-votes',
+    'one-by-one',
+    'no-refusal',
+    'whole-log',
+    'reply-first',
+  ])
 })

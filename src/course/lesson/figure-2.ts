@@ -22,7 +22,10 @@ export type SafetyProperty =
 /** `progress`: the cluster stays safe, but even on a good network it may never keep a leader or bring a server up to date. */
 export type Damage = SafetyProperty | 'progress' | 'nothing'
 
-/** What breaks if one line is changed. The test in `workshop/figure-2` makes the change, and runs it. */
+/**
+ * What breaks if one line is changed. The test in `workshop/figure-2` makes the change, and runs it. The changes in
+ * `course/what-if` are kept for the final test, so no claim may be about one of them.
+ */
 export interface Claim {
   readonly change: string
   /** With the rules of Figure 2 alone. Other properties may break as a result. */
@@ -31,6 +34,8 @@ export interface Claim {
   readonly withLaterRules?: Damage
   /** Takes the place of a story, where a story would show nothing of interest. */
   readonly reason?: string
+  /** The exercise on the course's path that asks about this change. The page then folds the answer away. */
+  readonly askedIn?: string
 }
 
 /** One of the figure's four boxes. */
@@ -46,7 +51,7 @@ export const figure2: readonly Figure2Box[] = [
       field('current-term', 'currentTerm', 'The highest term that this server knows of. It begins at 0 and only grows.', 'lost-vote/term-lost',
         { change: 'A server that restarts begins at term 0 again.', breaks: 'Election Safety' }),
       field('voted-for', 'votedFor', 'The candidate that has this server’s vote in currentTerm, if any.', 'lost-vote/vote-lost',
-        { change: 'A server that restarts forgets its vote.', breaks: 'Election Safety' }),
+        { change: 'A server that restarts forgets its vote.', breaks: 'Election Safety', askedIn: 'forget-vote' }),
       field('log', 'log[]', 'The entries, numbered from 1. Each holds a command and the term in which a leader created it.', 'lost-vote/entry-lost',
         { change: 'A server that restarts has an empty log.', breaks: 'Leader Completeness' }),
     ],
@@ -82,7 +87,7 @@ export const figure2: readonly Figure2Box[] = [
     ],
     'The reply': [
       field('vote-reply-term', 'term', 'The voter’s currentTerm. It shows which election the reply belongs to.', 'reordered/old-vote',
-        { change: 'A candidate also counts votes from its earlier elections.', breaks: 'Election Safety' }),
+        { change: 'A candidate also counts votes from its earlier elections.', breaks: 'Election Safety', askedIn: 'old-votes' }),
       field('vote-granted', 'voteGranted', 'Whether the candidate has the vote.', 'first-leader/vote-restarts-timer',
         { change: 'A candidate counts every reply as a vote.', breaks: 'Election Safety' }),
     ],
@@ -96,7 +101,7 @@ export const figure2: readonly Figure2Box[] = [
       field('prev-log', 'prevLogIndex, prevLogTerm', 'The index and the term of the entry just before the new ones.', 'consistency-check/previous-entry',
         { change: 'A follower checks prevLogIndex, but not prevLogTerm.', breaks: 'Log Matching' }),
       field('entries', 'entries[]', 'The new entries. A heartbeat has none.', 'commit/append-entries',
-        { change: 'A message carries at most one entry.', breaks: 'nothing', reason: 'A follower that is behind needs more messages to catch up.' }),
+        { change: 'A message carries at most one entry.', breaks: 'nothing', reason: 'A follower that is behind needs more messages to catch up.', askedIn: 'one-by-one' }),
       field('leader-commit', 'leaderCommit', 'Its own commitIndex.', 'commit/leader-commit',
         { change: 'leaderCommit is always 0.', breaks: 'progress' }),
     ],
@@ -114,9 +119,9 @@ export const figure2: readonly Figure2Box[] = [
     ],
     'The reply': [
       field('append-reply-term', 'term', 'The follower’s currentTerm. It tells an outdated leader to step down.', 'terms/step-down',
-        { change: 'The reply repeats the term of the request, and hides a newer term.', breaks: 'nothing', withLaterRules: 'progress' }),
+        { change: 'The reply repeats the term of the request, and hides a newer term.', breaks: 'nothing', withLaterRules: 'progress', askedIn: 'no-refusal' }),
       field('success', 'success', 'Whether the follower accepted. It confirms the log up to the end of this message, and no further.', 'next-index/success',
-        { change: 'A follower that accepts a message confirms its whole log.', breaks: 'Leader Completeness' }),
+        { change: 'A follower that accepts a message confirms its whole log.', breaks: 'Leader Completeness', askedIn: 'whole-log' }),
     ],
   }),
   box('Rules for servers', {
@@ -142,7 +147,7 @@ export const figure2: readonly Figure2Box[] = [
       rule('candidate-asks', 'Sends RequestVote to every other server.', 'first-leader/request-vote',
         { change: 'A candidate always asks the same servers, just enough for a majority.', breaks: 'progress', reason: 'If one of those servers is down, the candidate can’t win.' }),
       rule('candidate-wins', 'Becomes the leader once a majority has voted for it in this term.', 'first-leader/elected',
-        { change: 'The votes of half of the servers are enough.', breaks: 'Election Safety' }),
+        { change: 'A candidate counts the replies that grant a vote, and not the servers that sent them.', breaks: 'Election Safety' }),
       rule('candidate-yields', 'Becomes a follower when AppendEntries arrives from the leader of its term.', 'split-vote/rival-wins',
         { change: 'A candidate ignores the leader of its own term.', breaks: 'nothing' }),
       rule('candidate-again', 'Begins another election if its timer runs out first.', 'split-vote/new-election',
@@ -152,13 +157,13 @@ export const figure2: readonly Figure2Box[] = [
       rule('heartbeats', 'Sends AppendEntries to all as soon as it is elected, and again whenever it has been silent for a while.', 'first-leader/heartbeats',
         { change: 'A leader sends no heartbeats after the first.', breaks: 'progress' }),
       rule('client-command', 'Adds a client’s command to its own log, and answers once it has applied that entry.', 'commit/append',
-        { change: 'A leader answers a write as soon as the write is in its own log.', breaks: 'linearizability' }),
+        { change: 'A leader answers a write as soon as the write is in its own log.', breaks: 'linearizability', askedIn: 'reply-first' }),
       rule('send-entries', 'Sends each follower the entries from its nextIndex on, if there are any.', 'next-index/refusal',
         { change: 'A leader sends only its last entry, whatever nextIndex says.', breaks: 'progress' }),
       rule('on-success', 'When a follower accepts: moves matchIndex to the end of what was sent, and nextIndex just past it.', 'next-index/success',
         { change: 'When a follower accepts, matchIndex moves to the end of the leader’s log.', breaks: 'Leader Completeness' }),
       rule('on-refusal', 'When a follower refuses because the logs differ: lowers nextIndex and sends again.', 'next-index/refusal',
-        { change: 'A leader doesn’t lower nextIndex after a refusal.', breaks: 'progress' }),
+        { change: 'After a refusal, a leader lowers nextIndex, but sends nothing until its next heartbeat.', breaks: 'nothing' }),
       rule('commit-rule', 'Raises commitIndex to N when a majority has matchIndex ≥ N and entry N is of currentTerm.', 'figure-8/commit-rule',
         { change: 'A leader commits an entry of any term once a majority has it.', breaks: 'Leader Completeness' }),
     ],

@@ -20,9 +20,10 @@ export function Notices() {
   const isLesson = useFrameStore(viewStore, ({ route }) => modeOf(route) === 'learn')
   const notices = useFrameStore(clusterStore, (state) => state.notices)
   // The cluster's own notices, whose ids are not negative, say nothing about other servers.
-  const isTrace = useFrameStore(
+  const showsOtherServers = useFrameStore(
     viewStore,
-    ({ route }) => route.page === 'trace' || route.page === 'workshop',
+    ({ route }) =>
+      route.page === 'trace' || route.page === 'workshop' || route.page === 'figure2Run',
   )
   const hasCluster = useFrameStore(
     viewStore,
@@ -33,12 +34,12 @@ export function Notices() {
   const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
   const newest = notices
     .filter(({ isInStory }) => isInStory !== true)
-    .filter(({ id }) => !isTrace || id < 0)
+    .filter(({ id }) => !showsOtherServers || id < 0)
     .filter(({ server }) => !isPast || server === null)
     .slice(-shown)
   return (
     <div className={styles.notices} data-presenting={isPresenting}>
-      {!isLesson && !isTrace && <Alarm />}
+      {!isLesson && !showsOtherServers && <Alarm />}
       {hasCluster && (
         <Region name="The offer" isSmall>
           <ReloadOffer />

@@ -27,7 +27,6 @@ const switches: Readonly<Record<string, RuleName>> = {
   'prev-log': 'checkPreviousEntry',
   'append-conflict': 'truncateOnlyOnConflict',
   'higher-term': 'stepDownOnHigherTerm',
-  'candidate-wins': 'majorityElects',
   'commit-rule': 'commitOnlyOwnTerm',
 }
 
@@ -90,7 +89,10 @@ describe(`a search of ${seeds.length} runs with faults`, () => {
 describe('the core and its checkers agree', () => {
   for (const { id, claim } of figure2Lines.filter((line) => line.id in switches))
     it(`${id}: ${switches[id]}=false breaks ${claim.breaks} in stories/${id}.raft`, async () => {
-      const text = read(`stories/${id}.raft`)
+      const steps = read(`stories/${id}.raft`).split(/(?<=\n)\n/u)
+      // The last step of such a story overwrites the entry, which breaks further properties.
+      const text = (claim.breaks === 'Leader Completeness' ? steps.slice(0, -1) : steps)
+        .join('')
         .replace('\n', `\nopt ${switches[id]}=false\n`)
         .concat(`expect violation=${claim.breaks.replaceAll(' ', '')}\n`)
       await expect(lessonMoments(scenarioOf(text))).resolves.not.toEqual([])

@@ -61,7 +61,7 @@ export function Figure2Page({ line }: { readonly line: string | null }) {
 }
 
 function Line({ line, isTarget }: { readonly line: Figure2Line; readonly isTarget: boolean }) {
-  const { id, field, text, lesson, claim } = line
+  const { field, text, lesson, claim } = line
   const item = useRef<HTMLLIElement>(null)
   useEffect(() => {
     if (!isTarget) return
@@ -79,23 +79,41 @@ function Line({ line, isTarget }: { readonly line: Figure2Line; readonly isTarge
           <a href={lessonLink(lessonName, step)}>Lesson: {titleOf(courseText(lessonName))}</a>
         </p>
       </div>
-      <p className={styles.links}>
-        <span>Change: {claim.change}</span>{' '}
-        <span>
-          <b>{verdictOf(claim)}</b>{' '}
-          {claim.reason ?? (
-            <a
-              href={formatRoute({ page: 'figure2Run', line: id, step: null })}
-              // The browser's Back then returns to this line.
-              onClick={() => saveInEntry({}, formatRoute({ page: 'figure2', line: id }))}
-              aria-label={`Watch the run: ${claim.change}`}
-            >
-              Watch the run
+      <div className={styles.links}>
+        <p>Change: {claim.change}</p>{' '}
+        {claim.askedIn === undefined ? (
+          <Verdict line={line} />
+        ) : (
+          <>
+            <a href={lessonLink(claim.askedIn)}>
+              Try it first: {titleOf(courseText(claim.askedIn))}
             </a>
-          )}
-        </span>
-      </p>
+            <details>
+              <summary>Show the answer</summary>
+              <Verdict line={line} />
+            </details>
+          </>
+        )}
+      </div>
     </li>
+  )
+}
+
+function Verdict({ line: { id, claim } }: { readonly line: Figure2Line }) {
+  return (
+    <p>
+      <b>{verdictOf(claim)}</b>{' '}
+      {claim.reason ?? (
+        <a
+          href={formatRoute({ page: 'figure2Run', line: id, step: null })}
+          // The browser's Back then returns to this line.
+          onClick={() => saveInEntry({}, formatRoute({ page: 'figure2', line: id }))}
+          aria-label={`Watch the run: ${claim.change}`}
+        >
+          Watch the run
+        </a>
+      )}
+    </p>
   )
 }
 

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { createStore } from 'zustand/vanilla'
 
 import type { World } from '../../../core/world/world'
-import { worldsOf, type Recording } from '../../../course/figure-2/recording'
+import { scenesOf, type Recording, type Scene } from '../../../course/figure-2/recording'
 import recorded from '../../../course/figure-2/recordings.json?raw'
 import { figure2Lines, verdictOf, type Figure2Line } from '../../../course/lesson/figure-2'
 import { emptyClusterState, type ClusterState } from '../../../playground/store/cluster-store'
@@ -14,6 +14,7 @@ import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { Icon } from '../../parts/Icon'
 import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { StoresContext, openStores, useStores, type Stores } from '../../parts/stores'
+import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { SlidePage } from '../../playground/present/SlidePage'
 import { Sentence } from '../lesson/Sentence'
 import { MotionClock, restMs } from '../lesson/pace'
@@ -29,6 +30,7 @@ interface Figure2RunProps {
 
 /** The story of one changed line of Figure 2. It is a recording, so it leaves the page's servers alone. */
 export function Figure2Run({ line: id, step }: Figure2RunProps) {
+  useEffect(() => preloadPictures(), [])
   const line = figure2Lines.find((each) => each.id === id)
   const recording = line && recordings[id]
   if (line === undefined || recording === undefined)
@@ -49,14 +51,14 @@ interface StoryProps {
 
 function Story({ line: { id, claim }, recording, index }: StoryProps) {
   const { viewStore } = useStores()
-  const worlds = useMemo(() => worldsOf(recording), [recording])
-  const { stores, isMoving, play } = useMotion(worlds, index)
+  const scenes = useMemo(() => scenesOf(recording), [recording])
+  const { stores, isMoving, play } = useMotion(scenes, index)
   const spec = useMemo(
-    () => specOf(recording, worlds[index - 1]?.at(-1) ?? null),
-    [recording, worlds, index],
+    () => specOf(recording, index, scenes[index - 1]?.at(-1)?.world ?? null),
+    [recording, scenes, index],
   )
   const text = recording.steps[index]?.text ?? ''
-  const isLast = index === worlds.length - 1
+  const isLast = index === scenes.length - 1
   const leave = () => navigate(viewStore, { page: 'figure2', line: id })
   const goTo = (to: number) => navigate(viewStore, { page: 'figure2Run', line: id, step: to + 1 })
   const previous = () => goTo(Math.max(0, index - 1))
@@ -72,7 +74,11 @@ function Story({ line: { id, claim }, recording, index }: StoryProps) {
       <StepText text={text} isBusy={isMoving} onEnter={next}>
         <Sentence text={text} level={3} />
       </StepText>
-      <p className={styles.note} data-verdict={claim.withLaterRules ?? claim.breaks}>
+      <p
+        className={styles.note}
+        data-verdict={claim.withLaterRules ?? claim.breaks}
+        data-moving={isMoving}
+      >
         {isLast && <b>{verdictOf(claim)}</b>}
       </p>
     </>
@@ -89,7 +95,7 @@ function Story({ line: { id, claim }, recording, index }: StoryProps) {
         text={words}
         view={hasLogs ? 'both' : 'ring'}
         spec={spec}
-        progress={(index + 1) / worlds.length}
+        progress={(index + 1) / scenes.length}
         keys={{ next, previous, toggleMotion: play, isWatched: true }}
       >
         <button type="button" className="btn" disabled={index === 0} onClick={previous}>
@@ -108,16 +114,30 @@ function Story({ line: { id, claim }, recording, index }: StoryProps) {
         >
           <Icon name="replay" />
         </button>
-        <span>{`${index + 1} of ${worlds.length}`}</span>
+        <span>{`${index + 1} of ${scenes.length}`}</span>
       </SlidePage>
     </StoresContext>
   )
 }
 
 /** A recording has no timers, and the page's checkers have not seen it. */
-function specOf({ parts }: Recording, before: World | null): PictureSpec {
+function specOf(
+  { parts, wrongClients, steps }: Recording,
+  index: number,
+  before: World | null,
+): PictureSpec {
   const usual = [...usualSpec.parts].filter((part) => part !== 'timers' && part !== 'verdict')
-  return { ...usualSpec, parts: new Set([...usual, ...parts]), before, hasWrites: true }
+  const spec = {
+    ...usualSpec,
+    parts: new Set([...usual, ...parts]),
+    before,
+    hasWrites: true,
+    wrongClients,
+  }
+  const look = steps[index]?.look
+  if (look === undefined) return spec
+  // As for an open question, the card must not say what a correct server would do.
+  return { ...spec, parts: new Set([...spec.parts, 'fields']), look, isAsking: true }
 }
 
 /** The frames of a long step share this time. */
@@ -131,13 +151,13 @@ interface Motion {
 }
 
 /** Plays the frames of a step that is reached from the step before. Any other step is shown at its end. */
-function useMotion(worlds: readonly (readonly World[])[], index: number): Motion {
+function useMotion(scenes: readonly (readonly Scene[])[], index: number): Motion {
   const { viewStore } = useStores()
   const [stores] = useState((): Stores => ({
     ...openStores(openSimulatedCluster(emptyHeader), {}),
     clusterStore: createStore<ClusterState>(() => ({
       ...emptyClusterState,
-      world: worlds[index]?.at(-1) ?? null,
+      ...scenes[index]?.at(-1),
     })),
     viewStore,
   }))
@@ -147,18 +167,18 @@ function useMotion(worlds: readonly (readonly World[])[], index: number): Motion
   })
   if (shown.index !== index) setShown({ index, motion: index === shown.index + 1 ? 'next' : null })
   useEffect(() => {
-    const frames = worlds[shown.index] ?? []
-    const show = (world: World | undefined) => world && stores.clusterStore.setState({ world })
+    const frames = scenes[shown.index] ?? []
+    const show = (scene: Scene | undefined) => scene && stores.clusterStore.setState(scene)
     select(stores.viewStore, null)
     if (shown.motion === null) return show(frames.at(-1))
     const clock = new MotionClock(shown.motion === 'replay')
     let isStale = false
     async function playFrames(): Promise<void> {
-      show(worlds[shown.index - 1]?.at(-1))
-      for (const world of frames) {
+      show(scenes[shown.index - 1]?.at(-1))
+      for (const scene of frames) {
         await clock.rest(Math.min(restMs.sentence, longestMotionMs / frames.length))
         if (isStale) return
-        show(world)
+        show(scene)
       }
       setShown({ ...shown, motion: null })
     }
@@ -166,7 +186,7 @@ function useMotion(worlds: readonly (readonly World[])[], index: number): Motion
     return () => {
       isStale = true
     }
-  }, [stores, worlds, shown])
+  }, [stores, scenes, shown])
   return {
     stores,
     isMoving: shown.motion !== null,

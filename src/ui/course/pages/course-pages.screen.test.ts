@@ -166,10 +166,12 @@ describe('Figure 2', () => {
     expect(linksIn(line)).toMatchInlineSnapshot(`
       [
         "Lesson: What must be on disk? → #/learn/lost-vote/vote-lost",
+        "Try it first: Keep the vote in memory → #/learn/forget-vote",
         "Watch the run → #/learn/figure-2/voted-for/run",
       ]
     `)
-    expect(textOf(line)).toContain('forgets its vote. Election Safety breaks.')
+    expect(find('details:not([open])', line).textContent).toContain('Election Safety breaks.')
+    expect(textOf()).toContain('begins at term 0 again. Election Safety breaks.')
     expect(textOf()).toContain(
       'Nothing breaks with Figure 2 alone. But progress breaks if servers ignore RequestVote',
     )

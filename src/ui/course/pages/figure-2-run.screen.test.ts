@@ -45,9 +45,29 @@ it('the figure has no verdict on the servers that an exercise has left behind', 
 })
 
 it('a message’s card doesn’t predict the answer of a changed server', async () => {
-  const app = await openApp('#/learn/figure-2/prev-log/run/2')
+  const app = await openApp('#/learn/figure-2/append-older-term/run/2')
   await app.user.click(await waitFor(() => find('[data-message] button')))
   const card = await waitFor(() => find('[aria-label="Selected message"]'))
   expect(textOf(card)).toContain('prevLogTerm')
   expect(textOf(card)).not.toContain('would')
+})
+
+it('a step about a message’s fields shows them, without a correct server’s check', async () => {
+  await openApp('#/learn/figure-2/prev-log/run/2')
+  const card = await waitFor(() => find('section[aria-label="The message"]'))
+  expect(textOf(card)).toMatch(/prevLogTerm\s*2/u)
+  expect(all('[data-good]', card)).toEqual([])
+})
+
+it.each([
+  ['send-entries/run/3', 'B', 'waiting', 'waits for S1'],
+  ['on-success/run/2', 'A', 'waiting', 'waits for S1'],
+  ['on-success/run/3', 'A', 'done', 'done, index 1'],
+  ['client-command/run/3', 'A', 'replaced', 'done, but lost'],
+  ['log/run/4', 'A', 'replaced', 'done, but lost'],
+  ['last-applied/run/4', 'B', 'wrong', 'no x, wrong'],
+])('in %s, the card of client %s is %s', async (address, client, state, words) => {
+  await openApp(`#/learn/figure-2/${address}`)
+  const card = await waitFor(() => find(`[data-client=${client}][data-state=${state}]`))
+  expect(textOf(card)).toContain(words)
 })

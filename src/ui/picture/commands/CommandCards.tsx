@@ -3,6 +3,7 @@ import { useContext } from 'react'
 import { peerName } from '../../../core/explain/words'
 import { clientId } from '../../../core/server/messages'
 import { select } from '../../../playground/store/selection-store'
+import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { Note } from '../layout/Notes'
@@ -83,7 +84,8 @@ function Card({ card, isNamed, isOptional }: CardProps) {
     (wrong) =>
       wrong.client === client && wrong.serial === serial && wrong.event === (event ?? wrong.event),
   )
-  const isWrong = isAnsweredWrong && wrongWord !== null
+  const { wrongClients = [] } = usePicture()
+  const isWrong = (isAnsweredWrong || wrongClients.includes(client)) && wrongWord !== null
   const outcome = isWrong ? `${card.outcome}, ${wrongWord}` : card.outcome
   const isOld = (card.endEvent ?? Infinity) < useContext(StepContext).from
   const name = peerName(client)

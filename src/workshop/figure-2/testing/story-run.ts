@@ -5,13 +5,15 @@ import { isMatch, type Pattern } from '../../../runtime/scenario/language/patter
 import type { PicturePart } from '../../../runtime/scenario/language/picture-parts'
 import type { Read, Scenario, Statement, Write } from '../../../runtime/scenario/language/syntax'
 import { complaintAbout } from '../../../runtime/scenario/run/observe'
+import { findWrongRead } from '../../checks/client-history'
 import type { Program } from '../../protocol'
 import type { Run } from '../../search/run'
 import { Scheduler } from '../../search/scheduler'
 import type { Entry, State } from '../../server/learner-values'
-import type { Envelope } from '../../server/step'
+import type { Envelope, Step } from '../../server/step'
 import {
-  worldsOf,
+  scenesOf,
+  type ClientEvent,
   type Frame,
   type RecordedEntry,
   type RecordedMessage,
@@ -33,7 +35,8 @@ interface Flight {
 
 /**
  * Plays a scenario on the workshop's Raft, and records it. A line that matches no message does nothing, so that one
- * story can be played with and without its change, under every set of rules.
+ * story can be played with and without its change, under every set of rules. A client is drawn only if the story has an
+ * expectation about its request, because the other clients only prepare the logs.
  */
 export class StoryRun {
   readonly run: Run
@@ -49,6 +52,10 @@ export class StoryRun {
   private lastFrame: Frame = { servers: {}, inFlight: [] }
   private flights: Flight[] = []
   private flightCount = 0
+  private readonly drawnClients: ReadonlySet<string>
+  private recordedClientEvents = 0
+  /** The messages that were dropped since the last frame. */
+  private lost: readonly Flight[] = []
 
   constructor(program: Program, { lines }: Scenario) {
     const statements = lines.flatMap(({ statement }) => statement ?? [])
@@ -58,6 +65,11 @@ export class StoryRun {
       const watch = (variables: Variables) => this.variables.set(String(api.me), variables)
       return program.boot(api, Object.create(probe, { watch: { value: watch } }))
     }
+    this.drawnClients = new Set(
+      statements
+        .flatMap((each) => (each.type === 'expect' ? each.expectations : []))
+        .flatMap(({ key }) => (key.type === 'op' ? key.name : [])),
+    )
     this.run = newRun({ ...program, boot }, seed, size)
     for (const statement of statements) {
       this.take(statement)
@@ -66,7 +78,16 @@ export class StoryRun {
   }
 
   get recording(): Recording {
-    return { servers: this.run.ids.map(serverId), parts: this.parts, steps: this.steps }
+    const { ids, steps } = this.run
+    const firstWrong = steps.find(
+      ({ effects }, i) =>
+        effects.some(({ type }) => type === 'answer') &&
+        findWrongRead(steps.slice(0, i + 1)) !== null,
+    )
+    const wrongClients = firstWrong
+      ? this.clientEventsIn(firstWrong).map(({ client }) => client)
+      : []
+    return { servers: ids.map(serverId), parts: this.parts, wrongClients, steps: this.steps }
   }
 
   private take(line: Statement): unknown {
@@ -82,6 +103,8 @@ export class StoryRun {
           frames:
             this.frames.length > 0 ? this.frames.splice(0) : [{ ...this.lastFrame, servers: {} }],
         })
+      case 'look':
+        return Object.assign(this.steps.at(-1) ?? {}, { look: line.at })
       case 'expect':
         return line.expectations.forEach((each) => this.check(each))
       case 'timeout':
@@ -105,7 +128,8 @@ export class StoryRun {
       case 'deliver':
         return this.deliver(this.chosen(line.pattern))
       case 'drop':
-        return this.remove(this.chosen(line.pattern))
+        this.lost = this.chosen(line.pattern)
+        return this.remove(this.lost)
       case 'dup':
         return this.post(this.chosen(line.pattern).map(({ envelope }) => envelope))
       case 'hold':
@@ -178,9 +202,9 @@ export class StoryRun {
   private check(expectation: Expectation): void {
     const { key, value } = expectation
     const steps = [...this.steps, { text: '', frames: this.frames }]
-    const world = worldsOf({ ...this.recording, steps })
+    const world = scenesOf({ ...this.recording, steps })
       .flat()
-      .at(-1)
+      .at(-1)?.world
     if (world === undefined) throw new Error('A story must begin with its cluster.')
     const unused = { operations: [], rejects: {}, conf: null, transfer: null, broken: [] }
     let complaint = complaintAbout(expectation, {
@@ -210,10 +234,34 @@ export class StoryRun {
     const last = this.lastFrame
     this.lastFrame = { servers: Object.fromEntries(servers), inFlight }
     const changed = servers.filter(([id, server]) => differ(server, last.servers[id]))
+    const events = this.run.steps.flatMap((step) => this.clientEventsIn(step))
+    const clients = events.slice(this.recordedClientEvents)
+    const lost = this.lost.map((flight) => this.messageOf(flight))
+    this.recordedClientEvents = events.length
+    this.lost = []
     // The first step shows only the situation that the story begins with.
-    if (this.steps.length === 0) this.frames = [this.lastFrame]
+    if (this.steps.length === 0) this.frames = [{ ...this.lastFrame, clients: events }]
     else if (differ(last, this.lastFrame))
-      this.frames.push({ servers: Object.fromEntries(changed), inFlight })
+      this.frames.push({
+        servers: Object.fromEntries(changed),
+        inFlight,
+        ...(lost.length > 0 && { lost }),
+        ...(clients.length > 0 && { clients }),
+      })
+  }
+
+  private clientEventsIn({ call, effects, move }: Step): readonly ClientEvent[] {
+    const event = (type: ClientEvent['type'], command: unknown, written: unknown): ClientEvent => ({
+      type,
+      client: this.requests.get(command)?.name ?? '',
+      server: serverId(move.server),
+      value: this.writtenBy(written),
+    })
+    const requests = call === null ? [] : [event('request', call.id, call.id)]
+    const answers = effects
+      .filter((effect) => effect.type === 'answer')
+      .map(({ call: { id, type }, result }) => event('answer', id, type === 'read' ? result : null))
+    return [...requests, ...answers].filter(({ client }) => this.drawnClients.has(client))
   }
 
   private serverOf(id: string, variables: Variables): RecordedServer {
@@ -253,7 +301,9 @@ export class StoryRun {
 
   private entryOf({ term, command }: Entry): RecordedEntry {
     const value = this.writtenBy(command?.id)
-    return value === null ? [term, command?.type === 'read' ? 'get' : 'noop'] : [term, 'put', value]
+    const client = this.requests.get(command?.id)?.name
+    if (client === undefined) return [term]
+    return value === null ? [term, client] : [term, client, value]
   }
 
   private writtenBy(command: unknown): string | null {
