@@ -5,8 +5,12 @@ import { scenarioHeader } from './first-world'
 import { startScenario } from './run'
 
 /** Plays a lesson in the simulator and returns the world at each of its first `count` steps. */
-export async function lessonMoments(scenario: Scenario, count = Infinity): Promise<World[]> {
-  const run = startScenario(scenario, openSimulatedCluster(scenarioHeader))
+export async function lessonMoments(
+  scenario: Scenario,
+  count = Infinity,
+  cluster = openSimulatedCluster(scenarioHeader),
+): Promise<World[]> {
+  const run = startScenario(scenario, cluster)
   const worlds: World[] = []
   for (const line of scenario.lines) {
     const [failure] = (await run.take(line)).failures

@@ -1,10 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
 
-import type { World } from '../../../core/world/world'
 import { lessonLink } from '../../../route'
 import { Icon } from '../../parts/Icon'
 import styles from './CourseList.module.css'
-import { MomentPicture } from './MomentPicture'
+import { MomentPicture, type CardMoment } from './MomentPicture'
 
 interface LessonCardProps {
   readonly name: string
@@ -29,13 +28,13 @@ export function LessonCard({
   opens = name,
 }: LessonCardProps) {
   const item = useRef<HTMLLIElement>(null)
-  const [world, setWorld] = useState<World | null>(null)
+  const [moment, setMoment] = useState<CardMoment>({ world: null })
   useEffect(() => {
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return
       observer.disconnect()
       // The list needs no simulator, and a card that can't load it does without its picture.
-      import('./card-moment').then(({ cardMoment }) => cardMoment(name)).then(setWorld, () => {})
+      import('./card-moment').then(({ cardMoment }) => cardMoment(name)).then(setMoment, () => {})
     })
     if (item.current !== null) observer.observe(item.current)
     return () => observer.disconnect()
@@ -43,7 +42,7 @@ export function LessonCard({
   return (
     <li ref={item}>
       <a href={lessonLink(opens)} className={styles.card} data-next={isNext}>
-        <MomentPicture world={world} />
+        <MomentPicture {...moment} />
         <span className={styles.note}>
           {note}
           {isDone && <DoneMark />}

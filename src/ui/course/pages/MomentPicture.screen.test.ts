@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { readLesson } from '../../../course/lesson/course'
 import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
 import { all } from '../../app/testing/read-page'
+import { cardMoment } from './card-moment'
 import { MomentPicture } from './MomentPicture'
 
 /** Each shape's attributes, and its middle in the picture's units. */
@@ -48,4 +49,14 @@ it('draws servers on a ring, working links, messages near their sender, and a ro
     '2 false at 135 26',
     '1 false at 113 48',
   ])
+})
+
+it('draws the calls of two clients, and no servers, for a question about a history', async () => {
+  const picture = document.createElement('div')
+  picture.innerHTML = renderToStaticMarkup(
+    createElement(MomentPicture, await cardMoment('practice-history-2')),
+  )
+  expect(all('[data-shape]', picture)).toHaveLength(0)
+  const rows = all('rect', picture).map((bar) => bar.getAttribute('y'))
+  expect([rows.length, new Set(rows).size]).toEqual([5, 2])
 })

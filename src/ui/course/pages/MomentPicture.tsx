@@ -5,6 +5,7 @@ import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/index'
 import { isLinked } from '../../../core/world/partition'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
+import type { HistoryOperation } from '../../../judge/linearizability/history'
 import { drawnRole } from '../../parts/server-view'
 import { MessageShape } from '../../picture/links/MessageShape'
 import { EntryCell } from '../../picture/logs/EntryCell'
@@ -15,18 +16,26 @@ const width = 210
 const height = 96
 const logsLeft = 102
 const disc = 24
+const bar = 14
+
+export interface CardMoment {
+  readonly world: World | null
+  /** What the clients saw, if the lesson draws that in place of the servers. */
+  readonly calls?: readonly HistoryOperation[]
+}
 
 /**
  * A thumbnail of a moment: servers, working links, messages and logs, drawn as in the lesson. It has no writing, which
- * would be too small to read. Empty while `world` is null.
+ * would be too small to read. Empty without a world or calls.
  */
-export function MomentPicture({ world }: { readonly world: World | null }) {
+export function MomentPicture({ world, calls }: CardMoment) {
   const slots = Object.values(world?.servers ?? {})
   const columns = Math.max(0, ...slots.map((slot) => lastIndex(logOf(slot))))
   const cell = Math.min(22, (height - 8) / slots.length, (width - logsLeft) / columns)
   const used = columns === 0 ? height : logsLeft + columns * cell
   return (
     <span className={styles.picture} aria-hidden="true">
+      {calls !== undefined && <Calls calls={calls} />}
       <span className={styles.layer} style={{ left: `${(50 * (width - used)) / width}%` }}>
         {world !== null && <Ring world={world} />}
         {slots.map((slot, row) => (
@@ -39,6 +48,30 @@ export function MomentPicture({ world }: { readonly world: World | null }) {
         ))}
       </span>
     </span>
+  )
+}
+
+/** A row for each client, and a bar from each call to its answer. Only the order of the times matters. */
+function Calls({ calls }: { readonly calls: readonly HistoryOperation[] }) {
+  const clients = [...new Set(calls.map(({ client }) => client))].toSorted()
+  const endOf = ({ response }: HistoryOperation) => response?.at ?? Infinity
+  const times = calls.flatMap((call) => [call.invokedAt, endOf(call)])
+  const xOf = (time: number) =>
+    (width * (times.filter((each) => each < time).length + 0.5)) / times.length
+  return (
+    <svg className={styles.layer} viewBox={`0 0 ${width} ${height}`}>
+      {calls.map((call, i) => (
+        <rect
+          key={i}
+          className={styles.call}
+          x={xOf(call.invokedAt)}
+          y={(height * (clients.indexOf(call.client) + 1)) / (clients.length + 1) - bar / 2}
+          width={xOf(endOf(call)) - xOf(call.invokedAt)}
+          height={bar}
+          rx={3}
+        />
+      ))}
+    </svg>
   )
 }
 
