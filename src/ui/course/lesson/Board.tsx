@@ -139,7 +139,7 @@ function Moves({ lesson, goal, world }: MovesProps) {
           select(viewStore, pieces[target.selectedIndex - 1]?.selection ?? null)
         }
       >
-        <option value="">Choose a server or message…</option>
+        <option value="">Choose…</option>
         {pieces.map(({ selection, label }) => (
           <option key={JSON.stringify(selection)} value={JSON.stringify(selection)}>
             {label}
