@@ -44,7 +44,7 @@ function sentences(message: Message, changes: Partial<RaftNode>): string {
 
 describe('an AppendEntries beside the log of its receiver', () => {
   const match = 'Match: S5 has term 2 at index 8 too.'
-  const conflict = 'Conflict: S5 has term 1 at index 8, not 2.'
+  const conflict = 'Conflict: S5 has term 1 at index 8, not term 2.'
   it.each<[Partial<RaftNode>, string]>([
     [{ log: through(leaderLog, 8) }, `${match} S5 would store entries 9 to 12.`],
     [{ log: through(leaderLog, 11) }, `${match} S5 would store index 12.`],

@@ -128,7 +128,7 @@ function consistencyCheck(message: AppendEntries, log: Log, has: string): Compar
   if (term === null) return bad(`Too short: ${to} ${has} no entry at index ${index}.`)
   return term === prevLogTerm
     ? good(`Match: ${to} ${has} term ${term} at index ${index} too.`)
-    : bad(`Conflict: ${to} ${has} term ${term} at index ${index}, not ${prevLogTerm}.`)
+    : bad(`Conflict: ${to} ${has} term ${term} at index ${index}, not term ${prevLogTerm}.`)
 }
 
 function compareLastEntries(message: VoteRequest, log: Log): Comparison {
