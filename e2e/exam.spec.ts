@@ -46,7 +46,7 @@ test('a slider that is moved before the servers have started stays where it is',
   await raft.visit('./?speed=0#/learn/timing/sliders')
   await exam.randomExtra.press('Home')
   await startCluster()
-  await learn.expectStep('The chart shows how long')
+  await learn.expectStep('The chart sums up')
   await expect(exam.randomExtra).toHaveAttribute('aria-valuetext', '0 ms')
   await expect(exam.randomExtra).toBeFocused()
 })

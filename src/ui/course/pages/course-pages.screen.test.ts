@@ -219,7 +219,7 @@ it('the whole course has every step with its answers, and folds the solutions of
   expect([...puzzle.children].slice(2).map((part) => textOf(part))).toMatchInlineSnapshot(`
     [
       "1 Three servers have just started, and none of them leads. You decide whose timer runs out. Your goal: Make S2 the leader.",
-      "Hints and a solution Hint: Only a candidate can win. What turns a follower into a candidate? Hint: From the start: time out S2. Then deliver its requests and the replies. 2 S2’s timer runs out, so it votes for itself and asks the others for their votes. 3 The first server to ask usually wins, because the others have no reason to refuse.",
+      "Hints and a solution Hint: Only a candidate can win. What turns a follower into a candidate? Hint: From the start: time out S2. Then deliver its requests and the replies. 2 S2’s timer runs out, so it votes for itself and asks the others for their votes. 3 S1 and S3 vote for S2, so S2 becomes the leader and sends heartbeats. 4 The first server to ask usually wins, because the others have no reason to refuse.",
     ]
   `)
   const withValues =
