@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 import { expect, it } from 'vitest'
@@ -52,4 +53,11 @@ it('fuzz and replay begin with the verdict or the cause', async () => {
   expect((await cli(...fuzz, '--rule', 'majorityCommits')).stdout).toMatch(/^Seed 1 fails /)
   const { stdout } = await cli('replay', '--events', join(folder, 'seed-1.raftrun.json'))
   expect(stdout).toMatch(/^At event \d+, Durability is broken/)
+})
+
+it('run doesn’t call a commitIndex that falls a break of State Machine Safety', async () => {
+  const text = readFileSync('src/runtime/scenario/rules/matchOnlyGrows.raft', 'utf8')
+  const off = text.replace(/^cluster .*$/m, '$&\nopt matchOnlyGrows=false')
+  const { stdout } = await cli('run', file('falls.raft', off))
+  expect(stdout).toContain('This scenario breaks Monotonic Indexes')
 })

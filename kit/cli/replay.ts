@@ -11,6 +11,7 @@ import { findWrongAnswers } from '../../src/judge/linearizability/wrong-answers'
 import type { Recorded } from '../../src/playground/debug/debugger'
 import { firstEventOf, type SharedRun } from '../../src/playground/debug/recording/shared-run'
 import { describeStep } from '../../src/core/explain/sentences'
+import { shownName } from '../../src/core/invariants/shown-name'
 import { printable } from '../../src/core/lib/printable'
 import { checkLocalInvariants, createReadIndexCheck } from '../../src/runtime/sim/oracles'
 import { newWorld } from '../../src/core/world/new-world'
@@ -41,7 +42,7 @@ export async function replayReport(input: Input, events = false): Promise<Report
   const complaints = damage.concat(unknown)
   const causes = damage.concat(
     violations.map(
-      ({ event, invariant, detail }) => `At event ${event}, ${invariant} is broken: ${detail}`,
+      (each) => `At event ${each.event}, ${shownName(each)} is broken: ${each.detail}`,
     ),
     failure ?? [],
     unknown,

@@ -229,3 +229,10 @@ it('checks the clients although no AppendEntries can be read', () => {
   t.send('a', 'c1', { type: 'read_ok', value: 7, in_reply_to: 1 })
   expect(explainClients(t.text()).verdict).toBe('illegal')
 })
+
+it('reads the type of a client’s message beside its body', () => {
+  const t = replicated()
+  t.send('c1', 'a', { msg_id: 1, key: 0 }, { type: 'read' })
+  t.send('a', 'c1', { value: 7, in_reply_to: 1 }, { type: 'read_ok' })
+  expect(explainClients(t.text()).verdict).toBe('illegal')
+})

@@ -3,7 +3,7 @@ import { MaelstromHistory } from '../history-formats/maelstrom-history'
 import type { History, HistoryOperation } from '../linearizability/history'
 import { count } from '../../core/explain/words'
 import type { Knowledge } from '../traces/knowledge'
-import type { SendEvent, Sent, TraceEvent } from '../traces/trace'
+import type { JsonObject, SendEvent, Sent, TraceEvent } from '../traces/trace'
 import type { Verdict } from '../traces/verdict'
 import { emptyMap } from '../../core/lib/persistent-map'
 import { Proxies } from './proxies'
@@ -84,8 +84,9 @@ export class TraceClients {
     }
   }
 
-  private add({ sent, body, line, t }: SendEvent, at: number): void {
-    const { src, dest } = sent
+  private add({ sent, body: written, line, t }: SendEvent, at: number): void {
+    const { src, dest, name } = sent
+    const body: JsonObject = 'type' in written ? written : { ...written, type: name }
     this.requestReceiver = null
     const isRequest = !this.isServer(src) && body.in_reply_to === undefined
     if (isRequest && !this.isServer(dest)) this.proxies.takeRequest(dest, body)

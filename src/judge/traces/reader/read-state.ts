@@ -1,5 +1,5 @@
 import { CannotJudge, type FieldNames, refuseNearMiss } from '../../../core/lib/cannot-judge'
-import { integer, nameOf } from '../fields'
+import { integer, nameOf, valueAt } from '../fields'
 import { canonicalCommand } from '../json-lines'
 import { memoize, normalize } from '../spellings'
 import { isObject, type JsonObject, type StateChange, type TraceEntry } from '../trace'
@@ -108,8 +108,9 @@ function readLog(
     return { term, command: canonicalCommand(entry.command) }
   })
   const from = 'logFrom' in json ? readNumber(json, 'logFrom', line) : null
-  // Many logs begin with a placeholder at index 0.
-  const hasPlaceholder = (from ?? snapshotIndex) === 0 && entries[0]?.term === 0
+  // Many logs begin with a placeholder at index 0, which later stands for the snapshot.
+  const standsForSnapshot = snapshotIndex > 0 && valueAt(items[0], ['index']) === snapshotIndex
+  const hasPlaceholder = (from ?? 0) === 0 && (entries[0]?.term === 0 || standsForSnapshot)
   if (from === 0 && !hasPlaceholder) refuse(line, 'logFrom', 'at least 1: entries count from 1')
   return { from: from === 0 ? 1 : from, entries: hasPlaceholder ? entries.slice(1) : entries }
 }

@@ -447,3 +447,16 @@ it('compares the key and the value beside the command of an apply line', () => {
   t.add({ ev: 'apply', node: 'b', index: 1, command: 'put', key: 'k', value: 2 })
   expect(t.verdict().finding?.rule).toBe('applies-differently')
 })
+
+it.each([0, { index: 1, term: 1 }])(
+  'takes %j after a snapshot for a placeholder',
+  (placeholder) => {
+    const t = replicated({ states: true })
+    const state = (fields: object) => t.add({ ev: 'state', node: 'a', ...fields })
+    const entry = (command: string) => ({ term: 1, command })
+    state({ role: 'leader', currentTerm: 1, log: [0, entry('x'), entry('x')] })
+    state({ lastIncludedIndex: 1, lastIncludedTerm: 1, log: [placeholder, entry('x')] })
+    state({ log: [entry('x')] })
+    expect(t.verdict().result).toBe('nothing forbidden')
+  },
+)
