@@ -448,7 +448,7 @@ it('compares the key and the value beside the command of an apply line', () => {
   expect(t.verdict().finding?.rule).toBe('applies-differently')
 })
 
-it.each([0, { index: 1, term: 1 }])(
+it.each([0, { index: 1, term: 1, command: 'snapshot' }])(
   'takes %j after a snapshot for a placeholder',
   (placeholder) => {
     const t = replicated({ states: true })
@@ -456,7 +456,6 @@ it.each([0, { index: 1, term: 1 }])(
     const entry = (command: string) => ({ term: 1, command })
     state({ role: 'leader', currentTerm: 1, log: [0, entry('x'), entry('x')] })
     state({ lastIncludedIndex: 1, lastIncludedTerm: 1, log: [placeholder, entry('x')] })
-    state({ log: [entry('x')] })
     expect(t.verdict().result).toBe('nothing forbidden')
   },
 )
