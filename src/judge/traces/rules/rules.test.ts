@@ -448,14 +448,13 @@ it('compares the key and the value beside the command of an apply line', () => {
   expect(t.verdict().finding?.rule).toBe('applies-differently')
 })
 
-it.each([0, { index: 1, term: 1, command: 'snapshot' }])(
+it.each([0, { index: 1, term: 1 }])(
   'takes %j after a snapshot for a placeholder',
   (placeholder) => {
     const t = replicated({ states: true })
     const state = (fields: object) => t.add({ ev: 'state', node: 'a', ...fields })
-    const entry = (command: string) => ({ term: 1, command })
-    state({ role: 'leader', currentTerm: 1, log: [0, entry('x'), entry('x')] })
-    state({ lastIncludedIndex: 1, lastIncludedTerm: 1, log: [placeholder, entry('x')] })
+    state({ role: 'leader', currentTerm: 2, log: [0, 1, 2] })
+    state({ lastIncludedIndex: 1, lastIncludedTerm: 1, log: [placeholder, 2] })
     expect(t.verdict().result).toBe('nothing forbidden')
   },
 )
