@@ -67,8 +67,8 @@ export class MaelstromHistory {
   private readonly failed: Call[] = []
   /** By the id of the request. */
   private readonly pending = new Map<string, OpenRequest>()
-  /** By client, the id of its latest request. */
-  private readonly lastRequests = new Map<string, string>()
+  /** By client, the ids of its requests since its last restart, in order. */
+  private readonly usedIds = new Map<string, string[]>()
   private readonly requests = new Map<string, string>()
   /** The first call with each id. Null once the id has been used for another operation too. */
   private readonly firstCalls = new Map<string, Call | null>()
@@ -104,6 +104,13 @@ export class MaelstromHistory {
   /** The network has delivered this copy once more. */
   duplicate(copy: RequestCopy, at: number, line: number): void {
     if (this.firstCalls.get(copy.requestId) !== null) this.invoke({ ...copy }, at, line)
+  }
+
+  /** A client that has restarted may count its ids from the start again. */
+  restart(client: string): void {
+    for (const requestId of this.usedIds.get(client) ?? [])
+      if (!this.pending.has(requestId)) this.requests.delete(requestId)
+    this.usedIds.delete(client)
   }
 
   /** A refused request can take effect only through its other copies, and so no sooner than the first of them can. */
@@ -175,7 +182,8 @@ export class MaelstromHistory {
     const call = { client, operation, invokedAt: at, response: null, callLine: line }
     this.operations.add(call)
     this.pending.set(requestId, { call, copies: [copy], mayHappen: false, retries: [] })
-    this.lastRequests.set(client, requestId)
+    if (!this.usedIds.has(client)) this.usedIds.set(client, [])
+    this.usedIds.get(client)?.push(requestId)
     const first = this.firstCalls.get(requestId)
     if (first === undefined) this.firstCalls.set(requestId, call)
     else if (JSON.stringify(first?.operation) !== text) this.firstCalls.set(requestId, null)
@@ -191,7 +199,7 @@ export class MaelstromHistory {
   }
 
   private complete(server: string, client: string, body: Body, at: number, line?: number): void {
-    const latest = this.pending.get(this.lastRequests.get(client) ?? '')
+    const latest = this.pending.get(this.usedIds.get(client)?.at(-1) ?? '')
     if (body['in_reply_to'] === undefined && latest !== undefined)
       this.takeUnreadAnswer(latest, line, 'without in_reply_to')
     const requestId = requestIdOf(client, body['in_reply_to'])
@@ -270,6 +278,10 @@ export class MaelstromHistory {
       return
     }
     request.refusedAt = answer.at
+    const seen = observationOf(request.call.operation, body)
+    // The swap was executed, and its copies may be executed only once in all.
+    if (seen !== null && request.call.operation.type === 'cas' && !request.mayHappen)
+      request.copies.length = 0
     if (request.copies.length > 0 && request.call.operation.type !== 'get')
       this.note('partialRefusal', answer.place)
     const isLast = request.copies.length === 0 && !request.mayHappen
@@ -279,7 +291,6 @@ export class MaelstromHistory {
       this.requests.delete(requestId)
     }
     const call = isLast ? request.call : (retry ?? { ...request.call })
-    const seen = observationOf(call.operation, body)
     if (seen === null) {
       this.operations.delete(call)
       this.failed.push({ ...call, failure: answer })

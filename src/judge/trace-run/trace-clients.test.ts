@@ -236,3 +236,29 @@ it('reads the type of a client’s message beside its body', () => {
   t.send('a', 'c1', { value: 7, in_reply_to: 1 }, { type: 'read_ok' })
   expect(explainClients(t.text()).verdict).toBe('illegal')
 })
+
+/** c1 sends a request, and a answers it. */
+function call(t: TraceBuilder, id: number, request: object, answer: object) {
+  t.send('c1', 'a', { msg_id: id, key: 0, ...request })
+  t.send('a', 'c1', { in_reply_to: id, ...answer })
+}
+
+it('finds a swap that ran twice, whose client was told only that it failed', () => {
+  const t = replicated()
+  const swap = { type: 'cas', msg_id: 2, key: 0, from: 1, to: 2 }
+  call(t, 1, { type: 'write', value: 1 }, { type: 'write_ok' })
+  t.send('c1', 'a', swap)
+  call(t, 2, swap, { type: 'error', code: 22 })
+  call(t, 3, { type: 'read' }, { type: 'read_ok', value: 2 })
+  expect(explainClients(t.text()).verdict).toBe('illegal')
+})
+
+it('lets a client use its ids again after its boot line', () => {
+  const t = replicated()
+  call(t, 1, { type: 'write', value: 1 }, { type: 'write_ok' })
+  call(t, 2, { type: 'write', value: 2 }, { type: 'write_ok' })
+  t.restart('c1')
+  call(t, 1, { type: 'write', value: 1 }, { type: 'write_ok' })
+  call(t, 2, { type: 'read' }, { type: 'read_ok', value: 1 })
+  expect(explainClients(t.text()).verdict).toBe('linearizable')
+})

@@ -1,5 +1,5 @@
 import { CannotJudge, type FieldNames, refuseNearMiss } from '../../../core/lib/cannot-judge'
-import { integer, nameOf, valueAt } from '../fields'
+import { integer, nameOf } from '../fields'
 import { canonicalCommand } from '../json-lines'
 import { memoize, normalize } from '../spellings'
 import { isObject, type JsonObject, type StateChange, type TraceEntry } from '../trace'
@@ -62,7 +62,7 @@ export function readState(
       index: readNumber(json, 'lastIncludedIndex', line),
       term: readNumber(json, 'lastIncludedTerm', line),
     }
-  if (log !== undefined) change.log = readLog(json, change.lastIncluded?.index ?? 0, line)
+  if (log !== undefined) change.log = readLog(json, line)
   else if ('logFrom' in json) refuse(line, 'log', 'there if "logFrom" is')
   if (matchIndex !== undefined) change.matchIndex = readMatchIndex(matchIndex, servers, line)
   return { change, unread: Object.fromEntries(unread) }
@@ -94,11 +94,7 @@ function readVote(value: unknown, servers: ReadonlySet<string>, line: number): s
   return refuse(line, 'votedFor', 'one of the servers, or null')
 }
 
-function readLog(
-  json: JsonObject,
-  snapshotIndex: number,
-  line: number,
-): NonNullable<StateChange['log']> {
+function readLog(json: JsonObject, line: number): NonNullable<StateChange['log']> {
   const expected = 'a list of terms, or of objects with a "term"'
   const items = json.log ?? []
   if (!Array.isArray(items)) refuse(line, 'log', expected)
@@ -109,8 +105,7 @@ function readLog(
   })
   const from = 'logFrom' in json ? readNumber(json, 'logFrom', line) : null
   // Many logs begin with a placeholder at index 0, which later stands for the snapshot.
-  const standsForSnapshot = snapshotIndex > 0 && valueAt(items[0], ['index']) === snapshotIndex
-  const hasPlaceholder = (from ?? 0) === 0 && (entries[0]?.term === 0 || standsForSnapshot)
+  const hasPlaceholder = (from ?? 0) === 0 && entries[0]?.term === 0
   if (from === 0 && !hasPlaceholder) refuse(line, 'logFrom', 'at least 1: entries count from 1')
   return { from: from === 0 ? 1 : from, entries: hasPlaceholder ? entries.slice(1) : entries }
 }

@@ -140,7 +140,10 @@ export class TraceReader {
     const index = integer(json.index)
     if (index === null) return this.gap('apply has no index')
     const readsCommands = this.mapping.json.entryCommand !== null
-    const written = withOperands(json.command ?? json.cmd ?? json.op, json)
+    const op = json.command ?? json.cmd ?? json.op
+    // Beside any other command, a value may be its result, which not every server logs.
+    const isWrite = typeof op === 'string' && /^(put|set|write)$/i.test(op)
+    const written = isWrite ? withOperands(op, json) : op
     const command = readsCommands ? canonicalCommand(written) : null
     return { ev, line, t, node, index, command, isSnapshot: eventFlag(json, 'snapshot', line) }
   }

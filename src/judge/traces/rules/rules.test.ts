@@ -448,13 +448,17 @@ it('compares the key and the value beside the command of an apply line', () => {
   expect(t.verdict().finding?.rule).toBe('applies-differently')
 })
 
-it.each([0, { index: 1, term: 1 }])(
-  'takes %j after a snapshot for a placeholder',
-  (placeholder) => {
-    const t = replicated({ states: true })
-    const state = (fields: object) => t.add({ ev: 'state', node: 'a', ...fields })
-    state({ role: 'leader', currentTerm: 2, log: [0, 1, 2] })
-    state({ lastIncludedIndex: 1, lastIncludedTerm: 1, log: [placeholder, 2] })
-    expect(t.verdict().result).toBe('nothing forbidden')
-  },
-)
+it('takes a first entry of term 0 for a placeholder after a snapshot too', () => {
+  const t = replicated({ states: true })
+  const state = (fields: object) => t.add({ ev: 'state', node: 'a', ...fields })
+  state({ role: 'leader', currentTerm: 2, log: [0, 1, 2] })
+  state({ lastIncludedIndex: 1, lastIncludedTerm: 1, log: [0, 2] })
+  expect(t.verdict().result).toBe('nothing forbidden')
+})
+
+it('doesn’t compare a value in an apply line that may be a result', () => {
+  const t = replicated()
+  t.add({ ev: 'apply', node: 'a', index: 1, command: 'incr', key: 'k', value: 1 })
+  t.add({ ev: 'apply', node: 'b', index: 1, command: 'incr', key: 'k' })
+  expect(t.verdict().result).toBe('nothing forbidden')
+})
