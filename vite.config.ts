@@ -67,7 +67,14 @@ export default defineConfig({
     target: 'es2022',
     sourcemap: true,
     manifest: true,
-    modulePreload: { polyfill: false },
+    modulePreload: {
+      polyfill: false,
+      // These have arrived before any lazy part is asked for.
+      resolveDependencies: (_, files, { hostType }) =>
+        hostType === 'html'
+          ? files
+          : files.filter((file) => !/\/(start|rolldown-runtime)-/u.test(file)),
+    },
     // `scripts/size.mjs` checks the size.
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {

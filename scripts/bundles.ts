@@ -21,6 +21,8 @@ const bundles = {
     'playground/debug/sharing/scenario-link.ts',
     'runtime/scenario/language/words.ts',
     'ui/controls/header/PageBar.tsx',
+    'ui/course/pages/ReadingPage.tsx',
+    'ui/playground/sharing/LinkTitle.tsx',
     'ui/parts/CopyLink.tsx',
     'ui/parts/save-file.ts',
   ],
@@ -30,7 +32,8 @@ const bundles = {
     'judge/linearizability/linearizability.ts',
   ],
   lesson: ['ui/course/lesson/LessonPage.tsx'],
-  // Without the second file here, a practice question would load the editor to get it.
+  practice: ['course/lesson/question-text.ts'],
+  // Without the second file here, a frame would load the editor to get it.
   learn: ['ui/course/pages/LearnPage.tsx', 'ui/playground/sharing/lesson-text.ts'],
   // Puzzles and the debugger say what an event would do.
   foresee: ['ui/playground/debugger/next-words.ts', 'ui/playground/debugger/use-foreseen.ts'],
@@ -106,15 +109,10 @@ const bundles = {
     'ui/playground/inspector/ServerPanel.tsx',
     'ui/playground/transport/TimeDetails.tsx',
   ],
-  course: [
-    'ui/course/exam/ExamPage.tsx',
-    'ui/course/lesson/Handout.tsx',
-    'ui/course/lesson/PracticeSheet.tsx',
-    'ui/course/pages/Figure2Page.tsx',
-    'ui/course/pages/SolutionPage.tsx',
-    'ui/course/pages/WholeCourse.tsx',
-  ],
-  'figure-2': ['ui/course/pages/Figure2Run.tsx'],
+  exam: ['ui/course/exam/ExamPage.tsx', 'ui/course/lesson/PracticeSheet.tsx'],
+  course: ['ui/course/pages/SolutionPage.tsx', 'ui/course/pages/WholeCourse.tsx'],
+  'figure-2': ['ui/course/pages/Figure2Page.tsx'],
+  'figure-2-run': ['ui/course/pages/Figure2Run.tsx'],
   dialogs: [
     'ui/app/dialogs/ActionPalette.tsx',
     'ui/app/dialogs/ClustersDialog.tsx',
@@ -131,11 +129,22 @@ const bundles = {
   workshop: ['ui/workshop/WorkshopPage.tsx'],
   // Without this line, a link to a run would load the frames' player and the course.
   link: ['ui/app/sharing/LinkPage.tsx'],
-  embed: ['ui/app/embed/open-embed.tsx'],
+  embed: ['ui/app/embed/open-embed.tsx', 'ui/app/embed/FramePanel.tsx'],
+  'framed-lesson': ['ui/app/embed/FramedLesson.tsx'],
+  'framed-run': ['ui/app/embed/FramedRun.tsx'],
 } satisfies Record<string, readonly string[]>
 
 /** The bundles that are not split, because their importers need most of them. */
-const inOneFile = ['start', 'common', 'linearizability', 'foresee', 'playback', 'scenario']
+const inOneFile = [
+  'start',
+  'common',
+  'linearizability',
+  'foresee',
+  'playback',
+  'practice',
+  'scenario',
+  'embed',
+]
 
 /** The texts of the course have a file of their own, because other pages need only the language that they are written in. */
 const courseTexts =

@@ -5,15 +5,9 @@ import { describe, expect, it } from 'vitest'
 import { practiceText } from '../practice/practice-text'
 import { measureLesson, median, minutesOf } from '../testing/lesson-length'
 import { lessons, puzzles } from '../../runtime/scenario/testing/scenario-files'
-import {
-  chapterAfter,
-  chapters,
-  lessonAfter,
-  lessonFiles,
-  progressName,
-  readLesson,
-  type Chapter,
-} from './course'
+import { chapters, lessonFiles, readLesson, type Chapter } from './course'
+import { chapterAfter, kindOf, lessonAfter, progressName } from './outline'
+import { isBreakIt } from './puzzle'
 import { courseText } from './course-text'
 import { answerWords, type Lesson, type Question } from './lesson'
 import { picturePartNames, type PicturePart } from '../../runtime/scenario/language/picture-parts'
@@ -48,6 +42,13 @@ it.each(['bad-mesh', 'cloudflare-2020'])(
 )
 
 describe('the course', () => {
+  it('keeps each file in the folder of its kind', () => {
+    const kinds = course.map((lesson) =>
+      lesson.goal === null ? 'Lesson' : isBreakIt(lesson) ? 'Break it' : 'Puzzle',
+    )
+    expect(lessonFiles.map(({ name }) => kindOf(name))).toEqual(kinds)
+  })
+
   it('has every lesson and puzzle once', () => {
     const texts = [...lessons, ...puzzles].map(({ text }) => text)
     expect(lessonFiles.map(({ text }) => text).toSorted()).toEqual(texts.toSorted())

@@ -1,30 +1,8 @@
-import { practiceName, practiceOf, type Practice } from '../practice/practice'
-import { parseLesson, type Lesson } from './lesson'
-import { isBreakIt } from './puzzle'
+import { nameOfFile, outline, type ChapterOutline, type LessonFile } from './outline'
 
-/** A lesson or puzzle that comes with the page. */
-export interface LessonFile {
-  /** Its name in addresses and in stored progress: `figure-8`. */
-  readonly name: string
-  readonly text: string
-}
+export { readLesson, type LessonFile } from './outline'
 
-export interface Chapter {
-  readonly title: string
-  readonly about: string
-  /** Core chapters build on each other. The others are optional, and build only on the core. */
-  readonly isCore: boolean
-  /** Whether this is a good place for a break. The core takes three sittings of a little over an hour, and the test ends the last. */
-  readonly endsSitting: boolean
-  /** The path that Next follows. */
-  readonly files: readonly LessonFile[]
-  /** Further puzzles, beside the path. */
-  readonly extras: readonly LessonFile[]
-  /** The kinds of generated questions that close the chapter. */
-  readonly practice: readonly Practice['kind'][]
-  /** What to remember from it. */
-  readonly summary: readonly string[]
-}
+export type Chapter = ChapterOutline<LessonFile>
 
 const texts = new Map(
   Object.entries(
@@ -33,138 +11,15 @@ const texts = new Map(
       import: 'default',
       eager: true,
     }),
-  ).map(([path, text]) => [path.replaceAll(/^.*\/\d*-?|\.raft$/gu, ''), text]),
+  ).map(([path, text]) => [nameOfFile(path), text]),
 )
 
-const optional = { isCore: false, endsSitting: false, extras: [], practice: [], summary: [] }
-
-export const chapters: readonly Chapter[] = [
-  {
-    title: 'The problem',
-    about: 'How can a service go on when a computer fails?',
-    isCore: true,
-    endsSitting: false,
-    files: filesOf('one-server copies one-order majority reply-first'),
-    extras: [],
-    practice: ['majority'],
-    summary: [
-      'State machines that apply the same commands in the same order hold the same values. So the servers only have to agree on a log.',
-      'Any two majorities share a server. A cluster works while a majority runs, so five servers can do without two.',
-      'Raft copes with crashes, and with messages that are lost, late, repeated or out of order. It assumes that no server lies.',
-      'When a rule changes, ask: Which promise does this line keep? Who relies on it? What is the shortest run in which that matters?',
-    ],
-  },
-  {
-    title: 'Elections',
-    about: 'How do servers choose a leader without any help?',
-    isCore: true,
-    endsSitting: false,
-    files: filesOf('first-leader elect-s2 terms two-leaders split-vote old-votes vote-back timing'),
-    extras: filesOf('depose no-winner many-votes'),
-    practice: ['vote'],
-    summary: [
-      'A follower whose timer runs out becomes a candidate. It raises its term, votes for itself and sends RequestVote.',
-      'A term has at most one leader, because each server votes once in a term and the winner needs a majority.',
-      'A server restarts its election timer when it grants a vote, but not when it refuses a vote.',
-      'A server that sees a higher term adopts that term and becomes a follower. It refuses requests of a lower term.',
-      'Election timeouts are random, so that ties are rare. They should be far longer than a round trip, and far shorter than the time between crashes.',
-    ],
-  },
-  {
-    title: 'Copying the log',
-    about: 'How does a write get from the leader to every server?',
-    isCore: true,
-    endsSitting: true,
-    files: filesOf('commit stored-everywhere consistency-check next-index reordered whole-log'),
-    extras: filesOf('two-crashed fewer-copies no-check always-delete trust-commit'),
-    practice: ['append'],
-    summary: [
-      'The leader appends an entry and sends it in AppendEntries. When a majority has stored the entry, the leader raises commitIndex, applies the entry and answers the client. Its next message tells the followers.',
-      'A follower accepts entries only if its entry at prevLogIndex has the term prevLogTerm. It deletes its own entries only from the first conflict on.',
-      'nextIndex is the leader’s guess of what to send next, and each refusal lowers it. matchIndex is what a follower has confirmed, so the leader counts copies by matchIndex.',
-      'Late messages do no harm, because servers refuse lower terms, and a reply counts only in the term of its request.',
-    ],
-  },
-  {
-    title: 'A change of leader',
-    about: 'After a crash the logs differ. Who may take over?',
-    isCore: true,
-    endsSitting: false,
-    files: filesOf('failover conflict-repair figure-7 better-log'),
-    extras: filesOf('any-log lost-write shorter-log jump-back'),
-    practice: ['election'],
-    summary: [
-      'A server votes only for a candidate whose log is at least as up-to-date as its own. This keeps a server that lacks a committed entry from winning.',
-      'The log that ends in the later term is more up-to-date. If the last terms are equal, the longer log is more up-to-date.',
-      'The new leader makes the other logs equal to its own. An entry that was not committed may survive, or it may be replaced.',
-    ],
-  },
-  {
-    title: 'Entries of earlier terms',
-    about: 'The hardest case in the paper.',
-    isCore: true,
-    endsSitting: false,
-    files: filesOf('figure-8 one-by-one'),
-    extras: filesOf('count-old-copies no-noop majority-undone'),
-    practice: ['commit'],
-    summary: [
-      'An entry of an earlier term can be on a majority and still be replaced, because a server whose log ends in a later term can win without it.',
-      'So a leader counts copies only for entries of its own term. When it commits such an entry, all entries before it are committed too.',
-      'A new leader appends a no-op, so that it can commit older entries without waiting for a client to write.',
-    ],
-  },
-  {
-    title: 'What Raft guarantees',
-    about: 'What can never happen, and what does that depend on?',
-    isCore: true,
-    endsSitting: true,
-    files: filesOf('five-properties safety-argument possible-logs forget-vote lost-vote two-saves'),
-    extras: filesOf('forget-term three-histories same-term'),
-    practice: ['logs'],
-    summary: [
-      'Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety hold at every moment, however slow servers and messages are.',
-      'The majority that stores a committed entry shares a server with every majority that votes later. Because of the election restriction and the commit rule, that server votes only for a candidate that has the entry.',
-      'Along a log, terms never go down. Two logs with the same term at an index are equal up to that index.',
-      'A server saves currentTerm, votedFor and its log before it replies, because others rely on them. It can rebuild everything else after a crash.',
-    ],
-  },
-  {
-    title: 'A complete service',
-    about: 'Clients that read and retry, servers that join and leave, and logs that grow.',
-    isCore: true,
-    endsSitting: false,
-    files: filesOf(
-      'minority-leader sessions answer-by-index readindex one-at-a-time remove-server no-refusal snapshot late-snapshot',
-    ),
-    extras: filesOf('stale-leader no-serials two-at-once'),
-    practice: ['service', 'history'],
-    summary: [
-      'A client that gets no answer sends its command again with the same serial number. The client’s session makes sure that the command runs only once.',
-      'Before a leader answers a read, it must have committed an entry of its own term. It must also hear from a majority again, because another server may lead by now.',
-      'A server uses a configuration as soon as it is in its log. A leader changes one member at a time, after the previous change and an entry of its own term are committed.',
-      'A leader that removes itself steps down when that change is committed. A server that hears from a leader ignores RequestVote, so that removed servers can’t disturb it.',
-      'A snapshot replaces entries that are applied. If a follower needs one of those entries, the leader sends InstallSnapshot.',
-    ],
-  },
-  {
-    ...optional,
-    title: 'Raft in production',
-    about: 'What real systems add for bad networks, clocks and disks.',
-    files: filesOf('pre-vote check-quorum transfer lease members flow-control torn-write'),
-  },
-  {
-    ...optional,
-    title: 'Challenges',
-    about: 'Short and tricky. Look at the servers, decide, then see whether you were right.',
-    files: filesOf('deposed-leader late-message bad-mesh safe-to-run'),
-  },
-  {
-    ...optional,
-    title: 'Famous failures',
-    about: 'What went wrong in real systems, and which rule or option would have prevented it.',
-    files: filesOf('cloudflare-2020 membership-2015'),
-  },
-]
+/** The outline of the course with all its texts. */
+export const chapters: readonly Chapter[] = outline.map((chapter) => ({
+  ...chapter,
+  files: chapter.files.map(fileOf),
+  extras: chapter.extras.map(fileOf),
+}))
 
 /** All lessons and puzzles, in the order of the course. */
 export const lessonFiles: readonly LessonFile[] = chapters.flatMap(({ files, extras }) => [
@@ -177,77 +32,6 @@ export function fileText(name: string): string | undefined {
   return texts.get(name)
 }
 
-/** Where the course goes on, and the label of the button that leads there. */
-interface NextLesson {
-  readonly name: string
-  readonly label: string
-}
-
-const nextLabels = { Lesson: 'Next lesson', Puzzle: 'Next: a puzzle', 'Break it': 'Next: break it' }
-
-/** What a learner is told to expect. */
-export function kindOf(lesson: Lesson): keyof typeof nextLabels {
-  return lesson.goal === null ? 'Lesson' : isBreakIt(lesson) ? 'Break it' : 'Puzzle'
-}
-
-export function lessonAfter(name: string): NextLesson | undefined {
-  const practice = practiceOf(name)
-  if (practice !== null)
-    return {
-      name: practiceName({ ...practice, seed: practice.seed + 1 }),
-      label: 'Another question',
-    }
-  if (name.startsWith('what-if-')) return { name: 'test', label: 'Back to the test' }
-  const chapter = chapterOf(name)
-  if (chapter === undefined) return undefined
-  const row = chapter.extras.some((file) => file.name === name) ? chapter.extras : chapter.files
-  const next = row[row.findIndex((file) => file.name === name) + 1]
-  if (next !== undefined) return { name: next.name, label: nextLabels[kindOf(readLesson(next))] }
-  return chapterAfter(name)
-}
-
-/** The chapter's next kind of practice, the next chapter, or the test that ends the core. Practice has no end, so this is the way on from it. */
-export function chapterAfter(name: string): NextLesson | undefined {
-  const chapter = chapterOf(name)
-  const current = practiceOf(name)?.kind
-  const kind = chapter?.practice[current === undefined ? 0 : chapter.practice.indexOf(current) + 1]
-  if (kind !== undefined) return { name: practiceName({ kind, seed: 1 }), label: 'Next: practice' }
-  const next = chapter && chapters[chapters.indexOf(chapter) + 1]
-  if (chapter?.isCore === true && next?.isCore !== true)
-    return { name: 'test', label: 'Next: the test' }
-  return next?.files[0] && { name: next.files[0].name, label: 'Next chapter' }
-}
-
-/** The name under which progress is stored. All practice questions of a kind share one. */
-export function progressName(name: string): string {
-  const practice = practiceOf(name)
-  if (practice === null) return name
-  // Learners have the mark of chapter 7's practice under this name.
-  return practice.kind === 'service' ? 'practice-mixed' : `practice-${practice.kind}`
-}
-
-/** The course's own files, by their text. Generated questions have no end, so they aren't kept. */
-const parsed = new Map<string, ReturnType<typeof parseLesson>>()
-
-/** The lesson in one of these files. A test reads them all, so a mistake in them is a bug. */
-export function readLesson({ name, text }: LessonFile): Lesson {
-  const lesson = parsed.get(text) ?? parseLesson(text)
-  if (texts.get(name) === text) parsed.set(text, lesson)
-  if ('steps' in lesson) return lesson
-  throw new Error(
-    `${name}: ${lesson.map(({ line, sentence }) => `${line}: ${sentence}`).join(' ')}`,
-  )
-}
-
-function chapterOf(name: string): Chapter | undefined {
-  const kind = practiceOf(name)?.kind
-  return chapters.find(
-    ({ files, extras, practice }) =>
-      practice.some((each) => each === kind) ||
-      [...files, ...extras].some((file) => file.name === name),
-  )
-}
-
-function filesOf(names: string): readonly LessonFile[] {
-  return names.split(' ').map((name) => ({ name, text: texts.get(name) ?? '' }))
+function fileOf(name: string): LessonFile {
+  return { name, text: texts.get(name) ?? '' }
 }

@@ -1,18 +1,21 @@
-import { fileText, readLesson } from './course'
+import { readLesson } from './outline'
 import type { Lesson } from './lesson'
 
 /**
  * A puzzle with the goal under which it was first published, so that links and saved moves still fit. Null if
  * every solution of that goal reaches today's goal too.
  */
-export function publishedPuzzle(name: string): Lesson | null {
+export function publishedPuzzle(
+  name: string,
+  textOf: (name: string) => string | undefined,
+): Lesson | null {
   const lines = publishedLines.get(name)
   if (lines === undefined) return null
   const replace = (whole: string, line: string) =>
     whole.replace(new RegExp(`^${line.split(' ', 1).join('')} .*$`, 'mu'), line)
   // Today's hints and closing words are about today's goal.
   const text = lines
-    .reduce(replace, fileText(name) ?? '')
+    .reduce(replace, textOf(name) ?? '')
     .replaceAll(/^hint .*$/gmu, '')
     .replace(/^say .*$(?![^]*^say )/mu, closingLine)
   return readLesson({ name, text })

@@ -6,7 +6,7 @@ import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { startScenario, type RunningScenario } from '../../runtime/scenario/run/run'
-import { lessonFiles, readLesson } from './course'
+import { fileText, lessonFiles, readLesson } from './course'
 import type { Goal, Lesson } from './lesson'
 import { publishedPuzzle } from './published-goals'
 import { progressIn, type Progress } from './puzzle'
@@ -48,7 +48,7 @@ export async function judgeSolution(link: string): Promise<SolutionVerdict> {
     isEarlierGoal: false,
     ...(await replay(lesson, lesson.goal, codes)),
   } as const
-  const earlier = verdict.failure === null ? null : publishedPuzzle(name)
+  const earlier = verdict.failure === null ? null : publishedPuzzle(name, fileText)
   if (earlier?.goal == null) return verdict
   const replayed = await replay(earlier, earlier.goal, codes)
   return replayed.failure === null ? { ...verdict, ...replayed, isEarlierGoal: true } : verdict

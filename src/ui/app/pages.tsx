@@ -1,6 +1,7 @@
-import type { ReactNode } from 'react'
+import { createElement, type ReactNode } from 'react'
 
-import type { Page, PageName, PageNamed } from '../../route'
+import { isLinked, type Page, type PageName, type PageNamed } from '../../route'
+import { earlyText } from '../course/lesson/early-text'
 import { lazy } from '../parts/Region'
 import { FirstRunPage } from './first-run/FirstRunPage'
 import type { FirstRun } from './first-run/use-first-run'
@@ -12,6 +13,9 @@ const LearnPage = lazy(async () => ({
 }))
 const LessonPage = lazy(async () => ({
   default: (await import('../course/lesson/LessonPage')).LessonPage,
+}))
+const CourseLessonPage = lazy(async () => ({
+  default: (await import('../course/lesson/CourseLessonPage')).CourseLessonPage,
 }))
 const PracticePage = lazy(async () => ({
   default: (await import('../course/lesson/PracticePage')).PracticePage,
@@ -91,16 +95,15 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
   debug: panels,
   lessons: {
     part: LearnPage,
-    next: [LessonPage, PracticePage],
+    next: [CourseLessonPage, PracticePage],
     draw: () => <LearnPage />,
   },
   lesson: {
     canPresent: true,
     part: LessonPage,
     // Lessons and practice questions lead to each other, and either may be opened first.
-    next: [LessonPage, PracticePage],
-    draw: ({ name }) =>
-      isPractice(name) ? <PracticePage name={name} /> : <LessonPage name={name} />,
+    next: [CourseLessonPage, PracticePage],
+    draw: ({ name }) => createElement(lessonPart(name), { name }),
   },
   edit: {
     part: LessonEditor,
@@ -150,9 +153,11 @@ export function viewOf<Name extends PageName>(page: Name): PageView<Name> {
 
 /** The code that a page needs before it can be drawn. */
 export function partOf(page: Page): LazyPart | null {
-  return page.page === 'lesson' && isPractice(page.name) ? PracticePage : viewOf(page.page).part
+  return page.page === 'lesson' ? lessonPart(page.name) : viewOf(page.page).part
 }
 
-function isPractice(name: string): boolean {
-  return /^(practice|what-if)-/u.test(name)
+/** The smallest part that has the lesson's text. */
+function lessonPart(name: string): typeof PracticePage {
+  if (/^(practice|what-if)-/u.test(name)) return PracticePage
+  return isLinked(name) || earlyText(name) !== undefined ? LessonPage : CourseLessonPage
 }

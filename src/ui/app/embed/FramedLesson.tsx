@@ -7,6 +7,7 @@ import {
   stepNumber,
 } from '../../../course/lesson/step-numbers'
 import { isLinked, type StepLabel } from '../../../route'
+import { useLesson } from '../../course/lesson/LessonPage'
 import { PuzzleButtons } from '../../course/lesson/Puzzle'
 import { StepButtons } from '../../course/lesson/StepButtons'
 import { isMoving } from '../../course/lesson/lesson-player'
@@ -14,19 +15,32 @@ import { setStepLabel, usePosition, useStepLabel } from '../../course/lesson/pos
 import { useLessonSlide } from '../../course/lesson/use-lesson-slide'
 import { usePlayer, usePlayerState } from '../../course/lesson/use-player'
 import { useStores } from '../../parts/stores'
+import { lessonText } from '../../playground/sharing/lesson-text'
+import { Notices } from '../Notices'
 import { FramePanel } from './FramePanel'
+import { FramedProblem } from './FramedProblem'
 import type { EmbedOptions } from './embed-options'
 import type { LessonStepState } from './frame-messages'
 import type { FramePlayer } from './use-frame'
 
 interface FramedLessonProps {
   readonly name: string
-  readonly lesson: Lesson
   readonly options: EmbedOptions
 }
 
 /** A lesson or a puzzle in a frame. It can play by itself, up to the next question. */
-export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
+export function FramedLesson({ name, options }: FramedLessonProps) {
+  const lesson = useLesson(name, lessonText)
+  if (lesson === null) return <FramedProblem text={`There is no lesson “${name}”.`} />
+  return (
+    <>
+      <Notices />
+      <PlayedLesson name={name} lesson={lesson} options={options} />
+    </>
+  )
+}
+
+function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly lesson: Lesson }) {
   const { viewStore } = useStores()
   const position = usePosition(name, lesson)
   const player = usePlayer(lesson, position)

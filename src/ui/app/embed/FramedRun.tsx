@@ -5,6 +5,7 @@ import { leaderOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { mainOf } from '../../../playground/debug/moves/stopping-places'
 import { hasEntries } from '../../course/lesson/use-lesson-slide'
+import { StepMarks } from '../../picture/stage/StepMarks'
 import { headlineOf } from '../../picture/stage/stage-words'
 import { offerOf } from '../../actions/action'
 import { serverActions } from '../../actions/server-actions'
@@ -23,6 +24,14 @@ import type { FramePlayer } from './use-frame'
 
 /** What happens in a recorded run, or in a cluster that runs. */
 export function FramedRun({ options }: { readonly options: EmbedOptions }) {
+  return (
+    <StepMarks>
+      <PlayedRun options={options} />
+    </StepMarks>
+  )
+}
+
+function PlayedRun({ options }: { readonly options: EmbedOptions }) {
   const { cluster, clusterStore, debugStore, viewStore } = useStores()
   const playback = usePlayback()
   useReplay(playback)

@@ -12,7 +12,7 @@ import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { followAddress } from '../../../playground/store/address'
 import { isRouteLike, parseRoute } from '../../../route'
 import { StoresContext, openStores } from '../../parts/stores'
-import { Embed } from './Embed'
+import { Embed, preloadPlayer } from './Embed'
 import { embedOptions } from './embed-options'
 
 /**
@@ -28,6 +28,7 @@ export async function openEmbed(root: HTMLElement, address: URL): Promise<void> 
   const route = { page: isLive ? 'sandbox' : 'lessons', isPresenting: false } as const
   const stores = openStores(cluster, { theme, route })
   if (!isLive) followAddress(stores.viewStore, stores.clusterStore, true)
+  await preloadPlayer(stores.viewStore.getState().route)
   createRoot(root).render(
     <StoresContext value={stores}>
       <Embed {...options} />

@@ -94,7 +94,7 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
     const facts = factsOf(world, still.cluster.worldNow(), spec, add)
     steps.unshift({ ...facts, drawings, labels: labelsOf(lesson, index + 1) })
   }
-  return { markup, steps }
+  return { ...file, markup, steps }
 }
 
 function inApp(stores: Stores, part: ReactNode): ReactNode {

@@ -1,3 +1,4 @@
+import type { LessonFile } from '../../../course/lesson/outline'
 import type { StepLabel } from '../../../route'
 import type { Size } from '../../parts/use-size'
 import type { LogContent } from '../../picture/logs/log-layout'
@@ -6,7 +7,7 @@ import { fitTable, needsFlatCells } from './fit-table'
 import { nodeAt, type Markup } from './markup'
 
 /** The pages of a lesson's steps, as the build has drawn them (`draw-stills.tsx`). */
-export interface LessonStills {
+export interface LessonStills extends LessonFile {
   readonly markup: Markup
   readonly steps: readonly StepStill[]
 }
@@ -34,6 +35,9 @@ export async function showStill(
   label: StepLabel | null,
   hash: string,
 ): Promise<void> {
+  // With this, the app needn't wait for the texts of all lessons (`early-text.ts`).
+  const source = { id: 'lesson-source', name: stills.name, content: stills.text }
+  document.head.append(Object.assign(document.createElement('meta'), source))
   const styles = document.querySelector<HTMLLinkElement>('link#still-styles')
   // The first script requests the app meanwhile, so that the network is busy during the drawing.
   await new Promise(requestAnimationFrame)

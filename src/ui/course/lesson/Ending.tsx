@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
-import { chapters } from '../../../course/lesson/course'
+import { kindOf, outline } from '../../../course/lesson/outline'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
@@ -58,8 +58,8 @@ export function EndingText({ player, isBusy, onEnter }: EndingTextProps) {
 
 /** What to remember from the chapter that this lesson closes; null if it closes none. Puzzles may still follow. */
 export function chapterSummary(name: string): ReactNode {
-  const chapter = chapters.find(
-    ({ files }) => files.findLast(({ text }) => !/^goal /mu.test(text))?.name === name,
+  const chapter = outline.find(
+    ({ files }) => files.findLast((file) => kindOf(file) === 'Lesson') === name,
   )
   if (chapter === undefined || chapter.summary.length === 0) return null
   return (

@@ -2,14 +2,15 @@ import { useEffect, useMemo, useState } from 'react'
 
 import {
   chapterAfter,
-  chapters,
   lessonAfter,
+  outline,
   progressName,
   readLesson,
-} from '../../../course/lesson/course'
+} from '../../../course/lesson/outline'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { publishedPuzzle } from '../../../course/lesson/published-goals'
 import { practiceOf } from '../../../course/practice/practice'
+import { parseScenarioLink } from '../../../playground/debug/sharing/scenario-link'
 import { ending, isLinked, sections } from '../../../route'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -19,7 +20,7 @@ import { LessonMenu } from './LessonMenu'
 import { PuzzleButtons } from './Puzzle'
 import { StepButtons } from './StepButtons'
 import type { LessonPlayer } from './lesson-player'
-import { writtenText } from '../../playground/sharing/written-text'
+import { earlyText } from './early-text'
 import { usePosition } from './position'
 import { returnToOwnAfterLessons } from './return-to-own'
 import { useLessonSlide } from './use-lesson-slide'
@@ -34,15 +35,20 @@ interface LessonPageProps {
 }
 
 /** A lesson or a puzzle on the page's servers. */
-export function LessonPage({ name, textOf = writtenText }: LessonPageProps) {
+export function LessonPage({ name, textOf = textAtHand }: LessonPageProps) {
   const lesson = useLesson(name, textOf)
-  if (lesson !== null) return <PlayedLesson key={name} name={name} lesson={lesson} />
+  if (lesson !== null)
+    return <PlayedLesson key={name} name={name} lesson={lesson} textOf={textOf} />
   const text = <p>There is no lesson “{name}”.</p>
   return (
     <SlidePage title="Lesson not found" view="none" text={text}>
       <a href={sections.Learn}>All lessons</a>
     </SlidePage>
   )
+}
+
+function textAtHand(name: string): string | undefined {
+  return parseScenarioLink(name)?.text ?? earlyText(name)
 }
 
 /** Null if there is no such lesson. */
@@ -53,9 +59,13 @@ export function useLesson(name: string | null, textOf: TextSource): Lesson | nul
   }, [name, textOf])
 }
 
-function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
+function PlayedLesson({
+  name,
+  lesson,
+  textOf,
+}: Required<LessonPageProps> & { readonly lesson: Lesson }) {
   // Moves that an earlier release has saved may need that release's puzzle. It stays for as long as they do.
-  const published = useMemo(() => publishedPuzzle(name), [name])
+  const published = useMemo(() => publishedPuzzle(name, textOf), [name, textOf])
   const [earlier, setEarlier] = useState<Lesson | null>(null)
   const player = usePlayer(earlier ?? lesson, usePosition(name, lesson))
   const { moves, hasRefusedMove = false } = usePlayerState(player)
@@ -134,8 +144,8 @@ function NextChapter({ name }: { readonly name: string }) {
   const openLesson = useOpenLesson()
   const next = practiceOf(name) === null ? undefined : chapterAfter(name)
   if (next === undefined) return null
-  const isBreak = chapters.some(
-    ({ endsSitting }, i) => endsSitting && chapters[i + 1]?.files[0]?.name === next.name,
+  const isBreak = outline.some(
+    ({ endsSitting }, i) => endsSitting && outline[i + 1]?.files[0] === next.name,
   )
   return (
     <>

@@ -1,14 +1,8 @@
 import { useMemo, useState, type ReactNode } from 'react'
 
 import { formatRoute, lessonLink } from '../../../route'
-import {
-  chapters,
-  kindOf,
-  progressName,
-  readLesson,
-  type Chapter,
-  type LessonFile,
-} from '../../../course/lesson/course'
+import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
+import { kindOf, progressName } from '../../../course/lesson/outline'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { practiceName, practiceTitle, type Practice } from '../../../course/practice/practice'
 import { useOpenLesson, useStores } from '../../parts/stores'
@@ -112,7 +106,7 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
             name={lesson.name}
             title={lesson.title}
             about={lesson.about}
-            note={`${kindOf(lesson)} · ${lesson.minutes} min`}
+            note={`${kindOf(lesson.name)} · ${lesson.minutes} min`}
             isDone={done.includes(lesson.name)}
             isNext={lesson.name === next}
           />
@@ -127,7 +121,7 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
           {extraLessons.map((lesson) => (
             <span key={lesson.name}>
               <a href={lessonLink(lesson.name)}>
-                {kindOf(lesson)}: {lesson.title}
+                {kindOf(lesson.name)}: {lesson.title}
               </a>{' '}
               {done.includes(lesson.name) && <DoneMark />}
             </span>
