@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom'
 
 import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
 import { glossary } from '../../../course/lesson/glossary'
+import { IsPrintingContext } from '../../parts/printing-context'
 import { useRequest } from '../../parts/use-request'
 import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { drawAside, untilDrawn, type Aside } from '../../picture/slide/still'
@@ -36,7 +37,10 @@ export function useCoursePrint(): CoursePrint {
     for (const section of sections) {
       const content = await section()
       if (job.current !== drawn) return
-      const aside = drawAside(styles.handout, content)
+      const aside = drawAside(
+        styles.handout,
+        <IsPrintingContext value={isPrinting}>{content}</IsPrintingContext>,
+      )
       drawn.push(aside)
       if (isPrinting) continue
       setProgress(drawn.length / sections.length)
@@ -50,7 +54,7 @@ export function useCoursePrint(): CoursePrint {
   const onEvent = useEffectEvent((event: Event) => {
     if (event.type === 'afterprint') cancel()
     else if (event.type === 'beforeprint' && (job.current === null || progress !== null))
-      run(() => draw([chartsNote, ...allSections()], true))
+      run(() => draw(allSections(), true))
     else if (isPrintKey(event)) {
       event.preventDefault()
       if (progress === null) start()
@@ -81,13 +85,6 @@ function isPrintKey(event: Event): boolean {
 
 /** A part of the paper. They are drawn one by one, so that the page stays responsive. */
 type Section = () => ReactNode | Promise<ReactNode>
-
-const chartsNote: Section = () => (
-  <p>
-    The charts of timing and of histories are empty here, because the browser’s menu doesn’t wait
-    for them. The page’s button Print includes them.
-  </p>
-)
 
 function allSections(): readonly Section[] {
   return [

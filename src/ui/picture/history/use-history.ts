@@ -1,7 +1,11 @@
-import { useEffect, useState } from 'react'
+import { useContext, useEffect, useState } from 'react'
+import { flushSync } from 'react-dom'
 
 import { historyOf, historyUntil } from '../../../judge/linearizability/client-history'
-import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
+import {
+  explainHistory,
+  type ExplainedHistory,
+} from '../../../judge/linearizability/explain-history'
 import { flatHistory, type HistoryOperation } from '../../../judge/linearizability/history'
 import { kindOf } from '../../../judge/linearizability/kv-model'
 import { explainInWorker } from '../../../runtime/cluster/live/checker-thread'
@@ -13,8 +17,10 @@ import {
   startOf,
   type RecentHistory,
 } from '../../../playground/debug/verdicts/recent-history'
+import { emptyMap } from '../../../core/lib/persistent-map'
 import { reasonOf } from '../../../core/lib/reason-of'
 import type { World } from '../../../core/world/world'
+import { IsPrintingContext } from '../../parts/printing-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { bandsOf, type Band } from './history-bands'
@@ -38,8 +44,13 @@ export function useHistory(extent: Extent, until: World | null = null): BranchHi
   const { cluster, debugStore } = useStores()
   const shown = useFrameStore(debugStore, (state) => until?.header.run ?? state.shown)
   const [result, setResult] = useState<BranchHistory | null>(null)
+  const isPrinting = useContext(IsPrintingContext)
   useEffect(() => {
-    const read = createReader(cluster, extent, until)
+    const read = createReader(cluster, extent, until, isPrinting)
+    if (isPrinting) {
+      void read().then((history) => flushSync(() => setResult(history)))
+      return
+    }
     const loop = { isDirty: false, isRunning: false, isStopped: false }
     async function refresh(): Promise<void> {
       loop.isRunning = true
@@ -58,7 +69,7 @@ export function useHistory(extent: Extent, until: World | null = null): BranchHi
       loop.isStopped = true
       unsubscribe()
     }
-  }, [cluster, extent, until])
+  }, [cluster, extent, until, isPrinting])
   return result?.branch === shown ? result : null
 }
 
@@ -72,6 +83,7 @@ function createReader(
   cluster: Debugger,
   extent: Extent,
   still: World | null,
+  isPrinting = false,
 ): () => Promise<BranchHistory | null> {
   let recent: RecentHistory | null = null
   let cache: { readonly key: unknown; readonly history: ExplainedHistory } | null = null
@@ -88,7 +100,10 @@ function createReader(
       if (cache === null || cache.key !== clients.last) {
         const all = flatHistory(historyOf(clients))
         const operations = extent === 'asDrawn' ? all.map(withoutOldValue) : all
-        cache = { key: clients.last, history: await explainInWorker({ operations }) }
+        const history = isPrinting
+          ? explainHistory({ initial: emptyMap(), operations })
+          : await explainInWorker({ operations })
+        cache = { key: clients.last, history }
       }
       const isWhole = from === firstEventOf(branch.header) && until >= branch.length
       return {

@@ -1,7 +1,9 @@
-import { useEffect, useRef, useState } from 'react'
+import { useContext, useEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 
 import { openFateThreads, type FateThreads } from '../../../runtime/cluster/live/fate-threads'
-import type { Election, Timing } from '../../../runtime/sim/fate/elections'
+import { sampleElections, type Election, type Timing } from '../../../runtime/sim/fate/elections'
+import { IsPrintingContext } from '../../parts/printing-context'
 import { problemText } from '../../parts/use-request'
 
 /** The runs with the seeds from 1 on, as far as they have come. */
@@ -23,6 +25,7 @@ const maxBatches = 100
 export function useElections(timing: Timing): Sample | null {
   const [sample, setSample] = useState<Sample | null>(null)
   const current = useRef<FateThreads>(null)
+  const isPrinting = useContext(IsPrintingContext)
   useEffect(() => (current.current = openFateThreads(1)).close, [])
   useEffect(() => {
     const threads = current.current
@@ -32,13 +35,16 @@ export function useElections(timing: Timing): Sample | null {
       let elections: readonly Election[] = []
       for (let batches = 1, isComplete = false; !isComplete; batches++) {
         const firstSeed = elections.length + 1
-        const batch = await run((worker) => worker.sampleElections(timing, firstSeed))
+        const batch = isPrinting
+          ? sampleElections(timing, firstSeed)
+          : await run((worker) => worker.sampleElections(timing, firstSeed))
         if (loop.isStale) return
         elections = [...elections, ...batch].slice(0, maxRuns)
         isComplete = elections.length === maxRuns || batches === maxBatches
         setSample({ timing, elections, isComplete, problem: null })
       }
     }
+    if (isPrinting) return queueMicrotask(() => flushSync(() => void refine(threads)))
     // A drag passes many values in a frame. Only the last one is worth a batch.
     const frame = requestAnimationFrame(() => {
       refine(threads).catch((error: unknown) => {
@@ -50,6 +56,6 @@ export function useElections(timing: Timing): Sample | null {
       loop.isStale = true
       cancelAnimationFrame(frame)
     }
-  }, [timing])
+  }, [timing, isPrinting])
   return sample
 }
