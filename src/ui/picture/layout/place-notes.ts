@@ -42,6 +42,8 @@ const stepPx = 6
 const roundingPx = Math.SQRT1_2
 /** The space between two notes, and to the edge of the stage. */
 const margin = 3
+/** A note that is nearer than this to a line covers it. */
+const lineRoom = 6
 /** The space to the left and right edges that a note keeps if it can. A low stage has none to spare. */
 const edgeRoom = 14
 
@@ -134,12 +136,23 @@ function bestPlace(wish: NoteWish, ground: Ground, notes: readonly Box[]): Place
   const taken = [...ground.boxes, ...notes]
   const ys = stepsFrom(anchor.y, height, ground.size.height)
   for (const x of stepsFrom(anchor.x, width, ground.size.width)) {
+    const aside = costs.direction * Math.abs(x - towards.x)
+    // Only these can touch a note in this column.
+    const isNear = (other: Point, reach: number) => Math.abs(other.x - x) < width / 2 + reach + 1
+    const boxes = taken.filter((other) => isNear(other, other.width / 2))
+    const discs = ground.discs.filter((disc) => isNear(disc, disc.radius))
+    const line = ground.linePoints.filter((point) => isNear(point, lineRoom))
     for (const y of ys) {
       const box = { x, y, width, height }
-      const away = gapTo(box, anchor) + costs.direction * Math.hypot(x - towards.x, y - towards.y)
+      const gap = gapTo(box, anchor)
+      // The rest of the column is even further from the anchor.
+      if (gap + aside >= best.cost) break
+      const away = gap + costs.direction * Math.hypot(x - towards.x, y - towards.y)
       if (away >= best.cost) continue
-      if (!wish.isMenu && !isFree(box, taken, ground)) continue
-      const cost = away + coveringCost(box, wish, ground, notes)
+      if (!wish.isMenu && !isFree(box, boxes, discs, ground.rim)) continue
+      const onLine = line.some((point) => gapTo(box, point) < lineRoom) ? costs.line : 0
+      if (away + onLine >= best.cost) continue
+      const cost = away + onLine + coveringCost(box, wish, ground, notes)
       if (cost < best.cost) best = { box, cost }
     }
   }
@@ -157,7 +170,7 @@ function stepsFrom(start: number, length: number, room: number): readonly number
     .toSorted((a, b) => Math.abs(a - start) - Math.abs(b - start))
 }
 
-function isFree(box: Box, taken: readonly Box[], { discs, rim }: Ground): boolean {
+function isFree(box: Box, taken: readonly Box[], discs: readonly Disc[], rim: number): boolean {
   return (
     taken.every((other) => overlapOf(box, other) <= -roundingPx) &&
     discs.every((disc) => gapTo(box, disc) >= disc.radius - rim + roundingPx)
@@ -178,7 +191,7 @@ function coveringCost(
 ): number {
   const overlapCost = (depth: number) =>
     depth > 0 ? costs.overlap + depth * costs.overlapPerPx : 0
-  let cost = linePoints.some((point) => gapTo(box, point) < 6) ? costs.line : 0
+  let cost = 0
   if (anchor.radius > 0 && sideOf(box, linePoints) !== sideOf(anchor, linePoints))
     cost += costs.line
   if (outline?.some((disc) => gapTo(box, disc) < disc.radius)) cost += costs.line
