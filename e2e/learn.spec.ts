@@ -163,6 +163,7 @@ test('a link shows its words before the app, and its picture and keys before the
 for (const viewport of [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
+  { width: 844, height: 390 },
 ])
   test(`a link’s early picture is where the app draws it, ${viewport.width} pixels wide`, async ({
     page,
@@ -179,6 +180,14 @@ for (const viewport of [
     await expect(learn.earlyText).toHaveCount(0)
     expect(await learn.places('root')).toEqual(early.map((place) => expect.closeTo(place, -1)))
   })
+
+test('a lesson’s link plays without the texts of other lessons', async ({ page, learn }) => {
+  await page.route('**/assets/course-texts-*.js', () => {})
+  await page.goto('./?speed=0#/learn/figure-8', { waitUntil: 'commit' })
+  await learn.expectStep(figure8.say(1))
+  await learn.next.click()
+  await learn.expectStep(figure8.say(2))
+})
 
 test('a server or a message of the picture can be the answer', async ({ raft, learn, view }) => {
   const text = `cluster S1 S2 S3\ntimeout S1\nsay "S1 asks."\nask "Which?"\nright RV S1>S2 "Yes."\nwrong S3 "No."`

@@ -18,13 +18,16 @@ const bundles = {
     'ui/picture/links/Flights.tsx',
     // These are small. Without them here, their other importers would load a lesson or the editor to get them.
     'core/lib/xml-text.ts',
+    'playground/debug/branches/free-names.ts',
     'playground/debug/sharing/scenario-link.ts',
     'runtime/scenario/language/words.ts',
     'ui/controls/header/PageBar.tsx',
     'ui/course/pages/ReadingPage.tsx',
     'ui/playground/sharing/LinkTitle.tsx',
     'ui/parts/CopyLink.tsx',
+    'ui/parts/printing-context.ts',
     'ui/parts/save-file.ts',
+    'ui/parts/use-polled.ts',
   ],
   // A trace is judged by these too, and must not wait for the course.
   linearizability: [

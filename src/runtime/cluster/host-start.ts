@@ -1,10 +1,8 @@
-import { configurationOf } from '../../core/raft/index'
 import { difference } from '../../core/server/difference'
 import type { Disk } from '../../core/server/disk'
 import { applyDiskFault, type DiskFault } from '../../core/server/disk-fault'
 import type { HostImage, HostOptions } from '../../core/server/host-options'
-import { emptyDisk } from '../../core/world/new-world'
-import type { ServerSlot, World } from '../../core/world/world'
+import type { ServerSlot } from '../../core/world/world'
 
 /** How a server of an image starts in a new run, on a disk of its own. */
 export type HostStart = Pick<HostOptions, 'firstDisk' | 'image'>
@@ -37,24 +35,7 @@ export function startOnExistingDisk(slot: ServerSlot): HostStart {
   return { firstDisk: null, image: startFrom(slot).image }
 }
 
-/**
- * For a server with an empty disk in a world that did not begin empty. A scenario's clients have
- * sessions from the start, in each server's snapshot at index 0. This server must start with that
- * snapshot too, or it would execute commands differently from the others. Null if it can start from
- * its disk.
- */
-export function startFromInitialSnapshot(slot: ServerSlot, { servers }: World): HostStart | null {
-  const { voters, fault } = slot
-  const disk = leftBy(slot.disk, fault)
-  if (disk.serial > 0 || disk.snapshot !== null) return null
-  const snapshots = Object.values(servers).map((each) => each.disk.snapshot)
-  const first = snapshots.find((snapshot) => snapshot?.lastIncludedIndex === 0) ?? null
-  if (first === null) return null
-  const snapshot = { ...first, configuration: configurationOf(voters) }
-  return { firstDisk: { ...emptyDisk, serial: 1, snapshot }, image: null }
-}
-
 /** The disk after its fault, as far as that is known without its bytes. */
-function leftBy(disk: Disk, fault: DiskFault | null): Disk {
+export function leftBy(disk: Disk, fault: DiskFault | null): Disk {
   return fault === null ? disk : (applyDiskFault(disk, fault) ?? disk)
 }

@@ -4,7 +4,8 @@ import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulat
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { openDebugger } from '../open-debugger'
 import { branchCalled, figure8 } from '../testing/shared-pairs'
-import { freeName, givenName, nextName, withFreeNames } from './branch-names'
+import { givenName, nextName } from './branch-names'
+import { freeName, withFreeNames } from './free-names'
 
 /** Branches that only have names. */
 function named(...names: readonly string[]) {

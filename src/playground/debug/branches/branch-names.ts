@@ -3,7 +3,7 @@ import type { Branch } from '../debugger'
 import { readName } from '../recording/shared-run'
 
 /** The part of a branch tree that names depend on. */
-interface Named {
+export interface Named {
   branches(): readonly Pick<Branch, 'id' | 'name'>[]
 }
 
@@ -15,31 +15,6 @@ export function nextName(tree: Named, kind: string): string {
   return `${kind} ${number}`
 }
 
-/** The name of a branch that was opened, with a number if another branch has that name. */
-export function freeName(tree: Named, name: string): string {
-  const taken = namesOf(tree)
-  return taken.has(name) ? firstFree(taken, name.replace(/ \(\d\d?\)$/u, '')) : name
-}
-
-/** Branches of earlier visits, numbered where their names repeat or are in use: every visit counts from 1. */
-export function withFreeNames<T extends Pick<Branch, 'name'>>(
-  inUse: readonly string[],
-  branches: readonly T[],
-): readonly T[] {
-  const taken = new Set(inUse)
-  return branches.map((branch) => {
-    const name = firstFree(taken, branch.name)
-    taken.add(name)
-    return { ...branch, name }
-  })
-}
-
-function firstFree(taken: ReadonlySet<string>, name: string): string {
-  let free = name
-  for (let i = 2; taken.has(free); i++) free = `${name} (${i})`
-  return free
-}
-
 /** The name that a user typed for a branch, cleaned up. Throws if it is not valid. */
 export function givenName(tree: Named, id: string, text: string): string {
   const name = readName(text)
@@ -49,7 +24,7 @@ export function givenName(tree: Named, id: string, text: string): string {
   return name
 }
 
-function namesOf(tree: Named): ReadonlySet<string> {
+export function namesOf(tree: Named): ReadonlySet<string> {
   return new Set(tree.branches().map(({ name }) => name))
 }
 

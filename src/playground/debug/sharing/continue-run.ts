@@ -1,6 +1,7 @@
 import { RequestError } from '../../../core/lib/request-error'
 import type { Debugger } from '../debugger'
-import { beforeReload, freeName } from '../branches/branch-names'
+import { beforeReload } from '../branches/branch-names'
+import { freeName } from '../branches/free-names'
 import type { LeftRun } from './before-reload'
 
 /**

@@ -15,7 +15,8 @@ import {
   type Configured,
   type DispatchPorts,
 } from '../dispatch'
-import { startFromInitialSnapshot, type HostStart } from '../host-start'
+import { type HostStart } from '../host-start'
+import { startFromInitialSnapshot } from '../initial-snapshot'
 import { inboxOf } from '../inbox-of'
 import { isPausedRequest } from '../paused'
 import { afterMs, frameMs, type TaskQueue } from '../task-queue'

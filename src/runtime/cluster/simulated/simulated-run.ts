@@ -33,13 +33,8 @@ import type { ServerSlot } from '../../../core/world/world'
 import type { Audit, ClusterEvent, RecordedStep } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { orderInTurn, type DispatchPorts } from '../dispatch'
-import {
-  isToStart,
-  ordinaryStart,
-  startFrom,
-  startFromInitialSnapshot,
-  type HostStart,
-} from '../host-start'
+import { isToStart, ordinaryStart, startFrom, type HostStart } from '../host-start'
+import { startFromInitialSnapshot } from '../initial-snapshot'
 import { inboxOf } from '../inbox-of'
 import { createTape, type Tape } from '../recorder/tape'
 

@@ -5,7 +5,8 @@ import { acrossQuiet, nearestShownEvent } from '../../../playground/debug/timeli
 import { shownBranch } from '../../../playground/store/debug-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { useStores } from '../../parts/stores'
-import { useFrameStore, usePolled } from '../../parts/use-frame-store'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { usePolled } from '../../parts/use-polled'
 import type { Diagram } from './space-time'
 import { columnsOf } from './space-time-layout'
 

@@ -7,7 +7,7 @@ import { MarkGlyph, type MarkKind } from '../../parts/MarkGlyph'
 import { usePicture, type Parts } from '../../parts/picture-context'
 import { leaseLeft } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
-import { usePolled } from '../../parts/use-frame-store'
+import { usePolled } from '../../parts/use-polled'
 import styles from './PictureKey.module.css'
 
 interface PictureKeyProps {

@@ -1,5 +1,6 @@
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
-import { beforeReload, withFreeNames } from '../../../playground/debug/branches/branch-names'
+import { beforeReload } from '../../../playground/debug/branches/branch-names'
+import { withFreeNames } from '../../../playground/debug/branches/free-names'
 import { maxBranches, maxEvents } from '../../../playground/debug/branches/kept-branches'
 import { count, grouped } from '../../../core/explain/words'
 import { addNotice } from '../../../playground/store/cluster-store'

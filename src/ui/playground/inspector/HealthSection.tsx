@@ -7,7 +7,7 @@ import { quantile, type Latencies } from '../../../playground/store/latencies'
 import controls from '../../parts/Controls.module.css'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields } from '../../parts/Section'
-import { usePolled } from '../../parts/use-frame-store'
+import { usePolled } from '../../parts/use-polled'
 import { HealthContext } from './health-context'
 
 /** The server's metrics. */

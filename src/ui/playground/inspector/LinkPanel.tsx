@@ -11,7 +11,7 @@ import { usePerform, type Perform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
 import { Section, PanelHead, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
-import { usePolled } from '../../parts/use-frame-store'
+import { usePolled } from '../../parts/use-polled'
 import { RuleDials } from '../sandbox/RuleDials'
 import { panelRestMs, useSteadyWorld } from './use-steady-world'
 

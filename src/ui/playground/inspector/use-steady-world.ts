@@ -3,7 +3,7 @@ import { useState } from 'react'
 import type { RaftNode } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
-import { usePolled } from '../../parts/use-frame-store'
+import { usePolled } from '../../parts/use-polled'
 import { drawnParts, steadyWorlds } from '../../picture/logs/use-logs'
 
 /** How often a panel reads the world, in milliseconds. Text that changes faster can't be read. */
