@@ -139,10 +139,10 @@ export class Learn {
     return this.earlyText.locator('[data-place]')
   }
 
-  /** Where the servers, the entries and the sentence stand, in the early page or in the app's. */
+  /** Where the servers, their labels, the entries and the sentence stand, in the early page or in the app's. */
   async places(page: 'lesson-frame' | 'root'): Promise<readonly number[]> {
     return this.page
-      .locator(`#${page} :is([data-place], [data-entry], [data-sentence])`)
+      .locator(`#${page} :is([data-place], [data-note], [data-entry], [data-sentence])`)
       .evaluateAll((parts) =>
         parts.map((part) => part.getBoundingClientRect()).flatMap(({ x, y }) => [x, y]),
       )

@@ -52,8 +52,6 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
   const { markup, add } = createMarkup()
   const viewStore = createViewStore({ route: { ...lessonPage(file.name), isPresenting: false } })
   const player = new LessonPlayer(lesson, positionIn(viewStore, file.name, lesson))
-  /** On a phone, and elsewhere. */
-  let headers: readonly string[] | undefined
   const steps: StepStill[] = []
   // A puzzle's later steps are its solution, which is reached from the puzzle.
   const count = lesson.goal === null ? lesson.steps.length : 1
@@ -66,9 +64,11 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
     if (still === null || world == null)
       throw new Error(`Step ${index + 1} of ${file.name} has no picture.`)
     const stores = { ...still, viewStore }
-    headers ??= [false, true].map((canPresent) =>
-      renderToStaticMarkup(inApp(stores, <Header hasCluster={false} canPresent={canPresent} />)),
-    )
+    const headerOf = (canPresent: boolean) =>
+      add(
+        renderToStaticMarkup(inApp(stores, <Header hasCluster={false} canPresent={canPresent} />)),
+      )
+    const headers = steps[0]?.headers ?? { phone: headerOf(false), wide: headerOf(true) }
     const spec = specOf(lesson, index)
     const drawings: Drawing[] = []
     for (const { size, minWidth, valuesRoom } of boxes.slice(
@@ -86,13 +86,11 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
         ),
       )
       const head = html.includes('data-names="term"') ? 'term' : 'name'
-      const page = add(
-        `<div class="${styles.app}">${headers[size.width < 600 ? 0 : 1]}${html}</div>`,
-      )
+      const page = add(`<div class="${styles.app}">${html}</div>`)
       drawings.push({ size, minWidth, page, logs: logsOf(world, spec, head, valuesRoom) })
     }
     const facts = factsOf(world, still.cluster.worldNow(), spec, add)
-    steps.unshift({ ...facts, drawings, labels: labelsOf(lesson, index + 1) })
+    steps.unshift({ ...facts, headers, drawings, labels: labelsOf(lesson, index + 1) })
   }
   return { ...file, markup, steps }
 }

@@ -87,6 +87,8 @@ function fitNotes(stage: HTMLElement, drawn: Layout, layout: Layout): readonly B
   function moved(point: Point): Point {
     const from = before.reduce((a, b) => (distance(b, point) < distance(a, point) ? b : a))
     const to = after[before.indexOf(from)] ?? from
+    // The markup's numbers are rounded. A note whose anchor missed its server would avoid it like any other server.
+    if (distance(from, point) < 0.01) return { x: to.x, y: to.y }
     return { x: to.x + (point.x - from.x) * scale, y: to.y + (point.y - from.y) * scale }
   }
   for (const { dataset } of notes) {

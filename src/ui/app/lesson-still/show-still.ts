@@ -15,6 +15,8 @@ export interface LessonStills extends LessonFile {
 export interface StepStill extends StageFacts {
   /** All that an address may call the step. */
   readonly labels: readonly StepLabel[]
+  /** Their places in the markup. */
+  readonly headers: { readonly phone: number; readonly wide: number }
   /** A small picture leaves words out, so there are several, the smallest first. */
   readonly drawings: readonly Drawing[]
 }
@@ -114,13 +116,17 @@ function draw(frame: HTMLElement, markup: Markup, step: StepStill): void {
   const partAt = (place: number) => nodeAt(markup, place)
   const drawingFor = (width: number) => step.drawings.findLast(({ minWidth }) => minWidth <= width)
   const find = (box: string) => frame.querySelector<HTMLElement>(box)
+  function show({ page }: Drawing): void {
+    frame.replaceChildren(partAt(page))
+    frame.firstElementChild?.prepend(partAt(step.headers[innerWidth < 600 ? 'phone' : 'wide']))
+  }
   // Most pictures have two halves. Only the layout knows for sure.
   const likely = drawingFor(innerWidth > innerHeight ? innerWidth / 2 : innerWidth)
   if (likely === undefined) return
-  frame.replaceChildren(partAt(likely.page))
+  show(likely)
   const drawing =
     drawingFor(find(boxes.stage)?.clientWidth || (find(boxes.logs)?.clientWidth ?? 0)) ?? likely
-  if (drawing !== likely) frame.replaceChildren(partAt(drawing.page))
+  if (drawing !== likely) show(drawing)
   const [stage, logs] = [find(boxes.stage), find(boxes.logs)]
   if (stage !== null && stage.clientWidth > 0) fitStage(stage, step, drawing.size, partAt)
   if (logs !== null && logs.clientWidth > 0) {
