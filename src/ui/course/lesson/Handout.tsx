@@ -1,7 +1,9 @@
 import { instructionOf, solutionOf } from '../../../course/lesson/answers'
 import { serversOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
 import type { Lesson, Question } from '../../../course/lesson/lesson'
 import { isBreakIt } from '../../../course/lesson/puzzle'
+import { queueOf } from '../../../runtime/cluster/paused'
 import { StoresContext, type Stores } from '../../parts/stores'
 import { SlidePicture, viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
@@ -90,10 +92,7 @@ export function PaperSteps({ lesson, stills, isAnswered = false }: PaperStepsPro
 const paperScale = 2 / 3
 
 function PaperPicture({ lesson, index, stores }: StepProps & { readonly stores: Stores }) {
-  const height = pictureHeight(
-    { lesson, index },
-    serversOf(stores.clusterStore.getState().world).length,
-  )
+  const height = pictureHeight({ lesson, index }, stores.clusterStore.getState().world)
   return (
     <div className={styles.picture} style={{ height: height * paperScale }}>
       <div style={{ width: `${100 / paperScale}%`, height, scale: String(paperScale) }}>
@@ -103,8 +102,12 @@ function PaperPicture({ lesson, index, stores }: StepProps & { readonly stores: 
   )
 }
 
+/** So many messages would form a heap in a ring of the usual size. */
+const crowd = 4
+
 /** The pixels that a step's picture needs, before it is scaled. */
-function pictureHeight({ lesson, index }: StepProps, servers: number): number {
+function pictureHeight({ lesson, index }: StepProps, world: World | null): number {
+  const servers = serversOf(world).length
   const { parts, look, supposition } = specOf(lesson, index)
   const view = viewOf(parts)
   const hasInset = parts.has('history') || (parts.has('fields') && look?.type === 'message')
@@ -112,6 +115,8 @@ function pictureHeight({ lesson, index }: StepProps, servers: number): number {
   if (supposition !== undefined) return 290
   if (hasInset) return view !== 'both' ? 300 : parts.has('history') ? 375 : 440
   if (view === 'logs') return 90 + servers * (parts.has('sessions') ? 60 : 46)
+  const messages = world !== null && parts.has('messages') ? queueOf(world).length : 0
+  if (messages >= crowd) return servers <= 3 ? 400 : 460
   return servers === 1 ? 170 : servers <= 3 ? 295 : 375
 }
 
