@@ -41,25 +41,14 @@ async function requestStill({ name, step }: LessonPage): Promise<void> {
   const [folder, ...names] = metaContent('stills').split(' ')
   // A service worker has the app at hand.
   if (!names.includes(name) || navigator.serviceWorker?.controller) return
-  const files = Promise.all([
+  const [{ showStill }, stills] = await Promise.all([
     import(/* @vite-ignore */ new URL(`${folder}show.js`, location.href).href) as Promise<
       typeof Still
     >,
     fetch(`${folder}${name}.json`).then((file) => file.json() as Promise<Still.LessonStills>),
     addLink('stylesheet', `${folder}show.css`, { id: 'still-styles' }),
   ])
-  warmUpLayout()
-  const [{ showStill }, stills] = await files
   void showStill(stills, step, hash)
-}
-
-/** A page's first layout is slow, because it opens the fonts. This one is never painted, and runs while the network works. */
-function warmUpLayout(): void {
-  const frame = document.getElementById('first-frame')
-  if (frame === null) return
-  frame.hidden = false
-  frame.getBoundingClientRect()
-  frame.hidden = true
 }
 
 function metaContent(name: string): string {
