@@ -39,6 +39,9 @@ const boxes = [
   { size: { width: 1240, height: 440 }, minWidth: 716, valuesRoom: 16 },
 ] as const
 
+/** A ring without logs has their room too, so its messages show their names. */
+const loneRingHeight = 400
+
 /** The stills of all lessons, by their names. Only the build calls this. */
 export async function drawCourse(): Promise<Record<string, LessonStills>> {
   const stills: Record<string, LessonStills> = {}
@@ -71,10 +74,13 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
     const headers = steps[0]?.headers ?? { phone: headerOf(false), wide: headerOf(true) }
     const spec = specOf(lesson, index)
     const drawings: Drawing[] = []
-    for (const { size, minWidth, valuesRoom } of boxes.slice(
+    for (const { size: box, minWidth, valuesRoom } of boxes.slice(
       spec.parts.has('logs') ? 0 : 1,
       spec.parts.has('ring') ? 4 : 5,
     )) {
+      const size = spec.parts.has('logs')
+        ? box
+        : { ...box, height: Math.max(box.height, loneRingHeight) }
       // The first drawing loads the lazy parts. The others can take the faster way.
       const render = drawings.length === 0 ? htmlOf : renderToStaticMarkup
       const html = await render(
