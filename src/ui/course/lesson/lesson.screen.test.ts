@@ -25,7 +25,7 @@ import {
 import { DialogContext } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { LessonPage } from './LessonPage'
+import { CourseLessonPage } from './CourseLessonPage'
 import { PracticePage } from './PracticePage'
 
 const link = scenarioLink(shortLesson)
@@ -36,7 +36,7 @@ function LessonOnly() {
   const route = useFrameStore(useStores().viewStore, (view) => view.route)
   const page =
     route.page === 'lesson' &&
-    createElement(route.name.startsWith('practice-') ? PracticePage : LessonPage, {
+    createElement(route.name.startsWith('practice-') ? PracticePage : CourseLessonPage, {
       name: route.name,
     })
   return createElement(DialogContext, { value: () => {} }, page)
