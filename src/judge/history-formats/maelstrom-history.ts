@@ -1,6 +1,7 @@
 import type { Operation } from '../../core/kv/operation'
 import { emptyMap } from '../../core/lib/persistent-map'
 import type { History, HistoryOperation } from '../linearizability/history'
+import { kindOf } from '../linearizability/kv-model'
 import {
   type Body,
   isDefiniteError,
@@ -73,7 +74,9 @@ export class MaelstromHistory {
   /** The first call with each id. Null once the id has been used for another operation too. */
   private readonly firstCalls = new Map<string, Call | null>()
   /** What errors and repeated answers have told each request. A retry may get the same answer again, from a cache. */
-  private readonly told = new Set<string>()
+  private readonly told = new Map<string, Set<string>>()
+  /** The clients that have made no new request since their boot line. */
+  private readonly restarted = new Set<string>()
   /** By a request's id and the sender of an error: the server to which the client had sent that copy. */
   private readonly errorRoutes = new Map<string, string>()
   /** By client, the body of its latest request. */
@@ -108,9 +111,7 @@ export class MaelstromHistory {
 
   /** A client that has restarted may count its ids from the start again. */
   restart(client: string): void {
-    for (const requestId of this.usedIds.get(client) ?? [])
-      if (!this.pending.has(requestId)) this.requests.delete(requestId)
-    this.usedIds.delete(client)
+    this.restarted.add(client)
   }
 
   /** A refused request can take effect only through its other copies, and so no sooner than the first of them can. */
@@ -157,12 +158,25 @@ export class MaelstromHistory {
       return null
     }
     const requestId = requestIdOf(client, body['msg_id'])
+    if (this.restarted.has(client)) this.releaseIds(client, requestId, operation)
     if (!this.firstCalls.has(requestId)) {
       if (mayBeRetry(body, this.lastBodies.get(client) ?? {}))
         this.note('possibleRetry', placeOf(line))
       this.lastBodies.set(client, body)
     }
     return { requestId, client, server, operation }
+  }
+
+  /** Forgets the answered requests of a client that has restarted, unless it only retries its last one. */
+  private releaseIds(client: string, requestId: string, operation: Operation): void {
+    const used = this.usedIds.get(client) ?? []
+    const isSame = this.requests.get(requestId) === JSON.stringify(operation)
+    if (isSame && requestId === used.at(-1) && operation.type !== 'get') return
+    for (const id of used.filter((each) => !this.pending.has(each)))
+      for (const table of [this.requests, this.firstCalls, this.told, this.repeated])
+        table.delete(id)
+    this.usedIds.delete(client)
+    this.restarted.delete(client)
   }
 
   private invoke(copy: RequestCopy, at: number, line?: number): void {
@@ -235,6 +249,11 @@ export class MaelstromHistory {
     if (first == null) return
     const seen = observationOf(first.operation, body)
     if (first.operation.type !== 'get') {
+      const hasOtherResult = seen && first.response && kindOf(seen) !== kindOf(first.response.seen)
+      if (hasOtherResult && this.repeated.has(requestId)) {
+        this.unreadAnswer ??= `${answer.place ?? 'a message'} gives a retried swap another result than ${first.response?.place ?? 'before'}, so it ran twice. Only one of these answers can be true.`
+        return
+      }
       const wasRefused = !this.requests.has(requestId)
       const hasSucceeded = !wasRefused && !this.repeated.has(requestId)
       if (hasSucceeded && isDefiniteError(body)) this.note('lateRefusal', answer.place)
@@ -301,10 +320,11 @@ export class MaelstromHistory {
 
   /** Gives a call its response, or drops the call if its request has been told the same before. */
   private answerOnce(requestId: string, call: Call, response: NonNullable<Call['response']>): void {
-    const told = JSON.stringify([requestId, call.operation, response.seen])
-    if (this.told.has(told)) this.operations.delete(call)
+    const told = this.told.get(requestId) ?? new Set<string>()
+    const text = JSON.stringify([call.operation, response.seen])
+    if (told.has(text)) this.operations.delete(call)
     else {
-      this.told.add(told)
+      this.told.set(requestId, told.add(text))
       call.response = response
       this.operations.add(call)
     }

@@ -262,3 +262,36 @@ it('lets a client use its ids again after its boot line', () => {
   call(t, 2, { type: 'read' }, { type: 'read_ok', value: 1 })
   expect(explainClients(t.text()).verdict).toBe('linearizable')
 })
+
+const [swapped, mismatch] = [{ type: 'cas_ok' }, { type: 'error', code: 22 }]
+
+it.each([
+  [swapped, mismatch],
+  [mismatch, swapped],
+])('doesn’t pass a retried swap that is answered with %j and %j', (first, second) => {
+  const t = replicated()
+  const swap = { type: 'cas', msg_id: 2, key: 0, from: 1, to: 2 }
+  call(t, 1, { type: 'write', value: 1 }, { type: 'write_ok' })
+  t.send('c1', 'a', swap)
+  call(t, 2, swap, first)
+  t.send('a', 'c1', { ...second, in_reply_to: 2 })
+  expect(explainClients(t.text()).verdict).toBe(first === swapped ? 'unknown' : 'illegal')
+})
+
+it('checks an answer that a client has also got before its restart', () => {
+  const t = replicated()
+  call(t, 1, { type: 'read' }, { type: 'error', code: 20 })
+  call(t, 2, { type: 'write', value: 1 }, { type: 'write_ok' })
+  t.restart('c1')
+  call(t, 1, { type: 'read' }, { type: 'error', code: 20 })
+  expect(explainClients(t.text()).verdict).toBe('illegal')
+})
+
+it('lets a client retry its last request after its restart', () => {
+  const t = replicated()
+  call(t, 1, { type: 'write', value: 1 }, { type: 'write_ok' })
+  call(t, 2, { type: 'cas', from: 1, to: 2 }, swapped)
+  t.restart('c1')
+  call(t, 2, { type: 'cas', from: 1, to: 2 }, swapped)
+  expect(explainClients(t.text()).verdict).toBe('linearizable')
+})

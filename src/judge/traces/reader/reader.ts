@@ -143,7 +143,7 @@ export class TraceReader {
     const op = json.command ?? json.cmd ?? json.op
     // Beside any other command, a value may be its result, which not every server logs.
     const isWrite = typeof op === 'string' && /^(put|set|write)$/i.test(op)
-    const written = isWrite ? withOperands(op, json) : op
+    const written = withOperands(op, isWrite ? json : { key: json.key })
     const command = readsCommands ? canonicalCommand(written) : null
     return { ev, line, t, node, index, command, isSnapshot: eventFlag(json, 'snapshot', line) }
   }

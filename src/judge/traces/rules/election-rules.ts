@@ -21,7 +21,7 @@ export function checkCandidacy(
   const { term } = message
   const last = { index: message.lastLogIndex, term: message.lastLogTerm, line: sent.line }
   if (last.term === 0) run.origin = Math.min(run.origin ?? 1, last.index)
-  if (!run.couldHave(server, last)) allowInitialEntries(run, last)
+  if (!run.couldHave(server, last)) allowInitialEntries(run, last, term)
   // A server that shows its disk may lose an unsaved candidacy in a crash, whose line may be missing.
   const needs = run.hasStates || run.hasSkippedStates ? wholeAndInOrder : []
   castVote(run, server, term, { node: server.name, line: sent.line, needs })
@@ -103,7 +103,7 @@ export function checkElected(run: Knowledge, server: ServerFacts, term: number):
 }
 
 /** Entries that no leader sent are a placeholder, or come from bootstrapping or an earlier run's disks. */
-function allowInitialEntries(run: Knowledge, last: Position): void {
+function allowInitialEntries(run: Knowledge, last: Position, term: number): void {
   const hasInitialEntries = run.base >= 0
   const mayBeInitial = run.leaders.size === 0 || (hasInitialEntries && !run.leaders.has(last.term))
   if (!mayBeInitial) return
@@ -115,6 +115,8 @@ function allowInitialEntries(run: Knowledge, last: Position): void {
   }
   // A message that is missing or unreadable may have carried them.
   if (run.hasGap) return
+  // After the first election, an entry of the term that it stands in can only be misstated.
+  if (run.leaders.size > 0 && last.term >= term) return
   run.late = true
   run.report.remark(
     'initial-entries',

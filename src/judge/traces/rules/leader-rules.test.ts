@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { replicated } from '../testing/trace-builder'
+import { replicated, TraceBuilder } from '../testing/trace-builder'
 
 it.each([1, 2])('blames a leader that gives its own term to its older entry %d', (index) => {
   const t = replicated()
@@ -56,4 +56,16 @@ it('doesn’t claim to know that a leader lacks a committed entry that it may on
   t.elect('b', 'c', 2, [2, 1])
   t.append('b', 'a', 2, [2, 2])
   expect(t.verdict().finding?.text).toContain('or names a wrong term')
+})
+
+it('takes a lastLogTerm that is the current term for neither a lost entry nor a late beginning', () => {
+  const t = new TraceBuilder()
+  t.elect('a', 'b', 1, [0, 1])
+  t.accept(t.append('a', 'b', 1, [0, 0], [1, 1]))
+  t.append('a', 'b', 1, [2, 1], [], 2)
+  t.elect('b', 'c', 2, [2, 2])
+  t.append('b', 'a', 2, [2, 1])
+  const { finding, remarks } = t.verdict()
+  expect(finding?.text).toContain('or gave a wrong lastLogIndex or lastLogTerm')
+  expect(remarks.map(({ name }) => name)).not.toContain('initial-entries')
 })

@@ -297,10 +297,12 @@ function checkHasCommitted(run: Knowledge, leader: Leader, positions: readonly S
   )
   const conflict = wasElectedWithout ? undefined : compared.find(contradicts)
   if (!wasElectedWithout && conflict === undefined) return
-  const because =
-    conflict === undefined
-      ? ''
-      : `, or names a wrong term: no log has both that entry and ${entryName(conflict)}`
+  const seemsToHaveIt =
+    compared.some(({ index }) => index >= committed.index) && !compared.some(contradicts)
+  let because = ''
+  if (conflict !== undefined)
+    because = `, or names a wrong term: no log has both that entry and ${entryName(conflict)}`
+  else if (seemsToHaveIt) because = ', or gave a wrong lastLogIndex or lastLogTerm when it stood'
   run.report.accuse(
     'leader-lacks-committed',
     `${label(node)} leads term ${term} without the committed ${entryName(committed)}${because}`,

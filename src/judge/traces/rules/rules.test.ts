@@ -462,3 +462,9 @@ it('doesn’t compare a value in an apply line that may be a result', () => {
   t.add({ ev: 'apply', node: 'b', index: 1, command: 'incr', key: 'k' })
   expect(t.verdict().result).toBe('nothing forbidden')
 })
+
+it('compares the key beside any command of an apply line', () => {
+  const t = replicated()
+  for (const node of ['a', 'b']) t.add({ ev: 'apply', node, index: 1, op: 'delete', key: node })
+  expect(t.verdict().finding?.rule).toBe('applies-differently')
+})
