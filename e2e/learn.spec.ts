@@ -189,6 +189,24 @@ test('a lesson’s link plays without the texts of other lessons', async ({ page
   await learn.expectStep(figure8.say(2))
 })
 
+test('a lesson’s link opens although its early picture never arrives', async ({ page, learn }) => {
+  await page.route('**/figure-8.json', () => {})
+  await page.goto('./?speed=0#/learn/figure-8', { waitUntil: 'commit' })
+  await learn.expectStep(figure8.say(1))
+})
+
+test('a frame reports a player that can’t be loaded, and still opens another address', async ({
+  page,
+}) => {
+  await page.route('**/assets/framed-run-*.js', (route) => route.abort())
+  const body = `<script>onmessage = ({ data }) => (document.title += ' ' + data.raft + (data.text ?? ''))</script><iframe src="./?embed#/scenario?text=cluster%20S1%0Atimeout%20S1"></iframe>`
+  await page.route('**/article.html', (route) => route.fulfill({ contentType: 'text/html', body }))
+  await page.goto('./article.html')
+  await expect(page).toHaveTitle(/ready.*problem/)
+  await page.evaluate(() => frames[0]?.location.assign('./?embed#/learn/figure-8'))
+  await expect.poll(() => page.title()).toContain(figure8.say(1))
+})
+
 test('a server or a message of the picture can be the answer', async ({ raft, learn, view }) => {
   const text = `cluster S1 S2 S3\ntimeout S1\nsay "S1 asks."\nask "Which?"\nright RV S1>S2 "Yes."\nwrong S3 "No."`
   await raft.visit(`./?speed=0#/scenario?text=${encodeURIComponent(text)}`)

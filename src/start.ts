@@ -3,6 +3,9 @@ import { parseRoute, type LessonPage } from './route'
 import { isOtherPage, nextFrame, showFirstFrame } from './ui/app/first-run/first-frame'
 import type * as Still from './ui/app/lesson-still/show-still'
 
+/** The longest time for which a still keeps the app from loading. */
+const stillWaitMs = 2000
+
 /*
  * The first script. It is small, and everything else waits until its picture is drawn. The build puts it into the page,
  * and also into a file for hosts that forbid inline scripts (`scripts/site-build.ts`). The copy that runs first takes the
@@ -27,7 +30,10 @@ async function start(file: string): Promise<void> {
   const route = parseRoute(location.hash)
   // On a slow network, the app's files would otherwise crowd the still out.
   if (route?.page === 'lesson' && !isOtherPage(new URL(location.href).searchParams))
-    await requestStill(route).catch(() => {})
+    await Promise.race([
+      requestStill(route).catch(() => {}),
+      new Promise((resolve) => setTimeout(resolve, stillWaitMs)),
+    ])
   // Not in the HTML: there, the browser would read the app before it draws.
   void addLink('modulepreload', app)
   if (route?.page === 'lesson') preloadLesson()

@@ -119,9 +119,9 @@ export function lazy<P extends object>(
     return <Part {...props} />
   }
 
-  /** Never rejects: rendering the part reports a failure. */
+  /** Never rejects: after a failure, rendering the part tries again. */
   async function preload(): Promise<void> {
-    await (loading ??= start()).catch(() => null)
+    await (loading ??= start()).catch(() => (loading = null))
   }
 
   return Object.assign(Lazy, { preload })

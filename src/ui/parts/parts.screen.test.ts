@@ -57,6 +57,19 @@ it('a part that could not be loaded is loaded again by Try again', async () => {
   await seesTexts('body', ['three entries'])
 })
 
+it('a part that failed to load in the background is loaded again when it is needed', async () => {
+  let isOnline = false
+  const Part = lazy(async () => {
+    if (!isOnline) throw new Error('offline')
+    return { default: () => 'three entries' }
+  })
+  await Part.preload()
+  isOnline = true
+  const region = { name: 'The log', children: createElement(Part) }
+  await openApp('#/sandbox', { only: createElement(Region, region) })
+  await seesTexts('body', ['three entries'])
+})
+
 it('a dial commits a new number on Enter, on blur and when its slider is released', async () => {
   const onCommit = vi.fn<(value: number) => void>()
   const only = createElement(Dial, { label: 'Delay', value: 5, max: 90, unit: 'ms', onCommit })

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useEffect, type ReactNode } from 'react'
 
 import { modeOf, type LinkPage, type Page } from '../../../route'
 import { Notices } from '../Notices'
@@ -38,16 +38,16 @@ export function Embed(options: EmbedOptions) {
   return (
     <>
       <main className={styles.frame}>
-        <Region name="The player">
+        <Region key={route.page === 'link' ? route.link : name} name="The player" around={reported}>
           {route.page === 'link' ? (
-            <FramedLink key={route.link} link={route} />
+            <FramedLink link={route} />
           ) : mode !== 'learn' ? (
             <>
               <Notices />
               <FramedRun options={options} />
             </>
           ) : name !== null ? (
-            <FramedLesson key={name} name={name} options={options} />
+            <FramedLesson name={name} options={options} />
           ) : (
             notice !== null && <FramedProblem text={notice} />
           )}
@@ -56,6 +56,10 @@ export function Embed(options: EmbedOptions) {
       <OpenRun />
     </>
   )
+}
+
+function reported(failure: ReactNode): ReactNode {
+  return <FramedProblem text="The player could not be shown.">{failure}</FramedProblem>
 }
 
 function FramedLink({ link }: { readonly link: LinkPage }) {

@@ -1,10 +1,16 @@
-import { useEffect } from 'react'
+import { useEffect, type ReactNode } from 'react'
 
 import styles from './Embed.module.css'
 import { tell, useCommands } from './use-frame'
 
+interface FramedProblemProps {
+  readonly text: string
+  /** What the reader sees, if that is more than the text. */
+  readonly children?: ReactNode
+}
+
 /** Says why the link could not be opened, to the reader and to the page around the frame. */
-export function FramedProblem({ text }: { readonly text: string }) {
+export function FramedProblem({ text, children = text }: FramedProblemProps) {
   const fail = () => tell({ raft: 'problem', text })
   const moves = { goTo: fail, next: fail, previous: fail, play: fail, pause: fail }
   useCommands({
@@ -19,7 +25,7 @@ export function FramedProblem({ text }: { readonly text: string }) {
   useEffect(() => tell({ raft: 'problem', text }), [text])
   return (
     <section className={styles.problem} aria-label="What happens" data-panel="narration">
-      {text}
+      {children}
     </section>
   )
 }
