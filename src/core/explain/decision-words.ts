@@ -3,7 +3,7 @@ import { describeElection } from './election-words'
 import { describeMembers } from './member-words'
 import { describeReplication } from './replication-words'
 import { describeService, describeRead, describeSnapshot } from './service-words'
-import type { Phrase, SentenceContext } from './words'
+import type { Phrase, SentenceContext } from './phrase'
 
 /** One sentence for each decision, with the values that were compared. */
 export function describeDecision(decision: ServerDecision, speaker: SentenceContext): Phrase {

@@ -1,5 +1,5 @@
 import type { Decision, Position, Timer, VoteRefusal, Rules } from '../raft/index'
-import { phrase, positionText, roleName, type Phrase, type SentenceContext } from './words'
+import { phrase, positionText, roleName, type Phrase, type SentenceContext } from './phrase'
 
 type DecisionOf<T extends Decision['type']> = Extract<Decision, { readonly type: T }>
 type ElectionDecision = DecisionOf<

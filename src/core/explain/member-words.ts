@@ -5,7 +5,7 @@ import {
   type Decision,
   type AdminRequest,
 } from '../raft/index'
-import { phrase, type Phrase } from './words'
+import { phrase, type Phrase } from './phrase'
 
 export type MemberDecision = Extract<
   Decision,

@@ -1,7 +1,8 @@
 import { decodeCommand } from '../kv/command'
 import type { Message } from '../server/messages'
 import type { InFlight } from '../world/world'
-import { count, peerName, shortCommand, shortened } from './words'
+import { count, peerName, shortened } from './words'
+import { shortCommand } from './phrase'
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
 

@@ -13,7 +13,8 @@ import type { Applied } from '../world/apply'
 import type { About, Sentence, AppliedRecord } from '../world/recorded-step'
 import { messageName } from './messages'
 import { describeCommand, equalsFor } from './operation-words'
-import { count, peerName, quoted, phrase, type Phrase } from './words'
+import { count, peerName, quoted } from './words'
+import { phrase, type Phrase } from './phrase'
 
 /**
  * The sentence for a record without a decision: a heartbeat is sent, an answer has nothing new, a

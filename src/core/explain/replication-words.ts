@@ -1,6 +1,7 @@
 import type { AppendRefusal, Decision } from '../raft/index'
 import { neededWords } from './election-words'
-import { count, range, phrase, type Phrase, type SentenceContext } from './words'
+import { count, range } from './words'
+import { phrase, type Phrase, type SentenceContext } from './phrase'
 
 export type ReplicationDecision = Extract<
   Decision,

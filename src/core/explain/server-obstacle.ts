@@ -1,5 +1,6 @@
 import { commitRules, hasQuorum, type ServerId } from '../raft/index'
-import { countText, neededText, placedOf } from '../world/queries'
+import { placedOf } from '../world/queries'
+import { countText, neededText } from '../world/quorum-texts'
 import type { World } from '../world/world'
 import { contactOf, isInContact } from './contact'
 

@@ -3,16 +3,8 @@ import type { Equals } from '../kv/spelling'
 import type { ReadDecision, SnapshotDecision } from '../raft/index'
 import type { ClientRefusal, ServerDecision } from '../server/step'
 import { equalsFor } from './operation-words'
-import {
-  count,
-  grouped,
-  peerName,
-  phrase,
-  positionText,
-  quoted,
-  type Phrase,
-  type SentenceContext,
-} from './words'
+import { count, grouped, peerName, quoted } from './words'
+import { phrase, positionText, type Phrase, type SentenceContext } from './phrase'
 
 type ServiceDecision = Extract<
   ServerDecision,

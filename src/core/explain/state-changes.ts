@@ -13,7 +13,7 @@ import type { AppliedRecord } from '../world/recorded-step'
 import { diskOf } from '../world/disk-of'
 import type { ServerSlot, World } from '../world/world'
 import { describeConfiguration } from './member-words'
-import { roleName } from './words'
+import { roleName } from './phrase'
 
 /** One part of a server's state that an event changed, as text. */
 export interface Change {

@@ -1,5 +1,5 @@
 import { shownName } from '../../core/invariants/shown-name'
-import { withoutRunIds } from '../../core/explain/words'
+import { withoutRunIds } from '../../core/explain/phrase'
 import { dismissNotice } from '../../playground/store/cluster-store'
 import { asInLiveBranch, type FoundViolation } from '../../playground/store/debug-store'
 import { modeOf } from '../../route'

@@ -23,7 +23,8 @@ import {
   type RuleBox,
   type RuleLine,
 } from './rule-box'
-import { roleName, listed } from '../words'
+import { listed } from '../words'
+import { roleName } from '../phrase'
 
 const increments = printed('Candidates 1a', 'A new candidate moves on to the next term', '§5.2')
 const votesForItself = printed('Candidates 1b', 'It gives its vote to itself', '§5.2')

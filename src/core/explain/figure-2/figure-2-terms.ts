@@ -12,7 +12,7 @@ import {
   type RuleBox,
   type RuleLine,
 } from './rule-box'
-import { roleName } from '../words'
+import { roleName } from '../phrase'
 
 /** The rules that apply to every message first (Figure 2, Rules for Servers, All Servers). */
 export function allServers(substep: Substep, message: RaftMessage): RuleBox {

@@ -1,5 +1,5 @@
 import type { RaftMessage, Role, ServerId } from '../../../core/raft/index'
-import { roleName } from '../../../core/explain/words'
+import { roleName } from '../../../core/explain/phrase'
 
 /**
  * A condition at which time pauses. Null means any. To add a kind, add it here, then follow the

@@ -6,7 +6,7 @@ import type { Breakpoint, BreakpointOf, BreakpointType } from './breakpoint'
 import type { Predicate } from '../../../core/world/predicate/predicate'
 import { evaluatePredicate } from '../../../core/world/predicate/predicate-holds'
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
-import { roleName } from '../../../core/explain/words'
+import { roleName } from '../../../core/explain/phrase'
 
 /**
  * One sentence if this event hits a breakpoint, else null. A breakpoint is hit only when its

@@ -1,6 +1,6 @@
 import { capital, count, grouped, listed } from '../../../core/explain/words'
 import { isJoint, members, stagingOf, type Configuration } from '../../../core/raft/index'
-import { quorumText } from '../../../core/world/queries'
+import { quorumText } from '../../../core/world/quorum-texts'
 import type { EpisodeOf, MembersChange, Writes } from '../plot/episode'
 import { commandName } from './command-words'
 import { doing, reachText } from './reach-words'

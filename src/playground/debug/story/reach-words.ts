@@ -1,6 +1,6 @@
 import { listed } from '../../../core/explain/words'
 import { isJoint } from '../../../core/raft/index'
-import { countText } from '../../../core/world/queries'
+import { countText } from '../../../core/world/quorum-texts'
 import type { Reach } from '../plot/episode'
 
 /** `2 of 5 servers`, `all 5 servers`; during joint consensus `2 of the old 3 and 3 of the new 5 servers`. */

@@ -1,4 +1,5 @@
-import { listed, withoutRunIds } from '../../../core/explain/words'
+import { listed } from '../../../core/explain/words'
+import { withoutRunIds } from '../../../core/explain/phrase'
 import type { Episode, ViolationCause } from '../plot/episode'
 import type { Violation } from '../timeline/mark'
 import { commandName } from './command-words'

@@ -14,7 +14,7 @@ import type { Expectation, OperationResult, StateKey, ValueKind } from '../langu
 import { mayBeMissing } from '../language/parse-expect'
 import { chosenBy } from '../language/pattern'
 import { outcomeOf, type ScenarioOperation } from './operations'
-import { roleName } from '../../../core/explain/words'
+import { roleName } from '../../../core/explain/phrase'
 
 /** What expectations are compared with, besides the world. */
 export interface Observed {

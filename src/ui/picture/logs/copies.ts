@@ -1,6 +1,7 @@
 import { lastIndex, logIndex, termAt, type ServerId } from '../../../core/raft/index'
 import type { Target } from '../../../runtime/scenario/language/syntax'
-import { countText, leaderOf, logOf, placedOf } from '../../../core/world/queries'
+import { leaderOf, logOf, placedOf } from '../../../core/world/queries'
+import { countText } from '../../../core/world/quorum-texts'
 import type { World } from '../../../core/world/world'
 import { disksOf, storedOn } from './log-view'
 

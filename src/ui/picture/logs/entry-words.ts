@@ -1,7 +1,7 @@
 import { describeEntry } from '../../../core/explain/operation-words'
 import { count } from '../../../core/explain/words'
 import { entryAt, lastIndex, logIndex, termAt, type ServerId } from '../../../core/raft/index'
-import { countText, neededText } from '../../../core/world/queries'
+import { countText, neededText } from '../../../core/world/quorum-texts'
 import type { World } from '../../../core/world/world'
 import type { Selection } from '../../../playground/store/selection-store'
 import {

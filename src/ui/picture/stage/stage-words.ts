@@ -13,15 +13,14 @@ import { isCut } from '../../../core/server/links'
 import { partitionOf } from '../../../core/world/partition'
 import {
   configurationIn,
-  countText,
   halvesOf,
   leaderOf,
   membersOf,
   placedOf,
-  quorumText,
   serversOf,
   standingOf,
 } from '../../../core/world/queries'
+import { countText, quorumText } from '../../../core/world/quorum-texts'
 import type { ServerSlot, World } from '../../../core/world/world'
 
 /** The headline above the stage: who leads, and what is wrong with the cluster. At most two sentences. */

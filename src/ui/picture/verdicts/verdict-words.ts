@@ -3,7 +3,8 @@ import type { Invariant } from '../../../core/invariants/checker'
 import type { Audit } from '../../../runtime/cluster/cluster'
 import type { Branch } from '../../../playground/debug/debugger'
 import type { ClientVerdict } from '../../../playground/debug/verdicts/watch-clients'
-import { count, withoutRunIds } from '../../../core/explain/words'
+import { count } from '../../../core/explain/words'
+import { withoutRunIds } from '../../../core/explain/phrase'
 
 export interface VerdictWords {
   /** open: not checked yet. */

@@ -15,7 +15,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { ConditionField } from './ConditionField'
 import styles from './StopWhen.module.css'
 import type { StopDraft } from './stop-draft'
-import { roleName } from '../../../core/explain/words'
+import { roleName } from '../../../core/explain/phrase'
 
 interface StopFieldsProps {
   readonly draft: StopDraft

@@ -1,6 +1,7 @@
 import { messageName } from '../../../core/explain/messages'
 import { sentencesOf } from '../../../core/explain/sentences'
-import { count, grouped, peerName, shortCommand, shortened } from '../../../core/explain/words'
+import { count, grouped, peerName, shortened } from '../../../core/explain/words'
+import { shortCommand } from '../../../core/explain/phrase'
 import { decodeCommand } from '../../../core/kv/command'
 import { currentConfiguration, votersOf, type Micros, type Timer } from '../../../core/raft/index'
 import type { Message } from '../../../core/server/messages'

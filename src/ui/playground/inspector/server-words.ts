@@ -12,7 +12,8 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
-import { membersOf, neededText, placedOf, standingOf } from '../../../core/world/queries'
+import { membersOf, placedOf, standingOf } from '../../../core/world/queries'
+import { neededText } from '../../../core/world/quorum-texts'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { diskOf } from '../../../core/world/disk-of'
 import type { ServerSlot, World } from '../../../core/world/world'

@@ -6,12 +6,11 @@ import {
   halvesOf,
   leaderOf,
   membersOf,
-  neededText,
   placedOf,
-  quorumText,
   serversOf,
   standingOf,
 } from '../../../core/world/queries'
+import { neededText, quorumText } from '../../../core/world/quorum-texts'
 import { sampleChange } from '../../../core/world/testing/sample-change'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'

@@ -1,0 +1,48 @@
+import type { Command } from '../kv/operation'
+import type { Rules, ServerId } from '../raft/index'
+import { peerName, shortOperation } from './words'
+
+/* Parts of the sentences about a run. They are apart from `words.ts`, because the first page needs none of them. */
+
+/** The part of a sentence after the server's name, and the section of the paper that describes it. */
+export interface Phrase {
+  readonly text: string
+  readonly section: string | null
+}
+
+/** The server that a sentence is about, with the facts that the sentence depends on. */
+export interface SentenceContext {
+  readonly self: ServerId
+  /** The leader that it follows, or null. */
+  readonly leaderId: ServerId | null
+  /** Whether its configuration is joint, so that both halves must agree (§6). */
+  readonly isJoint: boolean
+  /** See `AppliedRecord`. */
+  readonly isTranscript?: boolean
+  /** Rules that are switched off require fewer votes. */
+  readonly rules: Pick<Rules, 'majorityElects' | 'bothHalvesDecide'>
+}
+
+export function phrase(text: string, section: string | null): Phrase {
+  return { text, section }
+}
+
+/** The place of an entry: `index 9 in term 3`. */
+export function positionText(index: number, term: number, isTranscript = false): string {
+  return isTranscript ? `(${index}, t${term})` : `index ${index} in term ${term}`
+}
+
+export function shortCommand(command: Command): string {
+  if (command.type === 'operation') return shortOperation(command.operation)
+  return `session of ${peerName(command.client)}`
+}
+
+/** A role as it is written in sentences. */
+export function roleName(role: string): string {
+  return role === 'preCandidate' ? 'pre-candidate' : role
+}
+
+/** A violation's detail for the screen. It is kept as text, in which scripts know a command as `C1.3xzz4x/4`. */
+export function withoutRunIds(detail: string): string {
+  return detail.replace(/\b(C\d+)\.\S+\/(\d+)/u, '$1’s command $2')
+}
