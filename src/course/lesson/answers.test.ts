@@ -21,14 +21,14 @@ wrong S2 "Its log is ahead."`)
 
   it.each([
     ['S1 S3', true, ''],
-    ['S1', false, 'S3 is missing: Its vote is free.'],
+    ['S1', false, 'S3 should be marked: Its vote is free.'],
     ['S1 S2 S3', false, 'S2 should not be marked: Its log is ahead.'],
     [
       'S4',
       false,
-      'S1 and S3 are missing: Its vote is free. S4 should not be marked: It has voted.',
+      'S1 and S3 should each be marked: Its vote is free. S4 should not be marked: It has voted.',
     ],
-    ['', false, 'S1 and S3 are missing: Its vote is free.'],
+    ['', false, 'S1 and S3 should each be marked: Its vote is free.'],
   ])('of %j is right: %s', (names, isRight, why) => {
     const marked = question.answers.filter((each) => names.includes(answerWords(each)))
     expect(builtAnswer(question, marked)).toMatchObject({ isRight, why })

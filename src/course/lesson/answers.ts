@@ -4,8 +4,8 @@ import { answerWords, type Answer, type Question } from './lesson'
 export function builtAnswer(question: Question, marked: readonly Answer[]): Answer {
   if (question.isOrdered === true) return orderedAnswer(question, marked)
   const mistakes = byReason(mistakesIn(question, marked)).map(({ answers, why, isRight }) => {
-    const verb = answers.length === 1 ? 'is' : 'are'
-    return `${listed(answers)} ${isRight ? `${verb} missing` : 'should not be marked'}: ${why}`
+    const each = answers.length > 1 ? ' each' : ''
+    return `${listed(answers)} should${isRight ? each : ' not'} be marked: ${why}`
   })
   const answer = listed(marked) || 'None'
   return { answer, why: mistakes.join(' '), isRight: mistakes.length === 0, marked }
@@ -21,7 +21,7 @@ function orderedAnswer(question: Question, marked: readonly Answer[]): Answer {
     const fault = mistake.isRight ? 'comes too early' : 'does not belong here'
     return { ...given, isRight: false, why: `Your number ${first + 1} ${fault}. ${mistake.why}` }
   }
-  const why = missing === 0 ? '' : `Choose ${missing} more.`
+  const why = missing === 0 ? '' : `The order that you checked needs ${missing} more.`
   return { ...given, isRight: missing === 0, why }
 }
 

@@ -146,8 +146,6 @@ function examQuestion(
   const steps = lesson.steps.map((step, i): LessonStep => ({
     ...step,
     question: i === 0 ? asked : step.question,
-    // Practice hides the roles until they are taught. By the test, a learner looks for the leader's mark.
-    parts: new Set([...step.parts, 'roles']),
   }))
   const answersById = withRetiredAnswer(name, inOrder)
   return { name, lesson: { ...lesson, steps }, question: asked, answersById, teaching }

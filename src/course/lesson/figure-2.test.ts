@@ -29,6 +29,5 @@ it('a folded answer links to an exercise on the course’s path', () => {
     'one-by-one',
     'no-refusal',
     'whole-log',
-    'reply-first',
   ])
 })

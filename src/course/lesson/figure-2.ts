@@ -157,7 +157,7 @@ export const figure2: readonly Figure2Box[] = [
       rule('heartbeats', 'Sends AppendEntries to all as soon as it is elected, and again whenever it has been silent for a while.', 'first-leader/heartbeats',
         { change: 'A leader sends no heartbeats after the first.', breaks: 'progress' }),
       rule('client-command', 'Adds a client’s command to its own log, and answers once it has applied that entry.', 'commit/append',
-        { change: 'A leader answers a write as soon as the write is in its own log.', breaks: 'linearizability', askedIn: 'reply-first' }),
+        { change: 'A leader answers a write as soon as the write is in its own log.', breaks: 'linearizability' }),
       rule('send-entries', 'Sends each follower the entries from its nextIndex on, if there are any.', 'next-index/refusal',
         { change: 'A leader sends only its last entry, whatever nextIndex says.', breaks: 'progress' }),
       rule('on-success', 'When a follower accepts: moves matchIndex to the end of what was sent, and nextIndex just past it.', 'next-index/success',

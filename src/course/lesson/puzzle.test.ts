@@ -60,6 +60,7 @@ it.each([
   ['09-better-log', 'timeout S2, settle', 'timeout S1, settle, timeout S3, settle'],
   ['17-no-refusal', 'crash S3, timeout S2, settle, put a x=2 @S1', 'settle'],
   ['17-no-refusal', 'crash S3, put a x=2 @S1, drop AE, timeout S2', 'settle'],
+  ['18-two-at-once', 'deliver AE S1>S4,S5, deliver AER, timeout S2, deliver RV S2>S3, timeout S4, deliver RV S4>S1,S5, deliver RVR S1>S4, deliver RVR S5>S4, drop RV S4>S3, deliver AE S4>S3, deliver AER S3>S4, deliver AE S4>S3', 'deliver RVR S3>S2'],
   ['15-forget-term', 'put a x=5 @S2, drop AE', 'crash S3, restart S3, put b x=2 @S1, deliver AE S1>S3, deliver AER'],
 ])('%s stays open after %s, and is solved by %s', async (name, detour, rest) => {
   expect(await progressAfter(name, detour)).toMatchObject({ isReached: false, lost: null })

@@ -18,7 +18,7 @@ const logs = `ring values ${ring}`
 
 // prettier-ignore
 const kinds = {
-  majority: { source: '§2', generate: majorityExercise, hide: `logs roles terms links commit values ${ring}` },
+  majority: { source: '§2', generate: majorityExercise, hide: `logs terms links commit values ${ring}` },
   vote: { source: '§5.1, §5.2', generate: voteExercise, hide: `logs commit values ${ring}` },
   append: { source: '§5.3', generate: appendExercise, hide: `commit ${logs}` },
   election: { source: '§5.4.1', generate: electionExercise, hide: `commit ${logs}` },

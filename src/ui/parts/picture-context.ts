@@ -26,7 +26,11 @@ export interface PictureSpec {
   readonly wrongClients?: readonly string[]
   /** In a lesson: the world that the step's changes are marked against, or null. Absent elsewhere. */
   readonly before?: World | null
+  readonly overwrites?: Overwrites | undefined
 }
+
+/** For each server whose log has lost an entry that it has applied: the world just before. Only a broken rule does that. */
+export type Overwrites = Readonly<Record<string, World>>
 
 /** The picture outside lessons. */
 export const usualSpec: PictureSpec = {

@@ -136,6 +136,8 @@ describe('the final test', () => {
       await says(say.text)
       await app.press(say === steps.at(-1)?.say ? 'Finish' : 'Next')
     }
+    await sees('The end.')
+    expect(document.body.textContent).not.toContain('You solved')
     await app.press('Back to the test')
     await sees('Test b5')
     expect(headline()[0]).toBe('1 of 15 right')

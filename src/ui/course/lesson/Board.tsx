@@ -67,9 +67,12 @@ export function Board({ lesson, puzzle }: BoardProps) {
         {why}
       </p>
       {state === 'lost' && (
-        <button type="button" className={`btn ink ${styles.back}`} onClick={undoLoss}>
-          Go back to before that
-        </button>
+        <p className={styles.offer}>
+          <button type="button" className="btn ink" onClick={undoLoss}>
+            Go back
+          </button>
+          <span>The mistake may be an earlier one. If going back doesn’t help, start again.</span>
+        </p>
       )}
       {codes !== null && <SolutionLink codes={codes} />}
     </div>
@@ -91,7 +94,7 @@ function SolutionLink({ codes }: { readonly codes: readonly string[] }) {
   if (name === null || isLinked(name)) return null
   const link = new URL(solutionLink(name, codes), location.origin + location.pathname).href
   return (
-    <p className={styles.share}>
+    <p className={styles.offer}>
       <CopyLink link={link} className="btn" attempt={run} />
       <span>
         <a href={link} target="_blank" rel="noreferrer">

@@ -25,6 +25,11 @@ interface EndingTextProps {
 export function EndingText({ player, isBusy, onEnter }: EndingTextProps) {
   const { viewStore } = useStores()
   const isPresenting = useFrameStore(viewStore, (state) => state.route.isPresenting)
+  // The test has asked this question, and keeps the score.
+  const isFromTest = useFrameStore(
+    viewStore,
+    ({ route }) => route.page === 'lesson' && route.name.startsWith('what-if-'),
+  )
   const { lesson } = player
   const { title, source } = lesson
   const open = unsolvedSteps(lesson, usePlayerState(player).solved)
@@ -36,7 +41,7 @@ export function EndingText({ player, isBusy, onEnter }: EndingTextProps) {
         <b>The end.</b> That was “{title}”.
       </StepText>
       <p className={styles.result}>
-        {questions > 0 && !isPresenting && (
+        {questions > 0 && !isPresenting && !isFromTest && (
           <span>
             You solved {questions - open.length} of {count(questions, 'question')}.{' '}
             {firstOpen !== undefined && (

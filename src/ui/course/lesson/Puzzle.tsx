@@ -5,6 +5,7 @@ import type { Goal } from '../../../course/lesson/lesson'
 import { isBreakIt } from '../../../course/lesson/puzzle'
 import { select } from '../../../playground/store/selection-store'
 import type { World } from '../../../core/world/world'
+import type { Overwrites } from '../../parts/picture-context'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import styles from './Puzzle.module.css'
@@ -25,11 +26,12 @@ export interface PuzzleState {
   readonly codes: readonly string[] | null
   /** The world before the last move; null if there was no move. */
   readonly worldBefore: World | null
+  readonly overwrites: Overwrites | undefined
   readonly player: LessonPlayer
   readonly showBoard: () => void
   readonly showHint: () => void
   readonly undo: () => void
-  /** Goes back to the moment before the action that put the goal out of reach. */
+  /** Goes back to the moment before the action after which the board noticed the dead end. */
   readonly undoLoss: () => void
 }
 
@@ -52,7 +54,13 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
     undo: () => {},
     undoLoss: () => {},
   }
-  const unmoved = { moves: 0, obstacle: null, codes: null, worldBefore: null }
+  const unmoved = {
+    moves: 0,
+    obstacle: null,
+    codes: null,
+    worldBefore: null,
+    overwrites: undefined,
+  }
   const idle = { ...actions, ...unmoved, goal, player, hints }
   if (!hasBoard) return { ...idle, state: 'predicting' }
   if (progress === null) return { ...idle, state: 'loading' }
@@ -73,6 +81,7 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
     moves,
     codes,
     worldBefore,
+    overwrites: progress.overwrites,
     obstacle: lost,
     undo: () => goBack(before),
     undoLoss: () => goBack(beforeLoss ?? before),

@@ -126,7 +126,7 @@ describe('a lesson', () => {
     expect(selection).toBeNull()
     await app.press('Check')
     expect(verdict()).toBe(
-      'Not quite. S2 is missing: It answers. S3 should not be marked: It is down.',
+      'Not quite. S2 should be marked: It answers. S3 should not be marked: It is down.',
     )
     expect(answerMarks()).toEqual(['S1, pressed, right', 'S2', 'S3, pressed, wrong'])
     expect(reasons()).toEqual(['Right: S1: It answers.'])
@@ -158,7 +158,7 @@ right "Lead" "It needs votes."`)
       }
     }
     await choose('Time out', 'Check')
-    expect(verdict()).toBe('Not quite. Choose 2 more.')
+    expect(verdict()).toBe('Not quite. The order that you checked needs 2 more.')
     await choose('Lead', 'Ask', 'Check')
     expect(verdict()).toBe('Not quite. Your number 2 comes too early. It needs votes.')
     expect(answerMarks().toSorted()).toEqual([

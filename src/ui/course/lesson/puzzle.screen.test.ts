@@ -63,6 +63,26 @@ describe('a puzzle', () => {
     expect(marks()).toEqual([])
   })
 
+  it('keeps showing an applied entry that was replaced, and doesn’t call the new one applied', async () => {
+    const app = await openSlides('#/learn/whole-log')
+    const label = () => find('#log-S1-2').getAttribute('aria-label')
+    await app.press('Skip the prediction')
+    await sees('Time is paused.')
+    await pressWhenFree(app, 'Deliver everything (1)')
+    await waitFor(() => expect(pieces()).toHaveLength(3))
+    await move(app, 'S1, leader', 'Put to S1')
+    await waitFor(() => expect(label()).toContain('put x=2, applied'))
+    await move(app, pieces().find((piece) => piece.startsWith('S1→S2')) ?? '', 'Drop S1→S2')
+    await move(app, 'S3, follower', 'Time out S3')
+    await hasMade(4)
+    await pressWhenFree(app, `Deliver everything (${pieces().length - 3})`)
+    await waitFor(() => expect(pieces()).toHaveLength(3))
+    await move(app, 'S2, follower', 'Crash S2')
+    await hasMade(6)
+    expect(label()).toBe('S1, index 2, term 1, put y=7, S1 has applied another entry here')
+    expect(textsOf('[data-aside=S1]')).toEqual(['term 2 x=2 applied at index 2'])
+  })
+
   it('says why it is lost, takes back only the message that lost it, and starts again', async () => {
     const app = await openSlides('#/learn/vote-back')
     await app.press('Skip the prediction')
@@ -76,7 +96,8 @@ describe('a puzzle', () => {
     await sees('The goal can no longer be reached. S3’s only request is gone')
     expect(find('[data-solved]').dataset['solved']).toBe('false')
     expect(app.viewStore.getState().lessonsDone).toEqual([])
-    await app.press('Go back to before that')
+    await sees('The mistake may be an earlier one. If going back doesn’t help, start again.')
+    await app.press('Go back')
     await waitFor(() =>
       expect(pieces().slice(5)).toEqual([
         'S1→S5 RequestVote, term 1',

@@ -43,11 +43,12 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
   const hasLogs = useFrameStore((still ?? stores).clusterStore, ({ world }) => hasEntries(world))
   const earlier = puzzle === null ? before : puzzle.worldBefore
+  const overwrites = puzzle?.overwrites
   // A puzzle's prediction may be skipped. It hides nothing after the first move.
   const isOpen = isAsking && (puzzle?.moves ?? 0) === 0
   const spec = useMemo(
-    () => ({ ...specOf(lesson, index, isOpen), before: earlier }),
-    [lesson, index, isOpen, earlier],
+    () => ({ ...specOf(lesson, index, isOpen), before: earlier, overwrites }),
+    [lesson, index, isOpen, earlier, overwrites],
   )
   const view = viewOf(spec.parts)
   const words = (

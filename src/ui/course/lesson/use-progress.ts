@@ -8,8 +8,10 @@ import { progressIn, type Progress } from '../../../course/lesson/puzzle'
 import { codesIn } from '../../../course/lesson/solution-link'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
+import type { Overwrites } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { overwritesIn } from '../../picture/logs/log-changes'
 import type { LessonPlayer } from './lesson-player'
 import type { Picture } from './lesson-run'
 
@@ -18,6 +20,7 @@ interface BoardProgress extends Progress {
   readonly codes: readonly string[] | null
   /** The world before the last move, which the picture marks its changes against. Null if there was no move. */
   readonly worldBefore: World | null
+  readonly overwrites: Overwrites
 }
 
 /**
@@ -81,5 +84,9 @@ async function readAttempt(
   const codes = progress.isReached ? codesIn(lesson, world, steps) : null
   const stepBefore = steps.find((step) => step.event === progress.before)
   const worldBefore = progress.before === null ? null : (stepBefore?.applied.world ?? world)
-  return { progress: { ...progress, codes, worldBefore }, moves: moves.slice(0, maxSavedRequests) }
+  const overwrites = overwritesIn(world, steps)
+  return {
+    progress: { ...progress, codes, worldBefore, overwrites },
+    moves: moves.slice(0, maxSavedRequests),
+  }
 }

@@ -244,7 +244,9 @@ function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<Lo
   const entry = entryAt(row.log, logIndex(first))
   if (entry === undefined) return {}
   const isOnQuorum = last > row.commitIndex && storedOn(disks, view, last, entry.term).isQuorum
-  const cell = cellOf(row, view, last, isOnQuorum)
+  // What the server knows of such an index is about the entry that was there before.
+  const known = isOverwritten(row, last) ? { ...row, commitIndex: 0, lastApplied: 0 } : row
+  const cell = cellOf(known, view, last, isOnQuorum)
   if (cell === null) return {}
   const hasCommit = spec.parts.has('commit')
   const isTorn = last >= (row.tear?.first ?? Infinity)
@@ -262,6 +264,10 @@ function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<Lo
     isCounted: copies?.index === first && copies.term === entry.term,
     label: [...label, isLost && 'but lost'].filter(Boolean).join(', '),
   }
+}
+
+function isOverwritten({ overwritten }: LogRowProps['row'], index: number): boolean {
+  return overwritten !== null && overwritten.first <= index && index <= overwritten.last
 }
 
 /** Says that a log goes on: `···` in a gap, `+12` at the end. */
@@ -292,7 +298,9 @@ function labelOf(props: LogRowProps, piece: Piece, entry: Entry, cell: Cell): st
     spec.parts.has('terms') && `term ${entry.term}`,
     isMixed ? `${times} retries` : describeEntry(entry),
     times > 1 && !isMixed && `sent ${times} times`,
-    spec.parts.has('commit') && state,
+    isOverwritten(row, last)
+      ? `${row.id} has applied another entry here`
+      : spec.parts.has('commit') && state,
     spec.parts.has('commit') && cell.seal === 'unknown' && `${row.id} does not know yet`,
     cell.differs && 'differs from the leader',
     retryOf !== undefined && !isMixed && `a retry of index ${retryOf}`,

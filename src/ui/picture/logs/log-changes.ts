@@ -9,7 +9,9 @@ import {
 } from '../../../core/raft/index'
 import type { DiskFault } from '../../../core/server/disk-fault'
 import { lastWriteOf } from '../../../core/world/last-write'
+import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { ServerSlot, World } from '../../../core/world/world'
+import type { Overwrites } from '../../parts/picture-context'
 import { runsOf } from './log-folds'
 import { rowView } from './log-view'
 
@@ -62,6 +64,23 @@ export function logChange(before: World | null, after: World | null, id: ServerI
     isSnapshotNew: is.snapshotIndex > was.snapshotIndex,
     gone: firstGone <= lastIndex(was.log) ? { log: was.log, first: firstTry } : null,
   }
+}
+
+/** The overwrites that still hold after these steps. One ends when its server crashes, or gets the entries back. */
+export function overwritesIn(start: World, steps: readonly RecordedStep[]): Overwrites {
+  const found = new Map<ServerId, World>()
+  let before = start
+  for (const { applied } of steps) {
+    for (const { id, server } of Object.values(applied.world.servers)) {
+      const earlier = found.get(id) ?? before
+      const was = earlier.servers[id]?.server
+      if (server && was && firstDifference(was.raft.log, server.raft.log) <= was.lastApplied)
+        found.set(id, earlier)
+      else found.delete(id)
+    }
+    before = applied.world
+  }
+  return Object.fromEntries(found)
 }
 
 /**

@@ -31,6 +31,8 @@ export interface Row extends RowView, FoldedLog {
   /** The server in the world before. Undefined if there is no such world, and null if it did not run then. */
   readonly serverBefore: ServerSlot['server'] | undefined
   readonly change: LogChange
+  /** The indexes at which the server has applied other entries than its log holds now, or null. */
+  readonly overwritten: { readonly first: number; readonly last: number } | null
   readonly tear: Tear | null
   /** Its earlier log, if the entries that it has lost are drawn in their own columns. */
   readonly lost: Log | null
@@ -61,7 +63,11 @@ export function rowsOf(
     const row = rowView(world, id, view.marked)
     const tear = tearOf(slot)
     const log = tear?.log ?? row.log
-    const change = logChange(before, world, id)
+    const earlier = spec.overwrites?.[id] ?? null
+    const applied = logChange(earlier, world, id).gone
+    const overwritten = applied && { first: applied.first, last: rowView(earlier, id).lastApplied }
+    const latest = logChange(before, world, id)
+    const change = applied === null ? latest : { ...latest, gone: applied }
     const ends = [row.commitIndex, row.snapshotIndex, row.matchIndex ?? 0]
     const breaks = [...ends.map((index) => index + 1), row.nextIndex ?? 0, tear?.first ?? 0]
     // A lesson speaks of single entries, and without sessions each attempt is executed.
@@ -74,14 +80,20 @@ export function rowsOf(
       gone.first > lastIndex(log) &&
       lastIndex(gone.log) <= Math.max(view.end, gone.first + maxGhosts - 1, shortLog)
     const lost = hasOwnColumns ? gone.log : null
-    const aside = (hasOwnColumns ? null : ghostsOf(change, spec, maxGhosts)) ?? torn
+    const aside =
+      (hasOwnColumns ? null : ghostsOf(change, spec, maxGhosts, overwritten?.last)) ?? torn
     const serverBefore = before === null ? undefined : (before.servers[id]?.server ?? null)
-    return { ...row, log, slot, serverBefore, change, tear, runs, lost, aside }
+    return { ...row, log, slot, serverBefore, change, overwritten, tear, runs, lost, aside }
   })
 }
 
 /** One ghost for each command that is gone. If there are too many, those of users are drawn. */
-function ghostsOf({ gone }: LogChange, spec: PictureSpec, most: number): Aside | null {
+function ghostsOf(
+  { gone }: LogChange,
+  spec: PictureSpec,
+  most: number,
+  lastApplied = 0,
+): Aside | null {
   if (gone === null) return null
   const { log, first } = gone
   const all = runsOf(log, [], first).flatMap((run) => {
@@ -96,6 +108,7 @@ function ghostsOf({ gone }: LogChange, spec: PictureSpec, most: number): Aside |
   const more = ghosts.reduce((left, { times }) => left - times, last - first + 1)
   const indexes = `index ${rangeText(first, last)}`
   if (more > 0) return { ghosts, lines: [`${last - first + 1} entries were`, `at ${indexes}`] }
+  if (last <= lastApplied) return { ghosts, lines: ['applied at', indexes] }
   return { ghosts, lines: [ghosts.length > 1 ? 'were at' : 'was at', indexes] }
 }
 

@@ -19,6 +19,7 @@ import {
   type Log,
 } from '../../../core/raft/index'
 import { declaredClient } from '../../../runtime/scenario/language/syntax'
+import { addressOf } from '../../../core/server/messages'
 import { diskOf } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
@@ -163,7 +164,7 @@ function changeText(before: Configuration | null, after: Configuration): string 
 export function serialText(entry: Entry | undefined): string {
   const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
   if (command === null || command.client === declaredClient) return ''
-  const client = peerName(command.client)
+  const client = peerName(addressOf(command.client))
   return command.type === 'register' ? client : `${client} #${command.serial}`
 }
 
@@ -191,12 +192,13 @@ function sessionTexts(world: World | null, slot: ServerSlot): readonly string[] 
     const own = commands.filter((command) => command.client === client)
     const last = session.replies.at(-1)
     if (client === declaredClient) return []
+    const owner = addressOf(client)
+    const isRegistered = owner !== client || own.some(({ type }) => type === 'register')
     // A scenario opens the sessions of its other clients unseen.
-    if (last === undefined)
-      return own.some(({ type }) => type === 'register') ? `${peerName(client)} open` : []
+    if (last === undefined) return isRegistered ? `${peerName(owner)} open` : []
     const asked = own.find(({ serial }) => serial === last.serial)
     const isPut = asked?.type === 'operation' && ['put', 'delete'].includes(asked.operation.type)
-    return `${peerName(client)} #${last.serial} → ${isPut ? 'done' : answerText(last)}`
+    return `${peerName(owner)} #${last.serial} → ${isPut ? 'done' : answerText(last)}`
   })
   const shown = lines.toSorted()
   if (shown.length > maxSessions) return [...shown.slice(0, maxSessions - 1), '…']

@@ -158,6 +158,13 @@ it('says so if the entry of a supposition does not exist', async () => {
   await sees('S2 has no entry at index 1.', await draw('say "Look."; suppose S2 S2,S3 S2.log[1]'))
 })
 
+it('draws a registered session under its client’s name', async () => {
+  const picture = await draw(
+    'settle; register B @S1; register C @S1; settle; incr C.next n @S1; settle; say "Look."; show sessions',
+  )
+  await sees(/B open C #\d → 1/u, picture)
+})
+
 it('draws lastApplied, and serial numbers without the session tables', async () => {
   const picture = await draw('settle; say "Look."; show applied serials')
   await sees(/A #1.*commitIndex 1 lastApplied 1.*commitIndex 0 lastApplied 0/su, picture)
