@@ -108,7 +108,7 @@ export function electionExercise(random: Random, variant: number): Exercise | nu
   const votes = elections.map(({ id, voters }) => `${id} gets ${voters.length}`)
   return {
     opening: cluster.lines,
-    situation: `No server leads${down === null ? '' : `, and ${down} stays down`}. One server will time out first, and no message will be lost.`,
+    situation: `No server leads${down === null ? '' : `, and ${down} stays down`}. One of them will time out first, and no message will be lost.`,
     ask: askLines(
       question,
       {

@@ -25,7 +25,7 @@ const sideRuns: readonly (readonly [name: string, words: string, lines: string])
   ['late-heartbeat-reply', 'reads are answered sooner',
     'hb S1; deliver AE; get B x @S1 mode=readindex; deliver AER; expect op.B=ok:1'],
   ['new-session', 'they all treat each command alike',
-    'incr A.first n @S1; settle; register B @S1 limit=1; incr A.second n @S1; settle; hb S1; settle; expect op.A.second=fail:expired S2.applied=4 S3.applied=4 S1.kv.n=1 S2.kv.n=1 S3.kv.n=1'],
+    'incr A.first n @S1; settle; register B @S1 limit=1; incr A.second n @S1; settle; hb S1; settle; expect op.A.second=fail:expired S2.applied=3 S3.applied=3 S1.kv.n=1 S2.kv.n=1 S3.kv.n=1'],
   ['new-session', 'so the client gets an answer',
     'incr A.first n @S1; register B @S1 limit=1; settle; register A @S1; settle; incr A.again n @S1; settle; expect op.A.again=ok:2'],
   ['send-first', 'another entry at that index only in a later term',

@@ -43,7 +43,7 @@ export function EndingText({ player, isBusy, onEnter }: EndingTextProps) {
       <p className={styles.result}>
         {questions > 0 && !isPresenting && !isFromTest && (
           <span>
-            You solved {questions - open.length} of {count(questions, 'question')}.{' '}
+            In this visit, you solved {questions - open.length} of {count(questions, 'question')}.{' '}
             {firstOpen !== undefined && (
               <button type="button" onClick={() => player.goTo(firstOpen)}>
                 Go to an open question

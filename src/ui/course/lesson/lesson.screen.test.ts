@@ -100,7 +100,7 @@ describe('a lesson', () => {
     await app.press('Finish')
     await says('The end. That was “Two questions”.')
     expect(textOf(find('[data-sentence] + p'))).toBe(
-      'You solved 1 of 2 questions. Go to an open question Read more: §5.2 , Figure 8',
+      'In this visit, you solved 1 of 2 questions. Go to an open question Read more: §5.2 , Figure 8',
     )
     expect(linksIn(find('[data-sentence] + p'))).toEqual([
       expect.stringMatching(/^§5\.2 → https:.*#page=5$/u),
@@ -209,9 +209,9 @@ right "Lead" "It needs votes."`)
     await app.press('Show the answer')
     await app.press('Finish')
     await says(/^The end/u)
-    expect(textOf()).not.toContain('You solved')
+    expect(textOf()).not.toContain('In this visit, you solved')
     setPresenting(app.viewStore, false)
-    await sees('You solved 0 of 2 questions.')
+    await sees('In this visit, you solved 0 of 2 questions.')
   })
 
   it('names a line that fails, and offers to try again', async () => {
@@ -280,7 +280,7 @@ describe('the course', () => {
     await app.press('Next')
     await waitFor(() => expect(done()).toEqual(['one-server']))
     await app.press('Finish')
-    await sees('You solved 1 of 1 question. Read more')
+    await sees('In this visit, you solved 1 of 1 question. Read more')
     expect(textOf()).not.toContain('To remember')
     await app.press('Next lesson')
     await arrivesAt('#/learn/copies')
