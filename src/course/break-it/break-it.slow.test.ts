@@ -185,7 +185,7 @@ it.each([
 it.each([
   ['no-refusal', 'checkQuorum=true'],
   ['count-old-copies', 'noop=true'],
-])('as its closing words say, the solution of %s does no harm with %s', async (name, settings) => {
+])('the solution of %s does no harm with %s', async (name, settings) => {
   const trial = await startUnder(named(name), settings)
   await trial.play(...named(name).solution)
   expect(await recovers(trial, false)).toBe(true)
