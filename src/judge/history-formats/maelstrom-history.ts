@@ -1,7 +1,6 @@
 import type { Operation } from '../../core/kv/operation'
 import { emptyMap } from '../../core/lib/persistent-map'
 import type { History, HistoryOperation } from '../linearizability/history'
-import { kindOf } from '../linearizability/kv-model'
 import {
   type Body,
   isDefiniteError,
@@ -48,6 +47,8 @@ const noteTexts = {
     'a write is refused that has another copy, and a refusal speaks for one copy only. If a server forwarded it, record that server as src.',
   lateRefusal:
     'a write that was sent once is refused after its success. Only the success counts, because the refusal may be for a forward that came twice.',
+  repeatAfterBoot:
+    'a client repeats a request with its msg_id after a restart. That may be a retry or a new call, so a wrong answer to it may pass. Give a new call a new msg_id.',
   strayAnswer: 'an answer fits no request of its client, so it is not checked.',
 }
 type NoteKind = keyof typeof noteTexts
@@ -68,15 +69,17 @@ export class MaelstromHistory {
   private readonly failed: Call[] = []
   /** By the id of the request. */
   private readonly pending = new Map<string, OpenRequest>()
-  /** By client, the ids of its requests since its last restart, in order. */
-  private readonly usedIds = new Map<string, string[]>()
+  /** By client, the id of its latest request. */
+  private readonly lastRequests = new Map<string, string>()
   private readonly requests = new Map<string, string>()
   /** The first call with each id. Null once the id has been used for another operation too. */
   private readonly firstCalls = new Map<string, Call | null>()
   /** What errors and repeated answers have told each request. A retry may get the same answer again, from a cache. */
   private readonly told = new Map<string, Set<string>>()
-  /** The clients that have made no new request since their boot line. */
-  private readonly restarted = new Set<string>()
+  /** By client, the position of its latest boot line. */
+  private readonly bootedAt = new Map<string, number>()
+  /** By the id of a swap, whether its first result was a success. */
+  private readonly swapResults = new Map<string, boolean>()
   /** By a request's id and the sender of an error: the server to which the client had sent that copy. */
   private readonly errorRoutes = new Map<string, string>()
   /** By client, the body of its latest request. */
@@ -100,7 +103,9 @@ export class MaelstromHistory {
       return null
     }
     const copy = this.isServer(src) ? null : this.readRequest(src, dest, body as Body, line)
-    if (copy !== null) this.invoke(copy, at, line)
+    if (copy === null) return null
+    this.takeIdFromBeforeBoot(copy, at, line)
+    this.invoke(copy, at, line)
     return copy
   }
 
@@ -109,9 +114,8 @@ export class MaelstromHistory {
     if (this.firstCalls.get(copy.requestId) !== null) this.invoke({ ...copy }, at, line)
   }
 
-  /** A client that has restarted may count its ids from the start again. */
-  restart(client: string): void {
-    this.restarted.add(client)
+  boot(client: string, at: number): void {
+    this.bootedAt.set(client, at)
   }
 
   /** A refused request can take effect only through its other copies, and so no sooner than the first of them can. */
@@ -158,7 +162,6 @@ export class MaelstromHistory {
       return null
     }
     const requestId = requestIdOf(client, body['msg_id'])
-    if (this.restarted.has(client)) this.releaseIds(client, requestId, operation)
     if (!this.firstCalls.has(requestId)) {
       if (mayBeRetry(body, this.lastBodies.get(client) ?? {}))
         this.note('possibleRetry', placeOf(line))
@@ -167,16 +170,21 @@ export class MaelstromHistory {
     return { requestId, client, server, operation }
   }
 
-  /** Forgets the answered requests of a client that has restarted, unless it only retries its last one. */
-  private releaseIds(client: string, requestId: string, operation: Operation): void {
-    const used = this.usedIds.get(client) ?? []
-    const isSame = this.requests.get(requestId) === JSON.stringify(operation)
-    if (isSame && requestId === used.at(-1) && operation.type !== 'get') return
-    for (const id of used.filter((each) => !this.pending.has(each)))
+  /** A client that has restarted may count its ids from the start again, or retry what it had sent. */
+  private takeIdFromBeforeBoot(
+    { requestId, client, operation }: RequestCopy,
+    at: number,
+    line?: number,
+  ): void {
+    const first = this.firstCalls.get(requestId)
+    if (first == null || first.invokedAt > (this.bootedAt.get(client) ?? -Infinity)) return
+    this.swapResults.delete(requestId)
+    if (JSON.stringify(first.operation) === JSON.stringify(operation)) {
+      this.note('repeatAfterBoot', placeOf(line))
+      this.operations.add({ client, operation, invokedAt: at, response: null, callLine: line })
+    } else if (!this.pending.has(requestId))
       for (const table of [this.requests, this.firstCalls, this.told, this.repeated])
-        table.delete(id)
-    this.usedIds.delete(client)
-    this.restarted.delete(client)
+        table.delete(requestId)
   }
 
   private invoke(copy: RequestCopy, at: number, line?: number): void {
@@ -196,8 +204,8 @@ export class MaelstromHistory {
     const call = { client, operation, invokedAt: at, response: null, callLine: line }
     this.operations.add(call)
     this.pending.set(requestId, { call, copies: [copy], mayHappen: false, retries: [] })
-    if (!this.usedIds.has(client)) this.usedIds.set(client, [])
-    this.usedIds.get(client)?.push(requestId)
+    this.lastRequests.set(client, requestId)
+    this.swapResults.delete(requestId)
     const first = this.firstCalls.get(requestId)
     if (first === undefined) this.firstCalls.set(requestId, call)
     else if (JSON.stringify(first?.operation) !== text) this.firstCalls.set(requestId, null)
@@ -213,7 +221,7 @@ export class MaelstromHistory {
   }
 
   private complete(server: string, client: string, body: Body, at: number, line?: number): void {
-    const latest = this.pending.get(this.usedIds.get(client)?.at(-1) ?? '')
+    const latest = this.pending.get(this.lastRequests.get(client) ?? '')
     if (body['in_reply_to'] === undefined && latest !== undefined)
       this.takeUnreadAnswer(latest, line, 'without in_reply_to')
     const requestId = requestIdOf(client, body['in_reply_to'])
@@ -224,6 +232,7 @@ export class MaelstromHistory {
       if (isWrite) this.strayAnswerLine ??= line
       if (isWrite || body['type'] === 'read_ok') this.note('strayAnswer', answer.place)
     }
+    this.compareSwapResults(requestId, body, line)
     if (request === undefined) return this.takeRepeatedAnswer(requestId, body, answer)
     if (body['type'] === 'error') return this.takeError(requestId, request, server, body, answer)
     const seen = observationOf(request.call.operation, body)
@@ -235,6 +244,16 @@ export class MaelstromHistory {
       )
     this.pending.delete(requestId)
     request.call.response = { ...answer, seen }
+  }
+
+  private compareSwapResults(requestId: string, body: Body, line: number | undefined): void {
+    const operation = this.firstCalls.get(requestId)?.operation
+    if (operation?.type !== 'cas' || observationOf(operation, body) === null) return
+    const isSuccess = body['type'] === 'cas_ok'
+    const wasSuccess = this.swapResults.get(requestId) ?? isSuccess
+    this.swapResults.set(requestId, wasSuccess)
+    if (isSuccess !== wasSuccess && this.repeated.has(requestId))
+      this.unreadAnswer ??= `${placeOf(line)} gives a retried swap another result than before, so it ran twice. Only one of these answers can be true.`
   }
 
   /** It may mean anything, so it leaves the outcome unknown, as a timeout does. */
@@ -249,11 +268,6 @@ export class MaelstromHistory {
     if (first == null) return
     const seen = observationOf(first.operation, body)
     if (first.operation.type !== 'get') {
-      const hasOtherResult = seen && first.response && kindOf(seen) !== kindOf(first.response.seen)
-      if (hasOtherResult && this.repeated.has(requestId)) {
-        this.unreadAnswer ??= `${answer.place ?? 'a message'} gives a retried swap another result than ${first.response?.place ?? 'before'}, so it ran twice. Only one of these answers can be true.`
-        return
-      }
       const wasRefused = !this.requests.has(requestId)
       const hasSucceeded = !wasRefused && !this.repeated.has(requestId)
       if (hasSucceeded && isDefiniteError(body)) this.note('lateRefusal', answer.place)

@@ -271,27 +271,28 @@ it.each([
 ])('doesn’t pass a retried swap that is answered with %j and %j', (first, second) => {
   const t = replicated()
   const swap = { type: 'cas', msg_id: 2, key: 0, from: 1, to: 2 }
-  call(t, 1, { type: 'write', value: 1 }, { type: 'write_ok' })
+  t.send('c2', 'a', { type: 'write', msg_id: 1, key: 0, value: 1 })
+  call(t, 2, swap, { type: 'error', code: 11 })
   t.send('c1', 'a', swap)
   call(t, 2, swap, first)
   t.send('a', 'c1', { ...second, in_reply_to: 2 })
-  expect(explainClients(t.text()).verdict).toBe(first === swapped ? 'unknown' : 'illegal')
+  expect(explainClients(t.text()).sentence).toMatch(/^Not known: .* ran twice/)
 })
 
-it('checks an answer that a client has also got before its restart', () => {
+it('says that a request which comes again after a restart may be a retry', () => {
   const t = replicated()
   call(t, 1, { type: 'read' }, { type: 'error', code: 20 })
   call(t, 2, { type: 'write', value: 1 }, { type: 'write_ok' })
   t.restart('c1')
   call(t, 1, { type: 'read' }, { type: 'error', code: 20 })
-  expect(explainClients(t.text()).verdict).toBe('illegal')
+  expect(explainClients(t.text()).notes?.join()).toContain('may be a retry or a new call')
 })
 
-it('lets a client retry its last request after its restart', () => {
+it.each([swapped, mismatch])('lets a swap that comes again after a restart get %j', (answer) => {
   const t = replicated()
   call(t, 1, { type: 'write', value: 1 }, { type: 'write_ok' })
   call(t, 2, { type: 'cas', from: 1, to: 2 }, swapped)
   t.restart('c1')
-  call(t, 2, { type: 'cas', from: 1, to: 2 }, swapped)
+  call(t, 2, { type: 'cas', from: 1, to: 2 }, answer)
   expect(explainClients(t.text()).verdict).toBe('linearizable')
 })

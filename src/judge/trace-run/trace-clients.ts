@@ -55,7 +55,7 @@ export class TraceClients {
     }
     this.knowledge = knowledge
     if (event.ev === 'gap') this.isIncomplete = true
-    if (event.ev === 'boot') this.run.restart(event.node)
+    if (event.ev === 'boot') this.run.boot(event.node, at)
     if (event.ev === 'recv') this.deliver(event.sent, at, event.line)
     if (event.ev !== 'send') return
     this.copies.takeSend(event.sent, at)
