@@ -102,7 +102,7 @@ test('a lesson is done only when its questions are solved, and a reload keeps th
   view,
 }) => {
   await raft.visit('./?speed=0#/learn/first-leader/end')
-  await expect(view.caption).toContainText('In this visit, you solved 0 of')
+  await expect(view.caption).toContainText('You solved 0 of')
   await learn.all.click()
   await expect(learn.card(election.title)).not.toContainText('done')
   await raft.page.goBack()

@@ -71,7 +71,7 @@ export interface ViewState {
   /** Whether single-key shortcuts are on. */
   readonly hasKeys: boolean
   readonly speech: Speech
-  /** The names of the lessons that were finished. */
+  /** The names of the lessons that were finished, and solved questions as `lesson/step`. */
   readonly lessonsDone: readonly string[]
 }
 

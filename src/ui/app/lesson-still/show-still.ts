@@ -39,7 +39,9 @@ export async function showStill(
 ): Promise<void> {
   // With this, the app needn't wait for the texts of all lessons (`early-text.ts`).
   const source = { id: 'lesson-source', name: stills.name, content: stills.text }
-  document.head.append(Object.assign(document.createElement('meta'), source))
+  // An app that shows the lesson already would start its player anew.
+  if (document.querySelector('[data-sentence]') === null)
+    document.head.append(Object.assign(document.createElement('meta'), source))
   const styles = document.querySelector<HTMLLinkElement>('link#still-styles')
   // The first script requests the app meanwhile, so that the network is busy during the drawing.
   await new Promise(requestAnimationFrame)

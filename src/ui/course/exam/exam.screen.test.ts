@@ -137,7 +137,7 @@ describe('the final test', () => {
       await app.press(say === steps.at(-1)?.say ? 'Finish' : 'Next')
     }
     await sees('The end.')
-    expect(document.body.textContent).not.toContain('you solved')
+    expect(document.body.textContent).not.toContain('You solved')
     await app.press('Back to the test')
     await sees('Test b5')
     expect(headline()[0]).toBe('1 of 15 right')

@@ -17,12 +17,13 @@ import { usePlayerState } from './use-player'
 
 interface EndingTextProps {
   readonly player: LessonPlayer
+  readonly solved: readonly number[]
   readonly isBusy: boolean
   readonly onEnter: () => void
 }
 
 /** The closing slide: what is left to answer, and where to read more. */
-export function EndingText({ player, isBusy, onEnter }: EndingTextProps) {
+export function EndingText({ player, solved, isBusy, onEnter }: EndingTextProps) {
   const { viewStore } = useStores()
   const isPresenting = useFrameStore(viewStore, (state) => state.route.isPresenting)
   // The test has asked this question, and keeps the score.
@@ -32,7 +33,7 @@ export function EndingText({ player, isBusy, onEnter }: EndingTextProps) {
   )
   const { lesson } = player
   const { title, source } = lesson
-  const open = unsolvedSteps(lesson, usePlayerState(player).solved)
+  const open = unsolvedSteps(lesson, solved)
   const questions = unsolvedSteps(lesson, []).length
   const [firstOpen] = open
   return (
@@ -43,7 +44,7 @@ export function EndingText({ player, isBusy, onEnter }: EndingTextProps) {
       <p className={styles.result}>
         {questions > 0 && !isPresenting && !isFromTest && (
           <span>
-            In this visit, you solved {questions - open.length} of {count(questions, 'question')}.{' '}
+            You solved {questions - open.length} of {count(questions, 'question')}.{' '}
             {firstOpen !== undefined && (
               <button type="button" onClick={() => player.goTo(firstOpen)}>
                 Go to an open question

@@ -25,6 +25,7 @@ import { usePosition } from './position'
 import { returnToOwnAfterLessons } from './return-to-own'
 import { useLessonSlide } from './use-lesson-slide'
 import { usePlayer, usePlayerState } from './use-player'
+import { useSolvedSteps } from './use-solved-steps'
 
 /** Finds a lesson's text by its name. */
 type TextSource = (name: string) => string | undefined
@@ -86,7 +87,8 @@ export function LessonSlidePage({
   const stores = useStores()
   const openLesson = useOpenLesson()
   const isPresenting = useFrameStore(stores.viewStore, (state) => state.route.isPresenting)
-  const { step, solved, phase } = usePlayerState(player)
+  const { step, solved: solvedNow, phase } = usePlayerState(player)
+  const solved = useSolvedSteps(name, lesson, solvedNow)
   const after = wayOn(name, player, openLesson)
   function next(): void {
     const { isPresenting: isInHall } = stores.viewStore.getState().route
@@ -103,7 +105,7 @@ export function LessonSlidePage({
   useDoneMark(name, lesson.goal === null ? isRead : puzzle?.state === 'solved')
   useEffect(() => returnToOwnAfterLessons(stores), [stores])
   const closing = step === ending && {
-    text: <EndingText player={player} isBusy={phase !== 'ready'} onEnter={next} />,
+    text: <EndingText player={player} solved={solved} isBusy={phase !== 'ready'} onEnter={next} />,
     task: chapterSummary(name),
   }
   const previous = puzzle?.undo ?? (() => player.previous())

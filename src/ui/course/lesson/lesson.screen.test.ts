@@ -100,7 +100,7 @@ describe('a lesson', () => {
     await app.press('Finish')
     await says('The end. That was “Two questions”.')
     expect(textOf(find('[data-sentence] + p'))).toBe(
-      'In this visit, you solved 1 of 2 questions. Go to an open question Read more: §5.2 , Figure 8',
+      'You solved 1 of 2 questions. Go to an open question Read more: §5.2 , Figure 8',
     )
     expect(linksIn(find('[data-sentence] + p'))).toEqual([
       expect.stringMatching(/^§5\.2 → https:.*#page=5$/u),
@@ -209,9 +209,9 @@ right "Lead" "It needs votes."`)
     await app.press('Show the answer')
     await app.press('Finish')
     await says(/^The end/u)
-    expect(textOf()).not.toContain('In this visit, you solved')
+    expect(textOf()).not.toContain('You solved')
     setPresenting(app.viewStore, false)
-    await sees('In this visit, you solved 0 of 2 questions.')
+    await sees('You solved 0 of 2 questions.')
   })
 
   it('names a line that fails, and offers to try again', async () => {
@@ -276,14 +276,22 @@ describe('the course', () => {
     await app.press('That x is 2')
     await app.press('Next')
     await says(/^S1 restarts/u)
-    expect(done()).toEqual([])
+    expect(done()).toEqual(['one-server/crash'])
     await app.press('Next')
-    await waitFor(() => expect(done()).toEqual(['one-server']))
+    await waitFor(() => expect(done()).toEqual(['one-server/crash', 'one-server']))
     await app.press('Finish')
-    await sees('In this visit, you solved 1 of 1 question. Read more')
+    await sees('You solved 1 of 1 question. Read more')
     expect(textOf()).not.toContain('To remember')
     await app.press('Next lesson')
     await arrivesAt('#/learn/copies')
+  })
+
+  it('counts a question that was solved in an earlier visit', async () => {
+    const app = await openLesson('one-server', Infinity)
+    await sees('You solved 0 of 1 question.')
+    app.viewStore.setState({ lessonsDone: ['one-server/crash'] })
+    await sees('You solved 1 of 1 question.')
+    await waitFor(() => expect(app.viewStore.getState().lessonsDone).toContain('one-server'))
   })
 
   it('closes a chapter with what to remember', async () => {
