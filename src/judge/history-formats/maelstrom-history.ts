@@ -182,8 +182,8 @@ export class MaelstromHistory {
     if (JSON.stringify(first.operation) === JSON.stringify(operation)) {
       this.note('repeatAfterBoot', placeOf(line))
       this.operations.add({ client, operation, invokedAt: at, response: null, callLine: line })
-    } else if (!this.pending.has(requestId))
-      for (const table of [this.requests, this.firstCalls, this.told, this.repeated])
+    } else if ((this.pending.get(requestId)?.copies.length ?? 0) === 0)
+      for (const table of [this.pending, this.requests, this.firstCalls, this.told, this.repeated])
         table.delete(requestId)
   }
 

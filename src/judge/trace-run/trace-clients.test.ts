@@ -296,3 +296,16 @@ it.each([swapped, mismatch])('lets a swap that comes again after a restart get %
   call(t, 2, { type: 'cas', from: 1, to: 2 }, answer)
   expect(explainClients(t.text()).verdict).toBe('linearizable')
 })
+
+it('frees an id at every restart, also after a timeout', () => {
+  const t = replicated()
+  call(t, 1, { type: 'write', value: 1 }, { type: 'error', code: 0 })
+  for (const value of [2, 3]) {
+    t.restart('c1')
+    call(t, 1, { type: 'write', value }, { type: 'write_ok' })
+  }
+  expect(explainClients(t.text())).toMatchObject({
+    verdict: 'linearizable',
+    operations: { length: 3 },
+  })
+})
