@@ -230,6 +230,13 @@ describe('the link of a solution', () => {
     expect(textOf(find('[data-solved=false]'))).toBe('Not solved. The moves end before the goal.')
   })
 
+  it('draws an applied entry that was overwritten, as the board does', async () => {
+    const moves = 'd13 d31 p1 x12 t3 d13 d31 d32 d31 d13 d23 d31 d32 d13 d23 d31 d32 d13 d23'
+    await openSlides(solutionLink('whole-log', moves.split(' ')))
+    await sees('y=7', await waitFor(() => find('section[data-form]')))
+    expect(textsOf('[data-aside=S1]')).toEqual(['term 2 x=2 applied at index 2'])
+  })
+
   it('refuses a link that was cut off', async () => {
     await openSlides(solutionLink('elect-s2', ['t2']).slice(0, -2))
     await sees('This solution can’t be checked')

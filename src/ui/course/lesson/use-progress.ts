@@ -84,7 +84,7 @@ async function readAttempt(
   const codes = progress.isReached ? codesIn(lesson, world, steps) : null
   const stepBefore = steps.find((step) => step.event === progress.before)
   const worldBefore = progress.before === null ? null : (stepBefore?.applied.world ?? world)
-  const overwrites = overwritesIn(world, steps)
+  const overwrites = overwritesIn([world, ...steps.map(({ applied }) => applied.world)])
   return {
     progress: { ...progress, codes, worldBefore, overwrites },
     moves: moves.slice(0, maxSavedRequests),

@@ -3,13 +3,14 @@ import { useEffect, useState } from 'react'
 import { lessonLink } from '../../../route'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { reasonOf } from '../../../core/lib/reason-of'
-import type { Lesson } from '../../../course/lesson/lesson'
 import { judgeSolution, type SolutionVerdict } from '../../../course/lesson/puzzle-solution'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import type { World } from '../../../core/world/world'
 import { Icon } from '../../parts/Icon'
 import { StoresContext, openStores, type Stores } from '../../parts/stores'
 import { SlidePicture } from '../../picture/slide/SlidePicture'
+import type { PictureSpec } from '../../parts/picture-context'
+import { overwritesIn } from '../../picture/logs/log-changes'
 import { specOf } from '../../picture/slide/picture-spec'
 import { stillOf } from '../../picture/slide/still'
 import { ReadingPage } from './ReadingPage'
@@ -41,6 +42,8 @@ function Replayed({
   const { name, lesson, goal, moments, failure, isEarlierGoal } = verdict
   const [shown, setShown] = useState(moments.length - 1)
   const world = moments[shown]?.world
+  const overwrites = overwritesIn(moments.slice(0, shown + 1).map((moment) => moment.world))
+  const spec = { ...specOf(lesson, 0), overwrites }
   return (
     <ReadingPage title={`Moves for “${lesson.title}”`}>
       <p className={styles.verdict} data-solved={failure === null} role="status">
@@ -53,7 +56,7 @@ function Replayed({
         {lesson.steps[0]?.say.text} <b>The goal: {goal.text}</b>
       </p>
       <div className={styles.replay}>
-        <div className={styles.picture}>{world && <Picture world={world} lesson={lesson} />}</div>
+        <div className={styles.picture}>{world && <Picture world={world} spec={spec} />}</div>
         <ol start={0} aria-label="Moves">
           {moments.map(({ label }, i) => (
             <li key={i}>
@@ -72,7 +75,7 @@ function Replayed({
   )
 }
 
-function Picture({ world, lesson }: { readonly world: World; readonly lesson: Lesson }) {
+function Picture({ world, spec }: { readonly world: World; readonly spec: PictureSpec }) {
   const [still, setStill] = useState<Stores | null>(null)
   useEffect(() => {
     let isStale = false
@@ -86,7 +89,7 @@ function Picture({ world, lesson }: { readonly world: World; readonly lesson: Le
   // A picture's animation is bound to the stores that it began with.
   return (
     <StoresContext key={still.clusterStore.getState().world?.count} value={still}>
-      <SlidePicture spec={specOf(lesson, 0)} />
+      <SlidePicture spec={spec} />
     </StoresContext>
   )
 }

@@ -9,7 +9,6 @@ import {
 } from '../../../core/raft/index'
 import type { DiskFault } from '../../../core/server/disk-fault'
 import { lastWriteOf } from '../../../core/world/last-write'
-import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { Overwrites } from '../../parts/picture-context'
 import { runsOf } from './log-folds'
@@ -66,19 +65,17 @@ export function logChange(before: World | null, after: World | null, id: ServerI
   }
 }
 
-/** The overwrites that still hold after these steps. One ends when its server crashes, or gets the entries back. */
-export function overwritesIn(start: World, steps: readonly RecordedStep[]): Overwrites {
+/** The overwrites that still hold in the last of a run's worlds. One ends when its server crashes, or gets the entries back. */
+export function overwritesIn(worlds: readonly World[]): Overwrites {
   const found = new Map<ServerId, World>()
-  let before = start
-  for (const { applied } of steps) {
-    for (const { id, server } of Object.values(applied.world.servers)) {
-      const earlier = found.get(id) ?? before
+  for (const [i, world] of worlds.entries()) {
+    for (const { id, server } of Object.values(world.servers)) {
+      const earlier = found.get(id) ?? worlds[i - 1] ?? world
       const was = earlier.servers[id]?.server
       if (server && was && firstDifference(was.raft.log, server.raft.log) <= was.lastApplied)
         found.set(id, earlier)
       else found.delete(id)
     }
-    before = applied.world
   }
   return Object.fromEntries(found)
 }
