@@ -188,7 +188,7 @@ describe('a puzzle', () => {
     expect(stepRow()).toBe('Skip the prediction')
     await app.press(/^Two servers can lead/u)
     await app.press('Build the run')
-    await sees('Your goal: Give one term two leaders.')
+    await sees('Your goal: Have two leaders of one term at the same time.')
   })
 })
 
