@@ -8,13 +8,19 @@ const cutNotices = [
   `^[[(<;# ]*(\\.{3}|…)[\\])> ]*$`,
 ]
 const cutNotice = new RegExp(cutNotices.join('|'), 'i')
+/** No verdict needs the lines of Jepsen's nemesis. */
+const onlyNemesis = new RegExp(
+  `^\\W*(the |all |\\d+ )?nemesis lines? (were |was )?${removed}\\W*$`,
+  'i',
+)
 
 /** Whether a line is what CI or a person leaves in place of others. A database's error about its own log is not. */
 export function isCutNotice(line: string): boolean {
   return (
     line.length < 500 &&
     cutNotice.test(line) &&
-    !/\w(Exception|Error)\b|\braft\b|\bindex\b/.test(line)
+    !/\w(Exception|Error)\b|\braft\b|\bindex\b/.test(line) &&
+    !onlyNemesis.test(line)
   )
 }
 

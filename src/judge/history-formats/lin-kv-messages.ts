@@ -57,6 +57,18 @@ export function isDefiniteError(reply: Body): boolean {
   return definiteErrors.has(errorCodeOf(reply))
 }
 
+/** Whether an answer says nothing about any key. */
+export function isEmptyAnswer(reply: Body): boolean {
+  const code = errorCodeOf(reply)
+  if (code === keyDoesNotExist || code === preconditionFailed) return false
+  return reply['type'] === 'error' || reply['type'] === 'init_ok'
+}
+
+/** A server may echo a number as text. */
+export function requestIdOf(client: string, id: unknown): string {
+  return JSON.stringify([client, typeof id === 'number' ? String(id) : id])
+}
+
 const notASerial = /^(type|msg_id|key|value|from|to|create_if_not_exists|client(_?id)?|timeout.*)$/i
 
 /** Whether two requests have the same operation, and the same value in a field that may be a serial number. */

@@ -8,6 +8,7 @@ import {
   mayBeRetry,
   observationOf,
   operationOf,
+  requestIdOf,
   writeSuccesses,
 } from './lin-kv-messages'
 
@@ -31,6 +32,8 @@ interface OpenRequest {
   readonly copies: RequestCopy[]
   /** The position of the latest definite error for a copy. */
   refusedAt?: number
+  /** The position of the first copy after that error. */
+  resentAt?: number | undefined
   /** A copy has got an error that leaves its outcome unknown. */
   mayHappen: boolean
   /** The copies that were sent after such an error, and have got no answer. */
@@ -40,7 +43,7 @@ interface OpenRequest {
 /** What was read in a way that the user may not expect. */
 const noteTexts = {
   possibleRetry:
-    'a request repeats the one before it, and counts as a new call. If it is a retry, record it with the same msg_id.',
+    'a request repeats the one before it, and counts as a new call. Answers to either are checked only until the client’s next request. If it is a retry, record it with the same msg_id.',
   lateCopy:
     'a request comes again after its success, and counts as a retry. If it is a new call, give it a new msg_id.',
   partialRefusal:
@@ -78,8 +81,12 @@ export class MaelstromHistory {
   private readonly told = new Map<string, Set<string>>()
   /** By client, the position of its latest boot line. */
   private readonly bootedAt = new Map<string, number>()
-  /** By the id of a swap, whether its first result was a success. */
-  private readonly swapResults = new Map<string, boolean>()
+  /** By the id of a swap, whether its first result was a success. Null if it may run twice. */
+  private readonly swapResults = new Map<string, boolean | null>()
+  /** The writes and swaps that succeeded after the refusal of one of their copies. */
+  private readonly succeededAfterRefusal: OpenRequest[] = []
+  /** The ids of requests that may be one call under several ids. */
+  private readonly possibleRetries = new Set<string>()
   /** By a request's id and the sender of an error: the server to which the client had sent that copy. */
   private readonly errorRoutes = new Map<string, string>()
   /** By client, the body of its latest request. */
@@ -120,12 +127,15 @@ export class MaelstromHistory {
 
   /** A refused request can take effect only through its other copies, and so no sooner than the first of them can. */
   narrowRefused(earliestEffect: (copy: RequestCopy) => number): void {
-    for (const { call, copies, refusedAt, mayHappen } of this.pending.values()) {
+    for (const request of [...this.pending.values(), ...this.succeededAfterRefusal]) {
+      const { call, copies, refusedAt, resentAt = Infinity, mayHappen } = request
       if (refusedAt === undefined || mayHappen) continue
       const earliest = copies.reduce((min, copy) => Math.min(min, earliestEffect(copy)), Infinity)
       // A refusal after that may have been for this copy, and an older one may be open instead.
       if (earliest <= refusedAt) continue
-      if (earliest === Infinity) this.operations.delete(call)
+      if (call.response !== null) {
+        if (earliest <= call.response.at) call.invokedAt = Math.min(earliest, resentAt)
+      } else if (earliest === Infinity) this.operations.delete(call)
       else call.invokedAt = earliest
     }
   }
@@ -163,8 +173,11 @@ export class MaelstromHistory {
     }
     const requestId = requestIdOf(client, body['msg_id'])
     if (!this.firstCalls.has(requestId)) {
-      if (mayBeRetry(body, this.lastBodies.get(client) ?? {}))
+      const last = this.lastBodies.get(client) ?? {}
+      if (mayBeRetry(body, last)) {
         this.note('possibleRetry', placeOf(line))
+        this.possibleRetries.add(requestIdOf(client, last['msg_id'])).add(requestId)
+      }
       this.lastBodies.set(client, body)
     }
     return { requestId, client, server, operation }
@@ -178,11 +191,14 @@ export class MaelstromHistory {
   ): void {
     const first = this.firstCalls.get(requestId)
     if (first == null || first.invokedAt > (this.bootedAt.get(client) ?? -Infinity)) return
-    this.swapResults.delete(requestId)
+    this.swapResults.set(requestId, null)
+    const open = this.pending.get(requestId)
     if (JSON.stringify(first.operation) === JSON.stringify(operation)) {
       this.note('repeatAfterBoot', placeOf(line))
-      this.operations.add({ client, operation, invokedAt: at, response: null, callLine: line })
-    } else if ((this.pending.get(requestId)?.copies.length ?? 0) === 0)
+      // The restart leaves the outcome of an open call unknown, as a timeout does.
+      if (open !== undefined) open.mayHappen = true
+      else this.operations.add({ client, operation, invokedAt: at, response: null, callLine: line })
+    } else if ((open?.copies.length ?? 0) === 0)
       for (const table of [this.pending, this.requests, this.firstCalls, this.told, this.repeated])
         table.delete(requestId)
   }
@@ -196,7 +212,7 @@ export class MaelstromHistory {
     const earlier = isNewUse ? undefined : this.requests.get(requestId)
     if (earlier !== undefined && earlier !== text)
       this.unread ??= `${placeOf(line)} has a request with the msg_id of another request of its client.`
-    if (open !== undefined && !isNewUse) this.addCopy(open, copy)
+    if (open !== undefined && !isNewUse) this.addCopy(open, copy, at)
     if (this.firstCalls.has(requestId)) this.repeated.add(requestId)
     if (open === undefined && earlier === text) this.note('lateCopy', placeOf(line))
     if (earlier !== undefined) return
@@ -212,9 +228,12 @@ export class MaelstromHistory {
   }
 
   /** After a timeout, a server may repeat its first answer, or execute the request a second time. Both are allowed. */
-  private addCopy(request: OpenRequest, copy: RequestCopy): void {
+  private addCopy(request: OpenRequest, copy: RequestCopy, at: number): void {
     request.copies.push(copy)
-    if (!request.mayHappen) return
+    request.resentAt ??= at
+    // A copy that is already delivered is the network's, and the client has not asked twice.
+    if (!request.mayHappen || copy.isDelivered) return
+    this.swapResults.set(copy.requestId, null)
     const retry = { ...request.call }
     request.retries.push(retry)
     this.operations.add(retry)
@@ -225,6 +244,8 @@ export class MaelstromHistory {
     if (body['in_reply_to'] === undefined && latest !== undefined)
       this.takeUnreadAnswer(latest, line, 'without in_reply_to')
     const requestId = requestIdOf(client, body['in_reply_to'])
+    // It may be the cached answer to another of these requests.
+    if (this.possibleRetries.has(requestId) && this.lastRequests.get(client) !== requestId) return
     const request = this.pending.get(requestId)
     const answer = { at, ...(line !== undefined && { place: `line ${line}` }) }
     if (!this.firstCalls.has(requestId)) {
@@ -232,7 +253,10 @@ export class MaelstromHistory {
       if (isWrite) this.strayAnswerLine ??= line
       if (isWrite || body['type'] === 'read_ok') this.note('strayAnswer', answer.place)
     }
-    this.compareSwapResults(requestId, body, line)
+    if (this.isSecondSwapResult(requestId, body)) {
+      this.unreadAnswer ??= `${placeOf(line)} gives a retried swap another result than before, so it ran twice. Only one of these answers can be true.`
+      return
+    }
     if (request === undefined) return this.takeRepeatedAnswer(requestId, body, answer)
     if (body['type'] === 'error') return this.takeError(requestId, request, server, body, answer)
     const seen = observationOf(request.call.operation, body)
@@ -244,16 +268,17 @@ export class MaelstromHistory {
       )
     this.pending.delete(requestId)
     request.call.response = { ...answer, seen }
+    if (request.refusedAt !== undefined && request.call.operation.type !== 'get')
+      this.succeededAfterRefusal.push(request)
   }
 
-  private compareSwapResults(requestId: string, body: Body, line: number | undefined): void {
+  /** Keeps a swap's first result, and tells whether this answer contradicts it. */
+  private isSecondSwapResult(requestId: string, body: Body): boolean {
     const operation = this.firstCalls.get(requestId)?.operation
-    if (operation?.type !== 'cas' || observationOf(operation, body) === null) return
+    if (operation?.type !== 'cas' || observationOf(operation, body) === null) return false
     const isSuccess = body['type'] === 'cas_ok'
-    const wasSuccess = this.swapResults.get(requestId) ?? isSuccess
-    this.swapResults.set(requestId, wasSuccess)
-    if (isSuccess !== wasSuccess && this.repeated.has(requestId))
-      this.unreadAnswer ??= `${placeOf(line)} gives a retried swap another result than before, so it ran twice. Only one of these answers can be true.`
+    if (!this.swapResults.has(requestId)) this.swapResults.set(requestId, isSuccess)
+    return this.swapResults.get(requestId) === !isSuccess && this.repeated.has(requestId)
   }
 
   /** It may mean anything, so it leaves the outcome unknown, as a timeout does. */
@@ -311,6 +336,7 @@ export class MaelstromHistory {
       return
     }
     request.refusedAt = answer.at
+    request.resentAt = undefined
     const seen = observationOf(request.call.operation, body)
     // The swap was executed, and its copies may be executed only once in all.
     if (seen !== null && request.call.operation.type === 'cas' && !request.mayHappen)
@@ -343,11 +369,6 @@ export class MaelstromHistory {
       this.operations.add(call)
     }
   }
-}
-
-/** A server may echo a number as text. */
-function requestIdOf(client: string, id: unknown): string {
-  return JSON.stringify([client, typeof id === 'number' ? String(id) : id])
 }
 
 function placeOf(line: number | undefined): string {

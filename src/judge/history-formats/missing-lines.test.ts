@@ -71,3 +71,21 @@ it('assumes the first value only if another would explain the answer', () => {
 it('does not guess whether a clock stepped back or files were joined', () => {
   expect(() => explain('write 1 100, read nil 8', 'time')).toThrow('depends on why')
 })
+
+it('does not let a swap that fails after the gap excuse an answer that it can’t explain', () => {
+  const text = `{:process 9 :type :invoke :f :cas :value [7 8] :index 0}
+    {:process 1 :type :invoke :f :read :value nil :index 1}
+    {:process 1 :type :ok :f :read :value 3 :index 2}
+    {:process 9 :type :fail :f :cas :value [7 8] :index 5}`
+  expect(explainHistory(readHistory(text)).verdict).toBe('illegal')
+})
+
+it.each([
+  ['nemesis lines removed', 'illegal'],
+  ['client and nemesis lines removed', 'unknown'],
+])('a strange value after the comment “%s” is %s', (comment, verdict) => {
+  const text = `{:process 1 :type :invoke :f :read :value nil}
+    ; ${comment}
+    {:process 1 :type :ok :f :read :value 3}`
+  expect(explainHistory(readHistory(text)).verdict).toBe(verdict)
+})

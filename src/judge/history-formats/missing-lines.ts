@@ -12,10 +12,6 @@ export class MissingLines {
   private unnumbered = 0
   /** How many rows of clients come before any sign of a gap. */
   private wholeRows = 0
-  /** By process, the position of its open write or swap among those rows. */
-  private readonly openWrites = new Map<string | null, number>()
-  /** The first of those that fails after the gap. The failure may be that of another call, and the write may have happened. */
-  private firstDoubtfulWrite = Infinity
   private isWhole = true
   private areLinesInOrder = true
   private cutLine: number | undefined
@@ -27,24 +23,12 @@ export class MissingLines {
     const last = this.indexes.at(-1)
     this.areLinesInOrder &&= index === null ? row.isLogged === true : index > (last ?? -1)
     this.isWhole &&= this.cutLine === undefined && (index ?? 0) <= (last ?? 0) + 1
-    const process = nameOf(row.fields.process)
-    if (process !== 'nemesis') this.addClientRow(row, process)
+    if (this.isWhole && nameOf(row.fields.process) !== 'nemesis') this.wholeRows++
     if (index === null) this.unnumbered++
     else {
       this.indexes.push(index)
       this.lines.push(row.line)
     }
-  }
-
-  private addClientRow({ fields }: Row, process: string | null): void {
-    const type = nameOf(fields.type)
-    const open = this.openWrites.get(process) ?? Infinity
-    this.openWrites.delete(process)
-    if (this.isWhole) {
-      this.wholeRows++
-      const isRead = ['read', 'get'].includes(nameOf(fields.f) ?? '')
-      if (type === 'invoke' && !isRead) this.openWrites.set(process, this.wholeRows)
-    } else if (type === 'fail') this.firstDoubtfulWrite = Math.min(this.firstDoubtfulWrite, open)
   }
 
   /**
@@ -61,8 +45,11 @@ export class MissingLines {
       const note = 'The :index has many gaps. They were taken for the rows of other keys.'
       return { ...history, assumes, notes: [note, ...(history.notes ?? [])] }
     }
-    const from = this.areLinesInOrder ? Math.min(this.firstDoubtfulWrite, this.wholeRows + 1) : 0
-    return { ...history, assumes, gaps: [{ text, from, to: Infinity }] }
+    const from = this.areLinesInOrder ? this.wholeRows + 1 : 0
+    const failedAcross = history.failed?.filter(
+      ({ invokedAt, failure }) => invokedAt < from && (failure?.at ?? 0) >= from,
+    )
+    return { ...history, assumes, gaps: [{ text, from, to: Infinity, failedAcross }] }
   }
 
   /** The first sign of missing lines among the rows so far, with what to do. */

@@ -8,7 +8,13 @@ import type { Longest } from './key-search'
 import { isBlind, kindOf } from './kv-model'
 import { checkKeys, type Verdict } from './linearizability'
 import { describeKeys, describeVerdict, shorten } from './linearizability-words'
-import { findValueOrigin, hasFailed, tryAsFirstValue, type FirstValueTrial } from './value-origin'
+import {
+  findValueOrigin,
+  hasFailed,
+  mayBeExplainedBy,
+  tryAsFirstValue,
+  type FirstValueTrial,
+} from './value-origin'
 
 /** A verdict with its evidence. Numbers are indexes into `operations`. */
 export interface ExplainedHistory extends Pick<History, 'failed' | 'moreFailed' | 'faults'> {
@@ -72,6 +78,7 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
     moreFailed = 0,
     faults = [],
     unread,
+    unreadAnswer,
     notes = [],
     isRegister = false,
   } = history
@@ -104,10 +111,11 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
         ? ` There are also wrong answers about ${describeKeys(keys, maxNamedKeys)}.`
         : ''
     const { answer, origin } = first
+    const unchecked = unreadAnswer === undefined ? [] : `Also, ${unreadAnswer}`
     const write = origin !== null && 'write' in origin ? origin.write : null
     const evidence = {
       ...explained,
-      notes: others.map(({ sentence }) => sentence).concat(unknown ?? [], notes),
+      notes: others.map(({ sentence }) => sentence).concat(unknown ?? [], unchecked, notes),
       contradiction: first.contradiction.map(indexOf),
       ...(write && { origin: indexes.get(write) ?? operations.length + failed.indexOf(write) }),
     }
@@ -149,9 +157,13 @@ function explainPass(history: History): Pick<ExplainedHistory, 'verdict' | 'sent
 }
 
 /** The sign of missing lines that may excuse a wrong answer. */
-function gapBefore({ gaps }: History, answer: HistoryOperation | null): string | undefined {
+function gapBefore(history: History, answer: HistoryOperation | null): string | undefined {
   const at = answer === null ? Infinity : endOf(answer)
-  return gaps?.find(({ from, to }) => from <= at && at <= to)?.text
+  const gap = history.gaps?.find(({ from, to, failedAcross = [] }) => {
+    if (at >= from) return at <= to
+    return answer !== null && mayBeExplainedBy(history, answer, failedAcross)
+  })
+  return gap?.text
 }
 
 export function isAnswered({ client, response }: HistoryOperation): boolean {

@@ -34,6 +34,8 @@ interface HistorySource {
     readonly text: string
     readonly from: number
     readonly to: number
+    /** The calls that begin before the gap and fail after it. The failure may be another call's, so they may have happened. */
+    readonly failedAcross?: readonly HistoryOperation[] | undefined
   }[]
   /** The calls that were reported to have had no effect. They explain and are drawn, but change no verdict. */
   readonly failed?: readonly HistoryOperation[]

@@ -123,6 +123,22 @@ export function tryAsFirstValue(history: History, wrong: HistoryOperation): Firs
   return result === 'open' ? null : { value, fits: result === 'linearizable' }
 }
 
+/** Whether an answer may be right if these failed calls have an unknown outcome instead. */
+export function mayBeExplainedBy(
+  history: History,
+  wrong: HistoryOperation,
+  failed: readonly HistoryOperation[],
+): boolean {
+  const { key } = wrong.operation
+  const unknown = failed
+    .filter(({ operation }) => operation.key === key)
+    .map(({ client, operation, invokedAt }) => ({ client, operation, invokedAt, response: null }))
+    .filter(mayWrite)
+  if (unknown.length === 0) return false
+  const operations = [...history.operations, ...unknown]
+  return searchUpTo({ ...history, operations }, wrong, initialValueOf(history, key)) !== 'illegal'
+}
+
 /** The shortest beginnings of a value that are followed by the text of an append. */
 function beginningsOf({ operations }: History, wrong: HistoryOperation, value: string): string[] {
   const lengths = new Set<number>()

@@ -1,4 +1,4 @@
-import { type Body, operationOf } from '../history-formats/lin-kv-messages'
+import { type Body, operationOf, requestIdOf } from '../history-formats/lin-kv-messages'
 import type { Sent } from '../traces/trace'
 
 /**
@@ -6,25 +6,39 @@ import type { Sent } from '../traces/trace'
  * A read may count twice, because it changes nothing.
  */
 export class Proxies {
-  /** By proxy, the writes and swaps that it was given. */
-  private readonly writes = new Map<string, Set<string>>()
-  /** The proxy and the `msg_id` of each that was passed on. */
+  /** The first line with a write that may be a late forward or the proxy's own. It counts with an unknown outcome. */
+  unclearLine: number | undefined
+  /** By a proxy and a write that it was given, the requests for that write that it has not answered. */
+  private readonly unanswered = new Map<string, Set<string>>()
+  /** By request, its key in `unanswered`. */
+  private readonly writes = new Map<string, string>()
+  /** The proxies' requests whose answers are left out. */
   private readonly forwards = new Set<string>()
 
   /** Takes a client's request to a name that is not known as a server. */
-  takeRequest(proxy: string, body: Body): void {
+  takeRequest({ src, dest }: Sent, body: Body): void {
     const operation = operationOf(body)
     if (operation === null || operation.type === 'get') return
-    const writes = this.writes.get(proxy) ?? new Set()
-    this.writes.set(proxy, writes.add(JSON.stringify(operation)))
+    const write = JSON.stringify([dest, operation])
+    const request = requestIdOf(src, body['msg_id'])
+    this.writes.set(request, write)
+    this.unanswered.set(write, (this.unanswered.get(write) ?? new Set<string>()).add(request))
   }
 
   /** Takes each message of a client. True for a write that a proxy passes on, and for the answer to it. */
-  isForward({ src, dest }: Sent, body: Body): boolean {
+  isForward({ src, dest, line }: Sent, body: Body): boolean {
     if (this.writes.size === 0) return false
-    if (this.forwards.has(`${dest}\n${String(body['in_reply_to'])}`)) return true
-    if (!this.writes.get(src)?.has(JSON.stringify(operationOf(body)))) return false
-    this.forwards.add(`${src}\n${String(body['msg_id'])}`)
-    return true
+    if (body['in_reply_to'] !== undefined) {
+      const answered = requestIdOf(dest, body['in_reply_to'])
+      this.unanswered.get(this.writes.get(answered) ?? '')?.delete(answered)
+      return this.forwards.has(answered)
+    }
+    const request = requestIdOf(src, body['msg_id'])
+    const unanswered = this.unanswered.get(JSON.stringify([src, operationOf(body)]))
+    if (unanswered === undefined) return false
+    const isForward = unanswered.size > 0 || this.forwards.has(request)
+    if (!isForward) this.unclearLine ??= line
+    this.forwards.add(request)
+    return isForward
   }
 }

@@ -1,3 +1,4 @@
+import { type Body, isEmptyAnswer } from '../history-formats/lin-kv-messages'
 import type { RequestCopy } from '../history-formats/maelstrom-history'
 import { put } from '../traces/knowledge'
 import { isReply, type Message, type Sent } from '../traces/trace'
@@ -7,24 +8,27 @@ export class RequestCopies {
   private readonly copies = new Map<Sent, RequestCopy>()
   /** Some recorders write no `recv` for clients. */
   private hasRecv = false
-  /** By server, the copies that it can't have acted on so far. */
-  private readonly waiting = new Map<string, RequestCopy[]>()
+  /** By server and client, the copies that the server can't have acted on so far. */
+  private readonly waiting = new Map<string, Map<string, RequestCopy[]>>()
   /** The position of the first message with which its server may have acted on a copy. */
   private readonly actedAt = new Map<RequestCopy, number>()
 
   add(sent: Sent, copy: RequestCopy): void {
     this.copies.set(sent, copy)
     this.actedAt.set(copy, Infinity)
-    const waiting = this.waiting.get(copy.server) ?? put(this.waiting, copy.server, [])
+    const byClient = this.waiting.get(copy.server) ?? put(this.waiting, copy.server, new Map())
+    const waiting = byClient.get(copy.client) ?? put(byClient, copy.client, [])
     waiting.push(copy)
   }
 
   /** Takes every message that is sent. */
-  takeSend({ src, message }: Sent, at: number): void {
-    const waiting = this.waiting.get(src)
-    if (waiting === undefined || !mayActOnRequest(message)) return
-    for (const copy of waiting) this.actedAt.set(copy, at)
-    this.waiting.delete(src)
+  takeSend({ src, dest, message }: Sent, body: Body, at: number): void {
+    const byClient = this.waiting.get(src)
+    if (byClient === undefined || !mayActOnRequest(message)) return
+    for (const client of isEmptyAnswer(body) ? [dest] : byClient.keys()) {
+      for (const copy of byClient.get(client) ?? []) this.actedAt.set(copy, at)
+      byClient.delete(client)
+    }
   }
 
   /** Takes every delivery. Returns the copy if it has been delivered before. */

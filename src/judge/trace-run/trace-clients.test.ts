@@ -120,6 +120,26 @@ describe('a write that b refuses, and that is then read,', () => {
     expect(explained.sentence).toMatch(/^Linearizable|reported as failed/)
   })
 
+  it('can’t come from a copy at a follower that only refuses another client', () => {
+    const { verdict } = explainWith((t) => {
+      t.send('c2', 'c', write)
+      t.send('c3', 'c', { type: 'read', msg_id: 1, key: 0 })
+      t.send('c', 'c3', refusal)
+    })
+    expect(verdict).toBe('illegal')
+  })
+
+  it('can’t come from a copy that is forwarded after the read, and then succeeds', () => {
+    const { verdict } = explainWith(
+      (t) => t.send('c2', 'c', write),
+      (t) => {
+        t.send('c', 'a', write)
+        t.send('a', 'c2', { type: 'write_ok', in_reply_to: 1 })
+      },
+    )
+    expect(verdict).toBe('illegal')
+  })
+
   it('can’t come from a first copy that never reached b', () => {
     const { verdict } = explainWith((t, first) => {
       t.undelivered(first)
@@ -308,4 +328,90 @@ it('frees an id at every restart, also after a timeout', () => {
     verdict: 'linearizable',
     operations: { length: 3 },
   })
+})
+
+it('lets a proxy write what it has forwarded before, and says that this is unclear', () => {
+  const t = replicated()
+  for (const [id, value] of [7, 8, 7].entries()) {
+    const write = { type: 'write', msg_id: id, key: 0, value }
+    const isOwn = id === 2
+    if (!isOwn) t.send('c2', 'proxy', write)
+    t.send('proxy', 'a', write)
+    t.send('a', 'proxy', { type: 'write_ok', in_reply_to: id })
+    if (!isOwn) t.send('proxy', 'c2', { type: 'write_ok', in_reply_to: id })
+  }
+  call(t, 1, { type: 'read' }, { type: 'read_ok', value: 7 })
+  expect(explainClients(t.text())).toMatchObject({
+    verdict: 'linearizable',
+    notes: [expect.stringContaining('a late forward or its own call')],
+  })
+})
+
+describe('a swap from 1 to 2, whose value is read in the end,', () => {
+  const swap = { type: 'cas', msg_id: 2, key: 0, from: 1, to: 2 }
+
+  function explainWith(afterFirstCopy: (t: TraceBuilder) => void) {
+    const t = replicated({ complete: true })
+    call(t, 1, { type: 'write', value: 0 }, { type: 'write_ok' })
+    t.send('c2', 'a', { type: 'write', msg_id: 1, key: 0, value: 1 })
+    t.send('c1', 'a', swap)
+    afterFirstCopy(t)
+    call(t, 3, { type: 'read' }, { type: 'read_ok', value: 2 })
+    return explainClients(t.text())
+  }
+
+  it('may have happened before a restart, although the same request fails after it', () => {
+    const { verdict } = explainWith((t) => {
+      call(t, 9, { type: 'read' }, { type: 'read_ok', value: 2 })
+      t.restart('c1')
+      call(t, 2, swap, mismatch)
+    })
+    expect(verdict).toBe('linearizable')
+  })
+
+  it('may have two results after a timeout', () => {
+    const { verdict } = explainWith((t) => {
+      t.send('a', 'c1', { type: 'error', code: 0, in_reply_to: 2 })
+      call(t, 2, swap, mismatch)
+      t.send('a', 'c1', { ...swapped, in_reply_to: 2 })
+    })
+    expect(verdict).toBe('linearizable')
+  })
+
+  it('is otherwise judged by its first result, and the second is told', () => {
+    const { verdict, notes } = explainWith((t) => {
+      call(t, 2, swap, mismatch)
+      t.send('a', 'c1', { ...swapped, in_reply_to: 2 })
+    })
+    expect(verdict).toBe('illegal')
+    expect(notes?.join()).toContain('ran twice')
+  })
+})
+
+it('doesn’t let a second delivery after a timeout take effect again', () => {
+  const t = replicated()
+  const id = t.send('c2', 'a', { type: 'write', msg_id: 1, key: 0, value: 7 })
+  t.send('a', 'c2', { type: 'error', code: 0, in_reply_to: 1 })
+  call(t, 1, { type: 'read' }, { type: 'read_ok', value: 7 })
+  call(t, 2, { type: 'write', value: 8 }, { type: 'write_ok' })
+  t.add({ ev: 'recv', id })
+  call(t, 3, { type: 'read' }, { type: 'read_ok', value: 7 })
+  expect(explainClients(t.text()).verdict).toBe('illegal')
+})
+
+it('doesn’t count a late answer twice if its request may have been retried under a new id', () => {
+  const t = replicated()
+  const swap = { type: 'cas', key: 0, from: 1, to: 2, seq: 2 }
+  call(t, 1, { type: 'write', value: 1 }, { type: 'write_ok' })
+  t.send('c1', 'a', { ...swap, msg_id: 2 })
+  call(t, 3, swap, swapped)
+  t.send('a', 'c1', { ...swapped, in_reply_to: 2 })
+  expect(explainClients(t.text()).verdict).toBe('linearizable')
+})
+
+it('finds no history in another protocol that has the type write beside its body', () => {
+  const t = replicated()
+  const re = t.send('c1', 'a', { msg_id: 1, key: 0, value: 1 }, { type: 'write' })
+  t.send('a', 'c1', { ok: true }, { type: 'write', re })
+  expect(hasNoHistory(clientsOf(t.text()))).toBe(true)
 })

@@ -38,6 +38,8 @@ export class TraceClients {
   private hubs: readonly string[] | null = null
   /** The servers that pass a client's operation on to another server. */
   private readonly forwarders = new Set<string>()
+  /** A request has its `type` in the body, where Maelstrom has it. */
+  private hasTypeInBody = false
   private lastAnswerTime = -Infinity
   private run = new MaelstromHistory((name) => this.isServer(name))
 
@@ -58,7 +60,7 @@ export class TraceClients {
     if (event.ev === 'boot') this.run.boot(event.node, at)
     if (event.ev === 'recv') this.deliver(event.sent, at, event.line)
     if (event.ev !== 'send') return
-    this.copies.takeSend(event.sent, at)
+    this.copies.takeSend(event.sent, event.body, at)
     const { src, dest, message } = event.sent
     this.hubs = (this.hubs ?? [src, dest]).filter((hub) => hub === src || hub === dest)
     const hasClient = message.kind === 'other' && (this.isOutsider(src) || this.isOutsider(dest))
@@ -90,7 +92,7 @@ export class TraceClients {
     const body: JsonObject = 'type' in written ? written : { ...written, type: name }
     this.requestReceiver = null
     const isRequest = !this.isServer(src) && body.in_reply_to === undefined
-    if (isRequest && !this.isServer(dest)) this.proxies.takeRequest(dest, body)
+    if (isRequest && !this.isServer(dest)) this.proxies.takeRequest(sent, body)
     if (this.proxies.isForward(sent, body)) return
     if (isRequest) this.requestReceiver = dest
     else this.lastAnswerTime = Math.max(this.lastAnswerTime, t ?? -Infinity)
@@ -103,6 +105,7 @@ export class TraceClients {
     if (!isRequest) this.answers.push({ line, at })
     const copy = this.run.add({ src, dest, body }, at, line)
     if (copy === null) return
+    this.hasTypeInBody ||= 'type' in written
     this.receivers.add(dest)
     this.copies.add(sent, copy)
   }
@@ -152,11 +155,21 @@ export class TraceClients {
     if (sign && first && last) this.gaps.push({ text: sign.text, from: first.at, to: last.at })
   }
 
+  private historyOfRun(): History {
+    this.run.narrowRefused((copy) => this.copies.earliestEffect(copy))
+    const history = this.run.history()
+    // Another protocol may well call its requests `read` and `write`.
+    const isLinKv =
+      this.hasTypeInBody || history.operations.some(({ response }) => response !== null)
+    if (!isLinKv) return { initial: history.initial, operations: [] }
+    const line = this.proxies.unclearLine
+    if (line === undefined) return history
+    const note = `In line ${line}, a proxy repeats a write that it has answered. That may be a late forward or its own call, so the answer is not checked. Give its own calls another src.`
+    return { ...history, notes: [...(history.notes ?? []), note] }
+  }
+
   /** Each run begins with an empty store, so later runs get keys of their own. */
   private endRun(): void {
-    this.run.narrowRefused((copy) => this.copies.earliestEffect(copy))
-    this.copies = new RequestCopies()
-    this.proxies = new Proxies()
     const {
       operations,
       failed = [],
@@ -164,7 +177,7 @@ export class TraceClients {
       assumes = [],
       unread,
       unreadAnswer,
-    } = this.run.history()
+    } = this.historyOfRun()
     const suffix = this.runs.length === 0 ? '' : ` of run ${this.runs.length + 1}`
     const isWhole = !this.isIncomplete && this.knowledge?.late !== true && !this.isOneView()
     if (isWhole) this.unreadAnswer ??= unreadAnswer
@@ -180,6 +193,9 @@ export class TraceClients {
       this.runs.push(withKeySuffix(operations, suffix))
     } else if (operations.length > 0) this.skippedRuns++
     this.run = new MaelstromHistory((name) => this.isServer(name))
+    this.copies = new RequestCopies()
+    this.proxies = new Proxies()
+    this.hasTypeInBody = false
     this.answers = []
     this.clients.clear()
     this.receivers.clear()

@@ -197,6 +197,10 @@ export class Knowledge {
   base: number
   compacts: boolean
   membersChange: boolean
+  /** By a member and a kind of request, the names to which it has sent one. */
+  readonly addressees = new Map<string, Set<string>>()
+  /** A member has sent one kind of request to all others and to a further name, which is therefore no second name of theirs. */
+  hasUnlistedServer = false
   late: boolean
   hasGap = false
   hasRecv = false

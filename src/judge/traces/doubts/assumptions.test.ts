@@ -390,3 +390,10 @@ it('two fields that disagree about the entries leave two votes a full proof', ()
   t.grant(t.stand('c', 'b', 1))
   expect(t.verdict().finding).toMatchObject({ rule: 'two-votes', assumes: [] })
 })
+
+it('an unlisted server that is addressed beside all listed ones excuses no finding', () => {
+  const t = replicated()
+  for (const follower of ['b', 'c', 'd']) t.append('a', follower, 1, [2, 1])
+  t.append('c', 'b', 1)
+  expect(t.verdict().finding?.rule).toBe('two-leaders')
+})

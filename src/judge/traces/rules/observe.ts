@@ -4,7 +4,7 @@ import { label } from '../citations'
 import { deliver, isFromLeader, type LeaderMessage, matchRequest, termOf } from '../delivery'
 import { checkCandidacy } from './election-rules'
 import { integer, isRoutingKey, leavesOf } from '../fields'
-import type { Knowledge, ServerFacts, Span, Transit } from '../knowledge'
+import { type Knowledge, put, type ServerFacts, type Span, type Transit } from '../knowledge'
 import { checkLeader } from './leader-rules'
 import type { Mapping } from '../mapping'
 import { maxFirstTerm } from '../doubts/missing-lines'
@@ -160,11 +160,21 @@ function checkRequest(
       undermines: ['two-votes', 'two-leaders', 'accepts-mismatch', 'applies-out-of-order'],
       allowsPass: true,
     })
+  if (run.hasListedMembers && run.members.has(sent.src)) countAddressees(run, sent)
   if (areMembersKnown && !isBetweenMembers) run.membersChange = true
   if (message.kind === 'RequestVote') run.mayHaveBegunAgain ||= isNewBeginning(run, server, message)
   checkTermKept(run, server, message.term, server.highestBeforeCrash)
   if (message.kind === 'RequestVote') checkCandidacy(run, sent, message)
   else checkLeader(run, sent, message, entries)
+}
+
+function countAddressees(run: Knowledge, { src, dest, message }: Sent): void {
+  const key = `${message.kind} ${src}`
+  const names = run.addressees.get(key) ?? put(run.addressees, key, new Set([src]))
+  if (names.has(dest)) return
+  names.add(dest)
+  run.hasUnlistedServer ||=
+    names.size > run.members.size && [...run.members].every((member) => names.has(member))
 }
 
 /** Whether a candidacy looks like a run's first, although its server was further, or all servers have restarted. */
