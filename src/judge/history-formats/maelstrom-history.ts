@@ -52,6 +52,8 @@ const noteTexts = {
     'a write that was sent once is refused after its success. Only the success counts, because the refusal may be for a forward that came twice.',
   repeatAfterBoot:
     'a client repeats a request with its msg_id after a restart. That may be a retry or a new call, so a wrong answer to it may pass. Give a new call a new msg_id.',
+  sharedId:
+    'a client that has restarted uses the msg_id of a request that is still open, so answers to that id are not checked. Give a new call a new msg_id.',
   strayAnswer: 'an answer fits no request of its client, so it is not checked.',
 }
 type NoteKind = keyof typeof noteTexts
@@ -87,6 +89,8 @@ export class MaelstromHistory {
   private readonly succeededAfterRefusal: OpenRequest[] = []
   /** The ids of requests that may be one call under several ids. */
   private readonly possibleRetries = new Set<string>()
+  /** The ids that calls from before and after a restart share, so that an answer may be for either. */
+  private readonly sharedIds = new Set<string>()
   /** By a request's id and the sender of an error: the server to which the client had sent that copy. */
   private readonly errorRoutes = new Map<string, string>()
   /** By client, the body of its latest request. */
@@ -112,6 +116,10 @@ export class MaelstromHistory {
     const copy = this.isServer(src) ? null : this.readRequest(src, dest, body as Body, line)
     if (copy === null) return null
     this.takeIdFromBeforeBoot(copy, at, line)
+    if (this.sharedIds.has(copy.requestId)) {
+      this.addCall(copy, at, line)
+      return null
+    }
     this.invoke(copy, at, line)
     return copy
   }
@@ -184,11 +192,8 @@ export class MaelstromHistory {
   }
 
   /** A client that has restarted may count its ids from the start again, or retry what it had sent. */
-  private takeIdFromBeforeBoot(
-    { requestId, client, operation }: RequestCopy,
-    at: number,
-    line?: number,
-  ): void {
+  private takeIdFromBeforeBoot(copy: RequestCopy, at: number, line?: number): void {
+    const { requestId, client, operation } = copy
     const first = this.firstCalls.get(requestId)
     if (first == null || first.invokedAt > (this.bootedAt.get(client) ?? -Infinity)) return
     this.swapResults.set(requestId, null)
@@ -197,10 +202,19 @@ export class MaelstromHistory {
       this.note('repeatAfterBoot', placeOf(line))
       // The restart leaves the outcome of an open call unknown, as a timeout does.
       if (open !== undefined) open.mayHappen = true
-      else this.operations.add({ client, operation, invokedAt: at, response: null, callLine: line })
-    } else if ((open?.copies.length ?? 0) === 0)
+      else this.addCall(copy, at, line)
+    } else if (open !== undefined && open.copies.length > 0) {
+      this.note('sharedId', placeOf(line))
+      this.sharedIds.add(requestId)
+    } else
       for (const table of [this.pending, this.requests, this.firstCalls, this.told, this.repeated])
         table.delete(requestId)
+  }
+
+  private addCall({ client, operation }: RequestCopy, at: number, line?: number): Call {
+    const call = { client, operation, invokedAt: at, response: null, callLine: line }
+    this.operations.add(call)
+    return call
   }
 
   private invoke(copy: RequestCopy, at: number, line?: number): void {
@@ -217,8 +231,7 @@ export class MaelstromHistory {
     if (open === undefined && earlier === text) this.note('lateCopy', placeOf(line))
     if (earlier !== undefined) return
     this.requests.set(requestId, text)
-    const call = { client, operation, invokedAt: at, response: null, callLine: line }
-    this.operations.add(call)
+    const call = this.addCall(copy, at, line)
     this.pending.set(requestId, { call, copies: [copy], mayHappen: false, retries: [] })
     this.lastRequests.set(client, requestId)
     this.swapResults.delete(requestId)
@@ -244,6 +257,7 @@ export class MaelstromHistory {
     if (body['in_reply_to'] === undefined && latest !== undefined)
       this.takeUnreadAnswer(latest, line, 'without in_reply_to')
     const requestId = requestIdOf(client, body['in_reply_to'])
+    if (this.sharedIds.has(requestId)) return
     // It may be the cached answer to another of these requests.
     if (this.possibleRetries.has(requestId) && this.lastRequests.get(client) !== requestId) return
     const request = this.pending.get(requestId)

@@ -415,3 +415,16 @@ it('finds no history in another protocol that has the type write beside its body
   t.send('a', 'c1', { ok: true }, { type: 'write', re })
   expect(hasNoHistory(clientsOf(t.text()))).toBe(true)
 })
+
+it('says that it can’t place an answer if a restarted client uses an open id again', () => {
+  const t = replicated()
+  t.send('c1', 'a', { type: 'write', msg_id: 1, key: 0, value: 1 })
+  t.restart('c1')
+  call(t, 1, { type: 'write', value: 2 }, { type: 'write_ok' })
+  call(t, 2, { type: 'read' }, { type: 'read_ok', value: 1 })
+  call(t, 3, { type: 'read' }, { type: 'read_ok', value: 2 })
+  expect(explainClients(t.text())).toMatchObject({
+    verdict: 'linearizable',
+    notes: [expect.stringContaining('answers to that id are not checked')],
+  })
+})
