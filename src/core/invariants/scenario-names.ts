@@ -9,7 +9,7 @@ export interface ScenarioName {
   readonly name: string
 }
 
-const scenarioNames: Readonly<Record<Invariant, ScenarioName>> = {
+export const scenarioNames: Readonly<Record<Invariant, ScenarioName>> = {
   'Election Safety': { list: 'violation', name: 'ElectionSafety' },
   'Leader Append-Only': { list: 'violation', name: 'LeaderAppendOnly' },
   'Log Matching': { list: 'violation', name: 'LogMatching' },

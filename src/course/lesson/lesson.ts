@@ -4,6 +4,7 @@ import { draw, randomFrom } from '../../core/lib/random'
 import type { ServerId } from '../../core/raft/index'
 import { defaultLinkRule, defaultLinks, type LinkRules } from '../../core/server/links'
 import type { Predicate } from '../../core/world/predicate/predicate'
+import { invariantNames } from '../../runtime/scenario/language/expectation'
 import { parsePredicate } from '../../core/world/predicate/predicate-parse'
 import type { Request } from '../../core/world/request'
 import { changeLinks } from '../../runtime/cluster/links-change'
@@ -165,7 +166,7 @@ export function goalOf({ lines }: Scenario): Goal | null {
     if (statement?.type === 'par') counts.par = statement.count
     if (statement?.type === 'moves') counts.mostMoves = statement.count
     if (statement?.type !== 'goal' && statement?.type !== 'lost') continue
-    const parsed = parsePredicate(statement.condition)
+    const parsed = parsePredicate(statement.condition, invariantNames)
     if (parsed.type !== 'parsed') continue
     const condition = { text: statement.text, condition: parsed.predicate }
     if (statement.type === 'goal') goal = condition

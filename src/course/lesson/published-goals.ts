@@ -13,10 +13,10 @@ export function publishedPuzzle(
   if (lines === undefined) return null
   const replace = (whole: string, line: string) =>
     whole.replace(new RegExp(`^${line.split(' ', 1).join('')} .*$`, 'mu'), line)
-  // Today's hints and closing words are about today's goal.
+  // Today's hints, dead ends and closing words are about today's goal.
   const text = lines
     .reduce(replace, textOf(name) ?? '')
-    .replaceAll(/^hint .*$/gmu, '')
+    .replaceAll(/^(hint|lost) .*$/gmu, '')
     .replace(/^say .*$(?![^]*^say )/mu, closingLine)
   return readLesson({ name, text })
 }
@@ -55,6 +55,30 @@ const publishedLines: ReadonlyMap<string, readonly string[]> = new Map([
       'goal "S1 still leads beside a newer leader, holds a write alone, and no message is left." leaders == 2 and S1.term == 1 and S1.last > 1 and count(S.last > 1 and S.lastTerm == 1) == 1 and inFlight == 0',
       'opt sticky=false',
       'say "The change: a server ignores AppendEntries from an earlier term. All other rules are those of Figure 2."',
+    ],
+  ],
+  [
+    'forget-term',
+    [
+      'goal "S1 hasn’t heard that S2 leads. Commit an entry that the newest leader lacks." any(S.role == leader and S.term == term and S.last < committed)',
+    ],
+  ],
+  [
+    'one-by-one',
+    [
+      'goal "S1 has heard that a majority holds x=2, while its no-op is on no other server." S1.match.S2 == 2 and S2.last == 2 and S2.lastTerm == 2',
+    ],
+  ],
+  [
+    'depose',
+    [
+      'goal "S1 follows in a later term, and all servers run." S1.role == follower and S1.term > 1 and all(S.up)',
+    ],
+  ],
+  [
+    'two-crashed',
+    [
+      'goal "A new write is committed, while S1 and S2 are still crashed." committed > 1 and not S1.up and not S2.up',
     ],
   ],
   [

@@ -1,6 +1,9 @@
 import { heldIn, queueOf } from '../../runtime/cluster/paused'
 import { messageName, termOf } from '../../core/explain/messages'
-import { lastIndex } from '../../core/raft/index'
+import { decodeCommand } from '../../core/kv/command'
+import type { OperationCommand } from '../../core/kv/operation'
+import { entriesBetween, firstIndex, lastIndex } from '../../core/raft/index'
+import type { RecordedStep } from '../../core/world/recorded-step'
 import { whyNotDelivered } from '../../core/world/next-events'
 import type { Request } from '../../core/world/request'
 import type { InFlight, ServerSlot, World } from '../../core/world/world'
@@ -15,14 +18,14 @@ export interface BoardMove {
   readonly label: string
   /** In the list of a solution's moves. */
   readonly told: string
-  /** Null if it can't be made now. */
+  /** Null if it can't be made now. It goes through `numberWrite` before it is made. */
   readonly request: Request | null
 }
 
 /** All that the board offers in a world. */
 export function boardMoves(world: World, lesson: Lesson): readonly BoardMove[] {
   return [
-    ...Object.values(world.servers).flatMap((slot) => serverMoves(slot, world, lesson)),
+    ...Object.values(world.servers).flatMap((slot) => serverMoves(slot, lesson)),
     ...boardMessages(world).flatMap((flying) => messageMoves(flying, world)),
   ]
 }
@@ -32,7 +35,7 @@ export function boardMessages(world: World): readonly InFlight[] {
   return [...queueOf(world), ...heldIn(world)].filter(({ isStray }) => !isStray)
 }
 
-export function serverMoves(slot: ServerSlot, world: World, lesson: Lesson): readonly BoardMove[] {
+export function serverMoves(slot: ServerSlot, lesson: Lesson): readonly BoardMove[] {
   const { id: server } = slot
   const move = (letter: string, label: string, request: Request | null) => ({
     code: `${letter}${server.slice(1)}`,
@@ -54,10 +57,9 @@ export function serverMoves(slot: ServerSlot, world: World, lesson: Lesson): rea
     move('c', `Crash ${server}`, { type: 'crash', server, fault: null }),
   ]
   if (isLeader && lesson.steps[0]?.parts.has('logs') === true) {
-    // The value tells this entry from others in the logs.
+    // `numberWrite` settles the value and the serial number when the move is made.
     const put = { type: 'put', key: 'x', value: String(lastIndex(log) + 1) } as const
-    const as = { client: learner, serial: world.count }
-    moves.push(move('p', `Put to ${server}`, { ...put, server, mode: null, as }))
+    moves.push(move('p', `Put to ${server}`, { ...put, server, mode: null, as: null }))
   }
   // A disk fails, and a client retries, only as in the puzzle's solution.
   const solution = lesson.steps.flatMap(({ lines }) =>
@@ -74,6 +76,50 @@ export function serverMoves(slot: ServerSlot, world: World, lesson: Lesson): rea
     moves.push(move('a', `Retry at ${server}`, { ...retry.operation, server, mode: null, as }))
   }
   return moves
+}
+
+/** A puzzle's first picture, and what has happened since. */
+export interface PlayedRun {
+  readonly start: World
+  readonly steps: readonly RecordedStep[]
+}
+
+/**
+ * Gives the learner's new write the next serial number, and a value that no log of the run has held, so that the
+ * picture tells it from every other entry. Other moves stay as they are.
+ */
+export function numberWrite(request: Request, lesson: Lesson, run: PlayedRun): Request {
+  if (request.type !== 'put' || request.as !== null) return request
+  const earlier = commandsIn(run)
+  const values = earlier.map(({ operation }) =>
+    operation.type === 'put' && operation.key === request.key ? operation.value : null,
+  )
+  let value = Number(request.value)
+  while (values.includes(String(value))) value++
+  const serials = earlier.flatMap(({ client, serial }) => (client === learner ? serial : []))
+  const serial = Math.max(serialsInOpening(lesson), ...serials) + 1
+  return { ...request, value: String(value), as: { client: learner, serial } }
+}
+
+/** No request before the first picture has a higher serial number of the learner's. It need not be in a log any more. */
+function serialsInOpening({ opening }: Lesson): number {
+  return opening.reduce(
+    (last, { statement }) =>
+      statement !== null && 'seq' in statement && clientOf(statement.name) === learner
+        ? Math.max(last + 1, statement.seq ?? 0)
+        : last,
+    0,
+  )
+}
+
+function commandsIn({ start, steps }: PlayedRun): readonly OperationCommand[] {
+  const logs = [start, ...steps.map(({ applied }) => applied.world)]
+    .flatMap(({ servers }) => Object.values(servers))
+    .map(({ server, disk }) => (server?.raft ?? disk).log)
+  return [...new Set(logs)]
+    .flatMap((log) => entriesBetween(log, firstIndex(log), lastIndex(log)))
+    .map((entry) => (entry.type === 'command' ? decodeCommand(entry.command) : null))
+    .filter((command) => command?.type === 'operation')
 }
 
 export function messageMoves(flying: InFlight, world: World): readonly BoardMove[] {

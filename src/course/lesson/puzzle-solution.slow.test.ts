@@ -3,10 +3,9 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../core/raft/index'
-import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
 import { playRandomly, startTrial } from '../testing/break-it-claims'
 import { lessonFiles, readLesson } from './course'
-import { progressIn } from './puzzle'
+import { hasHeld, progressIn } from './puzzle'
 import { judgeSolution, startAttempt } from './puzzle-solution'
 import { codesIn, solutionLink } from './solution-link'
 
@@ -44,19 +43,45 @@ it.each(puzzles.filter(({ goal }) => goal.lost.length > 0))(
     const solution = lesson.steps
       .flatMap(({ lines }) => lines)
       .filter(({ statement }) => statement !== null)
-    for (let seed = 0; seed < 20 * Number(process.env['BREAK_IT_SEEDS'] ?? 1); seed++) {
+    const endless = { ...goal, condition: { type: 'boolean', value: false } } as const
+    let deadEnds = 0
+    const wanted = 8 * Number(process.env['BREAK_IT_SEEDS'] ?? 1)
+    for (let seed = 0; deadEnds < wanted && seed < 50 * wanted; seed++) {
       const trial = await startTrial(puzzle)
       for (const line of solution.slice(0, seed % solution.length)) await trial.run.take(line)
       // Chance alone seldom reaches a goal, so the solution goes on after a detour.
-      await playRandomly(trial, { seed, draws: 1 + (seed % 11), isWild: false })
+      await playRandomly(trial, { seed, draws: 1 + ((7 * seed) % 47), isWild: false })
       for (const line of solution.slice(seed % solution.length)) await trial.run.take(line)
       await playRandomly(trial, { seed, draws: 60, isWild: false })
-      const reached = trial.steps.findIndex(
-        ({ applied }) => evaluatePredicate(goal.condition, applied.world).holds,
+      const { start, steps } = trial
+      const { lost, beforeLoss } = progressIn(endless, start, steps)
+      if (beforeLoss === null) continue
+      // The board stops at the goal, so only a dead end before the goal is ever announced.
+      const announced = steps.findIndex(
+        (step, i) =>
+          step.event > beforeLoss &&
+          progressIn(endless, start, steps.slice(0, i + 1)).lost !== null,
       )
-      const untilThen = trial.steps.slice(0, Math.max(0, reached))
-      expect(progressIn(goal, trial.start, untilThen).lost, `seed ${seed}`).toBeNull()
+      if (hasHeld(goal.condition, start, steps.slice(0, announced + 1))) continue
+      deadEnds++
+      expect(hasHeld(goal.condition, start, steps), `seed ${seed}: ${lost}`).toBe(false)
     }
+    expect(deadEnds).toBe(wanted)
+  },
+)
+
+it.each([
+  ['no-check', 't1 d12 d21 p1 p1 d13.3 d13.3', false],
+  ['forget-term', 'p2 d23 d32 c2 r2 c3 r3', true],
+  ['depose', 'c1 r1 t3 d31', true],
+  ['two-crashed', 'r2 c2 t3 d34 d35 d43 d53 p3 d34.2 d35.2 d43 d53', true],
+])(
+  'the released solution of %s by %s opens with all its moves',
+  async (name, moves, isEarlierGoal) => {
+    const codes = moves.split(' ')
+    const verdict = await judgeSolution(solutionLink(name, codes))
+    expect(verdict).toMatchObject({ failure: null, isEarlierGoal })
+    expect(verdict).toHaveProperty('moments.length', codes.length + 1)
   },
 )
 

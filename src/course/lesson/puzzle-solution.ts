@@ -1,6 +1,5 @@
 import { queryOf } from '../../route'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
-import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
@@ -9,8 +8,8 @@ import { startScenario, type RunningScenario } from '../../runtime/scenario/run/
 import { fileText, lessonFiles, readLesson } from './course'
 import type { Goal, Lesson } from './lesson'
 import { publishedPuzzle } from './published-goals'
-import { progressIn, type Progress } from './puzzle'
-import { boardMoves } from './puzzle-moves'
+import { hasHeld, progressIn, type Progress } from './puzzle'
+import { boardMoves, numberWrite } from './puzzle-moves'
 import { checksum, maxCodes } from './solution-link'
 
 export type SolutionVerdict =
@@ -28,7 +27,10 @@ export type SolutionVerdict =
       readonly isEarlierGoal: boolean
     }
 
-/** Replays the link of a solution in the simulator, until the goal is reached or a move is impossible. */
+/**
+ * Replays the link of a solution in the simulator, until a move is impossible. It goes on after the goal, because the
+ * release that made the link may have asked for more.
+ */
 export async function judgeSolution(link: string): Promise<SolutionVerdict> {
   const fields = queryOf(link)
   const [name, moves] = [fields.get('puzzle') ?? '', fields.get('moves') ?? '']
@@ -48,7 +50,8 @@ export async function judgeSolution(link: string): Promise<SolutionVerdict> {
     isEarlierGoal: false,
     ...(await replay(lesson, lesson.goal, codes)),
   } as const
-  const earlier = verdict.failure === null ? null : publishedPuzzle(name, fileText)
+  const isWhole = verdict.moments.length > codes.length
+  const earlier = verdict.failure === null && isWhole ? null : publishedPuzzle(name, fileText)
   if (earlier?.goal == null) return verdict
   const replayed = await replay(earlier, earlier.goal, codes)
   return replayed.failure === null ? { ...verdict, ...replayed, isEarlierGoal: true } : verdict
@@ -64,21 +67,18 @@ async function replay(lesson: Lesson, goal: Goal, codes: readonly string[]): Pro
   const moments = [{ label: 'The start', world: attempt.world() }]
   let impossible: string | null = null
   for (const code of codes) {
-    if (attempt.progress().isReached) break
     const move = boardMoves(attempt.world(), lesson).find((each) => each.code === code)
     if (move?.request == null) {
       impossible = `The board has no move “${code.slice(0, 8)}” after step ${moments.length - 1}.`
       break
     }
-    await attempt.make(move.request)
+    await attempt.make(numberWrite(move.request, lesson, attempt))
     moments.push({ label: move.told, world: attempt.world() })
   }
   const { lost } = attempt.progress()
   // Earlier releases gave out a link as soon as the goal held, even before a server had sent its messages.
-  const hasHeld = attempt.steps.some(
-    ({ applied }) => evaluatePredicate(goal.condition, applied.world).holds,
-  )
-  const failure = hasHeld ? null : (impossible ?? lost ?? 'The moves end before the goal.')
+  const isSolved = hasHeld(goal.condition, attempt.start, attempt.steps)
+  const failure = isSolved ? null : (impossible ?? lost ?? 'The moves end before the goal.')
   return { lesson, goal, moments, failure }
 }
 

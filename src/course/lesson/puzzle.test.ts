@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest'
 
+import { brokenIn } from '../../core/invariants/scenario-names'
 import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
 import type { ScenarioLine } from '../../runtime/scenario/language/syntax'
 import { puzzles } from '../../runtime/scenario/testing/scenario-files'
-import { chapters, readLesson } from './course'
+import { chapters, fileText, readLesson } from './course'
 import { parseLesson } from './lesson'
+import { boardMoves, numberWrite } from './puzzle-moves'
 import { startAttempt } from './puzzle-solution'
 
 /** Begins a puzzle. `play` carries out lines and returns how far they lead. */
@@ -18,7 +20,7 @@ async function begin(text: string) {
     return progress()
   }
   const lines = steps.flatMap((step) => step.lines).filter(({ statement }) => statement !== null)
-  return { goal, steps, now: world, play, lines }
+  return { goal, steps, run, now: world, play, lines }
 }
 
 describe('the solution in each puzzle', () => {
@@ -34,11 +36,12 @@ describe('the solution in each puzzle', () => {
   })
 
   it.each(puzzles)('$name reaches the goal at its end', async ({ text }) => {
-    const { goal, steps, now, play, lines } = await begin(text)
+    const { goal, steps, run, now, play, lines } = await begin(text)
     expect(await play(lines.slice(0, -1))).toMatchObject({ isReached: false, lost: null })
     expect(await play(lines.slice(-1))).toMatchObject({ isReached: true })
     // Whoever watches the solution sees the goal, and not only a moment on the way.
-    expect(evaluatePredicate(goal.condition, now()).holds).toBe(true)
+    const violated = brokenIn('violation', run.observer()?.observed().broken ?? []).split(',')
+    expect(evaluatePredicate(goal.condition, now(), violated).holds).toBe(true)
     expect(goal.mostMoves).toBe(Infinity)
     expect(steps.at(-1)?.say.values).toEqual([])
   })
@@ -62,6 +65,28 @@ it.each([
   ['17-no-refusal', 'crash S3, put a x=2 @S1, drop AE, timeout S2', 'settle'],
   ['18-two-at-once', 'deliver AE S1>S4,S5, deliver AER, timeout S2, deliver RV S2>S3, timeout S4, deliver RV S4>S1,S5, deliver RVR S1>S4, deliver RVR S5>S4, drop RV S4>S3, deliver AE S4>S3, deliver AER S3>S4, deliver AE S4>S3', 'deliver RVR S3>S2'],
   ['15-forget-term', 'put a x=5 @S2, drop AE', 'crash S3, restart S3, put b x=2 @S1, deliver AE S1>S3, deliver AER'],
+  ['01-many-votes', 'timeout S1, deliver RV S1>S2, deliver RVR, drop *, crash S1', 'timeout S3, settle'],
+  ['03-old-votes', 'timeout S1 S3, deliver RVR, crash S1', 'deliver RV S3>S2, deliver RVR'],
+  ['14-forget-vote', 'crash S1, restart S1', 'timeout S3, settle'],
+  ['12-same-term', 'timeout S1, deliver RV S1>S3, deliver RVR, drop *, crash S1 losevote, restart S1', 'timeout S2, settle'],
+  ['15-forget-term', 'crash S3, restart S3, crash S2', 'put a x=2 @S1, settle'],
+  ['15-forget-term', 'put a x=2 @S2, drop AE S2>S1, settle, crash S3, restart S3, crash S2, restart S2', 'put b x=3 @S1, settle'],
+  ['18-two-at-once', 'timeout S2, deliver RV S2>S3, deliver RVR, crash S2', 'deliver AE S1>S4,S5, deliver AER'],
+  ['18-two-at-once', 'deliver AE S1>S4, deliver AER, drop *, timeout S2, deliver RV S2>S3, deliver RVR, drop *, timeout S4 S4, part S1,S5|S2,S3,S4, settle', 'hb S1, settle'],
+  ['04-fewer-copies', 'put a x=2 @S1, timeout S3, deliver RV S3>S4,S5, deliver RVR, crash S3', 'deliver AE S1>S2, deliver AER'],
+  ['08-any-log', 'put a x=2 @S1, deliver AE S1>S2, timeout S3, deliver RV S3>S2, deliver RVR, timeout S2', 'deliver AER'],
+  ['06-always-delete', 'put a x=2 @S1, deliver AE S1>S2 nth=2, deliver AE S1>S2, timeout S3, deliver RV S3>S2, deliver RVR, crash S3', 'deliver AER'],
+  ['11-count-old-copies', 'timeout S1, settle, restart S3, timeout S3 S3, deliver RV, hold RVR *>S3, timeout S1, cut S1>S3, settle, put a x=4 @S1, settle', 'release, deliver RVR S2>S3'],
+  ['19-whole-log', 'settle, put a x=2 @S1, drop AE, crash S1, timeout S3, settle', 'put b x=3 @S3, settle'],
+  ['19-whole-log', 'timeout S3, settle', 'put a x=3 @S3, drop AE, timeout S1, settle, put b x=4 @S1, drop AE, crash S1, timeout S3, settle, put c x=5 @S3, settle'],
+  ['05-no-check', 'timeout S1, settle, put a x=3 @S1, put b x=4 @S1', 'deliver AE S1>S3 nth=1'],
+  ['07-trust-commit', 'settle, hb S1, hold AE S1>S3, put a x=4 @S1, cut S1>S3, settle', 'heal, release, deliver AE S1>S3'],
+  ['02-vote-back', 'deliver RV S1>*, deliver RVR, deliver AE S1>S2, deliver RV S3>S2, timeout S2', 'deliver RVR'],
+  ['12-no-noop', 'timeout S2, deliver RV, deliver RVR, drop AE, put you x=3 @S2, deliver AE, drop AER', 'timeout S3, settle'],
+  ['13-one-by-one', 'timeout S1, deliver RV, deliver RVR, hb S1, deliver AE S1>S2 nth=1, deliver AER, deliver AE S1>S2 nth=2, deliver AE S1>S2', 'deliver AER nth=1'],
+  ['05-stored-everywhere', 'put a x=2 @S1, deliver AE S1>S2, timeout S2, deliver RV S2>S3, deliver RVR, put b x=3 @S2, cut S2>S1', 'drop AER, settle'],
+  ['02-depose', 'crash S3', 'timeout S2, settle'],
+  ['20-late-snapshot', 'deliver AE, deliver IS, drop ISR, timeout S3, deliver RV S3>S2, deliver RVR, crash S3', 'deliver AER'],
 ])('%s stays open after %s, and is solved by %s', async (name, detour, rest) => {
   expect(await progressAfter(name, detour)).toMatchObject({ isReached: false, lost: null })
   expect(await progressAfter(name, `${detour}, ${rest}`)).toMatchObject({ isReached: true })
@@ -69,8 +94,8 @@ it.each([
 
 describe('a puzzle that can’t be solved any more says why', () => {
   it.each([
-    { name: '02-depose', moves: 'moves 4, crash S1, restart S1, crash S1', lost: null },
-    { name: '02-depose', moves: 'moves 4, crash S1, restart S1, crash S1, restart S1', lost: 'All 4 moves are used.' },
+    { name: '03-two-leaders', moves: 'moves 4, crash S1, restart S1, crash S1', lost: null },
+    { name: '03-two-leaders', moves: 'moves 4, crash S1, restart S1, crash S1, restart S1', lost: 'All 4 moves are used.' },
     { name: '03-two-leaders', moves: 'timeout S2, crash S3, restart S3, deliver RV S2>S3', lost: null },
     { name: '02-vote-back', moves: 'deliver RV S3>S2', lost: 'only request is gone' },
     { name: '02-vote-back', moves: 'drop RV S1>S4', lost: 'never hear from a winner' },
@@ -79,18 +104,24 @@ describe('a puzzle that can’t be solved any more says why', () => {
     { name: '11-count-old-copies', moves: 'restart S3, timeout S3, settle', lost: 'replaced in every log' },
     { name: '11-count-old-copies', moves: 'timeout S1, settle, put you x=4 @S1, settle', lost: 'A majority holds x=2' },
     { name: '13-one-by-one', moves: 'restart S3, timeout S3, settle', lost: 'replaced in every log' },
-    { name: '18-two-at-once', moves: 'deliver AE S1>S2', lost: 'Two of the three old members' },
+    { name: '18-two-at-once', moves: 'deliver AE S1>S2', lost: 'At least two of the three old members' },
     { name: '18-two-at-once', moves: 'drop AE, timeout S2, settle, put you x=2 @S2, settle', lost: 'replaced in every log' },
     { name: '02-vote-back', moves: 'timeout S4', lost: 'four servers have voted for themselves' },
     { name: '02-vote-back', moves: 'timeout S1', lost: 'given up term 1' },
     { name: '13-one-by-one', moves: 'crash S1, restart S3, timeout S3, settle', lost: 'A majority holds another entry 2' },
     { name: '11-count-old-copies', moves: 'timeout S1, settle, put you x=4 @S1, deliver AE S1>S2', lost: 'A majority holds x=2' },
-    { name: '12-no-noop', moves: 'timeout S2, deliver RV, deliver RVR, drop AE, put you x=3 @S2, deliver AE, drop AER', lost: 'confirm x=2 alone' },
-    { name: '19-whole-log', moves: 'put you x=2 @S1, deliver AE S1>S2', lost: 'no server will apply y=7' },
-    { name: '19-whole-log', moves: 'timeout S3, settle', lost: 'no server will apply another' },
     { name: '10-three-histories', moves: 'timeout S1 S1, deliver RV, deliver RVR, deliver AE S1>S2', lost: 'you need two' },
     { name: '11-majority-undone', moves: 'put you x=2 @S1, timeout S2, deliver AE', lost: 'every later leader holds both' },
-    { name: '20-late-snapshot', moves: 'crash S1, drop *, timeout S2, settle', lost: 'no leader will send another' },
+    { name: '20-late-snapshot', moves: 'crash S1, drop *, timeout S2, settle', lost: 'stopped leading' },
+    { name: '20-late-snapshot', moves: 'deliver IS', lost: 'no leader will count a copy' },
+    { name: '20-late-snapshot', moves: 'drop AE', lost: 'entries for S3 are lost' },
+    { name: '20-late-snapshot', moves: 'timeout S3', lost: 'has left term 1' },
+    { name: '20-late-snapshot', moves: 'deliver AE, deliver IS, drop AER', lost: 'no leader will count a copy' },
+    { name: '20-late-snapshot', moves: 'settle, hb S1, deliver AE S1>S2', lost: 'the other two servers hold' },
+    { name: '20-late-snapshot', moves: 'drop IS, settle', lost: 'won’t get another' },
+    { name: '12-no-noop', moves: 'timeout S2, deliver RV, deliver RVR, drop AE, put you x=3 @S2, settle', lost: 'A new write is committed' },
+    { name: '02-depose', moves: 'crash S1, restart S1, timeout S2, settle', lost: 'S1 has crashed' },
+    { name: '08-two-crashed', moves: 'restart S1, crash S5, timeout S3, settle, put you x=2 @S3, settle, crash S1', lost: 'had to stay crashed' },
     { name: '06-lost-write', moves: 'settle', lost: 'A majority has stored the write' },
     { name: '10-three-histories', moves: 'timeout S1, settle', lost: 'Too few logs' },
     { name: '11-majority-undone', moves: 'put you x=2 @S1, settle', lost: 'every later leader holds both' },
@@ -99,4 +130,34 @@ describe('a puzzle that can’t be solved any more says why', () => {
     const progress = await progressAfter(name, moves)
     expect(progress.lost).toEqual(lost === null ? null : expect.stringContaining(lost))
   }) // prettier-ignore
+})
+
+/** The learner's writes in a run of the board's moves, as `x=2 #1`. */
+async function writesAfter(text: string, codes: string) {
+  const lesson = readLesson({ name: 'puzzle', text })
+  const attempt = await startAttempt(lesson, lesson.goal ?? expect.fail())
+  const writes: string[] = []
+  for (const code of codes.split(' ')) {
+    const move = boardMoves(attempt.world(), lesson).find((each) => each.code === code)
+    const request = numberWrite(move?.request ?? expect.fail(code), lesson, attempt)
+    if (request.type === 'put') writes.push(`x=${request.value} #${request.as?.serial}`)
+    await attempt.make(request)
+  }
+  return writes
+}
+
+describe('the learner’s writes count from 1, and each has its own value', () => {
+  it.each([
+    ['no-serials', 't2 d23 d32 a2 p2', ['x=4 #1']],
+    ['forget-term', 'p2 p1', ['x=2 #1', 'x=3 #2']],
+    ['lost-write', 'p1 t2 d23 d32 d21.2 p2', ['x=3 #1', 'x=4 #2']],
+  ])('%s after %s: %j', async (name, codes, writes) => {
+    expect(await writesAfter(fileText(name) ?? '', codes)).toEqual(writes)
+  })
+
+  it('a serial number that only a snapshot remembers is not used again', async () => {
+    const text =
+      'cluster S1\ngoal "Write." committed > 1\ntimeout S1\nput you x=1 @S1\nsnapshot S1\nsay "Go."'
+    expect(await writesAfter(text, 'p1')).toEqual(['x=2 #2'])
+  })
 })

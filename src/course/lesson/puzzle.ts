@@ -1,3 +1,6 @@
+import { allCheckers } from '../../core/invariants/all-checkers'
+import type { Violation } from '../../core/invariants/checker'
+import { scenarioNames } from '../../core/invariants/scenario-names'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import type { Request } from '../../core/world/request'
 import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
@@ -29,6 +32,7 @@ export function progressIn(
   steps: readonly RecordedStep[],
 ): Progress {
   const requestsIn = requestReader()
+  const { add, holds } = followRun(start)
   let progress: Progress = {
     moves: 0,
     isReached: false,
@@ -47,12 +51,12 @@ export function progressIn(
       beforeAction = step.event - 1
     }
     before = step.applied.world
+    add(step)
     if (isMidAction(before)) continue
-    const isTrue = (each: Predicate) => evaluatePredicate(each, before).holds
-    if (progress.moves <= mostMoves && isTrue(condition))
+    if (progress.moves <= mostMoves && holds(condition))
       return { ...progress, isReached: true, lost: null, beforeLoss: null }
     if (progress.lost !== null) continue
-    const why = lost.find((each) => isTrue(each.condition))
+    const why = lost.find((each) => holds(each.condition))
     if (why !== undefined) progress = { ...progress, lost: why.text, beforeLoss: beforeAction }
   }
   // More messages in a row still belong to the last move.
@@ -61,6 +65,45 @@ export function progressIn(
   return isSpent
     ? { ...progress, lost: progress.lost ?? `All ${mostMoves} moves are used.` }
     : progress
+}
+
+/** Whether a condition holds at the start or after any step, also in the middle of a server's action. */
+export function hasHeld(
+  condition: Predicate,
+  start: World,
+  steps: readonly RecordedStep[],
+): boolean {
+  const { add, holds } = followRun(start)
+  for (const step of steps) {
+    if (holds(condition)) return true
+    add(step)
+  }
+  return holds(condition)
+}
+
+interface FollowedRun {
+  readonly add: (step: RecordedStep) => void
+  /** Judges the world after the steps so far. A violation still counts after its servers have crashed. */
+  readonly holds: (condition: Predicate) => boolean
+}
+
+function followRun(start: World): FollowedRun {
+  const checkers = allCheckers(start)
+  const violated = new Set<string>()
+  let world = start
+  function note(violation: Violation | null = null): void {
+    // With `shownAs`, the checker has seen less than the property's name claims.
+    if (violation !== null && violation.shownAs === undefined)
+      violated.add(scenarioNames[violation.invariant].name)
+  }
+  for (const { initial } of checkers) note(initial)
+  return {
+    add(step) {
+      world = step.applied.world
+      for (const check of checkers) note(check(step))
+    },
+    holds: (condition) => evaluatePredicate(condition, world, [...violated]).holds,
+  }
 }
 
 /** A server sends its messages after its write. Until then, a condition would take them for lost. */

@@ -4,7 +4,7 @@ import { diskOf } from '../../core/world/disk-of'
 import type { World } from '../../core/world/world'
 import { readLesson, type LessonFile } from '../lesson/course'
 import type { Lesson } from '../lesson/lesson'
-import { boardMessages, boardMoves } from '../lesson/puzzle-moves'
+import { boardMessages, boardMoves, numberWrite } from '../lesson/puzzle-moves'
 import { startAttempt, type Attempt } from '../lesson/puzzle-solution'
 
 /** What each answer of a *Break it* claims: a fault that `faultsIn` finds, `progress` or `nothing`. */
@@ -59,7 +59,7 @@ const letters = 'dddddddddddddddddxxtthpparrrcf'.split('')
 
 /** Makes random moves of the board. With `isWild`, messages are also copied, time passes, and leaders check their quorum. */
 export async function playRandomly(
-  { world, make, lesson }: Trial,
+  { world, make, lesson, start, steps }: Trial,
   {
     seed,
     draws,
@@ -78,7 +78,7 @@ export async function playRandomly(
       await make({ type: 'advance', ms: 150 })
       if (world().options.checkQuorum) await make({ ...request, timer: 'quorumCheck' })
     }
-    await make(request)
+    await make(numberWrite(request, lesson, { start, steps }))
   }
 }
 

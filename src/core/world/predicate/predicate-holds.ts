@@ -24,10 +24,21 @@ interface Verdict {
  * Evaluates a predicate in a world. It always returns a result: if the whole is unknown, it counts
  * as false. `and` and `or` are known if one side decides the result. `any`, `all` and `count` treat
  * a server with an unknown result as one for which the condition is false, unless the reason
- * is a server that does not exist.
+ * is a server that does not exist. `violated` names the properties that the run has violated on its way to this world.
  */
-export function evaluatePredicate(predicate: Predicate, world: World): Verdict {
-  const judging: Evaluation = { world, places: {}, steps: 0, unknown: null, missingServers: 0 }
+export function evaluatePredicate(
+  predicate: Predicate,
+  world: World,
+  violated: readonly string[] = [],
+): Verdict {
+  const judging: Evaluation = {
+    world,
+    violated,
+    places: {},
+    steps: 0,
+    unknown: null,
+    missingServers: 0,
+  }
   const value = evaluate(judging, predicate)
   const isLate = judging.steps > predicateLimits.steps
   if (value === undefined || isLate) {
@@ -39,6 +50,7 @@ export function evaluatePredicate(predicate: Predicate, world: World): Verdict {
 
 interface Evaluation {
   readonly world: World
+  readonly violated: readonly string[]
   /** The servers that the variables stand for. */
   readonly places: Record<string, ServerId>
   steps: number
@@ -65,6 +77,8 @@ function evaluate(judging: Evaluation, predicate: Predicate): Value {
       return nameOf(judging, predicate.server)
     case 'global':
       return clusterFields[predicate.name].read(judging.world)
+    case 'violated':
+      return judging.violated.includes(predicate.property)
     case 'field':
       return readField(judging, predicate)
     case 'negative': {

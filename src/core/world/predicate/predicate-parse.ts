@@ -1,3 +1,4 @@
+import { findName } from '../../lib/find-name'
 import { serverId } from '../../raft/index'
 import {
   defaultVariable,
@@ -46,13 +47,17 @@ interface Part {
   readonly column: number
 }
 
-/** Parses a predicate. Any text may be given; an invalid one returns one sentence. */
-export function parsePredicate(text: string): ParsedPredicate {
+/**
+ * Parses a predicate. Any text may be given; an invalid one returns one sentence. A caller that follows a whole run
+ * passes the `properties` that `violated(…)` may name.
+ */
+export function parsePredicate(text: string, properties: readonly string[] = []): ParsedPredicate {
   const { length } = predicateLimits
   if (text.length > length)
     return wrong(length + 1, `a condition has at most ${length} signs, this one has ${text.length}`)
   const reading: Reading = {
     tokens: tokensOf(text),
+    properties,
     place: 0,
     depth: 0,
     variables: [],
@@ -80,6 +85,7 @@ const notACondition: Problem = { column: 1, sentence: 'this is not a condition' 
 /** How far a recursive-descent parser has come. */
 interface Reading {
   readonly tokens: readonly Token[]
+  readonly properties: readonly string[]
   /** The index of the next token. */
   place: number
   /** The number of parentheses, signs and quantifiers around the next token. */
@@ -251,6 +257,8 @@ function single(reading: Reading): Part | null {
     return fail(reading, column, `a condition or a value is expected here, not ${shown(token)}`)
   const quantifier = quantifiers.find((how) => how === text)
   if (quantifier !== undefined) return quantified(reading, quantifier, column)
+  if (text.toLowerCase() === 'violated' && reading.properties.length > 0)
+    return violated(reading, column)
   if (text === 'true' || text === 'false')
     return part({ type: 'boolean', value: text === 'true' }, 'boolean')
   if (text === 'null') return part({ type: 'null' }, 'null')
@@ -263,6 +271,20 @@ function single(reading: Reading): Part | null {
   const of = referenceOf(reading, text)
   if (of !== null) return ofServer(reading, of, column)
   return fail(reading, column, whyUnknown(text))
+}
+
+function violated(reading: Reading, column: number): Part | null {
+  if (!expect(reading, '(', ' after “violated”')) return null
+  const name = take(reading)
+  const property = findName(name.text, reading.properties)
+  if (property === undefined)
+    return fail(
+      reading,
+      name.column,
+      `${shown(name)} is not one of ${reading.properties.join(', ')}`,
+    )
+  if (!expect(reading, ')', '')) return null
+  return { predicate: { type: 'violated', property }, kind: 'boolean', column }
 }
 
 function quantified(reading: Reading, how: Quantifier, column: number): Part | null {

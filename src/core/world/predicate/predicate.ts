@@ -26,6 +26,8 @@ export type Predicate =
 /** A predicate that is always true or false, and never a number. */
 type Condition =
   | { readonly type: 'boolean'; readonly value: boolean }
+  /** The run has violated this property, now or earlier. */
+  | { readonly type: 'violated'; readonly property: string }
   | { readonly type: 'not'; readonly of: Predicate }
   | { readonly type: 'and' | 'or'; readonly of: readonly Predicate[] }
   | {

@@ -11,3 +11,12 @@ it.each([
 ])('a field that takes an index: %s gives %s', (text, part) => {
   expect(JSON.stringify(parsePredicate(text))).toContain(part)
 })
+
+it.each([
+  ['not Violated(electionsafety)', ['ElectionSafety'], '"property":"ElectionSafety"'],
+  ['violated(Election)', ['ElectionSafety'], 'Column 10: “Election” is not one of ElectionSafety.'],
+  ['violated', ['ElectionSafety'], '“(” is expected'],
+  ['violated(ElectionSafety)', [], 'there is no “violated”'],
+])('%s with the properties %j gives %s', (text, properties, part) => {
+  expect(JSON.stringify(parsePredicate(text, properties))).toContain(part)
+})

@@ -16,6 +16,7 @@ import {
 } from '../../raft/index'
 import type { Disk } from '../../server/disk'
 import { isLeftToRecovery } from '../../server/disk-fault'
+import type { Message } from '../../server/messages'
 import { ownTime } from '../../server/own-clock'
 import type { Server } from '../../server/server'
 import { diskOf } from '../disk-of'
@@ -195,8 +196,14 @@ const serverTable = {
     kind: 'number',
     argument: 'peer',
     about: 'its messages to S2 that are in flight',
-    read: ({ id }, peer, { inFlight }) =>
-      [...entries(inFlight)].filter(([, { from, to }]) => from === id && to === peer).length,
+    read: ({ id }, peer, world) => messagesOnLink(world, id, peer).length,
+  },
+  sentIndex: {
+    kind: 'number',
+    argument: 'peer',
+    about: 'the last index that its AppendEntries or their replies in flight to S2 reach, or 0',
+    read: ({ id }, peer, world) =>
+      Math.max(0, ...messagesOnLink(world, id, peer).map(indexReached)),
   },
   lease: {
     kind: 'millis',
@@ -218,6 +225,11 @@ const serverTable = {
     kind: 'boolean',
     about: 'whether it runs, frozen or not',
     read: ({ server }) => server !== null,
+  },
+  starts: {
+    kind: 'number',
+    about: 'how often it has started',
+    read: ({ incarnation }) => incarnation,
   },
   frozen: {
     kind: 'boolean',
@@ -311,6 +323,17 @@ export const orderings = {
   '>': (a, b) => a > b,
   '>=': (a, b) => a >= b,
 } satisfies Record<string, (a: number, b: number) => boolean>
+
+function messagesOnLink({ inFlight }: World, sender: ServerId, receiver: string): Message[] {
+  return [...entries(inFlight)].flatMap(([, { from, to, message }]) =>
+    from === sender && to === receiver ? message : [],
+  )
+}
+
+function indexReached(message: Message): number {
+  if (message.type === 'AppendEntries') return message.prevLogIndex + message.entries.length
+  return message.type === 'AppendEntriesResponse' && message.success ? message.matchIndex : 0
+}
 
 function isDiskDamaged({ server, fault }: ServerSlot): boolean {
   return server === null && isLeftToRecovery(fault)

@@ -305,7 +305,7 @@ const puzzles: LanguageSection = {
   title: 'Puzzles',
   says: [
     'A lesson with a `goal` line is a puzzle. The learner gets the picture of the first `say` line and chooses what happens. The lines after it are a solution. What the last `say` line says is shown when the goal is reached.',
-    'The goal is a condition, as for breakpoints on the page. It must not hold before the end of the solution. `raft-playground run` fails if the solution doesn’t reach it. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
+    'The goal is a condition, as for breakpoints on the page. It can also name a property of Figure 3: `violated(ElectionSafety)` holds once a term has had two leaders, even one after the other. The goal must not hold before the end of the solution. `raft-playground run` fails if the solution doesn’t reach it. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
   ],
   lines: [
     { line: 'goal "Elect S2" S2.role == leader', does: 'what the learner brings about' },

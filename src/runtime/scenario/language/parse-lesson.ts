@@ -5,6 +5,7 @@ import { maxDelayMs } from '../../../core/world/bounds'
 import { quantifiers, roleWords } from '../../../core/world/predicate/predicate'
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
 import { clusterFieldNames, serverFieldSpellings } from '../../../core/world/predicate/state-fields'
+import { invariantNames } from './expectation'
 import type { LinkChoice } from '../../../core/world/request'
 import { picturePartNames } from './picture-parts'
 import { readStateKey } from './parse-expect'
@@ -80,6 +81,7 @@ export function parseGoal(type: 'goal' | 'lost', reading: Reading): Statement | 
   // Each word keeps its distance from the first one, so that an error is found at its column.
   const parsed = parsePredicate(
     words.reduce((before, word) => before.padEnd(word.column - first.column) + word.text, ''),
+    invariantNames,
   )
   const condition = words.map((word) => word.text).join(' ')
   if (parsed.type === 'parsed') return { type, text, condition }

@@ -3,10 +3,12 @@ import { useLayoutEffect } from 'react'
 import { queueOf } from '../../../runtime/cluster/paused'
 import type { Debugger } from '../../../playground/debug/debugger'
 import type { Goal, Lesson } from '../../../course/lesson/lesson'
+import { progressIn } from '../../../course/lesson/puzzle'
 import {
   boardMessages,
   messageLabel,
   messageMoves,
+  numberWrite,
   serverMoves,
   type BoardMove,
 } from '../../../course/lesson/puzzle-moves'
@@ -15,7 +17,6 @@ import type { ClusterStore } from '../../../playground/store/cluster-store'
 import { isLinked } from '../../../route'
 import { select, type Selection } from '../../../playground/store/selection-store'
 import { nextEvents, whyNotDelivered, type NextEvent } from '../../../core/world/next-events'
-import { evaluatePredicate } from '../../../core/world/predicate/predicate-holds'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { useForeseen } from '../../playground/debugger/use-foreseen'
@@ -32,6 +33,8 @@ import type { PuzzleState } from './Puzzle'
 import styles from './Puzzle.module.css'
 import { Question } from './Question'
 import { rest, restBefore, restMs } from './pace'
+import type { LessonPlayer } from './lesson-player'
+import { readRun } from './use-progress'
 
 interface BoardProps {
   readonly lesson: Lesson
@@ -59,7 +62,7 @@ export function Board({ lesson, puzzle }: BoardProps) {
   }, [])
   if (state === 'predicting') return question && <Question player={player} question={question} />
   if (state === 'loading' || world === null) return null
-  if (state === 'open') return <Moves lesson={lesson} goal={goal} world={world} />
+  if (state === 'open') return <Moves player={player} goal={goal} world={world} />
   return (
     <div ref={scrollIntoView}>
       <p className={styles.outcome} data-solved={state === 'solved'}>
@@ -114,13 +117,14 @@ interface Piece {
 }
 
 interface MovesProps {
-  readonly lesson: Lesson
+  readonly player: LessonPlayer
   readonly goal: Goal
   readonly world: World
 }
 
 /** The actions of the server or message that is selected, in the picture or in the list. */
-function Moves({ lesson, goal, world }: MovesProps) {
+function Moves({ player, goal, world }: MovesProps) {
+  const { lesson } = player
   const { cluster, clusterStore, viewStore } = useStores()
   const selected = useFrameStore(viewStore, ({ selection }) => JSON.stringify(selection))
   const { run, isBusy, problem } = useRequest()
@@ -130,8 +134,10 @@ function Moves({ lesson, goal, world }: MovesProps) {
   async function move(request: Request): Promise<void> {
     const { live } = cluster.state()
     await restBefore(request, 0)
+    const played = await readRun(player, cluster)
     // The learner may have left the puzzle meanwhile.
-    if (cluster.state().live === live) await cluster.request(request)
+    if (played !== null && cluster.state().live === live)
+      await cluster.request(numberWrite(request, lesson, played))
   }
   return (
     <div className={styles.board}>
@@ -154,7 +160,7 @@ function Moves({ lesson, goal, world }: MovesProps) {
         className="btn"
         disabled={messages.length === 0}
         aria-disabled={isBusy}
-        onClick={() => isBusy || run(() => deliverAll(cluster, clusterStore, goal))}
+        onClick={() => isBusy || run(() => deliverAll(cluster, clusterStore, player, goal))}
       >
         Deliver everything{messages.length > 0 && ` (${messages.length})`}
       </button>
@@ -193,7 +199,7 @@ function piecesIn(world: World, lesson: Lesson): readonly Piece[] {
   const servers = Object.values(world.servers).map((slot): Piece => ({
     selection: { type: 'server', server: slot.id },
     label: `${slot.id}, ${roleWord({ status: slot.status, role: drawnRole(slot) })}`,
-    moves: serverMoves(slot, world, lesson),
+    moves: serverMoves(slot, lesson),
   }))
   const messages = boardMessages(world).map((flying): Piece => ({
     selection: { type: 'message', id: flying.id },
@@ -234,16 +240,18 @@ function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly wo
 async function deliverAll(
   cluster: Debugger,
   { getState }: ClusterStore,
+  player: LessonPlayer,
   goal: Goal,
 ): Promise<void> {
   let last = -1
   let branch: string | null = null
   for (;;) {
+    const played = await readRun(player, cluster)
     const { world } = getState()
     // Going back in time leads to an earlier event. The first delivery may begin a branch.
     if (world === null || world.count <= last) return
     if (branch !== null && cluster.state().live !== branch) return
-    if (evaluatePredicate(goal.condition, world).holds) return
+    if (played === null || progressIn(goal, played.start, played.steps).isReached) return
     const next = queueOf(world).find((flying) => whyNotDelivered(flying, world) === null)
     if (next === undefined) return
     last = world.count

@@ -381,7 +381,7 @@ describe('a teacher', () => {
     const app = await openLesson('many-votes')
     const handout = await printedBy(() => app.press('Print'))
     const hasGoal = textsOf(':scope > ol > li', handout).map((step) =>
-      step.includes('Your goal: Have two leaders of one term at the same time.'),
+      step.includes('Your goal: Give one term two leaders.'),
     )
     expect(hasGoal).toEqual([false, true, false, false, false])
   })

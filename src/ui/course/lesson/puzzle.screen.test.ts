@@ -51,6 +51,19 @@ describe('a puzzle', () => {
     await arrivesAt('#/learn/terms')
   })
 
+  it('counts two leaders of one term in turn, and stops delivering at the second', async () => {
+    const app = await openSlides('#/learn/forget-vote')
+    await app.press('Skip the prediction')
+    await move(app, 'S1, leader', 'Crash S1')
+    await pressWhenFree(app, 'Restart S1')
+    await move(app, 'S3, follower', 'Time out S3')
+    await pressWhenFree(app, 'Deliver everything (2)')
+    await sees('Solved.')
+    expect(controls('Your solution')[0]?.getAttribute('href')).toContain(
+      'moves=c1-r1-t3-d31-d32-d13&',
+    )
+  })
+
   it('marks what the last move has changed in the logs', async () => {
     const app = await openSlides('#/learn/lost-write')
     const marks = () => textsOf('td [data-mark]')
@@ -188,7 +201,7 @@ describe('a puzzle', () => {
     expect(stepRow()).toBe('Skip the prediction')
     await app.press(/^Two servers can lead/u)
     await app.press('Build the run')
-    await sees('Your goal: Have two leaders of one term at the same time.')
+    await sees('Your goal: Give one term two leaders.')
   })
 })
 

@@ -5,6 +5,7 @@ import type { Debugger } from '../../../playground/debug/debugger'
 import { requestReader } from '../../../runtime/scenario/from-run/requests-in'
 import type { Goal, Lesson } from '../../../course/lesson/lesson'
 import { progressIn, type Progress } from '../../../course/lesson/puzzle'
+import type { PlayedRun } from '../../../course/lesson/puzzle-moves'
 import { codesIn } from '../../../course/lesson/solution-link'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
@@ -13,7 +14,6 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { overwritesIn } from '../../picture/logs/log-changes'
 import type { LessonPlayer } from './lesson-player'
-import type { Picture } from './lesson-run'
 
 interface BoardProgress extends Progress {
   /** The moves of a solution, for its link. Null before the goal, and if a move wasn't one of the board's. */
@@ -37,10 +37,10 @@ export function useProgress(
   const [progress, setProgress] = useState<BoardProgress | 'elsewhere' | null>(null)
   if (goal === null && progress !== null) setProgress(null)
   useEffect(() => {
-    const start = player.firstPicture()
-    if (goal === null || start === null) return
+    if (goal === null || player.firstPicture() === null) return
     let isStale = false
-    void readAttempt(player.lesson, goal, start, cluster)
+    void readRun(player, cluster)
+      .then((run) => run && attemptOf(player.lesson, goal, run))
       // If the events are no longer kept, this can’t be the puzzle any more.
       .catch(() => null)
       .then((attempt) => {
@@ -64,18 +64,21 @@ function eventShown(cluster: Debugger): number {
 const maxSavedRequests = 1000
 
 /** Null if the run that is shown doesn't continue the puzzle's first picture. */
-async function readAttempt(
-  lesson: Lesson,
-  goal: Goal,
-  start: Picture,
-  cluster: Debugger,
-): Promise<{ readonly progress: BoardProgress; readonly moves: readonly Request[] } | null> {
-  const { world } = start
+export async function readRun(player: LessonPlayer, cluster: Debugger): Promise<PlayedRun | null> {
+  const start = player.firstPicture()
+  if (start?.world == null) return null
   const { branches, shown } = cluster.state()
   const event = eventShown(cluster)
   const shared = partingOf(branches, start.branch, shown)?.event ?? -1
-  if (world === null || Math.min(shared, event) < start.event) return null
-  const steps = await cluster.events(start.event + 1, event, shown)
+  if (Math.min(shared, event) < start.event) return null
+  return { start: start.world, steps: await cluster.events(start.event + 1, event, shown) }
+}
+
+function attemptOf(
+  lesson: Lesson,
+  goal: Goal,
+  { start: world, steps }: PlayedRun,
+): { readonly progress: BoardProgress; readonly moves: readonly Request[] } {
   const requestsIn = requestReader()
   const moves = steps
     .flatMap((step, i) => requestsIn(step, steps[i - 1]?.applied.world ?? world))

@@ -19,6 +19,8 @@ export function printPredicate(predicate: Predicate): string {
       return named(predicate.server)
     case 'global':
       return predicate.name
+    case 'violated':
+      return `violated(${predicate.property})`
     case 'text':
       return `"${predicate.value}"`
     case 'field': {
