@@ -182,6 +182,8 @@ function chunkOf(importers: readonly string[]): string | null {
   if (inOneFile.includes(first)) return first
   if (['lesson', 'learn', 'sandbox'].every((name) => importers.includes(name))) return 'common'
   const sharers = others.filter((name) => splitFor(first).includes(name))
+  // The final test draws questions, but needs neither a lesson's page nor a puzzle's board.
+  if (first === 'lesson' && sharers.length === 0 && !others.includes('exam')) return 'lesson-page'
   if (first === 'lesson' || sharers.length > 0) return [first, ...sharers].join('-')
   return others.length === 0 ? first : `${first}-shared`
 }
