@@ -61,6 +61,8 @@ export function Board({ lesson, puzzle }: BoardProps) {
     return () => cardStore.setState({ isOff: false })
   }, [])
   if (state === 'predicting') return question && <Question player={player} question={question} />
+  if (state === 'loading' && player.position.getState().moves.length > 0)
+    return <p className={styles.note}>The board is repeating your earlier moves…</p>
   if (state === 'loading' || world === null) return null
   if (state === 'open') return <Moves player={player} goal={goal} world={world} />
   return (
