@@ -19,7 +19,7 @@ interface Call {
   readonly pending: { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }
 }
 
-/** Failed calls change no verdict, so they must not use up the memory. The others are only counted. */
+/** The search leaves failed calls out, so they must not use up the memory. The others are only counted. */
 const maxFailedKept = 50_000
 
 /**

@@ -75,7 +75,7 @@ const notASerial = /^(type|msg_id|key|value|from|to|create_if_not_exists|client(
 export function mayBeRetry(request: Body, earlier: Body): boolean {
   const hasSameSerial = Object.entries(request).some(
     ([name, value]) =>
-      value !== null && !notASerial.test(name) && textOf(value) === textOf(earlier[name]),
+      value != null && !notASerial.test(name) && textOf(value) === textOf(earlier[name]),
   )
   return hasSameSerial && textOf(operationOf(request)) === textOf(operationOf(earlier))
 }

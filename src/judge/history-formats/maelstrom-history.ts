@@ -24,6 +24,8 @@ export interface RequestCopy {
   readonly operation: Operation
   /** A line has shown its delivery. */
   isDelivered?: boolean
+  /** The network has made it, and the client has not asked twice. */
+  readonly isDuplicate?: boolean
 }
 
 interface OpenRequest {
@@ -43,7 +45,7 @@ interface OpenRequest {
 /** What was read in a way that the user may not expect. */
 const noteTexts = {
   possibleRetry:
-    'a request repeats the one before it, and counts as a new call. Answers to either are checked only until the client’s next request. If it is a retry, record it with the same msg_id.',
+    'a request repeats the one before it, and counts as a new call. An answer that comes after the client’s next request may go unchecked. If it is a retry, record it with the same msg_id.',
   lateCopy:
     'a request comes again after its success, and counts as a retry. If it is a new call, give it a new msg_id.',
   partialRefusal:
@@ -52,6 +54,8 @@ const noteTexts = {
     'a write that was sent once is refused after its success. Only the success counts, because the refusal may be for a forward that came twice.',
   repeatAfterBoot:
     'a client repeats a request with its msg_id after a restart. That may be a retry or a new call, so a wrong answer to it may pass. Give a new call a new msg_id.',
+  secondResult:
+    'a swap that was sent again gets another result, so it ran twice. Answers that follow its success are not checked.',
   sharedId:
     'a client that has restarted uses the msg_id of a request that is still open, so answers to that id are not checked. Give a new call a new msg_id.',
   strayAnswer: 'an answer fits no request of its client, so it is not checked.',
@@ -83,8 +87,10 @@ export class MaelstromHistory {
   private readonly told = new Map<string, Set<string>>()
   /** By client, the position of its latest boot line. */
   private readonly bootedAt = new Map<string, number>()
-  /** By the id of a swap, whether its first result was a success. Null if it may run twice. */
-  private readonly swapResults = new Map<string, boolean | null>()
+  /** By the id of a swap, whether its first result was a success. */
+  private readonly swapResults = new Map<string, boolean>()
+  /** The ids of the requests that were sent again after a timeout, a restart or a result. */
+  private readonly mayRunTwice = new Set<string>()
   /** The writes and swaps that succeeded after the refusal of one of their copies. */
   private readonly succeededAfterRefusal: OpenRequest[] = []
   /** The ids of requests that may be one call under several ids. */
@@ -126,7 +132,8 @@ export class MaelstromHistory {
 
   /** The network has delivered this copy once more. */
   duplicate(copy: RequestCopy, at: number, line: number): void {
-    if (this.firstCalls.get(copy.requestId) !== null) this.invoke({ ...copy }, at, line)
+    if (this.firstCalls.get(copy.requestId) !== null)
+      this.invoke({ ...copy, isDuplicate: true }, at, line)
   }
 
   boot(client: string, at: number): void {
@@ -184,7 +191,9 @@ export class MaelstromHistory {
       const last = this.lastBodies.get(client) ?? {}
       if (mayBeRetry(body, last)) {
         this.note('possibleRetry', placeOf(line))
-        this.possibleRetries.add(requestIdOf(client, last['msg_id'])).add(requestId)
+        this.possibleRetries.add(requestId)
+        // A read's value is true at some moment since its first request, whichever request it was found for.
+        if (operation.type !== 'get') this.possibleRetries.add(requestIdOf(client, last['msg_id']))
       }
       this.lastBodies.set(client, body)
     }
@@ -196,10 +205,10 @@ export class MaelstromHistory {
     const { requestId, client, operation } = copy
     const first = this.firstCalls.get(requestId)
     if (first == null || first.invokedAt > (this.bootedAt.get(client) ?? -Infinity)) return
-    this.swapResults.set(requestId, null)
     const open = this.pending.get(requestId)
     if (JSON.stringify(first.operation) === JSON.stringify(operation)) {
       this.note('repeatAfterBoot', placeOf(line))
+      this.mayRunTwice.add(requestId)
       // The restart leaves the outcome of an open call unknown, as a timeout does.
       if (open !== undefined) open.mayHappen = true
       else this.addCall(copy, at, line)
@@ -234,8 +243,10 @@ export class MaelstromHistory {
     const call = this.addCall(copy, at, line)
     this.pending.set(requestId, { call, copies: [copy], mayHappen: false, retries: [] })
     this.lastRequests.set(client, requestId)
-    this.swapResults.delete(requestId)
     const first = this.firstCalls.get(requestId)
+    const hadResult = this.swapResults.delete(requestId)
+    if (first === undefined) this.mayRunTwice.delete(requestId)
+    else if (hadResult) this.mayRunTwice.add(requestId)
     if (first === undefined) this.firstCalls.set(requestId, call)
     else if (JSON.stringify(first?.operation) !== text) this.firstCalls.set(requestId, null)
   }
@@ -244,9 +255,8 @@ export class MaelstromHistory {
   private addCopy(request: OpenRequest, copy: RequestCopy, at: number): void {
     request.copies.push(copy)
     request.resentAt ??= at
-    // A copy that is already delivered is the network's, and the client has not asked twice.
-    if (!request.mayHappen || copy.isDelivered) return
-    this.swapResults.set(copy.requestId, null)
+    if (!request.mayHappen || copy.isDuplicate) return
+    this.mayRunTwice.add(copy.requestId)
     const retry = { ...request.call }
     request.retries.push(retry)
     this.operations.add(retry)
@@ -267,7 +277,9 @@ export class MaelstromHistory {
       if (isWrite) this.strayAnswerLine ??= line
       if (isWrite || body['type'] === 'read_ok') this.note('strayAnswer', answer.place)
     }
-    if (this.isSecondSwapResult(requestId, body)) {
+    const isSecondResult = this.isSecondSwapResult(requestId, body)
+    if (isSecondResult && this.mayRunTwice.has(requestId)) this.note('secondResult', answer.place)
+    else if (isSecondResult) {
       this.unreadAnswer ??= `${placeOf(line)} gives a retried swap another result than before, so it ran twice. Only one of these answers can be true.`
       return
     }
@@ -292,7 +304,7 @@ export class MaelstromHistory {
     if (operation?.type !== 'cas' || observationOf(operation, body) === null) return false
     const isSuccess = body['type'] === 'cas_ok'
     if (!this.swapResults.has(requestId)) this.swapResults.set(requestId, isSuccess)
-    return this.swapResults.get(requestId) === !isSuccess && this.repeated.has(requestId)
+    return this.swapResults.get(requestId) !== isSuccess && this.repeated.has(requestId)
   }
 
   /** It may mean anything, so it leaves the outcome unknown, as a timeout does. */
@@ -322,18 +334,22 @@ export class MaelstromHistory {
     this.answerOnce(requestId, { ...first }, { ...answer, seen })
   }
 
-  /** Closes the copy that a server's error is about. False if the server only repeats an error. */
-  private closeCopy(requestId: string, { copies }: OpenRequest, server: string): boolean {
+  /** Closes the copy that a server's error is about. Null if the server only repeats an error. */
+  private closeCopy(
+    requestId: string,
+    { copies }: OpenRequest,
+    server: string,
+  ): RequestCopy | null {
     const deliveredFirst = [...copies.filter((each) => each.isDelivered), ...copies]
     // A server that got no copy from the client answers one that was forwarded.
     const forwarder = this.errorRoutes.get(requestId + server) ?? deliveredFirst[0]?.server
     const copy =
       deliveredFirst.find((each) => each.server === server) ??
       deliveredFirst.find((each) => each.server === forwarder)
-    if (copy === undefined) return false
+    if (copy === undefined) return null
     this.errorRoutes.set(requestId + server, copy.server)
     copies.splice(copies.indexOf(copy), 1)
-    return true
+    return copy
   }
 
   /** An error speaks for one copy of a request. Another copy may still take effect, or be answered later. */
@@ -344,7 +360,8 @@ export class MaelstromHistory {
     body: Body,
     answer: AnswerPlace,
   ): void {
-    const retry = this.closeCopy(requestId, request, server) ? request.retries.pop() : undefined
+    const copy = this.closeCopy(requestId, request, server)
+    const retry = copy === null || copy.isDuplicate ? undefined : request.retries.pop()
     if (!isDefiniteError(body)) {
       request.mayHappen = true
       return

@@ -37,7 +37,7 @@ interface HistorySource {
     /** The calls that begin before the gap and fail after it. The failure may be another call's, so they may have happened. */
     readonly failedAcross?: readonly HistoryOperation[] | undefined
   }[]
-  /** The calls that were reported to have had no effect. They explain and are drawn, but change no verdict. */
+  /** The calls that were reported to have had no effect. They explain and are drawn, but the search leaves them out. */
   readonly failed?: readonly HistoryOperation[]
   /** How many more calls have failed than `failed` has room for. */
   readonly moreFailed?: number

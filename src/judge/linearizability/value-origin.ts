@@ -135,7 +135,9 @@ export function mayBeExplainedBy(
     .map(({ client, operation, invokedAt }) => ({ client, operation, invokedAt, response: null }))
     .filter(mayWrite)
   if (unknown.length === 0) return false
-  const operations = [...history.operations, ...unknown]
+  const operations = history.operations
+    .filter(({ operation }) => operation.key === key)
+    .concat(unknown)
   return searchUpTo({ ...history, operations }, wrong, initialValueOf(history, key)) !== 'illegal'
 }
 

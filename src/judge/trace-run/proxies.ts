@@ -28,13 +28,14 @@ export class Proxies {
   /** Takes each message of a client. True for a write that a proxy passes on, and for the answer to it. */
   isForward({ src, dest, line }: Sent, body: Body): boolean {
     if (this.writes.size === 0) return false
-    if (body['in_reply_to'] !== undefined) {
+    const operation = operationOf(body)
+    if (operation === null) {
       const answered = requestIdOf(dest, body['in_reply_to'])
       this.unanswered.get(this.writes.get(answered) ?? '')?.delete(answered)
       return this.forwards.has(answered)
     }
     const request = requestIdOf(src, body['msg_id'])
-    const unanswered = this.unanswered.get(JSON.stringify([src, operationOf(body)]))
+    const unanswered = this.unanswered.get(JSON.stringify([src, operation]))
     if (unanswered === undefined) return false
     const isForward = unanswered.size > 0 || this.forwards.has(request)
     if (!isForward) this.unclearLine ??= line

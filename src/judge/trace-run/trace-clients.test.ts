@@ -378,6 +378,16 @@ describe('a swap from 1 to 2, whose value is read in the end,', () => {
     expect(verdict).toBe('linearizable')
   })
 
+  it('may succeed as a new call, after the late result of an earlier copy', () => {
+    const { verdict, notes } = explainWith((t) => {
+      call(t, 2, swap, mismatch)
+      call(t, 2, swap, mismatch)
+      t.send('a', 'c1', { ...swapped, in_reply_to: 2 })
+    })
+    expect(verdict).toBe('linearizable')
+    expect(notes?.join()).toContain('gets another result')
+  })
+
   it('is otherwise judged by its first result, and the second is told', () => {
     const { verdict, notes } = explainWith((t) => {
       call(t, 2, swap, mismatch)
@@ -427,4 +437,40 @@ it('says that it can’t place an answer if a restarted client uses an open id a
     verdict: 'linearizable',
     notes: [expect.stringContaining('answers to that id are not checked')],
   })
+})
+
+it('doesn’t take the refusal of a second delivery for that of a retry', () => {
+  const t = replicated()
+  const write = { type: 'write', msg_id: 1, key: 0, value: 7 }
+  const id = t.send('c2', 'a', write)
+  t.send('a', 'c2', { type: 'error', code: 0, in_reply_to: 1 })
+  call(t, 1, { type: 'cas', from: 7, to: 8 }, swapped)
+  t.send('c2', 'b', write)
+  t.add({ ev: 'recv', id })
+  t.send('a', 'c2', { type: 'error', code: 11, in_reply_to: 1 })
+  t.send('b', 'a', write)
+  call(t, 2, { type: 'read' }, { type: 'read_ok', value: 7 })
+  expect(explainClients(t.text()).verdict).toBe('linearizable')
+})
+
+it('counts a proxy’s forward once although its in_reply_to is null', () => {
+  const t = replicated()
+  const write = { type: 'write', msg_id: 1, key: 0, value: 7 }
+  t.send('c1', 'proxy', write)
+  t.send('proxy', 'a', { ...write, in_reply_to: null })
+  expect(explainClients(t.text()).operations).toHaveLength(1)
+})
+
+it('checks the late answer to the first of two equal reads', () => {
+  const t = replicated()
+  for (const id of [1, 2]) t.send('c1', 'a', { type: 'read', msg_id: id, key: 0, mode: 'strong' })
+  t.send('a', 'c1', { type: 'read_ok', value: 99, in_reply_to: 1 })
+  expect(explainClients(t.text()).verdict).toBe('illegal')
+})
+
+it('checks an answer that names its request with re', () => {
+  const t = replicated()
+  const re = t.send('c1', 'a', { msg_id: 1, key: 0 }, { type: 'read' })
+  t.send('a', 'c1', { value: 99 }, { type: 'read_ok', re })
+  expect(explainClients(t.text()).verdict).toBe('illegal')
 })

@@ -17,6 +17,7 @@ export class TraceClients {
   /** Those of the first run that has any. */
   private notes: readonly string[] = []
   private copies = new RequestCopies()
+  private readonly msgIds = new WeakMap<Sent, unknown>()
   private proxies = new Proxies()
   private readonly failed: (readonly HistoryOperation[])[] = []
   private readonly gaps: { text: string; from: number; to: number }[] = []
@@ -87,11 +88,13 @@ export class TraceClients {
     }
   }
 
-  private add({ sent, body: written, line, t }: SendEvent, at: number): void {
-    const { src, dest, name } = sent
-    const body: JsonObject = 'type' in written ? written : { ...written, type: name }
+  private add(event: SendEvent, at: number): void {
+    const { sent, line, t } = event
+    const { src, dest } = sent
+    const body = this.bodyOf(event)
     this.requestReceiver = null
     const isRequest = !this.isServer(src) && body.in_reply_to === undefined
+    if (isRequest) this.msgIds.set(sent, body.msg_id)
     if (isRequest && !this.isServer(dest)) this.proxies.takeRequest(sent, body)
     if (this.proxies.isForward(sent, body)) return
     if (isRequest) this.requestReceiver = dest
@@ -105,9 +108,15 @@ export class TraceClients {
     if (!isRequest) this.answers.push({ line, at })
     const copy = this.run.add({ src, dest, body }, at, line)
     if (copy === null) return
-    this.hasTypeInBody ||= 'type' in written
+    this.hasTypeInBody ||= 'type' in event.body
     this.receivers.add(dest)
     this.copies.add(sent, copy)
+  }
+
+  /** The body as Maelstrom would have it. A recorder may write the type beside it, and name the request with `re`. */
+  private bodyOf({ sent, body, request }: SendEvent): JsonObject {
+    const inReplyTo = body.in_reply_to ?? (request === null ? undefined : this.msgIds.get(request))
+    return { type: sent.name, ...body, in_reply_to: inReplyTo }
   }
 
   private deliver(sent: Sent, at: number, line: number): void {
@@ -164,7 +173,7 @@ export class TraceClients {
     if (!isLinKv) return { initial: history.initial, operations: [] }
     const line = this.proxies.unclearLine
     if (line === undefined) return history
-    const note = `In line ${line}, a proxy repeats a write that it has answered. That may be a late forward or its own call, so the answer is not checked. Give its own calls another src.`
+    const note = `In line ${line}, a proxy sends a write that it has already answered. That may be a late forward or its own call, so the answer is not checked. Give its own calls another src.`
     return { ...history, notes: [...(history.notes ?? []), note] }
   }
 

@@ -319,7 +319,7 @@ export class TraceJudge {
   private weighRun(): void {
     const { run, runLine } = this
     const { order, missing, unknown, states, doubts } = this.signs
-    if (run.hasUnlistedServer) doubts.delete('stranger')
+    if ([...run.strangers.values()].every((isServer) => isServer)) doubts.delete('stranger')
     const disorder = run.isSimulated ? [] : order.doubts(run)
     this.isOrdered &&= disorder.every(({ allowsPass }) => allowsPass)
     // A gap has been reported already, and explains why messages are missing.

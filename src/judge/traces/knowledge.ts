@@ -199,8 +199,8 @@ export class Knowledge {
   membersChange: boolean
   /** By a member and a kind of request, the names to which it has sent one. */
   readonly addressees = new Map<string, Set<string>>()
-  /** A member has sent one kind of request to all others and to a further name, which is therefore no second name of theirs. */
-  hasUnlistedServer = false
+  /** For each name that is not listed: whether a member has addressed it beside all others, as it would a further server. */
+  readonly strangers = new Map<string, boolean>()
   late: boolean
   hasGap = false
   hasRecv = false

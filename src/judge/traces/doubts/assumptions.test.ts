@@ -393,7 +393,17 @@ it('two fields that disagree about the entries leave two votes a full proof', ()
 
 it('an unlisted server that is addressed beside all listed ones excuses no finding', () => {
   const t = replicated()
+  t.add({ ev: 'boot', node: 'd' })
   for (const follower of ['b', 'c', 'd']) t.append('a', follower, 1, [2, 1])
   t.append('c', 'b', 1)
   expect(t.verdict().finding?.rule).toBe('two-leaders')
+})
+
+it('a second name is still suspected beside an unlisted server', () => {
+  const t = replicated()
+  t.add({ ev: 'boot', node: 'd' })
+  for (const follower of ['b', 'c', 'd']) t.append('a', follower, 1, [2, 1])
+  t.add({ ev: 'boot', node: 'a.local' })
+  t.append('a.local', 'b', 1, [2, 1])
+  expect(t.verdict()).toMatchObject(refused('Give each server one name'))
 })

@@ -160,7 +160,7 @@ function checkRequest(
       undermines: ['two-votes', 'two-leaders', 'accepts-mismatch', 'applies-out-of-order'],
       allowsPass: true,
     })
-  if (run.hasListedMembers && run.members.has(sent.src)) countAddressees(run, sent)
+  if (run.hasListedMembers) noteStrangers(run, sent)
   if (areMembersKnown && !isBetweenMembers) run.membersChange = true
   if (message.kind === 'RequestVote') run.mayHaveBegunAgain ||= isNewBeginning(run, server, message)
   checkTermKept(run, server, message.term, server.highestBeforeCrash)
@@ -168,13 +168,18 @@ function checkRequest(
   else checkLeader(run, sent, message, entries)
 }
 
-function countAddressees(run: Knowledge, { src, dest, message }: Sent): void {
+function noteStrangers(
+  { members, strangers, addressees }: Knowledge,
+  { src, dest, message }: Sent,
+): void {
+  for (const name of [src, dest])
+    if (!members.has(name) && !strangers.has(name)) strangers.set(name, false)
   const key = `${message.kind} ${src}`
-  const names = run.addressees.get(key) ?? put(run.addressees, key, new Set([src]))
-  if (names.has(dest)) return
+  const names = addressees.get(key) ?? put(addressees, key, new Set([src]))
+  if (!members.has(src) || names.has(dest)) return
   names.add(dest)
-  run.hasUnlistedServer ||=
-    names.size > run.members.size && [...run.members].every((member) => names.has(member))
+  if (![...members].every((member) => names.has(member))) return
+  for (const name of names) if (!members.has(name)) strangers.set(name, true)
 }
 
 /** Whether a candidacy looks like a run's first, although its server was further, or all servers have restarted. */
