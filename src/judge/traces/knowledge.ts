@@ -185,7 +185,8 @@ export const maxTermsBack = 200
 export class Knowledge {
   readonly report: Reporter
   readonly members: Set<string>
-  readonly hasListedMembers: boolean
+  /** Those that the start line names. */
+  readonly listedMembers: ReadonlySet<string>
   readonly vouches: readonly Assumption[]
   readonly hasStates: RunSettings['states']
   /** When the run has ended: the first sign that it lacks messages. */
@@ -257,7 +258,7 @@ export class Knowledge {
   constructor(settings: Partial<RunSettings>, report: Reporter) {
     this.report = report
     this.members = new Set(settings.nodes)
-    this.hasListedMembers = this.members.size > 0
+    this.listedMembers = new Set(settings.nodes)
     this.vouches = settings.vouches ?? []
     this.hasStates = settings.states ?? null
     this.isSimulated = settings.complete ?? false

@@ -8,7 +8,7 @@ import type { RuleName, Verdict } from '../verdict'
 export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
   const { counts } = run
   // Without a list of the members, a restart looks like a new server, or like the first line of a late trace.
-  const orUnlisted = run.hasListedMembers ? '' : ', or the start line lacks "nodes"'
+  const orUnlisted = run.listedMembers.size > 0 ? '' : ', or the start line lacks "nodes"'
   const cases: readonly (readonly [boolean, readonly RuleName[], string])[] = [
     [run.members.size === 0, absenceRules, 'no start or boot line names the members'],
     [run.membersChange, countingRules, `the members change${orUnlisted}`],

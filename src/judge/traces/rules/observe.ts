@@ -154,13 +154,13 @@ function checkRequest(
   const hasLeader = run.leaders.size > 0 || isFromLeader(message)
   const areMembersKnown = run.members.size > 0 && hasLeader
   const isBetweenMembers = run.members.has(sent.src) && run.members.has(sent.dest)
-  if (run.hasListedMembers && !run.membersChange && !isBetweenMembers)
+  if (run.listedMembers.size > 0 && !run.membersChange && !isBetweenMembers)
     run.report.doubt('stranger', {
       text: `${label(run.members.has(sent.src) ? sent.dest : sent.src)} is not among the start line's nodes. Give each server one name. If it is a new server, write "membersChange": true there.`,
       undermines: ['two-votes', 'two-leaders', 'accepts-mismatch', 'applies-out-of-order'],
       allowsPass: true,
     })
-  if (run.hasListedMembers) noteStrangers(run, sent)
+  if (run.listedMembers.size > 0) noteStrangers(run, sent)
   if (areMembersKnown && !isBetweenMembers) run.membersChange = true
   if (message.kind === 'RequestVote') run.mayHaveBegunAgain ||= isNewBeginning(run, server, message)
   checkTermKept(run, server, message.term, server.highestBeforeCrash)
@@ -169,7 +169,7 @@ function checkRequest(
 }
 
 function noteStrangers(
-  { members, strangers, addressees }: Knowledge,
+  { listedMembers: members, strangers, addressees }: Knowledge,
   { src, dest, message }: Sent,
 ): void {
   for (const name of [src, dest])
@@ -249,7 +249,7 @@ function boot(run: Knowledge, server: ServerFacts, line: number): void {
   server.status = 'up'
   server.lastApplied = null
   // A name that is not listed may be a client's. Only its messages can show that the members change.
-  if (run.hasListedMembers && !run.membersChange) return
+  if (run.listedMembers.size > 0 && !run.membersChange) return
   if (!run.members.has(server.name) && run.leaders.size > 0) {
     // If a leader came before the first boot line, the trace lacks its beginning.
     if (run.members.size === 0) run.late = true
