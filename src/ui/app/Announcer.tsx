@@ -39,7 +39,9 @@ export function Announcer() {
       const spoken = spokenStore.getState()
       const isNewSpoken = spoken !== heard.current
       heard.current = spoken
-      const { speech } = viewStore.getState()
+      const view = viewStore.getState()
+      // A solution's page draws servers of its own, so news of the page's cluster would mislead.
+      const speech = view.route.page === 'solution' ? 'off' : view.speech
       const steps = stepsNow()
       const since = speech === 'off' ? null : upTo.current
       const details = since !== null && speech === 'all' ? sentencesSince(state, since) : []

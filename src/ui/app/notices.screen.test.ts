@@ -8,6 +8,7 @@ import { keptRun } from '../../playground/debug/branches/kept-branches'
 import { encodeRunFile } from '../../playground/debug/recording/run-file'
 import { addNotice } from '../../playground/store/cluster-store'
 import { shownBranch } from '../../playground/store/debug-store'
+import { navigate } from '../../playground/store/navigate'
 import { reloadStore } from '../../playground/store/reload-store'
 import { speak } from '../../playground/store/spoken-store'
 import { sharedFrom, shownNow, type Shown } from '../playground/sharing/shared-from'
@@ -209,5 +210,10 @@ describe('the announcer', () => {
     await nextSecondSays('The disk is full.')
     speak('Heard.')
     await nextSecondSays('Heard.')
+    navigate(app.viewStore, { page: 'solution', fragment: '#/learn/solution' })
+    await app.cluster.goTo(9)
+    await nextSecondSays('Heard.')
+    await drawn()
+    expect(status.textContent).toBe('Heard.')
   })
 })
