@@ -76,6 +76,10 @@ const cases: { readonly [Name in KeyName]: Case<ValueOf<Name>> } = {
     partlyDamaged: [{ 'any-log': 2, 'practice-vote-1': ['S1'] }, { 'practice-vote-1': ['S1'] }],
   },
   examSeed: { key: 'raft-exam/last', ...lastWriteWins(7, 8) },
+  puzzleMoves: {
+    key: 'raft-moves/elect-s2',
+    ...lastWriteWins<ValueOf<'puzzleMoves'>>([{ type: 'pause' }], []),
+  },
   workshopDrafts: {
     key: 'raft-workshop/election',
     ...lastWriteWins<ValueOf<'workshopDrafts'>>(code, { ...code, text: 'b' }),

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 
+import type { Request } from '../../core/world/request'
 import type { StorageArea } from '../adapters/web-storage'
 import * as schemas from './schemas'
 
@@ -36,6 +37,8 @@ export const storageKeys = {
   examWords: shared('raft-exam', schemas.recordOf(v.array(v.string())), byField),
   /** Under `last`: the seed of the test that was answered last. */
   examSeed: shared('raft-exam', schemas.examSeed, replace),
+  /** Under each unfinished puzzle's name: the learner's moves. The cluster validates each request. */
+  puzzleMoves: shared('raft-moves', schemas.listOf(v.custom<Request>(() => true)), replace),
   /** Under each draft's key. `openDrafts` keeps a text that it would overwrite unseen as a draft of its own. */
   workshopDrafts: shared('raft-workshop', schemas.workshopDraft, replace),
   /** Under `mapping`: the mapping that was last used for a trace. */

@@ -10,6 +10,7 @@ import { useOpenLesson, useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import styles from './Puzzle.module.css'
 import type { LessonPlayer } from './lesson-player'
+import { useKeptMoves } from './use-kept-moves'
 import { usePlayerState } from './use-player'
 import { useProgress } from './use-progress'
 
@@ -42,6 +43,7 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   const { index, phase, text, moves: saved } = usePlayerState(player)
   const goal = index === 0 && text !== '' ? player.lesson.goal : null
   const progress = useProgress(player, phase === 'ready' ? goal : null)
+  useKeptMoves(player, progress !== 'elsewhere' && progress?.isReached === true)
   const [hints, setHints] = useState(0)
   const [hasBoard, setHasBoard] = useState(!isBreakIt(player.lesson))
   // Moves outlast a reload, and a solution has given the prediction away.

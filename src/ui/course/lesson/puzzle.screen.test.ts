@@ -64,6 +64,26 @@ describe('a puzzle', () => {
     )
   })
 
+  it('keeps its moves for the next visit, until the learner starts again or solves it', async () => {
+    let app = await openSlides('#/learn/elect-s2')
+    async function comesBackTo(moves: number): Promise<void> {
+      app.close()
+      app = await openSlides('#/learn/elect-s2')
+      await sees('Time is paused.')
+      await hasMade(moves)
+    }
+    await move(app, 'S3, follower', 'Crash S3')
+    await hasMade(1)
+    await comesBackTo(1)
+    await app.press('Start again')
+    await hasMade(0)
+    await comesBackTo(0)
+    await move(app, 'S2, follower', 'Time out S2')
+    await pressWhenFree(app, 'Deliver everything (2)')
+    await waitFor(() => expect(app.viewStore.getState().lessonsDone).toEqual(['elect-s2']))
+    await comesBackTo(0)
+  })
+
   it('marks what the last move has changed in the logs', async () => {
     const app = await openSlides('#/learn/lost-write')
     const marks = () => textsOf('td [data-mark]')

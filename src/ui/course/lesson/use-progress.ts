@@ -14,6 +14,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { overwritesIn } from '../../picture/logs/log-changes'
 import type { LessonPlayer } from './lesson-player'
+import type { Picture } from './lesson-run'
 
 interface BoardProgress extends Progress {
   /** The moves of a solution, for its link. Null before the goal, and if a move wasn't one of the board's. */
@@ -65,7 +66,7 @@ const maxSavedRequests = 1000
 
 /** Null if the run that is shown doesn't continue the puzzle's first picture. */
 export async function readRun(player: LessonPlayer, cluster: Debugger): Promise<PlayedRun | null> {
-  const start = player.firstPicture()
+  const start: Picture | null = player.firstPicture()
   if (start?.world == null) return null
   const { branches, shown } = cluster.state()
   const event = eventShown(cluster)
