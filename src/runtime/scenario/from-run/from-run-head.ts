@@ -49,7 +49,7 @@ export function headOf(first: World, steps: readonly RecordedStep[], texts: Text
       ...slots.flatMap((slot) => afterReady(slot, notes)),
       ...cutsOf(first),
     ],
-    notes,
+    notes: [...new Set(notes)],
   }
 }
 

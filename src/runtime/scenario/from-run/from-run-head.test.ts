@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest'
+
+import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
+import { parseScenario } from '../language/parse'
+import { scenarioHeader } from '../run/first-world'
+import { startScenario } from '../run/run'
+import { headOf } from './from-run-head'
+import { createTextWriter } from './from-run-texts'
+
+it('notes a command that it can’t declare once, however many logs hold it', async () => {
+  const parsed = parseScenario('cluster S1 S2 S3\ntimeout S1\nsettle\nincr A n @S1\nsettle')
+  if (parsed.type === 'bad') expect.fail('the scenario is valid')
+  const run = startScenario(parsed.scenario, openSimulatedCluster(scenarioHeader))
+  for (const line of parsed.scenario.lines) await run.take(line)
+  const world = run.world() ?? expect.fail('the run has begun')
+  run.end()
+  const texts = createTextWriter(() => {})
+  expect(headOf(world, [], texts).notes).toEqual([
+    'The logs begin with increment commands; here those entries have no command.',
+  ])
+})
