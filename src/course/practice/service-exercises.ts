@@ -229,11 +229,12 @@ export function snapshotExercise(random: Random): Exercise | null {
   const lengths = new Map(followers.map((id) => [id, random.integer(1, log.length)]))
   const ends = [...lengths.values()]
   // A snapshot covers only what a majority has stored.
-  if (ends.filter((end) => end >= cut).length < 2) return null
+  const commit = ends.toSorted((a, b) => b - a)[1] ?? 0
+  if (commit < cut) return null
   if (!ends.includes(cut) && !ends.includes(cut - 1)) return null
   const cluster = declareCluster(
     fiveServers.map((id) => {
-      const rest = id === leader ? `commit=${cut} snapshot=${cut} role=leader` : 'commit=1'
+      const rest = id === leader ? `commit=${commit} snapshot=${cut} role=leader` : 'commit=1'
       return `term=2 vote=${leader} log=${log.slice(0, lengths.get(id)).join(',')} ${rest}`
     }),
   )

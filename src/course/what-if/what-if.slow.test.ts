@@ -18,6 +18,8 @@ const seeds = Number(process.env['BREAK_IT_SEEDS'] ?? 1)
 const sideRuns: readonly (readonly [name: string, words: string, lines: string])[] = [
   ['follower-reads', 'may miss a write that was done after the read began',
     'get B x @S3 mode=readindex; deliver RI; deliver AE; deliver AER; hold RIR; put A x=2 @S1; drop AE S1>S3; settle; expect op.A=ok op.B=pending; release; settle; expect op.B=ok:1 lin=true'],
+  ['follower-reads', 'confirmed as in ReadIndex',
+    'hb S1; deliver AE; hold AER; get B x @S3 mode=readindex; deliver RI; drop AE; release; settle; expect op.B=pending; hb S1; settle; expect op.B=ok:1'],
   ['half-commits', 'the old leader finds no partner',
     'part S1|S2,S3,S4; timeout S2; settle; heal; put A x=2 @S1; settle; expect leader=S2 op.A=pending S1.commit=1 S2.last=1 S3.last=1 S4.last=1'],
   ['half-elects', 'Any two voters include one of the three servers with the entry',
