@@ -80,6 +80,18 @@ test('a phone shows the ends of Figure 7’s logs beside the votes, and no half 
   for (const index of [1, 12]) await expect(view.entry('S5', index)).toBeInViewport()
 })
 
+test('a phone on its side says what it has no room for', async ({ raft, learn, view }) => {
+  const { page } = raft
+  await page.setViewportSize({ width: 844, height: 390 })
+  await raft.visit('./?speed=0#/learn/safety-argument/10')
+  await expect.poll(() => learn.saysScrollForMore()).toBe(true)
+  await learn.answer('Check').focus()
+  await expect.poll(() => learn.saysScrollForMore()).toBe(false)
+  await page.goto('./?speed=0#/learn/conflict-repair/9')
+  await expect(view.text('+5')).toBeInViewport()
+  expect(await learn.saysScrollForMore()).toBe(false)
+})
+
 test('a chapter is done by keyboard, with at most 15 controls at every step', async ({
   raft,
   learn,

@@ -211,4 +211,11 @@ export class Learn {
     await expect(other.frameLocator('iframe').getByTestId('lesson-text')).toHaveText(text)
     await other.close()
   }
+
+  saysScrollForMore(): Promise<boolean> {
+    return this.next.locator('..').evaluate((steps) => {
+      const { content, visibility } = getComputedStyle(steps, '::before')
+      return content.includes('Scroll for more') && visibility === 'visible'
+    })
+  }
 }

@@ -4,7 +4,7 @@ import { describeEntry } from '../../../core/explain/operation-words'
 import { count } from '../../../core/explain/words'
 import { entryAt, lastIndex, logIndex, termAt, type Entry } from '../../../core/raft/index'
 import { RoleGlyph } from '../../parts/RoleGlyph'
-import { showsSerials, type PictureSpec } from '../../parts/picture-context'
+import type { PictureSpec } from '../../parts/picture-context'
 import { roleWords } from '../../parts/server-view'
 import { useMedia } from '../../parts/use-media'
 import { EntryCell } from './EntryCell'
@@ -24,7 +24,7 @@ import {
   type Disks,
   type LogsView,
 } from './log-view'
-import { serialText, snapshotTexts, type NotesColumn } from './slide-texts'
+import { snapshotTexts, type NotesColumn } from './slide-texts'
 import type { Grid } from './use-grid'
 
 /** What all rows have in common. */
@@ -150,6 +150,7 @@ function Ghosts(props: Aside & { readonly grid: Grid; readonly hasTerms: boolean
           />
         </span>
       ))}
+      {!grid.hasNotes && props.more !== undefined && <small aria-hidden>{props.more}</small>}
       <small className={grid.hasNotes || ghosts.length === 0 ? undefined : 'vh'}>
         {noteLines(props, layout).map((line) => (
           <span key={line}>{`${line} `}</span>
@@ -240,7 +241,7 @@ function textProps(
 
 function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<LogCellProps> {
   const { world, row, view, disks, copies, spec } = props
-  const { first, last, isNew = false } = piece
+  const { first, last, isNew = false, serial = '' } = piece
   const entry = entryAt(row.log, logIndex(first))
   if (entry === undefined) return {}
   const isOnQuorum = last > row.commitIndex && storedOn(disks, view, last, entry.term).isQuorum
@@ -253,7 +254,6 @@ function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<Lo
   const isJudged = view.isLocal && hasCommit && cell.seal === 'known'
   const isLost = isJudged && world !== null && isOverruled(world, first, entry.term)
   const texts = textProps(props, piece, entry.term, width)
-  const serial = showsSerials(spec.parts) ? serialText(entry) : ''
   const label = [labelOf(props, piece, entry, cell), serial, isTorn && row.tear?.words.join(' ')]
   return {
     state: hasCommit ? cell.state : 'applied',

@@ -69,7 +69,7 @@ export function fitLogs(
 
 /** The logs in this font, with rows that are at most `room` pixels high if they can be. */
 export function logLayout(content: LogContent, font: number, room: number): LogLayout {
-  const least = content.hasSerials === true ? rowHeights.withSerials : rowHeights.flat
+  const least = content.hasSerials === true ? rowHeights.stacked : rowHeights.flat
   const rowHeight = Math.max(least, Math.floor(room))
   const form = rowHeight < rowHeights.stacked ? 'flat' : 'stacked'
   const gap = Math.round(font * 0.36)
@@ -100,13 +100,22 @@ export interface CellText {
   readonly isQuiet: boolean
   /** Small print after the text, such as ` ×9`. */
   readonly tries?: string | undefined
+  /** Small print below the text, such as `A #2`. */
+  readonly serial?: string
 }
 
 /** The width of a column whose cell shows this text. */
-export function widthOfCell({ text, isQuiet, tries = '' }: CellText, layout: LogLayout): number {
+export function widthOfCell(
+  { text, isQuiet, tries = '', serial = '' }: CellText,
+  layout: LogLayout,
+): number {
   const { font, margin, wide } = layout
   const letter = isQuiet ? 0.54 * Math.max(minFont, 0.85 * font) : 0.63 * font
-  return Math.max(wide, Math.ceil(lengthOf(text) * letter + smallWidth(tries, layout) + margin))
+  return Math.max(
+    wide,
+    smallWidth(serial, layout),
+    Math.ceil(lengthOf(text) * letter + smallWidth(tries, layout) + margin),
+  )
 }
 
 /** The width of small print, such as an index. */
@@ -147,6 +156,7 @@ export function variablesOf(layout: LogLayout): CSSProperties & Record<`--${stri
     '--values': `${layout.values}px`,
     '--notes': `${layout.notes}px`,
     '--cell-height': `${layout.cellHeight}px`,
+    '--third-line': layout.rowHeight < rowHeights.withSerials ? 'none' : 'block',
     '--rowh': `${layout.rowHeight}px`,
   }
 }

@@ -7,7 +7,7 @@ import {
   type Log,
 } from '../../../core/raft/index'
 import type { ServerSlot, World } from '../../../core/world/world'
-import type { PictureSpec } from '../../parts/picture-context'
+import { showsSerials, type PictureSpec } from '../../parts/picture-context'
 import { logChange, tearOf, type LogChange, type Tear } from './log-changes'
 import type { Wish } from './log-columns'
 import { runsOf, type FoldedLog } from './log-folds'
@@ -23,7 +23,7 @@ import {
   rangeText,
 } from './log-texts'
 import { rowView, type LogsView, type RowView } from './log-view'
-import { entryText, isCommand, snapshotTexts } from './slide-texts'
+import { entryText, isCommand, serialText, snapshotTexts } from './slide-texts'
 
 /** A server's log with all that is drawn on it. */
 export interface Row extends RowView, FoldedLog {
@@ -44,6 +44,8 @@ export interface Row extends RowView, FoldedLog {
 export interface Aside {
   readonly ghosts: readonly (CellText & { readonly term: number })[]
   readonly lines: readonly string[]
+  /** Counts the entries without a ghost, such as `+3`, where the note has no room. */
+  readonly more?: string
 }
 
 /** So many columns fit on every screen. */
@@ -107,7 +109,12 @@ function ghostsOf(
   const last = lastIndex(log)
   const more = ghosts.reduce((left, { times }) => left - times, last - first + 1)
   const indexes = `index ${rangeText(first, last)}`
-  if (more > 0) return { ghosts, lines: [`${last - first + 1} entries were`, `at ${indexes}`] }
+  if (more > 0)
+    return {
+      ghosts,
+      lines: [`${last - first + 1} entries were`, `at ${indexes}`],
+      more: `+${more}`,
+    }
   if (last <= lastApplied) return { ghosts, lines: ['applied at', indexes] }
   return { ghosts, lines: [ghosts.length > 1 ? 'were at' : 'was at', indexes] }
 }
@@ -135,7 +142,12 @@ export function noteLines({ lines }: Aside, { rowHeight }: LogLayout): readonly 
 export function asideWidth(rows: readonly Row[], layout: LogLayout, hasNotes: boolean): number {
   const widths = rows.map(({ aside }) => {
     if (aside === null) return 0
-    const lines = hasNotes || aside.ghosts.length === 0 ? noteLines(aside, layout) : []
+    const lines =
+      hasNotes || aside.ghosts.length === 0
+        ? noteLines(aside, layout)
+        : aside.more === undefined
+          ? []
+          : [` ${aside.more}`]
     const note = Math.max(0, ...lines.map((line) => smallWidth(line, layout)))
     return aside.ghosts.reduce((sum, ghost) => sum + widthOfCell(ghost, layout), note + layout.gap)
   })
@@ -201,6 +213,7 @@ export function piecesOf(
         return {
           text: run?.isMixed === true ? 'retries' : isAgain ? `${text} again` : text,
           isQuiet: retryOf !== undefined || !isCommand(entryAt(row.log, logIndex(first))),
+          serial: showsSerials(spec.parts) ? serialText(entryAt(row.log, logIndex(first))) : '',
           tries: last > first ? tries : '',
         }
       }
