@@ -5,6 +5,7 @@ import { sentenceText, sentencesOf } from '../../core/explain/sentences'
 import type { StoryStep } from '../../playground/debug/story/story-step'
 import type { ClusterState } from '../../playground/store/cluster-store'
 import { spokenStore } from '../../playground/store/spoken-store'
+import type { Page } from '../../route'
 import { useStores } from '../parts/stores'
 
 /**
@@ -40,8 +41,7 @@ export function Announcer() {
       const isNewSpoken = spoken !== heard.current
       heard.current = spoken
       const view = viewStore.getState()
-      // A solution's page draws servers of its own, so news of the page's cluster would mislead.
-      const speech = view.route.page === 'solution' ? 'off' : view.speech
+      const speech = hasClusterNews(view.route) ? view.speech : 'off'
       const steps = stepsNow()
       const since = speech === 'off' ? null : upTo.current
       const details = since !== null && speech === 'all' ? sentencesSince(state, since) : []
@@ -65,6 +65,12 @@ export function Announcer() {
       {said}
     </div>
   )
+}
+
+/** News would mislead on a page that draws other servers, and would tell how a practice question was set up. */
+function hasClusterNews(page: Page): boolean {
+  if (page.page === 'lesson') return !page.name.startsWith('practice-')
+  return !['solution', 'exam', 'figure2Run'].includes(page.page)
 }
 
 /** Describes the shown moment of the past. While the user scrubs, only the moment where they stop is announced. */
