@@ -216,6 +216,7 @@ it('the whole course has every step with its answers, and folds the solutions of
   await waitFor(() => expect(picture.childElementCount).toBe(0))
 
   const puzzle = articleOf('elect-s2')
+  expect(find('details', puzzle).hasAttribute('open')).toBe(false)
   expect([...puzzle.children].slice(2).map((part) => textOf(part))).toMatchInlineSnapshot(`
     [
       "1 Three servers have just started, and none of them leads. You decide whose timer runs out. Your goal: Make S2 the leader.",
