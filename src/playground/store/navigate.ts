@@ -45,6 +45,8 @@ export function withPage(
       return { route: next, lastPages: { ...lastPages, debug: debugPage(page.tab) } }
     case 'lesson':
       return { route: next, lastPages: { ...lastPages, learn: page } }
+    case 'exam':
+      return { route: next, lastPages: { ...lastPages, exam: page } }
     case 'lessons':
     case 'intro':
       return { route: next, lastPages: { ...lastPages, learn: { page: 'lessons' } } }

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { examQuestions, type ExamQuestion } from '../../../course/lesson/exam'
 import { answerWords } from '../../../course/lesson/lesson'
+import { navigate } from '../../../playground/store/navigate'
 import { printedBy } from '../../app/testing/browser-outputs'
 import { controls, sees, textOf, waitFor, type OpenedApp } from '../../app/testing/open-app'
 import { all, arrivesAt, find, linksIn, noticesOf, textsOf } from '../../app/testing/read-page'
@@ -122,7 +123,7 @@ describe('the final test', () => {
     await arrivesAt(/^#\/learn\/test-b[1-9]\d{0,4}$/u)
   })
 
-  it('shows the run of a change after its answer, and leads back to the same test', async () => {
+  it('shows the run of a change after its answer, and leads back to the same question', async () => {
     const asked = examQuestions('b5')[12] as ExamQuestion
     const { steps } = asked.lesson
     const app = await openSlides('#/learn/test-b5/13')
@@ -138,7 +139,10 @@ describe('the final test', () => {
     }
     await sees('The end.')
     expect(document.body.textContent).not.toContain('You solved')
+    openResponses('b7').clear()
     await app.press('Back to the test')
+    await arrivesAt('#/learn/test-b5/13')
+    navigate(app.viewStore, { page: 'exam', seed: 'b5', step: null })
     await sees('Test b5')
     expect(headline()[0]).toBe('1 of 15 right')
     expect(openResponses(5).read()).toEqual({})

@@ -11,6 +11,7 @@ import type { Lesson } from '../../../course/lesson/lesson'
 import { publishedPuzzle } from '../../../course/lesson/published-goals'
 import { practiceOf } from '../../../course/practice/practice'
 import { parseScenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { navigate } from '../../../playground/store/navigate'
 import { ending, isLinked, sections } from '../../../route'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -25,7 +26,7 @@ import { usePosition } from './position'
 import { returnToOwnAfterLessons } from './return-to-own'
 import { useLessonSlide } from './use-lesson-slide'
 import { usePlayer, usePlayerState } from './use-player'
-import { useSolvedSteps } from './use-solved-steps'
+import { useIsFinished, useSolvedSteps } from './use-solved-steps'
 
 /** Finds a lesson's text by its name. */
 type TextSource = (name: string) => string | undefined
@@ -91,8 +92,11 @@ export function LessonSlidePage({
   const solved = useSolvedSteps(name, lesson, solvedNow)
   const after = wayOn(name, player, openLesson)
   function next(): void {
-    const { isPresenting: isInHall } = stores.viewStore.getState().route
+    const { route, lastPages } = stores.viewStore.getState()
+    const isInHall = route.isPresenting
     const { step: now } = position.getState()
+    if (now === ending && name.startsWith('what-if-') && lastPages.exam !== undefined)
+      return navigate(stores.viewStore, lastPages.exam)
     if (now === ending) return openLesson(lessonAfter(name)?.name ?? null)
     // A key must not give a puzzle's solution away.
     if (lesson.goal !== null && now === 1 && !isInHall) return
@@ -101,8 +105,9 @@ export function LessonSlidePage({
     if (!player.next() && !player.reveal()) after.go()
   }
   const { content, puzzle } = useLessonSlide(player, next)
-  const isRead = step >= lesson.steps.length && unsolvedSteps(lesson, solved).length === 0
-  useDoneMark(name, lesson.goal === null ? isRead : puzzle?.state === 'solved')
+  const isSolved = unsolvedSteps(lesson, solved).length === 0
+  const isFinished = useIsFinished(name, lesson, step, isSolved)
+  useDoneMark(name, lesson.goal === null ? isFinished : puzzle?.state === 'solved')
   useEffect(() => returnToOwnAfterLessons(stores), [stores])
   const closing = step === ending && {
     text: <EndingText player={player} solved={solved} isBusy={phase !== 'ready'} onEnter={next} />,

@@ -71,19 +71,43 @@ export function QuestionForm({
             <AnswerText answer={each} among={answers} />
           </button>
         ))}
+        {isOrdered && (
+          <FormButton
+            label="Undo"
+            isEnabled={isOpen && marked.length > 0}
+            onClick={() => setMarked(marked.slice(0, -1))}
+          />
+        )}
         {isBuilt && (
-          <button
-            type="button"
-            className={styles.check}
-            aria-disabled={!isOpen}
-            onClick={() => isOpen && onAnswer(builtAnswer(question, marked))}
-          >
-            Check
-          </button>
+          <FormButton
+            label="Check"
+            isEnabled={isOpen}
+            onClick={() => onAnswer(builtAnswer(question, marked))}
+          />
         )}
       </div>
       <Feedback question={question} chosen={chosen} isRevealed={isRevealed} state={state} />
     </fieldset>
+  )
+}
+
+interface FormButtonProps {
+  readonly label: 'Undo' | 'Check'
+  readonly isEnabled: boolean
+  readonly onClick: () => void
+}
+
+/** It keeps the focus when it becomes disabled. */
+function FormButton({ label, isEnabled, onClick }: FormButtonProps) {
+  return (
+    <button
+      type="button"
+      className={label === 'Check' ? styles.check : styles.undo}
+      aria-disabled={!isEnabled}
+      onClick={isEnabled ? onClick : undefined}
+    >
+      {label}
+    </button>
   )
 }
 

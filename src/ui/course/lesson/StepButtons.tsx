@@ -1,7 +1,8 @@
-import type { ReactNode } from 'react'
+import { useEffect, useState, type ReactNode } from 'react'
 
 import { Icon } from '../../parts/Icon'
 import { isMoving, isPausable, type LessonPlayer } from './lesson-player'
+import { motionLabels } from './pace'
 import { usePlayerState } from './use-player'
 
 interface StepButtonsProps {
@@ -24,6 +25,7 @@ export function StepButtons(props: StepButtonsProps) {
   const { index, phase, problem, isAsking } = usePlayerState(player)
   const { steps, goal } = player.lesson
   const isLast = index === steps.length - 1
+  const isGuarded = useHasJustEnded(isAsking && isMoving({ phase })) && isAsking
   function label(): string | undefined {
     if (problem !== null) return 'Try again'
     if (isAsking) return isMoving({ phase }) ? 'Skip ahead' : skipLabel
@@ -47,7 +49,8 @@ export function StepButtons(props: StepButtonsProps) {
         className={isAsking ? 'btn' : 'btn ink'}
         data-next
         disabled={label() === undefined}
-        onClick={revealOrGoOn}
+        aria-disabled={isGuarded || undefined}
+        onClick={isGuarded ? undefined : revealOrGoOn}
       >
         {label() ?? 'Next'}
       </button>
@@ -62,7 +65,18 @@ export function StepButtons(props: StepButtonsProps) {
   )
 }
 
-const motionLabels = { pause: 'Pause', play: 'Continue', replay: 'Replay' } as const
+/** For this long after a motion, a click was meant for “Skip ahead”, and must not give the answer away. */
+const lateClickMs = 1000
+
+function useHasJustEnded(isOn: boolean): boolean {
+  const [wasOn, setWasOn] = useState(isOn)
+  if (isOn && !wasOn) setWasOn(true)
+  useEffect(() => {
+    const timer = wasOn && !isOn ? setTimeout(() => setWasOn(false), lateClickMs) : undefined
+    return () => clearTimeout(timer)
+  }, [isOn, wasOn])
+  return wasOn && !isOn
+}
 
 /** Pauses a step while it moves, and replays it afterwards. */
 function MotionButton({

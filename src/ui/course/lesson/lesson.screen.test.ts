@@ -62,6 +62,14 @@ const pressServer = (app: OpenedApp, id: string) =>
   app.user.click(find(`button[data-server=${id}]`))
 const pictureView = () => find('[data-slide] [data-view]').dataset['view']
 
+async function showAnswer(
+  app: Awaited<ReturnType<typeof openApp>>,
+  label = 'Just show me',
+): Promise<void> {
+  await waitFor(() => find('[data-next]:not([aria-disabled])'))
+  await app.press(label)
+}
+
 describe('a lesson', () => {
   it('judges answers, and counts the solved questions at its end', async () => {
     const app = await openLesson(link)
@@ -95,7 +103,7 @@ describe('a lesson', () => {
 
     await app.press('Next')
     await says(lastSentence)
-    await app.press('Just show me')
+    await showAnswer(app)
     expect(answerMarks()).toEqual(['S1, pressed, right', 'S2, pressed, right', 'S3'])
     await app.press('Finish')
     await says('The end. That was “Two questions”.')
@@ -166,7 +174,9 @@ right "Lead" "It needs votes."`)
       '2 Lead, pressed, wrong',
       '3 Ask, pressed',
     ])
-    await choose('Lead', 'Lead', 'Check')
+    await choose('Undo', 'Undo')
+    expect(textsOf('[aria-pressed=true]', questionForm())).toEqual(['1 Time out'])
+    await choose('Lead', 'Ask', 'Lead', 'Lead', 'Check')
     expect(verdict()).toBe('Right.')
     expect(textsOf('[aria-pressed]', questionForm())).toEqual(['1 Time out', '2 Ask', '3 Lead'])
   })
@@ -190,11 +200,28 @@ right "Lead" "It needs votes."`)
     await app.press('Skip ahead')
     await says('S1 asks in round 1.')
     expect(questionForm().dataset['waiting']).toBe('false')
-    await app.press('Just show me')
+    await showAnswer(app)
     expect(verdict()).toBe('The answer is marked. It asked first.')
     await app.press('Next')
     await app.press('Pause')
     expect(textOf(find('[data-covered=true] > p'))).toBe('Skipped: A writes x.')
+  })
+
+  it('keeps the answer from a click that comes too late to skip ahead', async () => {
+    const app = await openLesson(link, null, openApp)
+    await says('All three wait.')
+    await app.press('Next')
+    await app.press('Pause')
+    const button = find('[data-next]')
+    const observer = new MutationObserver(() => {
+      observer.disconnect()
+      button.click()
+    })
+    observer.observe(button, { childList: true, characterData: true, subtree: true })
+    await app.press('Skip ahead')
+    await says('S1 asks in round 1.')
+    await waitFor(() => find('[data-next]:not([aria-disabled])'))
+    expect(verdict()).toBe('')
   })
 
   it('shows the answer before it goes on in a lecture hall, and keeps no score there', async () => {
@@ -206,7 +233,7 @@ right "Lead" "It needs votes."`)
     expect(verdict()).toBe('Right. It asked first.')
     await app.press('Next')
     await says(lastSentence)
-    await app.press('Show the answer')
+    await showAnswer(app, 'Show the answer')
     await app.press('Finish')
     await says(/^The end/u)
     expect(textOf()).not.toContain('You solved')
@@ -268,10 +295,8 @@ right "Lead" "It needs votes."`)
 
 describe('the course', () => {
   it('marks a lesson as done once it is read and all its questions are solved', async () => {
-    const app = await openLesson('one-server', 'broken-disk')
+    const app = await openLesson('one-server', 'crash')
     const done = () => app.viewStore.getState().lessonsDone
-    await app.press('Finish')
-    await app.press('Go to an open question')
     await says(/^S1 crashes/u)
     await app.press('That x is 2')
     await app.press('Next')
@@ -284,6 +309,17 @@ describe('the course', () => {
     expect(textOf()).not.toContain('To remember')
     await app.press('Next lesson')
     await arrivesAt('#/learn/copies')
+  })
+
+  it('marks a lesson that was read as done with its last open question', async () => {
+    const app = await openLesson('one-server', 'broken-disk')
+    const done = () => app.viewStore.getState().lessonsDone
+    await app.press('Finish')
+    await app.press('Go to an open question')
+    await says(/^S1 crashes/u)
+    expect(done()).not.toContain('one-server')
+    await app.press('That x is 2')
+    await waitFor(() => expect(done()).toContain('one-server'))
   })
 
   it('counts a question that was solved in an earlier visit', async () => {

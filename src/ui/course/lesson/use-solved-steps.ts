@@ -17,7 +17,7 @@ export function useSolvedSteps(
   const { viewStore } = useStores()
   const stored = useFrameStore(viewStore, ({ lessonsDone }) => lessonsDone)
   useEffect(() => {
-    if (lesson.goal !== null || !outline.some(({ files }) => files.includes(name))) return
+    if (!keepsProgress(name, lesson)) return
     const { lessonsDone } = viewStore.getState()
     const added = solvedNow
       .map((step) => markOf(name, lesson, step))
@@ -27,6 +27,30 @@ export function useSolvedSteps(
   return lesson.steps
     .map((_, i) => i + 1)
     .filter((step) => solvedNow.includes(step) || stored.includes(markOf(name, lesson, step)))
+}
+
+/** Whether the learner has solved every question and has reached the last step, in either order and in any visit. */
+export function useIsFinished(
+  name: string,
+  lesson: Lesson,
+  step: number,
+  isSolved: boolean,
+): boolean {
+  const { viewStore } = useStores()
+  const mark = `${name}:read`
+  const wasRead = useFrameStore(viewStore, ({ lessonsDone }) => lessonsDone.includes(mark))
+  const isAtEnd = step >= lesson.steps.length
+  const needsMark = isAtEnd && !isSolved && keepsProgress(name, lesson)
+  useEffect(() => {
+    const { lessonsDone } = viewStore.getState()
+    if (needsMark && !lessonsDone.includes(mark))
+      viewStore.setState({ lessonsDone: [...lessonsDone, mark] })
+  }, [viewStore, mark, needsMark])
+  return isSolved && (isAtEnd || wasRead)
+}
+
+function keepsProgress(name: string, lesson: Lesson): boolean {
+  return lesson.goal === null && outline.some(({ files }) => files.includes(name))
 }
 
 function markOf(name: string, lesson: Lesson, step: number): string {

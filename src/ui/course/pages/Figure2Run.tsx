@@ -17,7 +17,7 @@ import { StoresContext, openStores, useStores, type Stores } from '../../parts/s
 import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { SlidePage } from '../../playground/present/SlidePage'
 import { Sentence } from '../lesson/Sentence'
-import { MotionClock, restMs } from '../lesson/pace'
+import { MotionClock, motionLabels, restMs } from '../lesson/pace'
 import { StepText } from '../lesson/use-lesson-slide'
 import styles from './Figure2Run.module.css'
 
@@ -52,7 +52,7 @@ interface StoryProps {
 function Story({ line: { id, claim }, recording, index }: StoryProps) {
   const { viewStore } = useStores()
   const scenes = useMemo(() => scenesOf(recording), [recording])
-  const { stores, isMoving, play } = useMotion(scenes, index)
+  const { stores, isMoving, action, toggleMotion } = useMotion(scenes, index)
   const spec = useMemo(
     () => specOf(recording, index, scenes[index - 1]?.at(-1)?.world ?? null),
     [recording, scenes, index],
@@ -96,7 +96,7 @@ function Story({ line: { id, claim }, recording, index }: StoryProps) {
         view={hasLogs ? 'both' : 'ring'}
         spec={spec}
         progress={(index + 1) / scenes.length}
-        keys={{ next, previous, toggleMotion: play, isWatched: true }}
+        keys={{ next, previous, toggleMotion, isWatched: true }}
       >
         <button type="button" className="btn" disabled={index === 0} onClick={previous}>
           Back
@@ -107,12 +107,12 @@ function Story({ line: { id, claim }, recording, index }: StoryProps) {
         <button
           type="button"
           className="btn"
-          aria-label="Replay"
-          title="Replay (K)"
+          aria-label={motionLabels[action]}
+          title={`${motionLabels[action]} (K)`}
           disabled={index === 0}
-          onClick={play}
+          onClick={toggleMotion}
         >
-          <Icon name="replay" />
+          <Icon name={action} />
         </button>
         <span>{`${index + 1} of ${scenes.length}`}</span>
       </SlidePage>
@@ -147,7 +147,9 @@ interface Motion {
   /** Their world is the current frame. */
   readonly stores: Stores
   readonly isMoving: boolean
-  readonly play: () => void
+  /** What `toggleMotion` does now. */
+  readonly action: keyof typeof motionLabels
+  readonly toggleMotion: () => void
 }
 
 /** Plays the frames of a step that is reached from the step before. Any other step is shown at its end. */
@@ -161,35 +163,39 @@ function useMotion(scenes: readonly (readonly Scene[])[], index: number): Motion
     })),
     viewStore,
   }))
-  const [shown, setShown] = useState<{ index: number; motion: 'next' | 'replay' | null }>({
+  const [shown, setShown] = useState<{ index: number; clock: MotionClock | null }>({
     index,
-    motion: null,
+    clock: null,
   })
-  if (shown.index !== index) setShown({ index, motion: index === shown.index + 1 ? 'next' : null })
+  const [paused, setPaused] = useState<MotionClock | null>(null)
+  if (shown.index !== index)
+    setShown({ index, clock: index === shown.index + 1 ? new MotionClock() : null })
   useEffect(() => {
     const frames = scenes[shown.index] ?? []
     const show = (scene: Scene | undefined) => scene && stores.clusterStore.setState(scene)
     select(stores.viewStore, null)
-    if (shown.motion === null) return show(frames.at(-1))
-    const clock = new MotionClock(shown.motion === 'replay')
+    if (shown.clock === null) return show(frames.at(-1))
     let isStale = false
-    async function playFrames(): Promise<void> {
+    async function playFrames(clock: MotionClock): Promise<void> {
       show(scenes[shown.index - 1]?.at(-1))
       for (const scene of frames) {
         await clock.rest(Math.min(restMs.sentence, longestMotionMs / frames.length))
         if (isStale) return
         show(scene)
       }
-      setShown({ ...shown, motion: null })
+      setShown({ ...shown, clock: null })
     }
-    void playFrames()
+    void playFrames(shown.clock)
     return () => {
       isStale = true
     }
   }, [stores, scenes, shown])
-  return {
-    stores,
-    isMoving: shown.motion !== null,
-    play: () => setShown({ index, motion: 'replay' }),
+  const { clock } = shown
+  const action = clock === null ? 'replay' : clock === paused ? 'play' : 'pause'
+  function toggleMotion(): void {
+    if (clock === null) return setShown({ index, clock: new MotionClock(true) })
+    clock.setPaused(action === 'pause')
+    setPaused(action === 'pause' ? clock : null)
   }
+  return { stores, isMoving: clock !== null, action, toggleMotion }
 }

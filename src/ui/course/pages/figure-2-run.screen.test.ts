@@ -1,7 +1,8 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 
 import { openApp, sees, textOf, waitFor } from '../../app/testing/open-app'
 import { all, arrivesAt, find } from '../../app/testing/read-page'
+import { MotionClock } from '../lesson/pace'
 
 const showsLeaders = (count: number) =>
   waitFor(() => expect(all('[data-server][data-role=leader]')).toHaveLength(count))
@@ -23,6 +24,17 @@ it('a run opens at its beginning, ends in its damage, and leads back to its line
   await sees('Figure 2: all of Raft on one page')
   expect(textOf(find('li[aria-current]'))).toContain('Begins by adding 1 to currentTerm.')
   expect(app.requests).toEqual([])
+})
+
+it('a step can be paused and continued', async () => {
+  const setPaused = vi.spyOn(MotionClock.prototype, 'setPaused')
+  const app = await openApp('#/learn/figure-2/candidate-term/run/4')
+  await app.press('Replay')
+  await app.press('Pause')
+  expect(setPaused.mock.calls).toEqual([[true]])
+  await app.press('Continue')
+  await waitFor(() => find('[aria-label=Replay]'))
+  await showsLeaders(2)
 })
 
 it('a step beyond the end is the last step', async () => {
