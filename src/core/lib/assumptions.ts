@@ -1,8 +1,9 @@
 /** What a verdict may need beyond the lines that it cites. These are also the words of `assumes` and `vouches`. */
 export const assumptions = ['no-missing-lines', 'lines-in-order', 'states-at-once'] as const
 
-/** A history also doesn't tell what its keys held at first, or whether a request with a new id is a retry. */
-export type Assumption = (typeof assumptions)[number] | 'first-value' | 'no-hidden-retries'
+/** A history also doesn't tell what its keys held at first, whether a request with a new id is a retry, or what its unread parts mean. */
+export type Assumption =
+  (typeof assumptions)[number] | 'first-value' | 'no-hidden-retries' | 'unread-is-harmless'
 
 /** What a verdict needs if it concludes from silence: that something did not happen before a line. */
 export const wholeAndInOrder: readonly Assumption[] = ['no-missing-lines', 'lines-in-order']
@@ -17,5 +18,6 @@ export function qualify(headline: string, assumes: readonly Assumption[] = []): 
   if (assumes.includes('states-at-once')) exceptions.push('states were not written at once')
   if (assumes.includes('first-value')) exceptions.push('the first value was different')
   if (assumes.includes('no-hidden-retries')) exceptions.push('a repeated request was a retry')
+  if (assumes.includes('unread-is-harmless')) exceptions.push('an unread part explains it')
   return exceptions.length === 0 ? headline : `${headline}, unless ${exceptions.join(', or ')}`
 }

@@ -202,3 +202,23 @@ it('says if a pass depends on taking joined logs for a step of the clock', () =>
   expect(notesOf(fresh)).toContain('assumes that the clock stepped back at line 3')
   expect(notesOf([...call(0, 'read', null), ...call(1, 'read', null)])).not.toContain('assumes')
 })
+
+it.each([
+  ['status', 'illegal unread-is-harmless'],
+  ['node', 'illegal'],
+])('a stale read beside the unread field %s is %s', (name, result) => {
+  const rows = withField(name, [1, 500, 1, 200], withField('index', [0, 1, 2, 3], stale))
+  expect(resultOf(rows.map(edn))).toBe(result)
+})
+
+it('assumes the first value if an earlier read may have seen it', () => {
+  const [write, read] = [call(0, 'write', 3), call(1, 'read', 0)]
+  const overlapping = [...write.slice(0, 1), ...read.slice(0, 1), ...write.slice(1)]
+  const rows = [
+    ...overlapping,
+    { process: 2, type: 'invoke', f: 'write', value: 0 },
+    ...read.slice(1),
+    ...call(1, 'read', 3),
+  ]
+  expect(resultOf(withField('index', [...rows.keys()], rows).map(edn))).toBe('illegal first-value')
+})

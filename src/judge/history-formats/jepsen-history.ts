@@ -93,7 +93,9 @@ export function readJepsenHistory(
     notes,
   }
   unread.end(history, notes)
-  return order.confirm(history)
+  const confirmed = order.confirm(history)
+  if (!unread.mayExplainAnswer()) return confirmed
+  return { ...confirmed, assumes: [...(confirmed.assumes ?? []), 'unread-is-harmless'] }
 }
 
 function refuseSecondCall(line: number, client: string, open: Call): never {

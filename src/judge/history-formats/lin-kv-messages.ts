@@ -57,6 +57,13 @@ export function isDefiniteError(reply: Body): boolean {
   return definiteErrors.has(errorCodeOf(reply))
 }
 
+/** Maelstrom's errors that leave the outcome unknown, by number and by name. */
+const indefiniteCodes = /^(0|13|timeout|crash)$/i
+
+export function hasKnownCode(error: Body): boolean {
+  return isDefiniteError(error) || indefiniteCodes.test(String(error['code']))
+}
+
 /** Whether an answer says nothing about any key. */
 export function isEmptyAnswer(reply: Body): boolean {
   const code = errorCodeOf(reply)

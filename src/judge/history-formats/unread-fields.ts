@@ -29,6 +29,8 @@ export interface UnreadFields {
   add(row: Row, call: HistoryOperation | null): void
   /** Names the fields in `notes`. Throws if the history is illegal only because one of them is not read as the key. */
   end(history: History, notes: string[]): void
+  /** Whether a call or a success has an unread field that is about more than where or when it ran. */
+  mayExplainAnswer(): boolean
 }
 
 export function createUnreadFields(): UnreadFields {
@@ -36,14 +38,19 @@ export function createUnreadFields(): UnreadFields {
   /** The values of the fields that every call has had so far, by their paths. */
   let columns: Map<string, Map<HistoryOperation, string>> | undefined
   let firstLine = 0
+  const namesInCalls = new Set<string>()
   return {
+    mayExplainAnswer: () => [...namesInCalls].some(mayBeKey),
     add(row, call) {
       const { fields, line } = row
       const unknown = Object.keys(fields).filter((name) => !readFields.has(name))
       if (unknown.some((name) => !names.has(name) || !('value' in fields)))
         refuseNearMiss(fields, jepsenFields, line)
       for (const name of unknown) if (names.size < maxNames) names.add(name)
-      if (nameOf(fields.type) === 'ok') checkAnswer(row, unknown)
+      const isOk = nameOf(fields.type) === 'ok'
+      if (isOk) checkAnswer(row, unknown)
+      if (isOk || call !== null)
+        for (const name of unknown) if (names.has(name)) namesInCalls.add(name)
       if (call === null || columns?.size === 0) return
       const leaves = new Map(unknown.flatMap((name) => leavesOf(name, fields[name])))
       firstLine ||= line

@@ -13,6 +13,7 @@ import {
   hasFailed,
   mayBeExplainedBy,
   tryAsFirstValue,
+  tryEarlyValues,
   type FirstValueTrial,
 } from './value-origin'
 
@@ -198,8 +199,14 @@ function weighFirstValue(
   history: History,
   { answer, origin }: ReturnType<typeof explainAnswer>,
 ): { readonly firstValue: FirstValueTrial | null; readonly assumption: string } {
-  if (history.assumed === undefined) return { firstValue: null, assumption: '' }
-  const trial = tryAsFirstValue(history, answer)
+  if (history.assumed === undefined) {
+    // A trace's format says that its store begins empty, but its author may not know that.
+    const mayMatter = origin?.type === 'neverWritten' && !hasEarlierWrite(history, answer)
+    const assumption = mayMatter ? describeFirstValue(history, answer.operation.key) : ''
+    return { firstValue: null, assumption }
+  }
+  const ownValue = tryAsFirstValue(history, answer)
+  const trial = ownValue?.fits ? ownValue : (tryEarlyValues(history, answer) ?? ownValue)
   const mayMatter = trial?.fits === true || !hasEarlierWrite(history, answer)
   return {
     firstValue: mayMatter || origin?.type === 'neverWritten' ? trial : null,

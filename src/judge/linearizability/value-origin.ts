@@ -34,7 +34,7 @@ interface Overwritten {
 }
 
 /** Each failed write or first value that is tried costs a search. */
-const limits = { failedWrites: 6, beginnings: 4, stepsPerSearch: 20_000 } as const
+const limits = { failedWrites: 6, beginnings: 4, earlyValues: 4, stepsPerSearch: 20_000 } as const
 
 /** Null if the answer tells no value, or if none of the origins can be shown. */
 export function findValueOrigin(history: History, wrong: HistoryOperation): ValueOrigin | null {
@@ -121,6 +121,21 @@ export function tryAsFirstValue(history: History, wrong: HistoryOperation): Firs
   if (beginning !== undefined) return { value: beginning, fits: true }
   const result = searchUpTo(history, wrong, value)
   return result === 'open' ? null : { value, fits: result === 'linearizable' }
+}
+
+/** A first value that one of the earliest answers has seen may free a write to take effect later, and so explain the wrong answer. */
+export function tryEarlyValues(history: History, wrong: HistoryOperation): FirstValueTrial | null {
+  const { key } = wrong.operation
+  const ofKey = history.operations.filter(({ operation }) => operation.key === key)
+  const overwrittenAt = ofKey
+    .filter(mayWrite)
+    .reduce((min, each) => Math.min(min, endOf(each)), endOf(wrong))
+  const seen = ofKey.filter(({ invokedAt }) => invokedAt <= overwrittenAt).map(valueBefore)
+  const value = [...new Set(seen)]
+    .filter((each) => each !== undefined)
+    .slice(0, limits.earlyValues)
+    .find((each) => searchUpTo(history, wrong, each) === 'linearizable')
+  return value === undefined ? null : { value, fits: true }
 }
 
 /** Whether an answer may be right if these failed calls have an unknown outcome instead. */

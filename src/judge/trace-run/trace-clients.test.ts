@@ -474,3 +474,33 @@ it('checks an answer that names its request with re', () => {
   t.send('a', 'c1', { value: 99 }, { type: 'read_ok', re })
   expect(explainClients(t.text()).verdict).toBe('illegal')
 })
+
+it.each([
+  [
+    { type: 'write', value: 7, key: 1, table: 'u' },
+    { type: 'write_ok' },
+    'not read: table.',
+    ['unread-is-harmless'],
+  ],
+  [
+    { type: 'write', value: 7, key: 1 },
+    { type: 'write_ok', success: false },
+    'not read: success.',
+    ['unread-is-harmless'],
+  ],
+  [{ key: undefined, payload: 'put 0 7' }, {}, 'requests other than', ['unread-is-harmless']],
+  [{ type: 'read' }, { type: 'error', error_code: 20 }, 'errors without one of', []],
+  [{ type: 'read' }, { type: 'error', code: 404 }, 'errors without one of', []],
+])('says what it hasn’t read of %j and %j', (request, answer, note, assumes) => {
+  const t = readsStrangeValue({ complete: true })
+  call(t, 2, request, answer)
+  expect(explainClients(t.text())).toMatchObject({
+    verdict: 'illegal',
+    assumes,
+    notes: [expect.stringContaining(note)],
+  })
+})
+
+it('says that the store was taken to be empty if a value is read before any write', () => {
+  expect(explainClients(readsStrangeValue().text()).sentence).toContain('assumed to be nil')
+})

@@ -8,6 +8,7 @@ import type { Verdict } from '../traces/verdict'
 import { emptyMap } from '../../core/lib/persistent-map'
 import { Proxies } from './proxies'
 import { RequestCopies } from './request-copies'
+import { UnreadParts } from './unread-parts'
 
 /** Collects what Maelstrom's clients saw in a trace, for the page and the command line alike. */
 export class TraceClients {
@@ -16,6 +17,7 @@ export class TraceClients {
   private unreadAnswer: string | undefined
   /** Those of the first run that has any. */
   private notes: readonly string[] = []
+  private readonly unreadParts = new UnreadParts()
   private copies = new RequestCopies()
   private readonly msgIds = new WeakMap<Sent, unknown>()
   private proxies = new Proxies()
@@ -75,7 +77,9 @@ export class TraceClients {
     const operations = isOrdered ? this.runs.flat() : []
     const { unread, unreadAnswer, gaps, skippedRuns } = this
     const skipped = `Not checked: the clients of ${count(skippedRuns, 'run')} with a gap, without a beginning, or as only one server saw it.`
-    const notes = skippedRuns > 0 ? [skipped, ...this.notes] : this.notes
+    const notes = [...this.notes, ...this.unreadParts.notes()]
+    if (skippedRuns > 0) notes.unshift(skipped)
+    if (this.unreadParts.mayExplainAnswer) this.assumes.add('unread-is-harmless')
     return {
       initial: emptyMap(),
       operations,
@@ -105,7 +109,11 @@ export class TraceClients {
       if (t !== null && t < this.lastAnswerTime)
         this.unread ??= `at line ${line} the time goes back, as if the logs of several clients were joined. Sort the lines by time.`
     }
-    if (!isRequest) this.answers.push({ line, at })
+    if (isRequest) this.unreadParts.takeRequest(body, line)
+    else {
+      this.unreadParts.takeAnswer(body, line)
+      this.answers.push({ line, at })
+    }
     const copy = this.run.add({ src, dest, body }, at, line)
     if (copy === null) return
     this.hasTypeInBody ||= 'type' in event.body

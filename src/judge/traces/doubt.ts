@@ -28,7 +28,7 @@ export interface Doubt {
 }
 
 /** What a line tells about the trace, although it is not read as an event. */
-export type Notice = 'lines-cut' | 'logfmt-event' | 'distant-echo'
+export type Notice = 'lines-cut' | 'logfmt-event' | 'headless-event' | 'distant-echo'
 
 /** The rules that count votes and acknowledgements. */
 export const countingRules: readonly RuleName[] = [

@@ -265,7 +265,7 @@ export class TraceJudge {
 
   /** False if a missing line could show that the entries count otherwise, or that one near `index` is a placeholder. */
   private isIndexingCertain(index: number | null): boolean {
-    if (this.reader.firstIndex.isInferred) return false
+    if (this.reader.firstIndex.isInferred || this.run.mayLackEntries) return false
     return this.run.origin !== null || index === null || index > maxFirstIndex
   }
 

@@ -208,6 +208,8 @@ export class Knowledge {
   hasSnapshots = false
   /** The servers seem to begin anew, so the start line of another run may be missing. */
   mayHaveBegunAgain = false
+  /** An entry's own index has shown that its message may be recorded without some entries. */
+  mayLackEntries = false
   /** The run has `state` lines that are skipped. */
   hasSkippedStates = false
   /** A message from before the beginning was delivered. */

@@ -35,6 +35,7 @@ export type TraceEvent = {
       readonly node: string
       readonly index: number
       readonly command: string | null
+      readonly unreadOperand?: string | undefined
       /** The state machine was replaced by a snapshot that ends at `index`. */
       readonly isSnapshot: boolean
     }
@@ -118,6 +119,10 @@ export interface TraceEntry {
   readonly term: number
   /** JSON with sorted keys, or null if the trace doesn't show the command. */
   readonly command: string | null
+  /** A field beside the command that may be a part of it, and is not compared. */
+  readonly unreadOperand?: string | undefined
+  /** Its own index is higher than its place in the message, so the recorder may have left out entries before it. */
+  readonly skipsIndex?: boolean
 }
 
 /** The term before the first entry is always 0 here, also where the author writes -1 or null. */

@@ -375,6 +375,7 @@ describe('a line of other output', () => {
   it.each([
     ['... 310 lines omitted ...', 'lines-cut'],
     ['level=info ev=apply node=a index=1', 'logfmt-event'],
+    ['"dest":"c","body":{"term":1,"voteGranted":true}}', 'headless-event'],
   ])('%j is named in a pass', (line, name) => {
     expect(withLine(replicated(), 9, line).remarks).toContainEqual({
       name,
@@ -406,4 +407,26 @@ it('a second name is still suspected beside an unlisted server', () => {
   t.add({ ev: 'boot', node: 'a.local' })
   t.append('a.local', 'b', 1, [2, 1])
   expect(t.verdict()).toMatchObject(refused('Give each server one name'))
+})
+
+it.each([
+  [{ op: 'put', args: ['x', 1] }, true],
+  [{ op: 'cas', key: 'x', to: 1 }, true],
+  [{ op: 'put', key: 'x', value: 1 }, false],
+])('remarks on a part of %j that is not compared: %s', (fields, isRemarked) => {
+  const [applied, sent] = [replicated(), replicated()]
+  applied.add({ ev: 'apply', node: 'a', index: 1, ...fields })
+  sent.append('a', 'b', 1, [2, 1], [{ term: 1, ...fields }])
+  for (const t of [applied, sent])
+    expect(t.verdict().remarks.some(({ name }) => name === 'unread-operand')).toBe(isRemarked)
+})
+
+it.each([
+  [3, []],
+  [4, ['no-missing-lines']],
+])('another command after entry 2, whose own index is %d, assumes %j', (index, assumes) => {
+  const t = replicated()
+  t.append('a', 'b', 1, [2, 1], [{ term: 1, index: 3, command: 'y' }])
+  t.append('a', 'c', 1, [2, 1], [{ term: 1, index, command: 'z' }])
+  expect(t.verdict().finding).toMatchObject({ rule: 'entry-differs', assumes })
 })

@@ -196,5 +196,5 @@ function listFields(fields: readonly (readonly [string, unknown])[]): string {
   const shown = fields
     .slice(0, maxListed.fields)
     .map(([key, value]) => `${printable(key, 40)}=${brief(value)}`)
-  return shown.join(', ') || 'none'
+  return shown.join(', ') || 'none in "body", where they belong'
 }

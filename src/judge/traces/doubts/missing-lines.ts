@@ -24,6 +24,11 @@ const noticeDoubts: Readonly<Record<Notice, Doubt>> = {
     text: 'this looks like an event in logfmt, and is not read. If it is one, write it as JSON.',
     undermines: [],
   },
+  // A node may also log the messages that it gets.
+  'headless-event': {
+    text: 'this looks like a message without "ev", and is not read. If it is an event, restore its beginning.',
+    undermines: [],
+  },
   'distant-echo': {
     text: 'this dict comes again as JSON after other events, so its place is not known. Write each event once.',
     undermines: 'lines-in-order',

@@ -12,6 +12,7 @@ const maxDepth = 3
 const maxPartialOutputs = 8
 
 const eventKey = /["']ev\\?["']\s*:/i
+const headlessEvent = /"body": ?\{[^{}]*"term":/i
 const logfmtEvent = /(^|\s)ev="?(send|recv|crash|boot|apply|state)"?(\s|$)/i
 
 /** What a `LineReader` finds. Lines count from 1. */
@@ -133,6 +134,7 @@ export class LineReader {
     this.listener.skip('lines of other output')
     if (isCutNoticeInTrace(text)) this.listener.notice('lines-cut', this.line)
     if (logfmtEvent.test(text)) this.listener.notice('logfmt-event', this.line)
+    if (headlessEvent.test(text)) this.listener.notice('headless-event', this.line)
   }
 
   /** Returns false for an object that is no event and holds none. */

@@ -13,6 +13,7 @@ import { canonicalCommand } from '../json-lines'
 import { hasReplyName, mappedType, type Mapping } from '../mapping'
 import { type Field, fieldsOfKey, kindOfName, type NameKind } from '../spellings'
 import type { JsonObject, Message, TraceEntry, FieldState, Reading } from '../trace'
+import { findUnreadOperand, withOperands } from './operands'
 
 type Kind = Exclude<Message['kind'], 'zombie'>
 
@@ -360,21 +361,16 @@ function readEntries(draft: Draft, prevLogIndex: number): number {
       missing.push(term === null ? 'entryTerm' : 'entryIndex')
       break
     }
+    const isMapped = mapping.fields.has('entryCommand')
+    const command = isMapped ? entryCommand : withOperands(entryCommand, entry)
     entries.push({
       term: Math.max(0, term),
-      command: canonicalCommand(
-        mapping.fields.has('entryCommand') ? entryCommand : withOperands(entryCommand, entry),
-      ),
+      command: canonicalCommand(command),
+      unreadOperand: isMapped ? undefined : findUnreadOperand(entryCommand, command, entry),
+      skipsIndex: (integer(entryIndex) ?? -Infinity) > prevLogIndex + entries.length + 1,
     })
   }
   return entries.length
-}
-
-/** In {op: "put", key, value}, all three are the command. A read's value may be its result, filled in later. */
-export function withOperands(op: unknown, entry: unknown): unknown {
-  const key = typeof op === 'string' ? valueAt(entry, ['key']) : undefined
-  if (typeof op !== 'string' || key === undefined) return op
-  return { op, key, value: /get|read/i.test(op) ? null : valueAt(entry, ['value']) }
 }
 
 function readAppendReply(draft: Draft): Message {

@@ -10,7 +10,8 @@ import { canonicalCommand } from '../json-lines'
 import { put } from '../knowledge'
 import { LineReader } from './line-reader'
 import { type Mapping, parseMapping } from '../mapping'
-import { readMessage, withOperands } from './read-message'
+import { readMessage } from './read-message'
+import { findUnreadOperand, withOperands } from './operands'
 import { readState } from './read-state'
 import { reportedRules, type RuleName } from '../rule-names'
 import { ruleNames } from '../rule-table'
@@ -145,7 +146,17 @@ export class TraceReader {
     const isWrite = typeof op === 'string' && /^(put|set|write)$/i.test(op)
     const written = withOperands(op, isWrite ? json : { key: json.key })
     const command = readsCommands ? canonicalCommand(written) : null
-    return { ev, line, t, node, index, command, isSnapshot: eventFlag(json, 'snapshot', line) }
+    const unreadOperand = readsCommands ? findUnreadOperand(op, written, json) : undefined
+    return {
+      ev,
+      line,
+      t,
+      node,
+      index,
+      command,
+      unreadOperand,
+      isSnapshot: eventFlag(json, 'snapshot', line),
+    }
   }
 
   /** A recorder can't vouch for what happens to its file later. Its numbers show if lines were removed or moved. */

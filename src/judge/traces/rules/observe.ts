@@ -34,6 +34,7 @@ export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): vo
     case 'boot':
       return boot(run, run.server(event.node), event.line)
     case 'apply':
+      remarkOnOperand(run, event.unreadOperand)
       if (run.server(event.node).status === 'down') skipReport(run, event)
       else checkApply(run, event)
       return
@@ -55,12 +56,22 @@ export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): vo
   }
 }
 
+function remarkOnOperand(run: Knowledge, name: string | undefined): void {
+  if (name === undefined) return
+  run.report.remark(
+    'unread-operand',
+    `the field "${name}" beside a command is not compared. If it is a part of the command, write the whole command as one object.`,
+  )
+}
+
 function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
   const { sent, line } = event
   const { entries, commitIndex } = event.reading
   const message = sent.message.kind === 'zombie' ? sent.message.original : sent.message
   run.transits[sent.serial] = null
   if (message.kind === 'client' || message.kind === 'unreadable') return
+  remarkOnOperand(run, entries.find((entry) => entry.unreadOperand)?.unreadOperand)
+  run.mayLackEntries ||= entries.some((entry) => entry.skipsIndex)
   const { counts } = run
   const server = run.server(sent.src)
   // A zombie's message comes from an instance that was killed. The trace marks it, or it follows a crash line.

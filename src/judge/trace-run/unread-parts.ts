@@ -1,0 +1,61 @@
+import { brief } from '../../core/lib/near-word'
+import { type Body, hasKnownCode, operationOf } from '../history-formats/lin-kv-messages'
+import { isRoutingKey } from '../traces/fields'
+import { normalize } from '../traces/spellings'
+
+const successes: ReadonlySet<unknown> = new Set(['read_ok', 'write_ok', 'cas_ok'])
+const setupRequests: ReadonlySet<unknown> = new Set(['init', 'topology'])
+/** Lin-kv's own fields, and those that say who made a call or when it ran. */
+const harmlessField =
+  /^(key|value|createifnotexists|(client|session)(id)?|seq(no|num)?|serial|attempt|timeout.*|term|index)$/
+const maxFields = 20
+
+/** Notices what clients' messages have beyond the lin-kv protocol, so that no verdict passes over it in silence. */
+export class UnreadParts {
+  private readonly fields = new Set<string>()
+  /** The first line with a request of another protocol. */
+  private requestLine: number | undefined
+  /** The first line with an error whose code is not known. */
+  private errorLine: number | undefined
+
+  /** An unread error can only hide a wrong answer, because its call counts as unanswered. */
+  get mayExplainAnswer(): boolean {
+    return this.fields.size > 0 || this.requestLine !== undefined
+  }
+
+  takeRequest(body: Body, line: number): void {
+    if (operationOf(body) !== null) this.takeFields(body)
+    else if (!setupRequests.has(body['type'])) this.requestLine ??= line
+  }
+
+  takeAnswer(body: Body, line: number): void {
+    if (successes.has(body['type'])) this.takeFields(body)
+    if (body['type'] === 'error' && !hasKnownCode(body)) this.errorLine ??= line
+  }
+
+  notes(): readonly string[] {
+    const { fields, requestLine, errorLine } = this
+    const notes: string[] = []
+    if (fields.size > 0)
+      notes.push(
+        `Fields of clients' messages that were not read: ${[...fields].map(brief).join(', ')}.`,
+      )
+    if (requestLine !== undefined)
+      notes.push(
+        `Not read: requests other than lin-kv's read, write and cas, the first in line ${requestLine}.`,
+      )
+    if (errorLine !== undefined)
+      notes.push(
+        `Not checked: errors without one of Maelstrom's codes in "code", the first in line ${errorLine}. An absent key has code 20, and a failed swap 22.`,
+      )
+    return notes
+  }
+
+  private takeFields(body: Body): void {
+    for (const [name, value] of Object.entries(body)) {
+      const key = normalize(name)
+      if (value == null || harmlessField.test(key) || isRoutingKey(key)) continue
+      if (this.fields.size < maxFields) this.fields.add(name)
+    }
+  }
+}
