@@ -504,3 +504,13 @@ it.each([
 it('says that the store was taken to be empty if a value is read before any write', () => {
   expect(explainClients(readsStrangeValue().text()).sentence).toContain('assumed to be nil')
 })
+
+it.each([
+  [{ type: 'read', key: 0 }, {}],
+  [{ key: 0, msg_id: 1 }, { type: 'read' }],
+])('says that a second run’s request %j with %j beside it is not read', (body, beside) => {
+  const [first, second] = [replicated(), replicated()]
+  call(first, 1, { type: 'read' }, { type: 'error', code: 20 })
+  second.send('c1', 'a', body, beside)
+  expect(explainClients(first.text() + second.text()).notes?.join()).toContain('Not read: requests')
+})

@@ -178,7 +178,10 @@ export class TraceClients {
     // Another protocol may well call its requests `read` and `write`.
     const isLinKv =
       this.hasTypeInBody || history.operations.some(({ response }) => response !== null)
-    if (!isLinKv) return { initial: history.initial, operations: [] }
+    if (!isLinKv) {
+      this.unreadParts.skipRequest(history.operations[0]?.callLine)
+      return { initial: history.initial, operations: [] }
+    }
     const line = this.proxies.unclearLine
     if (line === undefined) return history
     const note = `In line ${line}, a proxy sends a write that it has already answered. That may be a late forward or its own call, so the answer is not checked. Give its own calls another src.`

@@ -24,8 +24,12 @@ export class UnreadParts {
   }
 
   takeRequest(body: Body, line: number): void {
-    if (operationOf(body) !== null) this.takeFields(body)
-    else if (!setupRequests.has(body['type'])) this.requestLine ??= line
+    if (operationOf(body) !== null && 'msg_id' in body) this.takeFields(body)
+    else if (!setupRequests.has(body['type'])) this.skipRequest(line)
+  }
+
+  skipRequest(line: number | undefined): void {
+    this.requestLine ??= line
   }
 
   takeAnswer(body: Body, line: number): void {
@@ -42,7 +46,7 @@ export class UnreadParts {
       )
     if (requestLine !== undefined)
       notes.push(
-        `Not read: requests other than lin-kv's read, write and cas, the first in line ${requestLine}.`,
+        `Not read: requests other than lin-kv's read, write and cas with a msg_id, the first in line ${requestLine}.`,
       )
     if (errorLine !== undefined)
       notes.push(
