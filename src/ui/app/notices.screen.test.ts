@@ -210,10 +210,17 @@ describe('the announcer', () => {
     await nextSecondSays('The disk is full.')
     speak('Heard.')
     await nextSecondSays('Heard.')
-    navigate(app.viewStore, { page: 'solution', fragment: '#/learn/solution' })
-    await app.cluster.goTo(9)
-    await nextSecondSays('Heard.')
-    await drawn()
-    expect(status.textContent).toBe('Heard.')
+    const quietPages = [
+      { page: 'solution', fragment: '#/learn/solution' },
+      { page: 'exam', seed: 5, step: 1 },
+      { page: 'lesson', name: 'practice-vote-1', step: 1 },
+    ] as const
+    for (const [i, page] of quietPages.entries()) {
+      navigate(app.viewStore, page)
+      await app.cluster.goTo(9 + i)
+      await nextSecondSays('Heard.')
+      await drawn()
+      expect(status.textContent).toBe('Heard.')
+    }
   })
 })

@@ -142,12 +142,8 @@ export function noteLines({ lines }: Aside, { rowHeight }: LogLayout): readonly 
 export function asideWidth(rows: readonly Row[], layout: LogLayout, hasNotes: boolean): number {
   const widths = rows.map(({ aside }) => {
     if (aside === null) return 0
-    const lines =
-      hasNotes || aside.ghosts.length === 0
-        ? noteLines(aside, layout)
-        : aside.more === undefined
-          ? []
-          : [` ${aside.more}`]
+    const more = aside.more === undefined ? [] : [` ${aside.more}`]
+    const lines = hasNotes || aside.ghosts.length === 0 ? noteLines(aside, layout) : more
     const note = Math.max(0, ...lines.map((line) => smallWidth(line, layout)))
     return aside.ghosts.reduce((sum, ghost) => sum + widthOfCell(ghost, layout), note + layout.gap)
   })
