@@ -93,9 +93,7 @@ export function readJepsenHistory(
     notes,
   }
   unread.end(history, notes)
-  const confirmed = order.confirm(history)
-  if (!unread.mayExplainAnswer()) return confirmed
-  return { ...confirmed, assumes: [...(confirmed.assumes ?? []), 'unread-is-harmless'] }
+  return unread.qualify(order.confirm(history))
 }
 
 function refuseSecondCall(line: number, client: string, open: Call): never {

@@ -17,6 +17,7 @@ export const jepsenFields = {
 const readFields = new Set([...Object.keys(jepsenFields), 'time', 'index', 'error', 'exception'])
 /** These say where or when an operation ran, not what it did. */
 const harmless = /^(node|host|server|client|thread|worker|latency|duration|(\w+[-_.])?(id|uuid))$/i
+const placeOrTime = /latency|elapsed|duration|time(?!d?[-_]?out)|endpoint|requestid/i
 const result = /^(result|output|out|ret|return|returned|response|reply|read|got|val|v)$/i
 const success = /^(result|output|ret|return|success|succeeded|ok|swapped|applied)\??$/i
 const maxNames = 20
@@ -29,8 +30,8 @@ export interface UnreadFields {
   add(row: Row, call: HistoryOperation | null): void
   /** Names the fields in `notes`. Throws if the history is illegal only because one of them is not read as the key. */
   end(history: History, notes: string[]): void
-  /** Whether a call or a success has an unread field that is about more than where or when it ran. */
-  mayExplainAnswer(): boolean
+  /** Adds an assumption if a call or a success has an unread field that is about more than where or when it ran. */
+  qualify(history: History): History
 }
 
 export function createUnreadFields(): UnreadFields {
@@ -40,7 +41,11 @@ export function createUnreadFields(): UnreadFields {
   let firstLine = 0
   const namesInCalls = new Set<string>()
   return {
-    mayExplainAnswer: () => [...namesInCalls].some(mayBeKey),
+    qualify(history) {
+      const mayMatter = [...namesInCalls].some((name) => mayBeKey(name) && !placeOrTime.test(name))
+      if (!mayMatter) return history
+      return { ...history, assumes: [...(history.assumes ?? []), 'unread-is-harmless'] }
+    },
     add(row, call) {
       const { fields, line } = row
       const unknown = Object.keys(fields).filter((name) => !readFields.has(name))
@@ -50,7 +55,8 @@ export function createUnreadFields(): UnreadFields {
       const isOk = nameOf(fields.type) === 'ok'
       if (isOk) checkAnswer(row, unknown)
       if (isOk || call !== null)
-        for (const name of unknown) if (names.has(name)) namesInCalls.add(name)
+        for (const name of unknown)
+          if (names.has(name) && !isEmpty(fields[name])) namesInCalls.add(name)
       if (call === null || columns?.size === 0) return
       const leaves = new Map(unknown.flatMap((name) => leavesOf(name, fields[name])))
       firstLine ||= line

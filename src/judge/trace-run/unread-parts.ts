@@ -7,7 +7,7 @@ const successes: ReadonlySet<unknown> = new Set(['read_ok', 'write_ok', 'cas_ok'
 const setupRequests: ReadonlySet<unknown> = new Set(['init', 'topology'])
 /** Lin-kv's own fields, and those that say who made a call or when it ran. */
 const harmlessField =
-  /^(key|value|createifnotexists|(client|session)(id)?|seq(no|num)?|serial|attempt|timeout.*|term|index)$/
+  /^(key|value|createifnotexists|(client|session)(id)?|seq(no|num)?|serial|attempt|timeout.*|term|index|text)$/
 const maxFields = 20
 
 /** Notices what clients' messages have beyond the lin-kv protocol, so that no verdict passes over it in silence. */
@@ -46,7 +46,7 @@ export class UnreadParts {
       )
     if (requestLine !== undefined)
       notes.push(
-        `Not read: requests other than lin-kv's read, write and cas with a msg_id, the first in line ${requestLine}.`,
+        `Not read: requests other than lin-kv's read, write and cas with type and msg_id in the body, the first in line ${requestLine}.`,
       )
     if (errorLine !== undefined)
       notes.push(
@@ -59,6 +59,7 @@ export class UnreadParts {
     for (const [name, value] of Object.entries(body)) {
       const key = normalize(name)
       if (value == null || harmlessField.test(key) || isRoutingKey(key)) continue
+      if (value === true && successes.has(body['type'])) continue
       if (this.fields.size < maxFields) this.fields.add(name)
     }
   }

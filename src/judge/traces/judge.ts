@@ -253,11 +253,14 @@ export class TraceJudge {
     if (needs.length >= this.fewestNeeds) return
     this.fewestNeeds = needs.length
     if (needs.includes('lines-in-order')) this.signs.order.accuse(node, this.t, line)
+    // A faulty leader skips an index too, so this is only named, and lets no doubt withdraw the finding.
+    if (run.mayLackEntries && indexRules.includes(rule)) listed.push('no-missing-lines')
+    const named = assumptions.filter((each) => listed.includes(each))
     const cited = proof
       .filter((each, at) => proof.findIndex((other) => other.line === each.line) === at)
       .map((each) => ({ line: each.line, text: printable(each.text) }))
       .sort((a, b) => a.line - b.line)
-    const assumes = needs.filter((each) => !run.vouches.includes(each))
+    const assumes = named.filter((each) => !run.vouches.includes(each))
     const finding = { rule, line, node, index, text: printable(text), proof: cited, assumes }
     this.findings.add(finding, needs)
     this.newFindings.push(finding)
@@ -265,7 +268,7 @@ export class TraceJudge {
 
   /** False if a missing line could show that the entries count otherwise, or that one near `index` is a placeholder. */
   private isIndexingCertain(index: number | null): boolean {
-    if (this.reader.firstIndex.isInferred || this.run.mayLackEntries) return false
+    if (this.reader.firstIndex.isInferred) return false
     return this.run.origin !== null || index === null || index > maxFirstIndex
   }
 

@@ -213,7 +213,7 @@ describe('the announcer', () => {
     const quietPages = [
       { page: 'solution', fragment: '#/learn/solution' },
       { page: 'exam', seed: 5, step: 1 },
-      { page: 'lesson', name: 'practice-vote-1', step: 1 },
+      { page: 'lesson', name: 'practice-vote-1', step: 1, solved: [], moves: [] },
     ] as const
     for (const [i, page] of quietPages.entries()) {
       navigate(app.viewStore, page)

@@ -428,5 +428,7 @@ it.each([
   const t = replicated()
   t.append('a', 'b', 1, [2, 1], [{ term: 1, index: 3, command: 'y' }])
   t.append('a', 'c', 1, [2, 1], [{ term: 1, index, command: 'z' }])
-  expect(t.verdict().finding).toMatchObject({ rule: 'entry-differs', assumes })
+  const withJump = judgeLines(renumbered(t, (n) => (n > 4 ? n + 2 : n)))
+  for (const { finding } of [t.verdict(), withJump])
+    expect(finding).toMatchObject({ rule: 'entry-differs', assumes })
 })

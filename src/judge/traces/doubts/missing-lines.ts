@@ -26,7 +26,7 @@ const noticeDoubts: Readonly<Record<Notice, Doubt>> = {
   },
   // A node may also log the messages that it gets.
   'headless-event': {
-    text: 'this looks like a message without "ev", and is not read. If it is an event, restore its beginning.',
+    text: 'this message has no "ev", so it counts as other output. If it is an event, write it as one.',
     undermines: [],
   },
   'distant-echo': {

@@ -17,10 +17,10 @@ export function findUnreadOperand(
   command: unknown,
   entry: unknown,
 ): string | undefined {
-  if (typeof op !== 'string' || /get|read/i.test(op) || !isObject(entry)) return undefined
+  if (typeof op !== 'string' || /^(get|read)$/i.test(op) || !isObject(entry)) return undefined
   return Object.keys(entry).find((name) => {
     const value = entry[name]
     const isCompared = value === op || (isObject(command) && command[name.toLowerCase()] === value)
-    return value !== null && !isCompared && operandName.test(name)
+    return value !== null && value !== '' && !isCompared && operandName.test(name)
   })
 }

@@ -71,7 +71,13 @@ function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
   run.transits[sent.serial] = null
   if (message.kind === 'client' || message.kind === 'unreadable') return
   remarkOnOperand(run, entries.find((entry) => entry.unreadOperand)?.unreadOperand)
-  run.mayLackEntries ||= entries.some((entry) => entry.skipsIndex)
+  if (entries.some((entry) => entry.skipsIndex)) {
+    run.mayLackEntries = true
+    run.report.remark(
+      'entry-skips-index',
+      "an entry's own index is higher than its place after prevLogIndex. It is judged by its place, so record all entries of a message.",
+    )
+  }
   const { counts } = run
   const server = run.server(sent.src)
   // A zombie's message comes from an instance that was killed. The trace marks it, or it follows a crash line.
