@@ -432,3 +432,21 @@ it.each([
   for (const { finding } of [t.verdict(), withJump])
     expect(finding).toMatchObject({ rule: 'entry-differs', assumes })
 })
+
+it('ids that count in twos are no sign, although many fit the count of the events', () => {
+  const t = replicated()
+  t.undelivered(t.append('a', 'b', 1))
+  t.accept(t.append('a', 'c', 1, [2, 1]))
+  const lines = renumbered(t, (n) => 2 * n).filter(
+    ({ ev }) => ev === 'start' || ev === 'send' || ev === 'recv',
+  )
+  expect(judgeLines(lines).finding?.rule).toBe('accepts-mismatch')
+})
+
+it('an ok that is true beside every answer withdraws no finding', () => {
+  const t = replicated()
+  t.accept(t.append('a', 'b', 1), { ok: true })
+  t.reply(t.append('a', 'c', 1, [2, 1]), { success: false, ok: true })
+  t.grant(t.stand('c', 'b', 1))
+  expect(t.verdict().finding?.rule).toBe('two-votes')
+})

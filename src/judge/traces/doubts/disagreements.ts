@@ -15,6 +15,7 @@ interface Pair {
   readonly isMapped: boolean
   isReadFilled: boolean
   isOtherFilled: boolean
+  isOtherAlwaysTrue: boolean
   /** The first message in which their values differ. */
   differsIn: Excerpt | null
 }
@@ -45,7 +46,7 @@ export class Disagreements {
   doubts(mapping: Mapping): Doubt[] {
     // A field that is always zero only fills a structure.
     const pairs = [...this.pairs.values()].filter(
-      (pair) => pair.isOtherFilled && pair.differsIn !== null,
+      (pair) => pair.isOtherFilled && pair.differsIn !== null && !isAboutCall(pair),
     )
     return pairs.flatMap((pair) => {
       const { field, read, other, differsIn } = pair
@@ -91,12 +92,19 @@ export class Disagreements {
         isMapped,
         isReadFilled: false,
         isOtherFilled: false,
+        isOtherAlwaysTrue: true,
         differsIn: null,
       })
     pair.isReadFilled ||= isFilled(readValue)
     pair.isOtherFilled ||= isFilled(otherValue)
+    pair.isOtherAlwaysTrue &&= otherValue === true
     if (readValue !== otherValue) pair.differsIn ??= excerptOf(event)
   }
+}
+
+/** An `ok` that is true beside both a yes and a no only says that the call has returned. */
+function isAboutCall({ isMapped, isReadFilled, isOtherAlwaysTrue }: Pair): boolean {
+  return !isMapped && isReadFilled && isOtherAlwaysTrue
 }
 
 /** Votes and terms are judged without such a field. */

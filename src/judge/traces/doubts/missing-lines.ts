@@ -118,6 +118,7 @@ export class MissingLines {
   /** Ids may count the messages, count all events, or count nothing. Threads may write them slightly out of order. */
   private jumpOfIds(): Sign | null {
     const sorted = this.numbered.sort((a, b) => a.id - b.id)
+    if (hasOneStep(sorted)) return null
     const ofMessages = fitCounter(sorted, () => 1)
     const ofEvents = fitCounter(sorted, (before, after) => after.event - before.event)
     const { fits, jump } = ofEvents.fits > ofMessages.fits ? ofEvents : ofMessages
@@ -146,6 +147,13 @@ export class MissingLines {
 }
 
 type Sign = Omit<Doubt, 'undermines'>
+
+/** A counter may rise by more than one. */
+function hasOneStep(sorted: readonly NumberedMessage[]): boolean {
+  const [first, second] = sorted
+  if (first === undefined || second === undefined) return true
+  return sorted.every(({ id }, at) => id === first.id + at * (second.id - first.id))
+}
 
 /** How many ids rise by the expected step, and the first two between which they rise by more. */
 function fitCounter(
