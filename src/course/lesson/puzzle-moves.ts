@@ -95,10 +95,18 @@ export function numberWrite(request: Request, lesson: Lesson, run: PlayedRun): R
     operation.type === 'put' && operation.key === request.key ? operation.value : null,
   )
   let value = Number(request.value)
-  while (values.includes(String(value))) value++
+  if (!asksForValues(lesson)) while (values.includes(String(value))) value++
   const serials = earlier.flatMap(({ client, serial }) => (client === learner ? serial : []))
   const serial = Math.max(serialsInOpening(lesson), ...serials) + 1
   return { ...request, value: String(value), as: { client: learner, serial } }
+}
+
+/** Such a puzzle may count on a put whose value is its index. */
+function asksForValues({ scenario }: Lesson): boolean {
+  return scenario.lines.some(
+    ({ statement }) =>
+      statement !== null && 'condition' in statement && /\bkv\b/iu.test(statement.condition),
+  )
 }
 
 /** No request before the first picture has a higher serial number of the learner's. It need not be in a log any more. */

@@ -85,6 +85,7 @@ it.each([
   ['12-no-noop', 'timeout S2, deliver RV, deliver RVR, drop AE, put you x=3 @S2, deliver AE, drop AER', 'timeout S3, settle'],
   ['13-one-by-one', 'timeout S1, deliver RV, deliver RVR, hb S1, deliver AE S1>S2 nth=1, deliver AER, deliver AE S1>S2 nth=2, deliver AE S1>S2', 'deliver AER nth=1'],
   ['05-stored-everywhere', 'put a x=2 @S1, deliver AE S1>S2, timeout S2, deliver RV S2>S3, deliver RVR, put b x=3 @S2, cut S2>S1', 'drop AER, settle'],
+  ['05-stored-everywhere', 'put c x=1 @S1, deliver AE S1>S2, deliver AER, settle, put a x=2 @S1, deliver AE S1>S2, timeout S2, deliver RV S2>S3, deliver RVR, put b x=3 @S2, cut S2>S1', 'drop AER, settle'],
   ['02-depose', 'crash S3', 'timeout S2, settle'],
   ['20-late-snapshot', 'deliver AE, deliver IS, drop ISR, timeout S3, deliver RV S3>S2, deliver RVR, crash S3', 'deliver AER'],
 ])('%s stays open after %s, and is solved by %s', async (name, detour, rest) => {
@@ -153,6 +154,11 @@ describe('the learner’s writes count from 1, and each has its own value', () =
     ['lost-write', 'p1 t2 d23 d32 d21.2 p2', ['x=3 #1', 'x=4 #2']],
   ])('%s after %s: %j', async (name, codes, writes) => {
     expect(await writesAfter(fileText(name) ?? '', codes)).toEqual(writes)
+  })
+
+  it('but the value stays the index if the goal asks for a value', async () => {
+    const text = (fileText('forget-term') ?? '').replace(/^goal .*/mu, 'goal "Two." S1.kv.x == 2')
+    expect(await writesAfter(text, 'p2 p1')).toEqual(['x=2 #1', 'x=2 #2'])
   })
 
   it('a serial number that only a snapshot remembers is not used again', async () => {

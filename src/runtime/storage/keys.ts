@@ -26,7 +26,7 @@ type Merge<T> = (stored: T, change: T) => T
 export const storageKeys = {
   /** Under `view`: the preferences and the last mode. `first-frame.ts` reads it too. */
   view: perSite('raft-view', schemas.view, byField),
-  /** Under `done`: the lessons, workshop tasks and test that are finished, and the solved questions as `lesson/step`. */
+  /** Under `done`: the lessons, workshop tasks and test that are finished, the solved questions as `lesson/step`, and `lesson:read` for a last step that was reached. */
   progress: perSite('raft-progress', schemas.listOf(v.string()), union),
   /** Under `open`: whether each fold is open, by its id. */
   folds: perSite('raft-folds', schemas.recordOf(v.boolean()), byField),

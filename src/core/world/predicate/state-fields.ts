@@ -201,7 +201,7 @@ const serverTable = {
   sentIndex: {
     kind: 'number',
     argument: 'peer',
-    about: 'the last index that its AppendEntries or their replies in flight to S2 reach, or 0',
+    about: 'the highest index that its AppendEntries or replies in flight to S2 name, or 0',
     read: ({ id }, peer, world) =>
       Math.max(0, ...messagesOnLink(world, id, peer).map(indexReached)),
   },

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
+import { serverId } from '../../../core/raft/index'
+import { storageKeys } from '../../../runtime/storage/keys'
+import { openStored } from '../../../runtime/storage/stored'
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
 import { solutionLink } from '../../../course/lesson/solution-link'
 import { controls, sees, textOf, waitFor, type OpenedApp } from '../../app/testing/open-app'
@@ -82,6 +85,20 @@ describe('a puzzle', () => {
     await pressWhenFree(app, 'Deliver everything (2)')
     await waitFor(() => expect(app.viewStore.getState().lessonsDone).toEqual(['elect-s2']))
     await comesBackTo(0)
+  })
+
+  it('doesn’t store the moves of an earlier visit over later ones', async () => {
+    await openSlides('#/learn/figure-2')
+    const moves = ['S1', 'S3'].map(
+      (id) => ({ type: 'timeout', server: serverId(id), timer: 'election' }) as const,
+    )
+    const stored = openStored(storageKeys.puzzleMoves)
+    stored.write('elect-s2', moves)
+    const place = '#/learn/elect-s2'
+    history.pushState({ place, moves: moves.slice(0, 1) }, '', place)
+    dispatchEvent(new Event('popstate'))
+    await hasMade(1)
+    expect(stored.read('elect-s2')).toEqual(moves)
   })
 
   it('marks what the last move has changed in the logs', async () => {

@@ -25,20 +25,26 @@ export function useKeptMoves({ lesson, position }: LessonPlayer, isSolved: boole
     if (kept !== null) position.setState({ moves: kept })
   }, [name, position])
 
+  // Only a change is stored, so that a reload or the browser's Back doesn't undo later moves.
   useEffect(() => {
     if (name === null) return
     const stored = openStored(storageKeys.puzzleMoves)
-    if (isSolved) return stored.remove(name)
-    // Only a change is stored, so that an idle tab doesn't undo another tab's moves.
-    let known = '[]'
-    const save = (): void => {
+    let known = JSON.stringify(position.getState().moves)
+    return position.subscribe(() => {
       const { moves } = position.getState()
       if (JSON.stringify(moves) === known) return
       known = JSON.stringify(moves)
-      stored.write(name, moves)
-    }
-    save()
-    return position.subscribe(save)
+      if (moves.length === 0) stored.remove(name)
+      else stored.write(name, moves)
+    })
+  }, [name, position])
+
+  useEffect(() => {
+    if (name === null || !isSolved) return
+    const stored = openStored(storageKeys.puzzleMoves)
+    const isThisAttempt =
+      JSON.stringify(stored.read(name)) === JSON.stringify(position.getState().moves)
+    if (isThisAttempt) stored.remove(name)
   }, [isSolved, name, position])
 }
 
