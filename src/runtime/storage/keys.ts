@@ -37,7 +37,7 @@ export const storageKeys = {
   examWords: shared('raft-exam', schemas.recordOf(v.array(v.string())), byField),
   /** Under `last`: the seed of the test that was answered last. */
   examSeed: shared('raft-exam', schemas.examSeed, replace),
-  /** Under each unfinished puzzle's name: the learner's moves. The cluster validates each request. */
+  /** Under each puzzle's name: the learner's moves. The cluster validates each request. */
   puzzleMoves: shared('raft-moves', schemas.listOf(v.custom<Request>(() => true)), replace),
   /** Under each draft's key. `openDrafts` keeps a text that it would overwrite unseen as a draft of its own. */
   workshopDrafts: shared('raft-workshop', schemas.workshopDraft, replace),

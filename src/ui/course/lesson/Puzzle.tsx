@@ -31,6 +31,7 @@ export interface PuzzleState {
   readonly player: LessonPlayer
   readonly showBoard: () => void
   readonly showHint: () => void
+  readonly restart: () => void
   readonly undo: () => void
   /** Goes back to the moment before the action after which the board noticed the dead end. */
   readonly undoLoss: () => void
@@ -43,16 +44,23 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   const { index, phase, text, moves: saved } = usePlayerState(player)
   const goal = index === 0 && text !== '' ? player.lesson.goal : null
   const progress = useProgress(player, phase === 'ready' ? goal : null)
-  useKeptMoves(player, progress !== 'elsewhere' && progress?.isReached === true)
+  useKeptMoves(player)
   const [hints, setHints] = useState(0)
   const [hasBoard, setHasBoard] = useState(!isBreakIt(player.lesson))
-  // Moves outlast a reload, and a solution has given the prediction away.
-  if (!hasBoard && (saved.length > 0 || index > 0)) setHasBoard(true)
+  // A solution has given the prediction away.
+  if (!hasBoard && index > 0) setHasBoard(true)
+  // The moves of an earlier visit come without the prediction, until the learner starts again.
+  const [isResumed, setIsResumed] = useState(false)
+  if (!isResumed && saved.length > 0) setIsResumed(true)
   if (goal === null) return null
   const showHint = () => setHints(hints + 1)
   const actions = {
     showHint,
     showBoard: () => setHasBoard(true),
+    restart() {
+      player.restart()
+      setIsResumed(false)
+    },
     undo: () => {},
     undoLoss: () => {},
   }
@@ -64,7 +72,7 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
     overwrites: undefined,
   }
   const idle = { ...actions, ...unmoved, goal, player, hints }
-  if (!hasBoard) return { ...idle, state: 'predicting' }
+  if (!hasBoard && !isResumed) return { ...idle, state: 'predicting' }
   if (progress === null) return { ...idle, state: 'loading' }
   if (progress === 'elsewhere') {
     const obstacle = 'The page shows another cluster now. Start again to go on with the puzzle.'
@@ -153,7 +161,7 @@ export function PuzzleButtons({ player, puzzle, after }: PuzzleButtonsProps) {
       <button type="button" className="btn" disabled={moves === 0} onClick={undo}>
         Undo
       </button>
-      <button type="button" className={`btn ${styles.again}`} onClick={() => player.restart()}>
+      <button type="button" className={`btn ${styles.again}`} onClick={puzzle.restart}>
         Start again
       </button>
       <button type="button" className="btn" onClick={hasHint ? showHint : () => player.goTo(2)}>

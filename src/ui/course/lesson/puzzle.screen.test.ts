@@ -67,7 +67,7 @@ describe('a puzzle', () => {
     )
   })
 
-  it('keeps its moves for the next visit, until the learner starts again or solves it', async () => {
+  it('keeps its moves for the next visit, also those of a solution, until the learner starts again', async () => {
     let app = await openSlides('#/learn/elect-s2')
     async function comesBackTo(moves: number): Promise<void> {
       app.close()
@@ -84,7 +84,9 @@ describe('a puzzle', () => {
     await move(app, 'S2, follower', 'Time out S2')
     await pressWhenFree(app, 'Deliver everything (2)')
     await waitFor(() => expect(app.viewStore.getState().lessonsDone).toEqual(['elect-s2']))
-    await comesBackTo(0)
+    app.close()
+    await openSlides('#/learn/elect-s2')
+    await sees('Your solution')
   })
 
   it('doesn’t store the moves of an earlier visit over later ones', async () => {
@@ -180,6 +182,7 @@ describe('a puzzle', () => {
     expect(goal()).toContain('S1 still leads beside a newer leader')
     expect(app.viewStore.getState().route).toMatchObject({ moves })
     await app.press('Start again')
+    await app.press('Skip the prediction')
     await hasMade(0)
     await sees('Your goal: Make a write wait')
   })

@@ -7,10 +7,10 @@ import { useStores } from '../../parts/stores'
 import type { LessonPlayer } from './lesson-player'
 
 /**
- * Keeps the moves of an unfinished puzzle of the course for the next visit. Moves that the tab already has come first,
+ * Keeps the moves of a puzzle of the course for the next visit. Moves that the tab already has come first,
  * so a reload doesn't bring those of another tab.
  */
-export function useKeptMoves({ lesson, position }: LessonPlayer, isSolved: boolean): void {
+export function useKeptMoves({ lesson, position }: LessonPlayer): void {
   const { viewStore } = useStores()
   // The name is read once for each lesson, because the address may name the next one before this one is gone.
   const name = useMemo(
@@ -38,14 +38,6 @@ export function useKeptMoves({ lesson, position }: LessonPlayer, isSolved: boole
       else stored.write(name, moves)
     })
   }, [name, position])
-
-  useEffect(() => {
-    if (name === null || !isSolved) return
-    const stored = openStored(storageKeys.puzzleMoves)
-    const isThisAttempt =
-      JSON.stringify(stored.read(name)) === JSON.stringify(position.getState().moves)
-    if (isThisAttempt) stored.remove(name)
-  }, [isSolved, name, position])
 }
 
 /** Null in the editor, for a puzzle from a link, and in a frame, which stores nothing. */
