@@ -80,6 +80,6 @@ it('refuses an order that includes a wrong answer', () => {
   const question = questionIn('order "How?"\nright S1 "It runs."\nwrong S2 "It is down."')
   expect(builtAnswer(question, question.answers)).toMatchObject({
     isRight: false,
-    why: 'Your number 2 does not belong here. It is down.',
+    why: 'In the order that you checked, number 2 does not belong here. It is down.',
   })
 })

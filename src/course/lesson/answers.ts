@@ -19,7 +19,11 @@ function orderedAnswer(question: Question, marked: readonly Answer[]): Answer {
   const given = { answer: listed(marked) || 'None', marked }
   if (mistake !== undefined) {
     const fault = mistake.isRight ? 'comes too early' : 'does not belong here'
-    return { ...given, isRight: false, why: `Your number ${first + 1} ${fault}. ${mistake.why}` }
+    return {
+      ...given,
+      isRight: false,
+      why: `In the order that you checked, number ${first + 1} ${fault}. ${mistake.why}`,
+    }
   }
   const why = missing === 0 ? '' : `The order that you checked needs ${missing} more.`
   return { ...given, isRight: missing === 0, why }

@@ -168,7 +168,9 @@ right "Lead" "It needs votes."`)
     await choose('Time out', 'Check')
     expect(verdict()).toBe('Not quite. The order that you checked needs 2 more.')
     await choose('Lead', 'Ask', 'Check')
-    expect(verdict()).toBe('Not quite. Your number 2 comes too early. It needs votes.')
+    expect(verdict()).toBe(
+      'Not quite. In the order that you checked, number 2 comes too early. It needs votes.',
+    )
     expect(answerMarks().toSorted()).toEqual([
       '1 Time out, pressed, right',
       '2 Lead, pressed, wrong',
