@@ -206,6 +206,8 @@ it('says if a pass depends on taking joined logs for a step of the clock', () =>
 it.each([
   ['status', 'illegal unread-is-harmless'],
   ['node', 'illegal'],
+  ['account_id', 'illegal unread-is-harmless'],
+  ['request-id', 'illegal'],
   ['latency-ms', 'illegal'],
 ])('a stale read beside the unread field %s is %s', (name, result) => {
   const rows = withField(name, [1, 500, 1, 200], withField('index', [0, 1, 2, 3], stale))

@@ -17,7 +17,9 @@ export const jepsenFields = {
 const readFields = new Set([...Object.keys(jepsenFields), 'time', 'index', 'error', 'exception'])
 /** These say where or when an operation ran, not what it did. */
 const harmless = /^(node|host|server|client|thread|worker|latency|duration|(\w+[-_.])?(id|uuid))$/i
-const placeOrTime = /latency|elapsed|duration|time(?!d?[-_]?out)|endpoint|requestid/i
+const placeOrTime = /latency|elapsed|duration|time(?!d?[-_]?out)|endpoint/i
+const callId =
+  /^(op|req|request|msg|trace|span|session|client|node|worker|thread)?[-_.]?(id|uuid)$/i
 const result = /^(result|output|out|ret|return|returned|response|reply|read|got|val|v)$/i
 const success = /^(result|output|ret|return|success|succeeded|ok|swapped|applied)\??$/i
 const maxNames = 20
@@ -42,7 +44,7 @@ export function createUnreadFields(): UnreadFields {
   const namesInCalls = new Set<string>()
   return {
     qualify(history) {
-      const mayMatter = [...namesInCalls].some((name) => mayBeKey(name) && !placeOrTime.test(name))
+      const mayMatter = [...namesInCalls].some(mayExplainAnswer)
       if (!mayMatter) return history
       return { ...history, assumes: [...(history.assumes ?? []), 'unread-is-harmless'] }
     },
@@ -94,6 +96,12 @@ export function createUnreadFields(): UnreadFields {
 
 const mayBeKey = (path: string): boolean =>
   !harmless.test(path) && meantField(path, timeNames) === null
+
+function mayExplainAnswer(name: string): boolean {
+  if (placeOrTime.test(name) || callId.test(name)) return false
+  // Any other id, such as an account's, may be the key.
+  return mayBeKey(name) || /id$/i.test(name)
+}
 
 function leavesOf(path: string, value: unknown): (readonly [path: string, value: string])[] {
   const name = typeof value === 'bigint' ? String(value) : nameOf(value)

@@ -488,6 +488,12 @@ it.each([
     'not read: success.',
     ['unread-is-harmless'],
   ],
+  [
+    { type: 'write', value: 7, key: 1 },
+    { type: 'write_ok', value: false },
+    'not read: value.',
+    ['unread-is-harmless'],
+  ],
   [{ key: undefined, payload: 'put 0 7' }, {}, 'requests other than', ['unread-is-harmless']],
   [{ type: 'read' }, { type: 'error', error_code: 20 }, 'errors without one of', []],
   [{ type: 'read' }, { type: 'error', code: 404 }, 'errors without one of', []],
@@ -513,4 +519,14 @@ it.each([
   call(first, 1, { type: 'read' }, { type: 'error', code: 20 })
   second.send('c1', 'a', body, beside)
   expect(explainClients(first.text() + second.text()).notes?.join()).toContain('Not read: requests')
+})
+
+it('says that a server’s own write is not read', () => {
+  const t = replicated({ complete: true })
+  t.send('a', 'a', { type: 'write', msg_id: 1, key: 0, value: 7 })
+  call(t, 1, { type: 'read' }, { type: 'read_ok', value: 7 })
+  expect(explainClients(t.text())).toMatchObject({
+    assumes: ['unread-is-harmless'],
+    notes: [expect.stringContaining('own call')],
+  })
 })

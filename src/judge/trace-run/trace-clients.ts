@@ -68,7 +68,11 @@ export class TraceClients {
     this.hubs = (this.hubs ?? [src, dest]).filter((hub) => hub === src || hub === dest)
     const hasClient = message.kind === 'other' && (this.isOutsider(src) || this.isOutsider(dest))
     if (message.kind === 'client' || hasClient) this.add(event, at)
-    else if (message.kind === 'other' && 'key' in event.body) this.forwarders.add(src)
+    else if (message.kind === 'other' && 'key' in event.body) {
+      this.forwarders.add(src)
+      if (src === dest || !this.receivers.has(src))
+        this.unreadParts.takeServerRequest(event.body, event.line)
+    }
   }
 
   /** Call it once, after the judge has ended. */

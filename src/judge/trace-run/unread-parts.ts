@@ -1,5 +1,10 @@
 import { brief } from '../../core/lib/near-word'
-import { type Body, hasKnownCode, operationOf } from '../history-formats/lin-kv-messages'
+import {
+  type Body,
+  hasKnownCode,
+  operationOf,
+  writeSuccesses,
+} from '../history-formats/lin-kv-messages'
 import { isRoutingKey } from '../traces/fields'
 import { normalize } from '../traces/spellings'
 
@@ -15,12 +20,14 @@ export class UnreadParts {
   private readonly fields = new Set<string>()
   /** The first line with a request of another protocol. */
   private requestLine: number | undefined
+  /** The first line with a request that a server seems to make for itself. */
+  private serverRequestLine: number | undefined
   /** The first line with an error whose code is not known. */
   private errorLine: number | undefined
 
   /** An unread error can only hide a wrong answer, because its call counts as unanswered. */
   get mayExplainAnswer(): boolean {
-    return this.fields.size > 0 || this.requestLine !== undefined
+    return this.fields.size > 0 || (this.requestLine ?? this.serverRequestLine) !== undefined
   }
 
   takeRequest(body: Body, line: number): void {
@@ -32,13 +39,18 @@ export class UnreadParts {
     this.requestLine ??= line
   }
 
+  takeServerRequest(body: Body, line: number): void {
+    if (operationOf(body) !== null) this.serverRequestLine ??= line
+  }
+
   takeAnswer(body: Body, line: number): void {
     if (successes.has(body['type'])) this.takeFields(body)
+    if (writeSuccesses.has(body['type']) && body['value'] === false) this.fields.add('value')
     if (body['type'] === 'error' && !hasKnownCode(body)) this.errorLine ??= line
   }
 
   notes(): readonly string[] {
-    const { fields, requestLine, errorLine } = this
+    const { fields, requestLine, serverRequestLine, errorLine } = this
     const notes: string[] = []
     if (fields.size > 0)
       notes.push(
@@ -47,6 +59,10 @@ export class UnreadParts {
     if (requestLine !== undefined)
       notes.push(
         `Not read: requests other than lin-kv's read, write and cas with type and msg_id in the body, the first in line ${requestLine}.`,
+      )
+    if (serverRequestLine !== undefined)
+      notes.push(
+        `In line ${serverRequestLine}, a server's request counts as a forward, and is not read. If it is the server's own call, record it with a client's name as src.`,
       )
     if (errorLine !== undefined)
       notes.push(

@@ -375,6 +375,7 @@ describe('a line of other output', () => {
   it.each([
     ['... 310 lines omitted ...', 'lines-cut'],
     ['level=info ev=apply node=a index=1', 'logfmt-event'],
+    ['{"src":"c1","dest":"a","body":{"msg_id":1}}', 'headless-event'],
     ['"dest":"c","body":{"term":1,"voteGranted":true}}', 'headless-event'],
   ])('%j is named in a pass', (line, name) => {
     expect(withLine(replicated(), 9, line).remarks).toContainEqual({

@@ -12,7 +12,7 @@ const maxDepth = 3
 const maxPartialOutputs = 8
 
 const eventKey = /["']ev\\?["']\s*:/i
-const headlessEvent = /"body": ?\{[^{}]*"term":/i
+const headlessEvent = /"body": ?\{[^{}]*"(term|msg_id|in_reply_to)":/i
 const logfmtEvent = /(^|\s)ev="?(send|recv|crash|boot|apply|state)"?(\s|$)/i
 
 /** What a `LineReader` finds. Lines count from 1. */
