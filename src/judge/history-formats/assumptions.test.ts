@@ -225,3 +225,16 @@ it('assumes the first value if an earlier read may have seen it', () => {
   ]
   expect(resultOf(withField('index', [...rows.keys()], rows).map(edn))).toBe('illegal first-value')
 })
+
+it('says that equal times in joined files may hide a wrong answer', () => {
+  const rows = [...call(0, 'write', 1), ...call(0, 'read', null), ...call(1, 'read', null)]
+  const { notes } = readHistory(withField('time', [5, 6, 6, 7, 4, 5], rows).map(json).join('\n'))
+  expect(notes?.join()).toContain('even those of one process')
+})
+
+it('refuses a log whose processes write their lines late, if that decides', () => {
+  const rows = [null, 1].flatMap((old) => [...call(0, 'read', old), ...call(1, 'write', 1)])
+  expect(resultOf(withField('time', [3, 4, 1, 2, 7, 8, 5, 6], rows).map(log))).toContain(
+    'written late',
+  )
+})

@@ -106,6 +106,10 @@ export class RowOrder {
       notes.push(
         `Time goes back at line ${back}, as in files that were joined. So the operations were ordered by their times, which must come from one clock.`,
       )
+      if (new Set(this.times).size < this.rows)
+        notes.push(
+          'Calls with equal times count as overlapping, even those of one process. Finer times may show a wrong answer.',
+        )
       this.isSorted = true
       return ranksOf(this.times)
     }
@@ -178,10 +182,10 @@ export class RowOrder {
   private checkLateRows(history: History): void {
     const { back, clockStep, conflict, untimed } = this.first
     if (back === undefined || clockStep !== undefined || untimed !== undefined) return
-    if (this.isSorted || this.isLog) return
+    if (this.isSorted) return
     const mayBeBuffered = conflict !== undefined && this.part > 1 && !this.areClientsApart
     if (
-      (mayBeBuffered || this.mayBeWrittenOnReturn) &&
+      (mayBeBuffered || (this.mayBeWrittenOnReturn && !this.isLog)) &&
       changesVerdict(history, ranksOf(this.times))
     )
       refuse(

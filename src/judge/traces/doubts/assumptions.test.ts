@@ -412,6 +412,8 @@ it('a second name is still suspected beside an unlisted server', () => {
 
 it.each([
   [{ op: 'put', args: ['x', 1] }, true],
+  [{ op: 1, key: 'x' }, true],
+  [{ key: 'x', value: 1 }, true],
   [{ op: 'cas', key: 'x', to: 1 }, true],
   [{ op: 'put', key: 'x', value: 1 }, false],
 ])('remarks on a part of %j that is not compared: %s', (fields, isRemarked) => {
@@ -450,4 +452,11 @@ it('an ok that is true beside every answer withdraws no finding', () => {
   t.reply(t.append('a', 'c', 1, [2, 1]), { success: false, ok: true })
   t.grant(t.stand('c', 'b', 1))
   expect(t.verdict().finding?.rule).toBe('two-votes')
+})
+
+it('remarks on an index that one server applies without a command', () => {
+  const t = replicated()
+  t.add({ ev: 'apply', node: 'a', index: 1, command: 'x' })
+  t.add({ ev: 'apply', node: 'b', index: 1, command: null })
+  expect(t.verdict().remarks.map(({ name }) => name)).toContain('apply-without-command')
 })

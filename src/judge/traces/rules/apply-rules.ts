@@ -87,6 +87,11 @@ function checkSameCommand(run: Knowledge, { node, index, line, command }: ApplyE
       wholeAndInOrder,
     )
   const first = run.applied.get(index)
+  if (first !== undefined && (first.command === null) !== (command === null))
+    run.report.remark(
+      'apply-without-command',
+      `only one of ${label(first.node)} and ${label(node)} shows a command at index ${index}, so they are not compared. Give a no-op a command too, such as "noop".`,
+    )
   if (first?.command == null) run.applied.set(index, { node, line, command })
   else if (command !== null && command !== first.command) {
     const [now, before] = contrast(command, first.command)
