@@ -1,7 +1,7 @@
 import type { Assumption } from '../../core/lib/assumptions'
 import type { Doubt } from './doubt'
 import type { StatedLog } from './stated-log'
-import type { Message, Position, RunSettings, Sent, StateChange } from './trace'
+import type { Command, Message, Position, RunSettings, Sent, StateChange } from './trace'
 import type { Citation, RuleName } from './verdict'
 
 export type { Position }
@@ -36,7 +36,8 @@ export interface Leader {
 
 export interface KnownEntry extends Sighting {
   command: string | null
-  commandLine: number
+  /** Null while only its position has been named. */
+  commandLine: number | null
   previousTerm: number | null
   previousLine: number
 }
@@ -107,6 +108,11 @@ export interface ServerState extends Readonly<
 > {
   readonly line: number
   readonly log: StatedLog | undefined
+}
+
+/** A command, and the line that shows it. */
+export interface SeenCommand extends Command {
+  readonly line: number
 }
 
 /** What the trace shows about one server. */
@@ -249,10 +255,12 @@ export class Knowledge {
   >()
   /** What leaders announced as committed, rising in index and in the leader's term. */
   readonly announcements: (Sighting & { readonly leader: Leader })[] = []
-  readonly applied = new Map<number, { node: string; line: number; command: string | null }>()
+  readonly applied = new Map<number, SeenCommand & { readonly node: string }>()
 
   /** By index: the first state that has it as committed. */
-  readonly committed = new Map<number, Sighting & { readonly node: string }>()
+  readonly committed = new Map<number, Sighting & Command & { readonly node: string }>()
+  /** By term: the first state with the role of its leader. */
+  readonly statedLeaders = new Map<number, { readonly node: string; readonly line: number }>()
 
   /** By index: a server that went past it without applying it. */
   readonly notApplied = new Map<number, Citation & { readonly node: string }>()

@@ -24,21 +24,21 @@ export type TraceEvent = {
       readonly isRequestCertain: boolean
       /** As written, except that integers too large for a double are strings. */
       readonly body: JsonObject
+      /** The whole event. */
+      readonly json: JsonObject
       readonly reading: Reading
       /** The line of the author's code that sent it. */
       readonly codeLine: number | null
     }
   | { readonly ev: 'recv'; readonly sent: Sent }
   | { readonly ev: 'crash' | 'boot'; readonly node: string }
-  | {
+  | (Command & {
       readonly ev: 'apply'
       readonly node: string
       readonly index: number
-      readonly command: string | null
-      readonly unreadOperand?: string | undefined
       /** The state machine was replaced by a snapshot that ends at `index`. */
       readonly isSnapshot: boolean
-    }
+    })
   | {
       readonly ev: 'state'
       readonly node: string
@@ -95,7 +95,12 @@ export interface StateChange {
   matchIndex?: ReadonlyMap<string, number>
   lastIncluded?: Position
   /** The entries replace everything from index `from`. If `from` is null, they replace the whole log. */
-  log?: { readonly from: number | null; readonly entries: readonly TraceEntry[] }
+  log?: {
+    readonly from: number | null
+    readonly entries: readonly TraceEntry[]
+    /** The index that the first entry gives itself. */
+    readonly firstEntryIndex: number | null
+  }
 }
 
 /** A message that was sent. Its `recv` events and its replies refer to the same object. */
@@ -115,12 +120,17 @@ export interface Position {
   readonly term: number
 }
 
-export interface TraceEntry {
-  readonly term: number
+export interface Command {
   /** JSON with sorted keys, or null if the trace doesn't show the command. */
   readonly command: string | null
+  /** The same as operation, key and value, if an `apply` line has them side by side. */
+  readonly parts?: readonly (string | null)[] | undefined
   /** A field beside the command that may be a part of it, and is not compared. */
   readonly unreadOperand?: string | undefined
+}
+
+export interface TraceEntry extends Command {
+  readonly term: number
   /** Its own index is higher than its place in the message, so the recorder may have left out entries before it. */
   readonly skipsIndex?: boolean
 }

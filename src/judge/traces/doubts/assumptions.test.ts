@@ -413,6 +413,7 @@ it('a second name is still suspected beside an unlisted server', () => {
 it.each([
   [{ op: 'put', args: ['x', 1] }, true],
   [{ op: 1, key: 'x' }, true],
+  [{ op: { type: 'put' }, key: 'x' }, true],
   [{ key: 'x', value: 1 }, true],
   [{ op: 'cas', key: 'x', to: 1 }, true],
   [{ op: 'put', key: 'x', value: 1 }, false],
@@ -458,5 +459,5 @@ it('remarks on an index that one server applies without a command', () => {
   const t = replicated()
   t.add({ ev: 'apply', node: 'a', index: 1, command: 'x' })
   t.add({ ev: 'apply', node: 'b', index: 1, command: null })
-  expect(t.verdict().remarks.map(({ name }) => name)).toContain('apply-without-command')
+  expect(t.verdict().remarks.map(({ name }) => name)).toContain('partial-command')
 })

@@ -9,11 +9,10 @@ import {
   leavesOf,
   valueAt,
 } from '../fields'
-import { canonicalCommand } from '../json-lines'
 import { hasReplyName, mappedType, type Mapping } from '../mapping'
 import { type Field, fieldsOfKey, kindOfName, type NameKind } from '../spellings'
 import type { JsonObject, Message, TraceEntry, FieldState, Reading } from '../trace'
-import { findUnreadOperand, withOperands } from './operands'
+import { readEntryCommand } from './operands'
 
 type Kind = Exclude<Message['kind'], 'zombie'>
 
@@ -361,12 +360,11 @@ function readEntries(draft: Draft, prevLogIndex: number): number {
       missing.push(term === null ? 'entryTerm' : 'entryIndex')
       break
     }
-    const isMapped = mapping.fields.has('entryCommand')
-    const command = isMapped ? entryCommand : withOperands(entryCommand, entry)
+    const { command, unreadOperand } = readEntryCommand(entryCommand, entry, mapping)
     entries.push({
       term: Math.max(0, term),
-      command: canonicalCommand(command),
-      unreadOperand: isMapped ? undefined : findUnreadOperand(entryCommand, command, entry),
+      command,
+      unreadOperand,
       skipsIndex: (integer(entryIndex) ?? -Infinity) > prevLogIndex + entries.length + 1,
     })
   }

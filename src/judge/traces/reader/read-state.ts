@@ -1,8 +1,9 @@
 import { CannotJudge, type FieldNames, refuseNearMiss } from '../../../core/lib/cannot-judge'
-import { integer, nameOf } from '../fields'
-import { canonicalCommand } from '../json-lines'
+import { fieldsOf, integer, nameOf } from '../fields'
+import type { Mapping } from '../mapping'
 import { memoize, normalize } from '../spellings'
 import { isObject, type JsonObject, type StateChange, type TraceEntry } from '../trace'
+import { readEntryCommand } from './operands'
 
 const stateKeys: FieldNames = {
   role: ['state', 'status'],
@@ -38,6 +39,7 @@ export function readState(
   written: JsonObject,
   line: number,
   servers: ReadonlySet<string>,
+  mapping: Mapping,
 ): { readonly change: StateChange; readonly unread: JsonObject } {
   let json = withKnownKeys(written)
   if ('term' in json && !('currentTerm' in json)) {
@@ -62,7 +64,7 @@ export function readState(
       index: readNumber(json, 'lastIncludedIndex', line),
       term: readNumber(json, 'lastIncludedTerm', line),
     }
-  if (log !== undefined) change.log = readLog(json, line)
+  if (log !== undefined) change.log = readLog(json, line, mapping)
   else if ('logFrom' in json) refuse(line, 'log', 'there if "logFrom" is')
   if (matchIndex !== undefined) change.matchIndex = readMatchIndex(matchIndex, servers, line)
   return { change, unread: Object.fromEntries(unread) }
@@ -94,20 +96,31 @@ function readVote(value: unknown, servers: ReadonlySet<string>, line: number): s
   return refuse(line, 'votedFor', 'one of the servers, or null')
 }
 
-function readLog(json: JsonObject, line: number): NonNullable<StateChange['log']> {
+function readLog(
+  json: JsonObject,
+  line: number,
+  mapping: Mapping,
+): NonNullable<StateChange['log']> {
   const expected = 'a list of terms, or of objects with a "term"'
   const items = json.log ?? []
   if (!Array.isArray(items)) refuse(line, 'log', expected)
   const entries = items.map((item: unknown): TraceEntry => {
     const entry = isObject(item) ? withKnownKeys(item) : { term: item, command: null }
     const term = integer(entry.term) ?? refuse(line, 'log', expected)
-    return { term, command: canonicalCommand(entry.command) }
+    if (!isObject(item) || mapping.json.entryCommand === null) return { term, command: null }
+    const op = entry.command ?? fieldsOf(item, mapping).entryCommand
+    return { term, ...readEntryCommand(op, item, mapping) }
   })
   const from = 'logFrom' in json ? readNumber(json, 'logFrom', line) : null
   // Many logs begin with a placeholder at index 0, which later stands for the snapshot.
   const hasPlaceholder = (from ?? 0) === 0 && entries[0]?.term === 0
   if (from === 0 && !hasPlaceholder) refuse(line, 'logFrom', 'at least 1: entries count from 1')
-  return { from: from === 0 ? 1 : from, entries: hasPlaceholder ? entries.slice(1) : entries }
+  const first = hasPlaceholder ? 1 : 0
+  return {
+    from: from === 0 ? 1 : from,
+    entries: entries.slice(first),
+    firstEntryIndex: integer(fieldsOf(items[first], mapping).entryIndex),
+  }
 }
 
 function readMatchIndex(

@@ -6,12 +6,11 @@ import { bodyOf, messageName } from './envelope'
 import { eventFlag, meantEvent, readStart, timeOf, withKnownKeys } from './event-keys'
 import { integer, nameOf } from '../fields'
 import { FirstIndex } from './first-index'
-import { canonicalCommand } from '../json-lines'
 import { put } from '../knowledge'
 import { LineReader } from './line-reader'
 import { type Mapping, parseMapping } from '../mapping'
 import { readMessage } from './read-message'
-import { findUnreadOperand, withOperands } from './operands'
+import { readAppliedCommand } from './operands'
 import { readState } from './read-state'
 import { reportedRules, type RuleName } from '../rule-names'
 import { ruleNames } from '../rule-table'
@@ -141,22 +140,8 @@ export class TraceReader {
     const index = integer(json.index)
     if (index === null) return this.gap('apply has no index')
     const readsCommands = this.mapping.json.entryCommand !== null
-    const op = json.command ?? json.cmd ?? json.op
-    // Beside any other command, a value may be its result, which not every server logs.
-    const isWrite = typeof op === 'string' && /^(put|set|write)$/i.test(op)
-    const written = withOperands(op, isWrite ? json : { key: json.key })
-    const command = readsCommands ? canonicalCommand(written) : null
-    const unreadOperand = readsCommands ? findUnreadOperand(op, written, json) : undefined
-    return {
-      ev,
-      line,
-      t,
-      node,
-      index,
-      command,
-      unreadOperand,
-      isSnapshot: eventFlag(json, 'snapshot', line),
-    }
+    const command = readsCommands ? readAppliedCommand(json) : { command: null }
+    return { ev, line, t, node, index, isSnapshot: eventFlag(json, 'snapshot', line), ...command }
   }
 
   /** A recorder can't vouch for what happens to its file later. Its numbers show if lines were removed or moved. */
@@ -204,7 +189,7 @@ export class TraceReader {
       return this.gap(`${node} is not among the start line's nodes`)
     this.addServer(node)
     if (rule === undefined)
-      return { ev: 'state', line, t, node, ...readState(json, line, run.servers) }
+      return { ev: 'state', line, t, node, ...readState(json, line, run.servers, this.mapping) }
     const text = nameOf(json.text) ?? `${node} fails`
     const places = {
       faultyLine: integer(json.line),
@@ -277,7 +262,19 @@ export class TraceReader {
     const isRequestCertain =
       request !== null && (idOf(json.re) !== null || termOf(request.message) === termOf(message))
     const codeLine = integer(json.codeLine)
-    return { ev: 'send', line, t, id, sent, request, isRequestCertain, body, reading, codeLine }
+    return {
+      ev: 'send',
+      line,
+      t,
+      id,
+      sent,
+      request,
+      isRequestCertain,
+      body,
+      json,
+      reading,
+      codeLine,
+    }
   }
 
   /** One copy of each name, however many messages have it. */

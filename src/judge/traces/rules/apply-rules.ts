@@ -1,9 +1,9 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
 import { label } from '../citations'
-import { contrast } from '../json-lines'
 import type { Knowledge } from '../knowledge'
 import { vouchAdvice } from '../doubts/missing-lines'
 import type { TraceEvent } from '../trace'
+import { compareCommands, showsMore } from './commands'
 
 type ApplyEvent = Extract<TraceEvent, { ev: 'apply' }>
 
@@ -76,7 +76,8 @@ function checkFirstApply(run: Knowledge, { node, index }: ApplyEvent): void {
   )
 }
 
-function checkSameCommand(run: Knowledge, { node, index, line, command }: ApplyEvent): void {
+function checkSameCommand(run: Knowledge, event: ApplyEvent): void {
+  const { node, index, line, command, parts } = event
   const skip = run.notApplied.get(index)
   if (skip !== undefined)
     run.report.accuse(
@@ -87,14 +88,11 @@ function checkSameCommand(run: Knowledge, { node, index, line, command }: ApplyE
       wholeAndInOrder,
     )
   const first = run.applied.get(index)
-  if (first !== undefined && (first.command === null) !== (command === null))
-    run.report.remark(
-      'apply-without-command',
-      `only one of ${label(first.node)} and ${label(node)} shows a command at index ${index}, so they are not compared. Give a no-op a command too, such as "noop".`,
-    )
-  if (first?.command == null) run.applied.set(index, { node, line, command })
-  else if (command !== null && command !== first.command) {
-    const [now, before] = contrast(command, first.command)
+  if (first === undefined || showsMore(event, first))
+    run.applied.set(index, { node, line, command, parts })
+  const difference = first && compareCommands(run, index, event, first)
+  if (difference) {
+    const [now, before] = difference
     run.report.accuse(
       'applies-differently',
       `${label(node)} applies ${now} at index ${index}`,

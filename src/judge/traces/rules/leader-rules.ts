@@ -2,7 +2,6 @@ import { type Assumption, wholeAndInOrder } from '../../../core/lib/assumptions'
 import { entryName, label, logEnding } from '../citations'
 import { endOf, type LeaderMessage } from '../delivery'
 import { checkElected } from './election-rules'
-import { contrast } from '../json-lines'
 import {
   addHolding,
   type Knowledge,
@@ -14,6 +13,7 @@ import {
   type Sighting,
 } from '../knowledge'
 import { checkLimit, type MessageOf, type Sent, type TraceEntry } from '../trace'
+import { compareCommands } from './commands'
 import { doubtUnreadAcks } from './unread-acks'
 
 /** A server sends what only a leader may send. */
@@ -68,7 +68,7 @@ export function checkLeader(
   // A position that the leader has misnamed must not count against a follower that refuses it.
   for (const [at, position] of positions.entries())
     if (run.isEntry(position) && fitsLog[at])
-      checkEntry(run, node, position, entries[at - 1]?.command ?? null, positions[at - 1])
+      checkEntry(run, node, position, entries[at - 1], positions[at - 1])
   if (leader.last !== null) addHolding(server, leader.last, term, null)
   if (message.kind === 'InstallSnapshot') run.compacts = run.hasSnapshots = true
   else if (message.leaderCommit !== null) checkCommit(run, leader, message.leaderCommit, line)
@@ -195,7 +195,7 @@ function checkEntry(
   run: Knowledge,
   node: string,
   { index, term, line }: Sighting,
-  command: string | null,
+  sent: TraceEntry | undefined,
   previous: Position | undefined,
 ): void {
   let ofTerm = run.entries.get(term)
@@ -207,7 +207,7 @@ function checkEntry(
       term,
       line,
       command: null,
-      commandLine: line,
+      commandLine: null,
       previousTerm: null,
       previousLine: line,
     }
@@ -231,15 +231,20 @@ function checkEntry(
       ],
       index,
     )
-  if (entry.command === null) {
-    entry.command = command
+  if (sent === undefined) return
+  const { command, commandLine } = entry
+  const first = commandLine === null ? null : { command, line: commandLine }
+  if (command === null) {
+    entry.command = sent.command
     entry.commandLine = line
-  } else if (command !== null && command !== entry.command) {
-    const [now, before] = contrast(command, entry.command)
+  }
+  const difference = first && compareCommands(run, index, sent, first)
+  if (difference) {
+    const [now, before] = difference
     run.report.accuse(
       'entry-differs',
       `${label(node)} sends ${entryName(entry)} with the command ${now}`,
-      [{ line: entry.commandLine, text: `The same entry has the command ${before}` }],
+      [{ line: first.line, text: `The same entry has the command ${before}` }],
       index,
     )
   }

@@ -19,6 +19,7 @@ import {
   type TraceEntry,
   type TraceEvent,
 } from '../trace'
+import { remarkOnOperand } from './commands'
 import { findUnreadAck } from './unread-acks'
 
 /** Checks one event against what is known, and adds what it proves. */
@@ -54,14 +55,6 @@ export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): vo
         run.hasUnknownDelivery = true
       }
   }
-}
-
-function remarkOnOperand(run: Knowledge, name: string | undefined): void {
-  if (name === undefined) return
-  run.report.remark(
-    'unread-operand',
-    `the field "${name}" beside a command is not compared. If it is a part of the command, write the whole command as one object.`,
-  )
 }
 
 function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {

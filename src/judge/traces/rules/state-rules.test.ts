@@ -105,6 +105,24 @@ describe('state lines', () => {
     expect(() => trace.verdict()).toThrow(message)
   })
 
+  it('a log whose first entry has a later index is not accused of being short', () => {
+    const trace = stated()
+    state(trace, 'b', { log: [{ index: 2, term: 1 }], commitIndex: 2 })
+    expect(trace.verdict()).toMatchObject({
+      result: 'cannot be judged',
+      problems: [expect.stringContaining('its first entry has index 2')],
+    })
+  })
+
+  it.each([
+    ['state-two-leaders', { role: 'leader' }],
+    ['state-term-falls', { currentTerm: 0 }],
+  ])('remark %s', (name, fields) => {
+    const trace = stated()
+    state(trace, 'b', fields)
+    expect(trace.verdict().remarks.map((each) => each.name)).toContain(name)
+  })
+
   it('a log that leaves entries out is a gap', () => {
     const trace = stated()
     state(trace, 'c', { logFrom: 2, log: [1] })

@@ -5,15 +5,18 @@ import {
   type Knowledge,
   maxTermsBack,
   type Position,
+  put,
   type ServerFacts,
   type ServerState,
 } from '../knowledge'
+import { stateRules } from '../rule-names'
 import {
   emptyLog,
   isBehind,
   lacks,
   lastPosition,
   replaceFrom,
+  statedEntry,
   type StatedLog,
   termAt,
 } from '../stated-log'
@@ -26,6 +29,7 @@ import {
   type TraceEvent,
 } from '../trace'
 import type { Citation } from '../verdict'
+import { compareCommands, remarkOnOperand } from './commands'
 
 type StateEvent = Extract<TraceEvent, { ev: 'state' }>
 
@@ -41,6 +45,7 @@ export function observeState(run: Knowledge, event: StateEvent): void {
     return
   }
   server.state = now
+  remarkOnTerm(run, server, old, now)
   if (old !== null) {
     checkVoteKept(run, server, old, now)
     checkDeletion(run, server, old, now, kept + 1)
@@ -78,10 +83,40 @@ function nextLog(
     )
     return { log: undefined, kept: Infinity }
   }
+  if (listed.firstEntryIndex && listed.firstEntryIndex !== from)
+    run.report.doubt('shifted-log', {
+      text: `the log is read from index ${from}, but its first entry has index ${listed.firstEntryIndex}. After a snapshot, write lastIncludedIndex and lastIncludedTerm, and only the entries after it. For the end of a log, write logFrom.`,
+      undermines: stateRules,
+      allowsPass: true,
+      remark: 'shifted-log',
+    })
+  remarkOnOperand(run, listed.entries.find((each) => each.unreadOperand)?.unreadOperand)
   const { log, added, kept } = replaceFrom(before, from, listed.entries, line)
   run.statedEntries += added.length
   checkLimit('entries', run.statedEntries, line)
   return { log, kept }
+}
+
+/** The rules about terms and leaders go by messages, because a state line may be written halfway through a change of role. */
+function remarkOnTerm(
+  run: Knowledge,
+  { name }: ServerFacts,
+  old: ServerState | null,
+  { currentTerm: term, role, line }: ServerState,
+): void {
+  if (term === undefined) return
+  if (old?.currentTerm !== undefined && term < old.currentTerm)
+    run.report.remark(
+      'state-term-falls',
+      `the currentTerm of ${label(name)} falls from ${old.currentTerm} to ${term}. That is a mistake if the state lines are exact. Only messages are judged for it.`,
+    )
+  if (role !== 'leader') return
+  const first = run.statedLeaders.get(term) ?? put(run.statedLeaders, term, { node: name, line })
+  if (first.node !== name)
+    run.report.remark(
+      'state-two-leaders',
+      `${label(name)} has the role of leader in term ${term}, as ${label(first.node)} has in line ${first.line}. That is a mistake if the state lines are exact. Only messages are judged for it.`,
+    )
 }
 
 function checkVoteKept(
@@ -208,18 +243,30 @@ function checkCommitted(
     )
   let newest: Position | null = null
   for (let index = Math.max(from, log.base.index + 1); index <= commitIndex; index++) {
-    const entry = { index, term: termAt(log, index) ?? 0 }
+    const { term = 0, command = null } = statedEntry(log, index) ?? {}
+    const entry = { index, term, command }
     const first = run.committed.get(index)
     if (first === undefined) {
       newest = entry
       run.committed.set(index, { ...entry, node: name, line })
-    } else if (first.term !== entry.term)
+      continue
+    }
+    if (first.term !== entry.term)
       return run.report.accuse(
         'commits-differently',
         `${label(name)} takes ${entryName(entry)} as committed`,
         [{ line: first.line, text: `${label(first.node)} commits ${entryName(first)}` }],
         index,
       )
+    const difference = compareCommands(run, index, entry, first)
+    if (difference === null) continue
+    const [now, before] = difference
+    return run.report.accuse(
+      'commits-differently',
+      `${label(name)} takes ${entryName(entry)} as committed, with the command ${now}`,
+      [{ line: first.line, text: `${label(first.node)} commits it with the command ${before}` }],
+      index,
+    )
   }
   if (newest !== null) checkCommitSafe(run, name, newest)
 }

@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest'
+
+import { replicated } from '../testing/trace-builder'
+
+const put = { command: 'put', key: 'x', value: 1 }
+const passesWithRemark = {
+  result: 'nothing forbidden',
+  remarks: expect.arrayContaining([expect.objectContaining({ name: 'partial-command' })]),
+}
+
+function applying(...commands: object[]) {
+  const t = replicated()
+  for (const [at, command] of commands.entries())
+    t.add({ ev: 'apply', node: 'abc'[at], index: 1, ...command })
+  return t.verdict()
+}
+
+it.each([{ command: 'put' }, { command: 'put', key: 'x' }, { ...put, key: '', value: null }])(
+  'an apply line with only %j agrees with the whole put, and hides no later difference',
+  (part) => {
+    expect(applying(put, part)).toMatchObject(passesWithRemark)
+    expect(applying(part, put)).toMatchObject(passesWithRemark)
+    expect(applying(part, put, { ...put, value: 2 }).finding?.rule).toBe('applies-differently')
+  },
+)
+
+it('another operation differs, whatever it leaves out', () => {
+  expect(applying(put, { command: 'delete' }).finding?.rule).toBe('applies-differently')
+})
+
+it.each([
+  ['x', null],
+  [null, 'x'],
+])('remarks on an entry that is sent with the command %j and then with %j', (...commands) => {
+  const t = replicated()
+  for (const command of commands) t.append('a', 'b', 1, [2, 1], [{ term: 1, command }])
+  expect(t.verdict()).toMatchObject(passesWithRemark)
+})
+
+it.each([
+  ['command', {}, 'commits-differently'],
+  ['Cmd', {}, 'commits-differently'],
+  ['command', { entryCommand: null }, undefined],
+])('two states commit another %s, with the mapping %j: %s', (field, mapping, rule) => {
+  const t = replicated({ states: true, mapping })
+  for (const node of ['a', 'b'])
+    t.add({ ev: 'state', node, log: [{ term: 1, [field]: node }], commitIndex: 1 })
+  expect(t.verdict().finding?.rule).toBe(rule)
+})
