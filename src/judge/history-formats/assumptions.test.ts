@@ -238,3 +238,17 @@ it('refuses a log whose processes write their lines late, if that decides', () =
     'written late',
   )
 })
+
+it('does not call a time under another name unread', () => {
+  const rows = withField('time_ns', [1, 2], call(0, 'write', 1))
+  expect(readHistory(rows.map(json).join('\n')).notes).toEqual([])
+})
+
+it.each([
+  ['error', ['no-missing-lines', 'unread-is-harmless']],
+  ['server', ['no-missing-lines']],
+])('our own format with the unread field %s assumes %j', (field, assumes) => {
+  const operation = { type: 'get', key: 'x' }
+  const row = { client: 'A', operation, invokedAt: 1, response: null, [field]: 'S1' }
+  expect(readHistory(JSON.stringify([row])).assumes).toEqual(assumes)
+})

@@ -92,7 +92,7 @@ export function readJepsenHistory(
     isRegister: workload === 'register',
     notes,
   }
-  unread.end(history, notes)
+  unread.end(history, notes, order.readTimeField)
   return unread.qualify(order.confirm(history))
 }
 

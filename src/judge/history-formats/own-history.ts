@@ -2,11 +2,13 @@ import * as v from 'valibot'
 
 import { fieldsOf, operationTypes, type Operation } from '../../core/kv/operation'
 import { describeOperation } from '../../core/kv/spelling'
+import type { Assumption } from '../../core/lib/assumptions'
 import { refuseNearMiss } from '../../core/lib/cannot-judge'
 import { brief } from '../../core/lib/near-word'
 import { emptyMap } from '../../core/lib/persistent-map'
 import type { History, HistoryOperation } from '../linearizability/history'
 import { refuse, type Row } from './rows'
+import { mayExplainAnswer } from './unread-fields'
 
 /** A number, or its digits as text. */
 type Time = number | string
@@ -94,7 +96,9 @@ export function readOwnHistory(rows: Iterable<Row>, initial: string | undefined)
   const notes =
     unread.size > 0 ? [`Fields that were not read: ${[...unread].map(brief).join(', ')}.`] : []
   // The times give the order, but nothing shows that an operation was left out.
-  return { initial: emptyMap(), operations, assumed, notes, assumes: ['no-missing-lines'] }
+  const assumes: Assumption[] = ['no-missing-lines']
+  if ([...unread].some(mayExplainAnswer)) assumes.push('unread-is-harmless')
+  return { initial: emptyMap(), operations, assumed, notes, assumes }
 }
 
 function refuseIssue(issue: v.BaseIssue<unknown>, line: number, number: number): never {

@@ -51,6 +51,11 @@ export class RowOrder {
   private mayBeWrittenOnReturn = true
   private lastClient: string | undefined
 
+  /** The name of the field from which times were read. */
+  get readTimeField(): string {
+    return this.times.length > 0 && this.timeField !== undefined ? this.timeField : 'time'
+  }
+
   /** Takes the next row of a client. Returns its position, from 1. */
   add(row: Row, client: string): number {
     const { fields, line } = row

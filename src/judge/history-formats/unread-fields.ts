@@ -31,7 +31,7 @@ export interface UnreadFields {
   /** Takes each row of a client, with its operation if it is a call. */
   add(row: Row, call: HistoryOperation | null): void
   /** Names the fields in `notes`. Throws if the history is illegal only because one of them is not read as the key. */
-  end(history: History, notes: string[]): void
+  end(history: History, notes: string[], timeField: string): void
   /** Adds an assumption if a call or a success has an unread field that is about more than where or when it ran. */
   qualify(history: History): History
 }
@@ -74,7 +74,8 @@ export function createUnreadFields(): UnreadFields {
         else column.set(call, value)
       }
     },
-    end(history, notes) {
+    end(history, notes, timeField) {
+      names.delete(timeField)
       if (names.size > 0)
         notes.push(`Fields that were not read: ${[...names].map(brief).join(', ')}.`)
       if (history.isRegister !== true || columns === undefined || columns.size === 0) return
@@ -97,7 +98,8 @@ export function createUnreadFields(): UnreadFields {
 const mayBeKey = (path: string): boolean =>
   !harmless.test(path) && meantField(path, timeNames) === null
 
-function mayExplainAnswer(name: string): boolean {
+/** Whether a field of a call may be about more than where or when it ran. */
+export function mayExplainAnswer(name: string): boolean {
   if (placeOrTime.test(name) || callId.test(name)) return false
   // Any other id, such as an account's, may be the key.
   return mayBeKey(name) || /id$/i.test(name)
@@ -110,7 +112,8 @@ function leavesOf(path: string, value: unknown): (readonly [path: string, value:
   return Object.entries(value).flatMap(([key, each]) => leavesOf(`${path}.${key}`, each))
 }
 
-const isEmpty = (value: unknown): boolean => value === undefined || value === null || value === ''
+export const isEmpty = (value: unknown): boolean =>
+  value === undefined || value === null || value === ''
 
 /** `:ok` means that an operation took effect, and its `:value` is what it read. No other field may say otherwise. */
 function checkAnswer({ fields, line }: Row, unknown: readonly string[]): void {

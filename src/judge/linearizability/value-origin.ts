@@ -75,10 +75,17 @@ export function findValueOrigin(history: History, wrong: HistoryOperation): Valu
   if (retyped !== undefined && culprit === undefined)
     return { type: 'otherType', value, write: retyped }
   const write = culprit ?? failed.at(-1)
-  if (write !== undefined) return { type: 'onlyFailed', value, write, count: failed.length }
+  if (write !== undefined) return { type: 'onlyFailed', value, write, count: countCalls(failed) }
   const [later] = writes
   if (later !== undefined) return { type: 'writtenLater', value, write: later }
   return { type: 'neverWritten', value, lacksRefusals: history.failed === undefined }
+}
+
+/** The refused copies of one request are one call. */
+function countCalls(failed: Operations): number {
+  return new Set(
+    failed.map(({ client, invokedAt, callLine }) => [client, invokedAt, callLine].join()),
+  ).size
 }
 
 function findOverwrite(

@@ -468,10 +468,10 @@ it('checks the late answer to the first of two equal reads', () => {
   expect(explainClients(t.text()).verdict).toBe('illegal')
 })
 
-it('checks an answer that names its request with re', () => {
+it.each(['a', 'b'])('checks an answer of %s that names a request to a with re', (server) => {
   const t = replicated()
   const re = t.send('c1', 'a', { msg_id: 1, key: 0 }, { type: 'read' })
-  t.send('a', 'c1', { value: 99 }, { type: 'read_ok', re })
+  t.send(server, 'c1', { value: 99 }, { type: 'read_ok', re })
   expect(explainClients(t.text()).verdict).toBe('illegal')
 })
 
@@ -529,4 +529,35 @@ it('says that a server’s own write is not read', () => {
     assumes: ['unread-is-harmless'],
     notes: [expect.stringContaining('own call')],
   })
+})
+
+it.each([
+  [{ consistency: 'stale' }, ['unread-is-harmless']],
+  [{ latency_ms: 3 }, []],
+  [{ level: 'info' }, []],
+])('with %j beside a client’s body, a finding assumes %j', (beside, assumes) => {
+  const t = replicated({ complete: true })
+  t.send('c1', 'a', { type: 'read', msg_id: 1, key: 0 }, beside)
+  t.send('a', 'c1', { type: 'read_ok', value: 7, in_reply_to: 1 })
+  t.send('a', 'b', { type: 'Heartbeat', term: 1 }, { level: 'debug' })
+  expect(explainClients(t.text()).assumes).toEqual(assumes)
+})
+
+it('does not take forwards behind a proxy for the servers’ own calls', () => {
+  const t = readsStrangeValue({ complete: true })
+  const write = { type: 'write', msg_id: 1, key: 1, value: 7 }
+  t.send('c2', 'proxy', write)
+  t.send('proxy', 'c', write)
+  t.send('c', 'b', write)
+  t.send('b', 'a', write)
+  expect(explainClients(t.text())).toMatchObject({ verdict: 'illegal', assumes: [] })
+})
+
+it('counts two refused copies as one write', () => {
+  const t = replicated()
+  for (const server of ['a', 'b'])
+    t.send('c2', server, { type: 'write', msg_id: 1, key: 0, value: 7 })
+  for (const server of ['a', 'b']) t.send(server, 'c2', { type: 'error', code: 11, in_reply_to: 1 })
+  call(t, 1, { type: 'read' }, { type: 'read_ok', value: 7 })
+  expect(explainClients(t.text()).sentence).toContain('the only write of 7')
 })

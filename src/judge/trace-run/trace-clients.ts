@@ -1,4 +1,5 @@
 import { type Assumption, wholeAndInOrder } from '../../core/lib/assumptions'
+import { requestIdOf } from '../history-formats/lin-kv-messages'
 import { MaelstromHistory } from '../history-formats/maelstrom-history'
 import type { History, HistoryOperation } from '../linearizability/history'
 import { count } from '../../core/explain/words'
@@ -19,7 +20,8 @@ export class TraceClients {
   private notes: readonly string[] = []
   private readonly unreadParts = new UnreadParts()
   private copies = new RequestCopies()
-  private readonly msgIds = new WeakMap<Sent, unknown>()
+  /** By a client and the `id` of its request, the `msg_id`. */
+  private readonly msgIds = new Map<string, unknown>()
   private proxies = new Proxies()
   private readonly failed: (readonly HistoryOperation[])[] = []
   private readonly gaps: { text: string; from: number; to: number }[] = []
@@ -70,9 +72,8 @@ export class TraceClients {
     if (message.kind === 'client' || hasClient) this.add(event, at)
     else if (message.kind === 'other' && 'key' in event.body) {
       this.forwarders.add(src)
-      if (src === dest || !this.receivers.has(src))
-        this.unreadParts.takeServerRequest(event.body, event.line)
-    }
+      this.unreadParts.takeServerRequest(event)
+    } else this.unreadParts.takeRaftEvent(event.json)
   }
 
   /** Call it once, after the judge has ended. */
@@ -102,7 +103,8 @@ export class TraceClients {
     const body = this.bodyOf(event)
     this.requestReceiver = null
     const isRequest = !this.isServer(src) && body.in_reply_to === undefined
-    if (isRequest) this.msgIds.set(sent, body.msg_id)
+    if (isRequest) this.msgIds.set(requestIdOf(src, event.json.id), body.msg_id)
+    if (isRequest) this.unreadParts.addReceiver(dest)
     if (isRequest && !this.isServer(dest)) this.proxies.takeRequest(sent, body)
     if (this.proxies.isForward(sent, body)) return
     if (isRequest) this.requestReceiver = dest
@@ -113,9 +115,9 @@ export class TraceClients {
       if (t !== null && t < this.lastAnswerTime)
         this.unread ??= `at line ${line} the time goes back, as if the logs of several clients were joined. Sort the lines by time.`
     }
-    if (isRequest) this.unreadParts.takeRequest(body, line)
+    if (isRequest) this.unreadParts.takeRequest(body, event)
     else {
-      this.unreadParts.takeAnswer(body, line)
+      this.unreadParts.takeAnswer(body, event)
       this.answers.push({ line, at })
     }
     const copy = this.run.add({ src, dest, body }, at, line)
@@ -126,9 +128,9 @@ export class TraceClients {
   }
 
   /** The body as Maelstrom would have it. A recorder may write the type beside it, and name the request with `re`. */
-  private bodyOf({ sent, body, request }: SendEvent): JsonObject {
-    const inReplyTo = body.in_reply_to ?? (request === null ? undefined : this.msgIds.get(request))
-    return { type: sent.name, ...body, in_reply_to: inReplyTo }
+  private bodyOf({ sent, body, json }: SendEvent): JsonObject {
+    const named = json.re == null ? undefined : this.msgIds.get(requestIdOf(sent.dest, json.re))
+    return { type: sent.name, ...body, in_reply_to: body.in_reply_to ?? named }
   }
 
   private deliver(sent: Sent, at: number, line: number): void {
@@ -221,6 +223,7 @@ export class TraceClients {
     this.proxies = new Proxies()
     this.hasTypeInBody = false
     this.answers = []
+    this.msgIds.clear()
     this.clients.clear()
     this.receivers.clear()
     this.forwarders.clear()

@@ -5,19 +5,28 @@ import {
   operationOf,
   writeSuccesses,
 } from '../history-formats/lin-kv-messages'
+import { isEmpty, mayExplainAnswer } from '../history-formats/unread-fields'
 import { isRoutingKey } from '../traces/fields'
 import { normalize } from '../traces/spellings'
+import type { JsonObject, SendEvent } from '../traces/trace'
 
 const successes: ReadonlySet<unknown> = new Set(['read_ok', 'write_ok', 'cas_ok'])
 const setupRequests: ReadonlySet<unknown> = new Set(['init', 'topology'])
 /** Lin-kv's own fields, and those that say who made a call or when it ran. */
 const harmlessField =
   /^(key|value|createifnotexists|(client|session)(id)?|seq(no|num)?|serial|attempt|timeout.*|term|index|text)$/
+const eventFields = 'ev t id re src dest dst body payload message msg codeLine'.split(' ')
 const maxFields = 20
+const maxRecorderFields = 100
 
 /** Notices what clients' messages have beyond the lin-kv protocol, so that no verdict passes over it in silence. */
 export class UnreadParts {
   private readonly fields = new Set<string>()
+  /** What stands beside the bodies of Raft's messages too is the recorder's own, such as a logger's `level`. */
+  private readonly recorderFields = new Set(eventFields)
+  private readonly fieldsBesideBody = new Set<string>()
+  /** The names that have got a request, and so may pass it on. */
+  private readonly receivers = new Set<string>()
   /** The first line with a request of another protocol. */
   private requestLine: number | undefined
   /** The first line with a request that a server seems to make for itself. */
@@ -27,11 +36,13 @@ export class UnreadParts {
 
   /** An unread error can only hide a wrong answer, because its call counts as unanswered. */
   get mayExplainAnswer(): boolean {
-    return this.fields.size > 0 || (this.requestLine ?? this.serverRequestLine) !== undefined
+    return (
+      this.unreadFields().length > 0 || (this.requestLine ?? this.serverRequestLine) !== undefined
+    )
   }
 
-  takeRequest(body: Body, line: number): void {
-    if (operationOf(body) !== null && 'msg_id' in body) this.takeFields(body)
+  takeRequest(body: Body, { json, line }: SendEvent): void {
+    if (operationOf(body) !== null && 'msg_id' in body) this.takeFields(body, json)
     else if (!setupRequests.has(body['type'])) this.skipRequest(line)
   }
 
@@ -39,23 +50,33 @@ export class UnreadParts {
     this.requestLine ??= line
   }
 
-  takeServerRequest(body: Body, line: number): void {
-    if (operationOf(body) !== null) this.serverRequestLine ??= line
+  addReceiver(name: string): void {
+    this.receivers.add(name)
   }
 
-  takeAnswer(body: Body, line: number): void {
-    if (successes.has(body['type'])) this.takeFields(body)
+  takeServerRequest({ sent: { src, dest }, body, line }: SendEvent): void {
+    if (operationOf(body) === null) return
+    if (src === dest || !this.receivers.has(src)) this.serverRequestLine ??= line
+    this.addReceiver(dest)
+  }
+
+  takeRaftEvent(json: JsonObject): void {
+    if (this.recorderFields.size >= maxRecorderFields) return
+    for (const name in json) if (!isEmpty(json[name])) this.recorderFields.add(name)
+  }
+
+  takeAnswer(body: Body, { json, line }: SendEvent): void {
+    if (successes.has(body['type'])) this.takeFields(body, json)
     if (writeSuccesses.has(body['type']) && body['value'] === false) this.fields.add('value')
     if (body['type'] === 'error' && !hasKnownCode(body)) this.errorLine ??= line
   }
 
   notes(): readonly string[] {
-    const { fields, requestLine, serverRequestLine, errorLine } = this
+    const fields = this.unreadFields()
+    const { requestLine, serverRequestLine, errorLine } = this
     const notes: string[] = []
-    if (fields.size > 0)
-      notes.push(
-        `Fields of clients' messages that were not read: ${[...fields].map(brief).join(', ')}.`,
-      )
+    if (fields.length > 0)
+      notes.push(`Fields of clients' messages that were not read: ${fields.map(brief).join(', ')}.`)
     if (requestLine !== undefined)
       notes.push(
         `Not read: requests other than lin-kv's read, write and cas with type and msg_id in the body, the first in line ${requestLine}.`,
@@ -71,12 +92,25 @@ export class UnreadParts {
     return notes
   }
 
-  private takeFields(body: Body): void {
-    for (const [name, value] of Object.entries(body)) {
-      const key = normalize(name)
-      if (value == null || harmlessField.test(key) || isRoutingKey(key)) continue
-      if (value === true && successes.has(body['type'])) continue
-      if (this.fields.size < maxFields) this.fields.add(name)
+  private unreadFields(): string[] {
+    const beside = [...this.fieldsBesideBody].filter((name) => !this.recorderFields.has(name))
+    return [...new Set([...this.fields, ...beside])]
+  }
+
+  private takeFields(body: Body, event: JsonObject): void {
+    const isSuccess = successes.has(body['type'])
+    const { fields, fieldsBesideBody, recorderFields } = this
+    for (const [name, value] of Object.entries(body))
+      if (fields.size < maxFields && mayMatter(name, value, isSuccess)) fields.add(name)
+    for (const [name, value] of Object.entries(event)) {
+      if (recorderFields.has(name) || fieldsBesideBody.size >= maxFields) continue
+      if (mayMatter(name, value, isSuccess) && mayExplainAnswer(name)) fieldsBesideBody.add(name)
     }
   }
+}
+
+function mayMatter(name: string, value: unknown, isInSuccess: boolean): boolean {
+  if (isEmpty(value) || (value === true && isInSuccess)) return false
+  const key = normalize(name)
+  return !harmlessField.test(key) && !isRoutingKey(key)
 }
