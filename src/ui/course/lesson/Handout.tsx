@@ -2,7 +2,6 @@ import { instructionOf, solutionOf } from '../../../course/lesson/answers'
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import type { Lesson, Question } from '../../../course/lesson/lesson'
-import { isBreakIt } from '../../../course/lesson/puzzle'
 import { queueOf } from '../../../runtime/cluster/paused'
 import { StoresContext, type Stores } from '../../parts/stores'
 import { SlidePicture, viewOf } from '../../picture/slide/SlidePicture'
@@ -63,8 +62,6 @@ interface PaperStepsProps {
 
 /** The steps on paper, each with its picture below its sentence. */
 export function PaperSteps({ lesson, stills, isAnswered = false }: PaperStepsProps) {
-  const isOpen = (index: number) =>
-    !isAnswered && (lesson.steps[index]?.question != null || (index === 0 && lesson.goal !== null))
   return (
     <ol>
       {stills.map(({ text, stores }, index) => (
@@ -76,11 +73,6 @@ export function PaperSteps({ lesson, stills, isAnswered = false }: PaperStepsPro
           </div>
           <div className={styles.task}>
             <StepTask {...{ lesson, index, isAnswered }} />
-            {isOpen(index) && (
-              <p className={styles.stop}>
-                Decide first, and cover what follows. It may show the answer.
-              </p>
-            )}
           </div>
         </li>
       ))}
@@ -161,24 +153,37 @@ function StepSentence({ lesson, index, text }: StepProps & { readonly text: stri
 
 function StepTask({ lesson, index, isAnswered }: StepProps & { readonly isAnswered: boolean }) {
   const question = lesson.steps[index]?.question ?? null
-  // The goal would give an open prediction away.
-  const goalStep = isBreakIt(lesson) && !isAnswered ? 1 : 0
+  const goal = index === 0 && lesson.goal !== null && <b>Your goal: {lesson.goal.text}</b>
   return (
-    <div className={styles.words}>
-      {index === goalStep && lesson.goal !== null && <b>Your goal: {lesson.goal.text}</b>}
-      {question !== null && (
-        <b>
-          {question.text} {!isAnswered && instructionOf(question)}
-        </b>
+    <>
+      <div className={styles.words}>
+        {isAnswered && goal}
+        {question !== null && (
+          <b>
+            {question.text} {!isAnswered && instructionOf(question)}
+          </b>
+        )}
+        {question !== null && isAnswered && <Reasons answers={question.answers} />}
+        {!isAnswered &&
+          question?.answers.map((answer, nth) => (
+            <p key={nth} className={styles.choice}>
+              {letterOf(nth)}) <AnswerText answer={answer} among={question.answers} />
+            </p>
+          ))}
+      </div>
+      {!isAnswered && question !== null && (
+        <p className={styles.stop}>Decide first, and cover what follows. It may show the answer.</p>
       )}
-      {question !== null && isAnswered && <Reasons answers={question.answers} />}
-      {!isAnswered &&
-        question?.answers.map((answer, nth) => (
-          <p key={nth} className={styles.choice}>
-            {letterOf(nth)}) <AnswerText answer={answer} among={question.answers} />
+      {/* The goal would give an open prediction away, so it comes after that line. */}
+      {!isAnswered && goal && (
+        <>
+          <div className={styles.words}>{goal}</div>
+          <p className={styles.stop}>
+            Find your own run first. A solution follows below this line.
           </p>
-        ))}
-    </div>
+        </>
+      )}
+    </>
   )
 }
 

@@ -415,13 +415,18 @@ describe('a teacher', () => {
     ])
   })
 
-  it('prints the goal of a “Break it” only after its prediction', async () => {
+  it('prints the goal of a “Break it” between its prediction and its solution', async () => {
     const app = await openLesson('many-votes')
     const handout = await printedBy(() => app.press('Print'))
     const hasGoal = textsOf(':scope > ol > li', handout).map((step) =>
       step.includes('Your goal: Give one term two leaders.'),
     )
-    expect(hasGoal).toEqual([false, true, false, false, false])
+    expect(hasGoal).toEqual([true, false, false, false, false])
+    expect(textsOf(':scope > ol > li:first-child > div > *', handout).slice(-3)).toEqual([
+      'Decide first, and cover what follows. It may show the answer.',
+      'Your goal: Give one term two leaders.',
+      'Find your own run first. A solution follows below this line.',
+    ])
   })
 
   it('prints histories in place of the servers, without their verdicts', async () => {
