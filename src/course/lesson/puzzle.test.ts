@@ -54,6 +54,10 @@ async function progressAfter(name: string, moves: string) {
   return play(lines)
 }
 
+/** S2 has stored x=2, and its reply waits. S1 hears nothing from S3. */
+const lateReply =
+  'timeout S1, deliver RV, deliver RVR, deliver AE, deliver AER, deliver AE, hold AER, restart S3, cut S3>S1'
+
 it.each([
   ['04-no-winner', 'timeout S1, settle', 'timeout S2 S3 S4, settle'],
   ['05-stored-everywhere', 'put a x=2 @S1, drop AE S1>S3, settle', 'put b x=3 @S1, deliver AE'],
@@ -86,6 +90,11 @@ it.each([
   ['13-one-by-one', 'timeout S1, deliver RV, deliver RVR, hb S1, deliver AE S1>S2 nth=1, deliver AER, deliver AE S1>S2 nth=2, deliver AE S1>S2', 'deliver AER nth=1'],
   ['05-stored-everywhere', 'put a x=2 @S1, deliver AE S1>S2, timeout S2, deliver RV S2>S3, deliver RVR, put b x=3 @S2, cut S2>S1', 'drop AER, settle'],
   ['05-stored-everywhere', 'put c x=1 @S1, deliver AE S1>S2, deliver AER, settle, put a x=2 @S1, deliver AE S1>S2, timeout S2, deliver RV S2>S3, deliver RVR, put b x=3 @S2, cut S2>S1', 'drop AER, settle'],
+  ['05-stored-everywhere', 'put a x=2 @S1, deliver AE S1>S2, deliver AER, settle, put b x=3 @S1, deliver AE S1>S2, deliver AER, settle, put c x=4 @S1, deliver AE S1>S2, drop *, timeout S2, deliver RV S2>S3, deliver RVR, put d x=5 @S2, cut S2>S1', 'settle'],
+  ['05-stored-everywhere', 'put a x=2 @S1, drop AE, cut S2>S1, timeout S2, settle, put b x=3 @S2, deliver AE S2>S3', 'heal, hb S2, deliver AE S2>S1'],
+  ['09-better-log', 'timeout S2, deliver RV S2>S1, drop *, timeout S1 S1, drop *, crash S1', 'timeout S2, settle'],
+  ['11-count-old-copies', `${lateReply}, timeout S3 S3, settle`, 'release, deliver AER'],
+  ['11-count-old-copies', `${lateReply}, timeout S3 S3, deliver RV, deliver RVR, drop AE`, 'release, deliver AER'],
   ['02-depose', 'crash S3', 'timeout S2, settle'],
   ['20-late-snapshot', 'deliver AE, deliver IS, drop ISR, timeout S3, deliver RV S3>S2, deliver RVR, crash S3', 'deliver AER'],
 ])('%s stays open after %s, and is solved by %s', async (name, detour, rest) => {
@@ -93,8 +102,44 @@ it.each([
   expect(await progressAfter(name, `${detour}, ${rest}`)).toMatchObject({ isReached: true })
 }) // prettier-ignore
 
+const goals = new Map(
+  puzzles.map((file) => [file.name.replace('.raft', ''), readLesson(file).goal ?? expect.fail()]),
+)
+
+it.each([
+  ['04-no-winner', 'timeout S1, deliver RV, drop RVR', 'no more than two of them for the same candidate', 'timeout S1 S2 S3 S4'],
+  ['04-no-winner', 'timeout S1 S2, deliver RV S1>S3,S4, drop RVR S3>S1, settle', 'no more than two of them for the same candidate', 'timeout S1 S2 S3 S4'],
+  ['08-any-log', 'put a x=2 @S1, drop AE S1>S3, deliver AE, crash S1, timeout S3, settle', 'learn from a reply', 'put b x=3 @S3, settle, restart S1, timeout S1 S1, settle'],
+  ['08-two-crashed', 'timeout S3, settle, put a x=2 @S3, deliver AE', 'learn from replies', 'deliver AER'],
+  ['09-stale-leader', 'cut S2>S1, timeout S2, settle, put a x=2 @S2, deliver AE', 'learn from a reply', 'deliver AER'],
+  ['04-fewer-copies', 'put a x=2 @S1, deliver AE S1>S2, timeout S3, deliver RV S3>S4,S5, deliver RVR', 'conclude from a reply', 'deliver AER'],
+  ['06-always-delete', 'put a x=2 @S1, deliver AE S1>S2 nth=2, deliver AE S1>S2, timeout S2, deliver RV S2>S3, deliver RVR', 'learn from a reply', 'deliver AER'],
+  ['15-forget-term', 'crash S3, restart S3, put a x=2 @S1, deliver AE S1>S3', 'conclude from a reply', 'deliver AER'],
+  ['18-two-at-once', 'deliver AE S1>S4,S5, timeout S2, deliver RV S2>S3, deliver RVR', 'conclude from replies', 'deliver AER'],
+  ['16-no-serials', 'timeout S2, settle, incr client.again n @S2 seq=1, deliver AE', 'apply', 'deliver AER'],
+  ['09-better-log', 'crash S1, timeout S3, drop RV', 'a candidate that was refused', 'timeout S3, settle'],
+  ['09-better-log', 'crash S1, timeout S3, deliver RV S3>S2, deliver RVR', 'no message on its way', 'drop RV'],
+  ['09-better-log', 'hb S1, settle, timeout S3, drop RV S3>S1, settle', 'no leader', 'crash S1'],
+  ['17-no-refusal', 'crash S3, put a x=2 @S1, drop AE', 'however many heartbeats follow', 'timeout S2, settle'],
+  ['17-no-refusal', 'timeout S2 S3, put a x=2 @S1, settle', 'exactly two running servers', 'crash S3'],
+])('%s is nearly solved by %s, and its goal names what is missing: %s', async (name, moves, words, rest) => {
+  expect(await progressAfter(name, moves)).toMatchObject({ isReached: false, lost: null })
+  expect(goals.get(name)?.text).toContain(words)
+  expect(await progressAfter(name, `${moves}, ${rest}`)).toMatchObject({ isReached: true })
+}) // prettier-ignore
+
+// By the glossary, an entry is committed before any server knows it. A condition sees only what servers know.
+it('a goal that speaks of a commit says who must know of it', () => {
+  const vague = [...goals.values()]
+    .map(({ text }) => text)
+    .filter(
+      (text) => /commit/iu.test(text) && !/(leader|server) (learn|conclude|hear|know)/u.test(text),
+    )
+  expect(vague).toEqual([])
+})
+
 describe('a puzzle that can’t be solved any more says why', () => {
-  it.each([
+  const runs = [
     { name: '03-two-leaders', moves: 'moves 4, crash S1, restart S1, crash S1', lost: null },
     { name: '03-two-leaders', moves: 'moves 4, crash S1, restart S1, crash S1, restart S1', lost: 'All 4 moves are used.' },
     { name: '03-two-leaders', moves: 'timeout S2, crash S3, restart S3, deliver RV S2>S3', lost: null },
@@ -127,10 +172,27 @@ describe('a puzzle that can’t be solved any more says why', () => {
     { name: '10-three-histories', moves: 'timeout S1, settle', lost: 'Too few logs' },
     { name: '11-majority-undone', moves: 'put you x=2 @S1, settle', lost: 'every later leader holds both' },
     { name: '11-majority-undone', moves: 'restart S5, hb S1, settle', lost: 'has been replaced' },
-  ])('$name after $moves: $lost', async ({ name, moves, lost }) => {
+    { name: '02-vote-back', moves: 'timeout S3', lost: 'no longer a candidate' },
+    { name: '13-one-by-one', moves: 'timeout S1, deliver RV, deliver RVR, hb S1, deliver AE S1>S2 nth=1, deliver AER, deliver AE S1>S2 nth=2, deliver AE S1>S2, deliver AER nth=2', lost: 'already committed' },
+    { name: '10-three-histories', moves: 'timeout S1, deliver RV, deliver RVR, drop AE, timeout S2, deliver RV, deliver RVR, deliver AE S2>S3', lost: 'with empty logs elect.' },
+    { name: '11-count-old-copies', moves: 'crash S1, restart S3, timeout S3, settle', lost: 'A majority holds another entry 2' },
+    { name: '11-count-old-copies', moves: 'timeout S1 S1, settle, put you x=4 @S1, deliver AE S1>S2', lost: 'every later leader holds both' },
+  ] // prettier-ignore
+
+  it.each(runs)('$name after $moves: $lost', async ({ name, moves, lost }) => {
     const progress = await progressAfter(name, moves)
     expect(progress.lost).toEqual(lost === null ? null : expect.stringContaining(lost))
-  }) // prettier-ignore
+  })
+
+  it.each([...goals].filter(([, { lost }]) => lost.length > 0))(
+    'these runs reach every `lost` line of %s',
+    async (name, goal) => {
+      const own = runs.filter((run) => run.name === name)
+      const ends = await Promise.all(own.map(({ moves }) => progressAfter(name, moves)))
+      const reasons = new Set(ends.map(({ lost }) => lost))
+      expect(reasons).toEqual(new Set(goal.lost.map(({ text }) => text)))
+    },
+  )
 })
 
 /** The learner's writes in a run of the board's moves, as `x=2 #1`. */

@@ -269,6 +269,18 @@ export const clusterFields = {
     about: 'the highest index that any server has known to be committed',
     read: ({ committed }) => committed.index,
   },
+  commonIndex: {
+    kind: 'number',
+    about: 'the highest index at which all logs have the same term, or 0',
+    read({ servers }) {
+      const logs = Object.values(servers).map((slot) => (slot.server?.raft ?? diskOf(slot)).log)
+      for (let index = Math.max(...logs.map(lastIndex)); index > 0; index--) {
+        const terms = logs.map((log) => termAt(log, logIndex(index)))
+        if (terms.every((term) => term !== null && term === terms[0])) return index
+      }
+      return 0
+    },
+  },
   inFlight: {
     kind: 'number',
     about: 'all messages in flight, including held ones and those of clients',

@@ -106,7 +106,7 @@ describe('a line with an error says where and what was expected', () => {
     [
       'expect S1=1',
       8,
-      'Expected SERVER.FIELD, op.NAME or one of leader, conf, transfer, violation, broken, lin, inflight, leaders, term, committed, time, not `S1`.',
+      'Expected SERVER.FIELD, op.NAME or one of leader, conf, transfer, violation, broken, lin, inflight, leaders, term, committed, commonIndex, time, not `S1`.',
     ],
     ['expect S1.name=1', 11, `Expected ${fields}, not \`name\`.`],
     ['expect S1.toString=1', 11, `Expected ${fields}, not \`toString\`.`],
@@ -130,7 +130,7 @@ describe('a line with an error says where and what was expected', () => {
     [
       'expect \u0000\u2061=1',
       8,
-      'Expected SERVER.FIELD, op.NAME or one of leader, conf, transfer, violation, broken, lin, inflight, leaders, term, committed, time, not `\uFFFD\uFFFD`.',
+      'Expected SERVER.FIELD, op.NAME or one of leader, conf, transfer, violation, broken, lin, inflight, leaders, term, committed, commonIndex, time, not `\uFFFD\uFFFD`.',
     ],
   ])('%s', (line, column, sentence) => {
     expect(errorsOf(`${servers}${line}\n`)).toEqual(column === 0 ? [] : [`2:${column} ${sentence}`])
