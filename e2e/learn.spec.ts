@@ -336,6 +336,25 @@ test('a puzzle is solved in the picture, over a reload, and remembered', async (
   await expect(learn.card(lessonFile('two-leaders').title)).toContainText('done')
 })
 
+test('a puzzle takes a move during a motion, and returns to its moves after time has run', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  await raft.page.emulateMedia({ reducedMotion: 'no-preference' })
+  await raft.visit('./?speed=0#/learn/elect-s2')
+  await view.server('S3').click()
+  await learn.act('Time out S3').press('Enter')
+  await learn.act('Crash S3').press('Enter')
+  await expect(learn.goal).toHaveAttribute('data-moves', '2')
+  await learn.chooseTool('Inspect')
+  await learn.act('Play').click()
+  await expect(view.caption).toContainText('this run is not kept')
+  await learn.act('Stop inspecting').click()
+  await expect(learn.act('Deliver everything')).toBeVisible()
+  await expect(learn.goal).toHaveAttribute('data-moves', '2')
+})
+
 test('a puzzle gives hints, then a solution, and can be tried again', async ({
   raft,
   learn,
@@ -350,6 +369,8 @@ test('a puzzle gives hints, then a solution, and can be tried again', async ({
   await learn.pressUntil('Enter', puzzle.say(2))
   await learn.pressUntil('ArrowRight', 'The end.')
   await learn.act('Try it yourself').press('Enter')
+  await expect(learn.goal).toHaveAttribute('data-moves', '1')
+  await learn.act('Start again').click()
   await expect(learn.goal).toHaveAttribute('data-moves', '0')
   await learn.move('Time out', 'S2')
   await learn.act('Deliver everything').click()

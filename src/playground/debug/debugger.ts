@@ -153,6 +153,8 @@ export type Move = (typeof moves)[number]
 /** The moves that need no story. */
 export type EventMove = Exclude<Move, 'nextStep' | 'previousStep'>
 
+export type RequestListener = (request: Request, result: Promise<unknown>) => void
+
 /**
  * A cluster with a past. It takes all requests that a cluster takes. While the past is shown, a
  * request is carried out at that moment: the servers continue from there in a new branch, or in an
@@ -161,6 +163,8 @@ export type EventMove = Exclude<Move, 'nextStep' | 'previousStep'>
 export interface Debugger extends Cluster {
   /** Carries out a request in the live branch, whatever is shown. It is for programs that run by themselves. */
   requestLive: Cluster['request']
+  /** Calls the listener when `request` is called. Returns a function that unsubscribes. */
+  onRequest(listener: RequestListener): () => void
   state(): DebugState
   /**
    * Calls the listener with the current state, then at each change. Returns a function that

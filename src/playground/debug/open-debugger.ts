@@ -12,7 +12,14 @@ import type { BranchTree } from './branches/branch-tree'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
 import type { Breakpoint } from './breakpoints/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
-import type { Debugger, DiskChange, Moment, OpenedBranches, Recorded } from './debugger'
+import type {
+  Debugger,
+  DiskChange,
+  Moment,
+  OpenedBranches,
+  Recorded,
+  RequestListener,
+} from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
 import type { Moves } from './moves/moves'
 import { firstEventOf, type SharedRun } from './recording/shared-run'
@@ -41,7 +48,7 @@ export function openDebugger(cluster: Cluster): Debugger {
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
 
   return {
-    request: (asked) => send(parts, asked, 'shown'),
+    ...observed((asked) => send(parts, asked, 'shown')),
     requestLive: (asked) => send(parts, asked, 'live'),
     diskChanges: (id) => parts.diskChanges.filter((change) => isIn(tree, id, change)),
     move: async (to) => (await loadMoves()).move(to),
@@ -88,6 +95,21 @@ export function openDebugger(cluster: Cluster): Debugger {
     close() {
       unsubscribe()
       return cluster.close()
+    },
+  }
+}
+
+function observed(request: Debugger['request']): Pick<Debugger, 'request' | 'onRequest'> {
+  const listeners = new Set<RequestListener>()
+  return {
+    request(asked) {
+      const result = request(asked)
+      for (const listener of listeners) listener(asked, result)
+      return result
+    },
+    onRequest(listener) {
+      listeners.add(listener)
+      return () => listeners.delete(listener)
     },
   }
 }

@@ -127,6 +127,8 @@ const entrySchema = v.object({
   moves: v.fallback(v.array(v.custom<Request>(() => true)), []),
   dialog: v.fallback(v.nullable(v.custom<DialogName>((name) => typeof name === 'string')), null),
   isDialogEntry: v.fallback(v.boolean(), false),
+  /** The address of the test that has led to a run. */
+  exam: v.fallback(v.string(), ''),
   /** How a trace is viewed. Its page validates this. */
   trace: v.fallback(
     v.custom<object>(() => true),

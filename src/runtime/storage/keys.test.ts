@@ -80,6 +80,10 @@ const cases: { readonly [Name in KeyName]: Case<ValueOf<Name>> } = {
     key: 'raft-moves/elect-s2',
     ...lastWriteWins<ValueOf<'puzzleMoves'>>([{ type: 'pause' }], []),
   },
+  puzzleSolution: {
+    key: 'raft-solved/elect-s2',
+    ...lastWriteWins<ValueOf<'puzzleSolution'>>([{ type: 'pause' }], []),
+  },
   workshopDrafts: {
     key: 'raft-workshop/election',
     ...lastWriteWins<ValueOf<'workshopDrafts'>>(code, { ...code, text: 'b' }),

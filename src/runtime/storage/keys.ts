@@ -18,6 +18,9 @@ export interface StorageKey<T> {
 
 type Merge<T> = (stored: T, change: T) => T
 
+/** The cluster validates each request. */
+const requests = schemas.listOf(v.custom<Request>(() => true))
+
 /**
  * Everything that the app keeps in local storage and session storage. A prefix is never renamed or used for something
  * else. A tab of an earlier release may still be open and write its whole copy of a value, so data that it would
@@ -37,8 +40,10 @@ export const storageKeys = {
   examWords: shared('raft-exam', schemas.recordOf(v.array(v.string())), byField),
   /** Under `last`: the seed of the test that was answered last. */
   examSeed: shared('raft-exam', schemas.examSeed, replace),
-  /** Under each puzzle's name: the learner's moves. The cluster validates each request. */
-  puzzleMoves: shared('raft-moves', schemas.listOf(v.custom<Request>(() => true)), replace),
+  /** Under each puzzle's name: the moves of the learner's attempt, which are none after *Start again*. */
+  puzzleMoves: shared('raft-moves', requests, replace),
+  /** Under each puzzle's name: the moves of the last attempt that reached the goal. */
+  puzzleSolution: shared('raft-solved', requests, replace),
   /** Under each draft's key. `openDrafts` keeps a text that it would overwrite unseen as a draft of its own. */
   workshopDrafts: shared('raft-workshop', schemas.workshopDraft, replace),
   /** Under `mapping`: the mapping that was last used for a trace. */

@@ -133,6 +133,10 @@ describe('the final test', () => {
     for (const choice of choicesFor(asked, true))
       await app.press(answerWords(choice), questionForm())
     await app.press('See the run')
+    await says(steps[1]?.say.text ?? '')
+    // A reload leaves only the history entry.
+    const { exam: _, ...lastPages } = app.viewStore.getState().lastPages
+    app.viewStore.setState({ lastPages })
     for (const { say } of steps.slice(1)) {
       await says(say.text)
       await app.press(say === steps.at(-1)?.say ? 'Finish' : 'Next')

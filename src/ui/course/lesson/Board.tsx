@@ -1,6 +1,7 @@
-import { useLayoutEffect } from 'react'
+import { useLayoutEffect, useState } from 'react'
 
 import { queueOf } from '../../../runtime/cluster/paused'
+import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import type { Debugger } from '../../../playground/debug/debugger'
 import type { Goal, Lesson } from '../../../course/lesson/lesson'
 import { progressIn } from '../../../course/lesson/puzzle'
@@ -48,9 +49,32 @@ const titles: Partial<Record<PuzzleState['state'], string>> = {
 
 /** What the learner can do in a puzzle, or how it has ended. */
 export function Board({ lesson, puzzle }: BoardProps) {
+  const note = noteOn(puzzle)
+  return (
+    <div>
+      <div aria-live="polite">{note !== null && <p className={styles.aside}>{note}</p>}</div>
+      <MovesOrOutcome lesson={lesson} puzzle={puzzle} />
+    </div>
+  )
+}
+
+/** Says so if the picture is not the end of the learner's kept moves. */
+function noteOn({ state, shown, player }: PuzzleState): string | null {
+  if (shown === 'timed')
+    return 'You have let time run, so this run is not kept. Your moves from before are kept.'
+  if (state === 'elsewhere') return 'This moment is not part of the puzzle. Your moves are kept.'
+  if (shown === 'solution') return 'This is your last solution.'
+  if (shown === 'other')
+    return `You are looking at another moment. Your moves are kept${state === 'open' ? ', unless you make a new move from here' : ''}.`
+  return state !== 'loading' && player.playback.getState().hasRefusedMove === true
+    ? 'One of your earlier moves is no longer possible, so the board has stopped before it.'
+    : null
+}
+
+function MovesOrOutcome({ lesson, puzzle }: BoardProps) {
   const { clusterStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world)
-  const { goal, state, obstacle, codes, player, undoLoss } = puzzle
+  const { goal, state, shown, obstacle, codes, player, undoLoss } = puzzle
   const question = lesson.steps[0]?.question ?? null
   const title = titles[state] ?? ''
   const why = state === 'solved' ? (lesson.steps.at(-1)?.say.text ?? '') : (obstacle ?? '')
@@ -63,15 +87,16 @@ export function Board({ lesson, puzzle }: BoardProps) {
   if (state === 'predicting') return question && <Question player={player} question={question} />
   if (state === 'loading' && player.position.getState().moves.length > 0)
     return <p className={styles.note}>The board is repeating your earlier moves…</p>
-  if (state === 'loading' || world === null) return null
-  if (state === 'open') return <Moves player={player} goal={goal} world={world} />
+  if (state === 'loading' || state === 'elsewhere' || world === null) return null
+  if (state === 'open')
+    return shown !== 'timed' && <Moves player={player} goal={goal} world={world} />
   return (
     <div ref={scrollIntoView}>
       <p className={styles.outcome} data-solved={state === 'solved'}>
         <b>{title}</b>
         {why}
       </p>
-      {state === 'lost' && (
+      {state === 'lost' && shown === 'attempt' && (
         <p className={styles.offer}>
           <button type="button" className="btn ink" onClick={undoLoss}>
             Go back
@@ -129,16 +154,14 @@ function Moves({ player, goal, world }: MovesProps) {
   const { lesson } = player
   const { cluster, clusterStore, viewStore } = useStores()
   const selected = useFrameStore(viewStore, ({ selection }) => JSON.stringify(selection))
-  const { run, isBusy, problem } = useRequest()
+  const { press, waiting, problem } = useMoveQueue(player)
   const messages = boardMessages(world)
   const pieces = piecesIn(world, lesson)
   const piece = pieces.find(({ selection }) => JSON.stringify(selection) === selected)
-  async function move(request: Request): Promise<void> {
-    const { live } = cluster.state()
+  async function move(request: Request, isWanted: () => boolean): Promise<void> {
     await restBefore(request, 0)
     const played = await readRun(player, cluster)
-    // The learner may have left the puzzle meanwhile.
-    if (played !== null && cluster.state().live === live)
+    if (played !== null && isWanted() && !progressIn(goal, played.start, played.steps).isReached)
       await cluster.request(numberWrite(request, lesson, played))
   }
   return (
@@ -161,8 +184,10 @@ function Moves({ player, goal, world }: MovesProps) {
         type="button"
         className="btn"
         disabled={messages.length === 0}
-        aria-disabled={isBusy}
-        onClick={() => isBusy || run(() => deliverAll(cluster, clusterStore, player, goal))}
+        aria-disabled={waiting.at(-1) === 'all'}
+        onClick={() =>
+          press('all', (isWanted) => deliverAll(cluster, clusterStore, player, goal, isWanted))
+        }
       >
         Deliver everything{messages.length > 0 && ` (${messages.length})`}
       </button>
@@ -173,8 +198,10 @@ function Moves({ player, goal, world }: MovesProps) {
             type="button"
             className="btn"
             disabled={request === null}
-            aria-disabled={isBusy}
-            onClick={() => isBusy || request === null || run(() => move(request))}
+            aria-disabled={waiting.at(-1) === selected + label}
+            onClick={() =>
+              request && press(selected + label, (isWanted) => move(request, isWanted))
+            }
           >
             {label}
           </button>
@@ -192,6 +219,27 @@ function Moves({ player, goal, world }: MovesProps) {
       <Problem text={problem} />
     </div>
   )
+}
+
+interface MoveQueue {
+  readonly press: (button: string, move: (isWanted: () => boolean) => Promise<void>) => void
+  /** The buttons whose moves are not finished, oldest first. */
+  readonly waiting: readonly string[]
+  readonly problem: string | null
+}
+
+/** Makes moves in the order in which they were pressed, also during a motion. A double click is one press. */
+function useMoveQueue(player: LessonPlayer): MoveQueue {
+  const { run, problem } = useRequest()
+  const [queue] = useState(createTaskQueue)
+  const [waiting, setWaiting] = useState<readonly string[]>([])
+  const press: MoveQueue['press'] = (button, move) => {
+    if (waiting.at(-1) === button) return
+    const isWanted = player.learnersTurn()
+    setWaiting((old) => [...old, button])
+    run(() => queue.run(() => move(isWanted)).finally(() => setWaiting((old) => old.slice(1))))
+  }
+  return { press, waiting, problem }
 }
 
 const howToPlay =
@@ -244,6 +292,7 @@ async function deliverAll(
   { getState }: ClusterStore,
   player: LessonPlayer,
   goal: Goal,
+  isWanted: () => boolean,
 ): Promise<void> {
   let last = -1
   let branch: string | null = null
@@ -251,7 +300,7 @@ async function deliverAll(
     const played = await readRun(player, cluster)
     const { world } = getState()
     // Going back in time leads to an earlier event. The first delivery may begin a branch.
-    if (world === null || world.count <= last) return
+    if (world === null || world.count <= last || !isWanted()) return
     if (branch !== null && cluster.state().live !== branch) return
     if (played === null || progressIn(goal, played.start, played.steps).isReached) return
     const next = queueOf(world).find((flying) => whyNotDelivered(flying, world) === null)

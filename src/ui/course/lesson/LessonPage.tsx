@@ -11,8 +11,9 @@ import type { Lesson } from '../../../course/lesson/lesson'
 import { publishedPuzzle } from '../../../course/lesson/published-goals'
 import { practiceOf } from '../../../course/practice/practice'
 import { parseScenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { saveInEntry, savedInEntry } from '../../../playground/store/address'
 import { navigate } from '../../../playground/store/navigate'
-import { ending, isLinked, sections } from '../../../route'
+import { ending, formatRoute, isLinked, parseRoute, sections, type Page } from '../../../route'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { SlidePage } from '../../playground/present/SlidePage'
@@ -70,33 +71,35 @@ function PlayedLesson({
   const published = useMemo(() => publishedPuzzle(name, textOf), [name, textOf])
   const [earlier, setEarlier] = useState<Lesson | null>(null)
   const player = usePlayer(earlier ?? lesson, usePosition(name, lesson))
-  const { moves, hasRefusedMove = false } = usePlayerState(player)
-  const needed = moves.length === 0 ? null : hasRefusedMove ? published : earlier
+  const { step, moves, hasRefusedMove = false } = usePlayerState(player)
+  // Moves that the earlier puzzle refuses too were not made for it.
+  const [fitsEarlier, setFitsEarlier] = useState(true)
+  if (fitsEarlier && hasRefusedMove && earlier !== null) setFitsEarlier(false)
+  const mayBeEarlier = fitsEarlier && step === 1 && moves.length > 0
+  const needed = !mayBeEarlier ? null : hasRefusedMove ? published : earlier
   if (needed !== earlier) setEarlier(needed)
   return <LessonSlidePage name={name} player={player} />
 }
 
-/** The page of the player's step. The build draws it too, without a browser. */
-export function LessonSlidePage({
-  name,
-  player,
-}: {
+interface LessonSlidePageProps {
   readonly name: string
   readonly player: LessonPlayer
-}) {
+}
+
+/** The page of the player's step. The build draws it too, without a browser. */
+export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
   const { lesson, position } = player
   const stores = useStores()
   const openLesson = useOpenLesson()
   const isPresenting = useFrameStore(stores.viewStore, (state) => state.route.isPresenting)
   const { step, solved: solvedNow, phase } = usePlayerState(player)
   const solved = useSolvedSteps(name, lesson, solvedNow)
+  const test = useAskingTest(name)
   const after = wayOn(name, player, openLesson)
   function next(): void {
-    const { route, lastPages } = stores.viewStore.getState()
-    const isInHall = route.isPresenting
+    const isInHall = stores.viewStore.getState().route.isPresenting
     const { step: now } = position.getState()
-    if (now === ending && name.startsWith('what-if-') && lastPages.exam !== undefined)
-      return navigate(stores.viewStore, lastPages.exam)
+    if (now === ending && test !== null) return navigate(stores.viewStore, test)
     if (now === ending) return openLesson(lessonAfter(name)?.name ?? null)
     // A key must not give a puzzle's solution away.
     if (lesson.goal !== null && now === 1 && !isInHall) return
@@ -105,6 +108,7 @@ export function LessonSlidePage({
     if (!player.next() && !player.reveal()) after.go()
   }
   const { content, puzzle } = useLessonSlide(player, next)
+  const isLooking = puzzle !== null && puzzle.shown !== 'attempt'
   const isSolved = unsolvedSteps(lesson, solved).length === 0
   const isFinished = useIsFinished(name, lesson, step, isSolved)
   useDoneMark(name, lesson.goal === null ? isFinished : puzzle?.state === 'solved')
@@ -113,7 +117,7 @@ export function LessonSlidePage({
     text: <EndingText player={player} solved={solved} isBusy={phase !== 'ready'} onEnter={next} />,
     task: chapterSummary(name),
   }
-  const previous = puzzle?.undo ?? (() => player.previous())
+  const previous = puzzle?.lookBack ?? (() => player.previous())
   const toggleMotion = () => player.toggleMotion()
   const isPractice = practiceOf(name) !== null
   const skipLabel = isPractice ? 'Show me' : 'Just show me'
@@ -125,7 +129,13 @@ export function LessonSlidePage({
       isMoving={phase === 'loading' ? content.still == null : phase !== 'ready'}
       title={lesson.title}
       tools={(inspect) => <LessonMenu name={name} lesson={lesson} onInspect={inspect} />}
-      keys={{ next, previous, toggleMotion, isWatched: puzzle === null }}
+      onInspected={() => isLooking && player.showMoves()}
+      keys={{
+        next: isLooking ? () => player.showMoves() : next,
+        previous,
+        toggleMotion,
+        isWatched: puzzle === null,
+      }}
     >
       {step === ending ? (
         <EndingButtons player={player} label={lessonAfter(name)?.label} onNext={next} />
@@ -144,6 +154,18 @@ export function LessonSlidePage({
       )}
     </SlidePage>
   )
+}
+
+/** The page of the test that has led to this run. The history entry keeps it over a reload. */
+function useAskingTest(name: string): Page | null {
+  const last = useStores().viewStore.getState().lastPages.exam
+  const isAsked = name.startsWith('what-if-')
+  useEffect(() => {
+    if (isAsked && last !== undefined) saveInEntry({ exam: formatRoute(last) })
+  }, [isAsked, last])
+  if (!isAsked || typeof history === 'undefined') return null
+  const page = last ?? parseRoute(savedInEntry().exam)
+  return page?.page === 'exam' ? page : null
 }
 
 /** Practice has no end, so this is the way on from it. */

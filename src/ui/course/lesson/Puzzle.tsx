@@ -12,12 +12,13 @@ import styles from './Puzzle.module.css'
 import type { LessonPlayer } from './lesson-player'
 import { useKeptMoves } from './use-kept-moves'
 import { usePlayerState } from './use-player'
-import { useProgress } from './use-progress'
+import { useProgress, type ShownRun } from './use-progress'
 
 export interface PuzzleState {
   readonly goal: Goal
   /** predicting: its question comes before the board. elsewhere: the page shows another run than the puzzle's. */
   readonly state: 'predicting' | 'loading' | 'elsewhere' | 'open' | 'solved' | 'lost'
+  readonly shown: ShownRun
   readonly moves: number
   /** Why the learner can't go on; null if they can. */
   readonly obstacle: string | null
@@ -32,6 +33,10 @@ export interface PuzzleState {
   readonly showBoard: () => void
   readonly showHint: () => void
   readonly restart: () => void
+  /** Shows the learner's last solution. Null if they have none. */
+  readonly showSolved: (() => void) | null
+  /** Shows the moment before the last move, without taking the move back. */
+  readonly lookBack: () => void
   readonly undo: () => void
   /** Goes back to the moment before the action after which the board noticed the dead end. */
   readonly undoLoss: () => void
@@ -43,8 +48,8 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   const { run } = useRequest('notice')
   const { index, phase, text, moves: saved } = usePlayerState(player)
   const goal = index === 0 && text !== '' ? player.lesson.goal : null
-  const progress = useProgress(player, phase === 'ready' ? goal : null)
-  useKeptMoves(player)
+  const kept = useKeptMoves(player)
+  const { progress, keepAfter } = useProgress(player, phase === 'ready' ? goal : null, kept)
   const [hints, setHints] = useState(0)
   const [hasBoard, setHasBoard] = useState(!isBreakIt(player.lesson))
   // A solution has given the prediction away.
@@ -53,37 +58,28 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   const [isResumed, setIsResumed] = useState(false)
   if (!isResumed && saved.length > 0) setIsResumed(true)
   if (goal === null) return null
-  const showHint = () => setHints(hints + 1)
+  const solution = kept.solution()
   const actions = {
-    showHint,
+    showHint: () => setHints(hints + 1),
     showBoard: () => setHasBoard(true),
+    showSolved: solution && (() => player.showMoves(solution)),
     restart() {
-      player.restart()
+      kept.setAttempt([])
+      player.showMoves()
       setIsResumed(false)
     },
-    undo: () => {},
-    undoLoss: () => {},
-  }
-  const unmoved = {
-    moves: 0,
-    obstacle: null,
-    codes: null,
-    worldBefore: null,
-    overwrites: undefined,
   }
   const idle = { ...actions, ...unmoved, goal, player, hints }
   if (!hasBoard && !isResumed) return { ...idle, state: 'predicting' }
   if (progress === null) return { ...idle, state: 'loading' }
-  if (progress === 'elsewhere') {
-    const obstacle = 'The page shows another cluster now. Start again to go on with the puzzle.'
-    return { ...idle, state: 'elsewhere', obstacle }
-  }
+  if (progress === 'elsewhere') return { ...idle, state: 'elsewhere', shown: 'other' }
   const { moves, before, lost, beforeLoss, isReached, codes, worldBefore } = progress
-  function goBack(event: number | null): void {
+  function goBack(event: number | null, isUndo = true): void {
     if (event === null) return
     // What is selected may not have been there yet.
     select(viewStore, null)
-    run(() => cluster.goTo(event))
+    player.cancelMoves()
+    run(() => (isUndo ? keepAfter(cluster.goTo(event)) : cluster.goTo(event)))
   }
   return {
     ...idle,
@@ -93,14 +89,28 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
     worldBefore,
     overwrites: progress.overwrites,
     obstacle: lost,
+    shown: progress.shown,
+    lookBack: () => goBack(before, false),
     undo: () => goBack(before),
     undoLoss: () => goBack(beforeLoss ?? before),
   }
 }
 
+const unmoved = {
+  shown: 'attempt',
+  moves: 0,
+  obstacle: null,
+  codes: null,
+  worldBefore: null,
+  overwrites: undefined,
+  lookBack: () => {},
+  undo: () => {},
+  undoLoss: () => {},
+} as const
+
 /** The goal and the latest hint. A *Break it* also asks the questions of the course's method. */
 export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
-  const { goal, state, moves, hints, player } = puzzle
+  const { goal, state, moves, hints, player, shown, showSolved } = puzzle
   if (state === 'predicting')
     return (
       <p className={`${styles.goal} ${styles.note}`}>
@@ -108,13 +118,14 @@ export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
         matters?
       </p>
     )
+  const isFirstTry = state === 'open' && showSolved === null
   const hint = state === 'solved' ? undefined : goal.hints[hints - 1]
   return (
     <section className={styles.goal} aria-label="Goal" data-moves={moves}>
       <p>
         <b>Your goal: {goal.text}</b>
       </p>
-      {state === 'open' && hint === undefined && isBreakIt(player.lesson) && (
+      {isFirstTry && hint === undefined && isBreakIt(player.lesson) && (
         <p className={`${styles.note} ${styles.reminder}`}>
           Think of the line’s promise. What is the shortest run in which that matters?
         </p>
@@ -128,6 +139,13 @@ export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
         <p className={styles.note}>
           You have {count(goal.mostMoves - moves, 'move')} left. Several messages in a row are one
           move.
+        </p>
+      )}
+      {showSolved !== null && shown === 'attempt' && (state === 'open' || state === 'lost') && (
+        <p className={styles.note}>
+          <button type="button" onClick={showSolved}>
+            Show your last solution
+          </button>
         </p>
       )}
       <p className={styles.hint} aria-live="polite">
@@ -155,15 +173,27 @@ export function PuzzleButtons({ player, puzzle, after }: PuzzleButtonsProps) {
         {chosen === null ? 'Skip the prediction' : 'Build the run'}
       </button>
     )
+  const again = (
+    <button type="button" className={`btn ${styles.again}`} onClick={puzzle.restart}>
+      Start again
+    </button>
+  )
+  if (puzzle.shown !== 'attempt')
+    return (
+      <>
+        <button key="back" type="button" className="btn ink" onClick={() => player.showMoves()}>
+          Back to your moves
+        </button>
+        {again}
+      </>
+    )
   const hasHint = hints < goal.hints.length && state !== 'solved'
   return (
     <>
       <button type="button" className="btn" disabled={moves === 0} onClick={undo}>
         Undo
       </button>
-      <button type="button" className={`btn ${styles.again}`} onClick={puzzle.restart}>
-        Start again
-      </button>
+      {again}
       <button type="button" className="btn" onClick={hasHint ? showHint : () => player.goTo(2)}>
         {!hasHint ? 'Show a solution' : hints === 0 ? 'Hint' : 'Another hint'}
       </button>

@@ -92,7 +92,8 @@ it('repeats saved moves, until the learner starts again', async () => {
     moves: [{ type: 'timeout', server: serverId('S3'), timer: 'election' }],
   })
   await until('ready 001')
-  player.restart()
+  player.position.setState({ moves: [] })
+  player.showMoves()
   await until('ready 000')
 })
 

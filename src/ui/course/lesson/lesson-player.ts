@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { createTaskQueue, type TaskQueue } from '../../../runtime/cluster/task-queue'
+import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { RequestError } from '../../../core/lib/request-error'
 import type { Debugger } from '../../../playground/debug/debugger'
@@ -47,6 +48,8 @@ export class LessonPlayer {
   private live: { readonly cluster: Debugger; readonly run: LessonRun } | null = null
   /** The clock of the latest call of `show`. Those of earlier calls are hurried. */
   private clock: MotionClock | null = null
+  /** Identifies the learner's turn at the servers. Null while the player moves them. */
+  private turn: symbol | null = null
 
   constructor(lesson: Lesson, position: PositionStore) {
     this.lesson = lesson
@@ -62,7 +65,7 @@ export class LessonPlayer {
     const unsubscribe = this.position.subscribe(() => {
       if (index === this.index()) return
       index = this.index()
-      this.restart()
+      void this.show()
     })
     void this.show()
     return () => {
@@ -82,7 +85,7 @@ export class LessonPlayer {
   next(): boolean {
     const index = this.index()
     const playback = this.playback.getState()
-    if (playback.problem !== null) this.restart()
+    if (playback.problem !== null) void this.show()
     else if (isMoving(playback) && this.openQuestion() !== null) void this.show()
     else if (index === this.lesson.steps.length - 1) return false
     else this.goTo(index + 2)
@@ -136,10 +139,20 @@ export class LessonPlayer {
     return isSolved ? null : (this.lesson.steps[index]?.question ?? null)
   }
 
-  /** Shows the step anew, without the learner's moves. */
-  restart(): void {
-    this.position.setState({ moves: [] })
-    void this.show()
+  /** Shows a puzzle after these moves, by default the position's. The position stays as it is. */
+  showMoves(moves?: readonly Request[]): void {
+    void this.show(false, moves)
+  }
+
+  /** Returns a function that tells whether the player has left the servers to the learner ever since. */
+  learnersTurn(): () => boolean {
+    const { turn } = this
+    return () => turn !== null && this.turn === turn
+  }
+
+  /** Begins a new turn, so that moves which still wait are not made. */
+  cancelMoves(): void {
+    this.turn &&= Symbol()
   }
 
   /** The picture that a puzzle begins with; null before it was shown. */
@@ -152,12 +165,13 @@ export class LessonPlayer {
   }
 
   private supersede(clock: MotionClock | null): void {
+    this.turn = null
     this.clock?.hurry()
     this.clock = clock
   }
 
   /** Shows the sentences of the position at once, then brings the servers there. */
-  private async show(isReplay = false): Promise<void> {
+  private async show(isReplay = false, otherMoves?: readonly Request[]): Promise<void> {
     const clock = new MotionClock(isReplay)
     this.supersede(clock)
     const index = this.index()
@@ -184,10 +198,13 @@ export class LessonPlayer {
         if (run.picture(0) === null) await cluster.caughtUp()
         if (!isLatest()) return
         const text = await run.show(index, isMoving(start) ? pacer : undefined)
-        const hasRefusedMove = !(await this.repeatMoves(cluster, isLatest))
+        const moves = index > 0 ? [] : (otherMoves ?? this.position.getState().moves)
+        const isRepeated = await this.repeatMoves(moves, cluster, isLatest)
+        const hasRefusedMove = !isRepeated && otherMoves === undefined
         // The last event has happened, so there is nothing left to pause.
         clock.setPaused(false)
         const before = run.picture(index)?.before ?? null
+        if (isLatest()) this.turn = Symbol()
         set({ ...atRest, text, still: null, before, hasRefusedMove })
       })
     } catch (error) {
@@ -196,9 +213,13 @@ export class LessonPlayer {
   }
 
   /** Stops with false at a move that the cluster refuses, because the puzzle may have changed since the moves were saved. */
-  private async repeatMoves(cluster: Debugger, isLatest: () => boolean): Promise<boolean> {
+  private async repeatMoves(
+    moves: readonly Request[],
+    cluster: Debugger,
+    isLatest: () => boolean,
+  ): Promise<boolean> {
     try {
-      for (const move of this.position.getState().moves) if (isLatest()) await cluster.request(move)
+      for (const move of moves) if (isLatest()) await cluster.request(move)
       return true
     } catch (error) {
       if (!(error instanceof RequestError)) throw error

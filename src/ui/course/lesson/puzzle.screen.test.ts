@@ -21,7 +21,7 @@ async function move(app: OpenedApp, piece: string, action: string): Promise<void
   await pressWhenFree(app, action)
 }
 
-/** The board ignores a press while it carries out the move before. */
+/** The board ignores a second press of the button whose move it carries out. */
 async function pressWhenFree(app: OpenedApp, action: string): Promise<void> {
   await waitFor(() => expect(controls(action)[0]?.getAttribute('aria-disabled')).toBe('false'))
   await app.press(action)
@@ -89,7 +89,7 @@ describe('a puzzle', () => {
     await sees('Your solution')
   })
 
-  it('doesn’t store the moves of an earlier visit over later ones', async () => {
+  it('shows the kept moves in a history entry that has earlier ones', async () => {
     await openSlides('#/learn/figure-2')
     const moves = ['S1', 'S3'].map(
       (id) => ({ type: 'timeout', server: serverId(id), timer: 'election' }) as const,
@@ -99,7 +99,7 @@ describe('a puzzle', () => {
     const place = '#/learn/elect-s2'
     history.pushState({ place, moves: moves.slice(0, 1) }, '', place)
     dispatchEvent(new Event('popstate'))
-    await hasMade(1)
+    await hasMade(2)
     expect(stored.read('elect-s2')).toEqual(moves)
   })
 
@@ -242,6 +242,83 @@ describe('a puzzle', () => {
     await app.press(/^Two servers can lead/u)
     await app.press('Build the run')
     await sees('Your goal: Give one term two leaders.')
+  })
+})
+
+describe('the learner’s work in a puzzle', () => {
+  const attempts = openStored(storageKeys.puzzleMoves)
+  const timeout = (id: string) =>
+    ({ type: 'timeout', server: serverId(id), timer: 'election' }) as const
+
+  async function openSolved(): Promise<OpenedApp> {
+    const app = await openSlides('#/learn/elect-s2')
+    await move(app, 'S2, follower', 'Time out S2')
+    await pressWhenFree(app, 'Deliver everything (2)')
+    await sees('Your solution')
+    return app
+  }
+
+  it.each([
+    ['{ArrowLeft}', 'You are looking at another moment.'],
+    ['{Home}', 'Your moves are kept'],
+  ])('outlasts %s in Inspect, and is shown again afterwards', async (key, note) => {
+    const app = await openSolved()
+    await app.press('Inspect')
+    await app.user.keyboard(key)
+    await sees(note)
+    expect(stepRow()).toBe('Back to your moves | Start again')
+    expect(attempts.read('elect-s2')).toHaveLength(4)
+    await app.press('Stop inspecting')
+    await sees('Your solution')
+  })
+
+  it('outlasts the course’s solution, also in a visit that begins there', async () => {
+    let app = await openSolved()
+    await app.press('Show a solution')
+    await says(/^S2’s timer runs out/u)
+    app.close()
+    app = await openSlides('#/learn/elect-s2/2')
+    await says(/^S2’s timer runs out/u)
+    await app.press('Back')
+    await sees('Your solution')
+  })
+
+  it('has the last solution beside a new attempt, whose moves may come from keys', async () => {
+    let app = await openSolved()
+    await app.press('Start again')
+    await sees('Show your last solution')
+    await app.user.keyboard('3c')
+    await hasMade(1)
+    app.close()
+    app = await openSlides('#/learn/elect-s2')
+    await app.press('Show your last solution')
+    await sees('Your solution')
+    await app.press('Back to your moves')
+    await hasMade(1)
+    expect(attempts.read('elect-s2')).toMatchObject([{ type: 'crash', server: 'S3' }])
+  })
+
+  it('goes on from the moves of another tab', async () => {
+    const app = await openSlides('#/learn/elect-s2')
+    await sees('Time is paused.')
+    attempts.write('elect-s2', [timeout('S1')])
+    dispatchEvent(
+      new StorageEvent('storage', { key: 'raft-moves/elect-s2', storageArea: localStorage }),
+    )
+    await hasMade(1)
+    await move(app, 'S3, follower', 'Time out S3')
+    await hasMade(2)
+    expect(attempts.read('elect-s2')).toEqual([timeout('S1'), timeout('S3')])
+  })
+
+  it('stays stored if a move is refused, under today’s goal', async () => {
+    const app = await openSlides('#/learn/figure-2')
+    attempts.write('no-refusal', [timeout('S2'), timeout('S9')])
+    app.close()
+    await openSlides('#/learn/no-refusal')
+    await sees('One of your earlier moves is no longer possible')
+    await sees('Your goal: Make a write wait')
+    expect(attempts.read('no-refusal')).toHaveLength(2)
   })
 })
 

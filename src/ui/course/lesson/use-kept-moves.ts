@@ -1,16 +1,26 @@
-import { useEffect, useLayoutEffect, useMemo } from 'react'
+import { useLayoutEffect, useMemo } from 'react'
 
+import type { Request } from '../../../core/world/request'
 import { isLinked, type Page } from '../../../route'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { useStores } from '../../parts/stores'
 import type { LessonPlayer } from './lesson-player'
 
+/** What is kept of a puzzle: the learner's attempt, which the player's position repeats, and their last solution. */
+export interface KeptMoves {
+  /** Only a move of the learner's, *Undo* and *Start again* may call this. */
+  readonly setAttempt: (moves: readonly Request[]) => void
+  readonly setSolution: (moves: readonly Request[]) => void
+  readonly solution: () => readonly Request[] | null
+}
+
 /**
- * Keeps the moves of a puzzle of the course for the next visit. Moves that the tab already has come first,
- * so a reload doesn't bring those of another tab.
+ * A puzzle of the course has one attempt, which is stored. Every tab and history entry shows that one, so a move
+ * never continues an outdated copy. The moves of a history entry count only while nothing is stored.
  */
-export function useKeptMoves({ lesson, position }: LessonPlayer): void {
+export function useKeptMoves(player: LessonPlayer): KeptMoves {
+  const { lesson, position } = player
   const { viewStore } = useStores()
   // The name is read once for each lesson, because the address may name the next one before this one is gone.
   const name = useMemo(
@@ -19,25 +29,37 @@ export function useKeptMoves({ lesson, position }: LessonPlayer): void {
   )
   // The moves must be there before the player repeats them.
   useLayoutEffect(() => {
-    const { step, moves } = position.getState()
-    if (name === null || step !== 1 || moves.length > 0) return
-    const kept = openStored(storageKeys.puzzleMoves).read(name)
-    if (kept !== null) position.setState({ moves: kept })
-  }, [name, position])
-
-  // Only a change is stored, so that a reload or the browser's Back doesn't undo later moves.
-  useEffect(() => {
     if (name === null) return
-    const stored = openStored(storageKeys.puzzleMoves)
-    let known = JSON.stringify(position.getState().moves)
-    return position.subscribe(() => {
-      const { moves } = position.getState()
-      if (JSON.stringify(moves) === known) return
-      known = JSON.stringify(moves)
-      if (moves.length === 0) stored.remove(name)
-      else stored.write(name, moves)
+    const attempts = openStored(storageKeys.puzzleMoves)
+    const load = (): boolean => {
+      const moves = attempts.read(name)
+      if (moves === null || areSameMoves(moves, position.getState().moves)) return false
+      position.setState({ moves })
+      return true
+    }
+    load()
+    return attempts.subscribe(() => {
+      if (load() && position.getState().step === 1) player.showMoves()
     })
+  }, [name, player, position])
+
+  return useMemo(() => {
+    const solutions = openStored(storageKeys.puzzleSolution)
+    return {
+      setAttempt(moves) {
+        position.setState({ moves })
+        if (name !== null) openStored(storageKeys.puzzleMoves).write(name, moves)
+      },
+      setSolution(moves) {
+        if (name !== null) solutions.write(name, moves)
+      },
+      solution: () => (name === null ? null : solutions.read(name)),
+    }
   }, [name, position])
+}
+
+export function areSameMoves(a: readonly Request[], b: readonly Request[]): boolean {
+  return JSON.stringify(a) === JSON.stringify(b)
 }
 
 /** Null in the editor, for a puzzle from a link, and in a frame, which stores nothing. */

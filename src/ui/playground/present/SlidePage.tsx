@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react'
+import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'react'
 
 import { setPresenting } from '../../../playground/store/navigate'
 import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
@@ -6,6 +6,7 @@ import { PageBar } from '../../controls/header/PageBar'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
 import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
 import { Slide, type SlideContent } from '../../picture/slide/Slide'
 import styles from './SlidePage.module.css'
@@ -17,14 +18,17 @@ interface SlidePageProps extends SlideContent {
   /** Draws the buttons beside the title, and gets the function that opens Inspect. Present leaves them out. */
   readonly tools?: (inspect: () => void) => ReactNode
   readonly keys?: StepKeys
+  /** Called when Inspect has closed and time is paused. */
+  readonly onInspected?: () => void
   readonly children?: ReactNode
 }
 
 /** A slide that fills the page, with its title, its tools and the page's keys. All details are behind Inspect. */
-export function SlidePage({ title, tools, keys, ...slide }: SlidePageProps) {
+export function SlidePage({ title, tools, keys, onInspected, ...slide }: SlidePageProps) {
   const isPresenting = useIsPresenting()
   const [isInspecting, setInspecting] = useState(false)
   const hasDetails = isInspecting && !isPresenting
+  usePauseAfter(hasDetails, onInspected)
   // The verdict is about the page's servers, so it waits until they are in the picture.
   const isLive = slide.still == null && slide.view !== 'none'
   useShortcuts(keys && { ...keys, isWatched: keys.isWatched === true && !hasDetails })
@@ -48,6 +52,25 @@ export function SlidePage({ title, tools, keys, ...slide }: SlidePageProps) {
       )}
     </main>
   )
+}
+
+/** Only Inspect has a Pause button, so time stops when it closes. */
+function usePauseAfter(isOpen: boolean, onPaused: (() => void) | undefined): void {
+  const { cluster, clusterStore } = useStores()
+  const { run } = useRequest('notice')
+  const wasOpen = useRef(isOpen)
+  const pause = useEffectEvent(() =>
+    run(async () => {
+      const { moment, isPausedByMove } = cluster.state()
+      const isRunning = moment === null && (clusterStore.getState().world?.perMille ?? 0) > 0
+      if (isRunning || isPausedByMove) await cluster.request({ type: 'pause' })
+      onPaused?.()
+    }),
+  )
+  useEffect(() => {
+    if (wasOpen.current && !isOpen) pause()
+    wasOpen.current = isOpen
+  }, [isOpen])
 }
 
 interface SlideBarProps {
