@@ -494,6 +494,12 @@ it.each([
     'not read: value.',
     ['unread-is-harmless'],
   ],
+  [
+    { type: 'read' },
+    { type: 'read_ok', value: 7, stale: true, ok: true, latency_ms: 3 },
+    'not read: stale.',
+    ['unread-is-harmless'],
+  ],
   [{ key: undefined, payload: 'put 0 7' }, {}, 'requests other than', ['unread-is-harmless']],
   [{ type: 'read' }, { type: 'error', error_code: 20 }, 'errors without one of', []],
   [{ type: 'read' }, { type: 'error', code: 404 }, 'errors without one of', []],

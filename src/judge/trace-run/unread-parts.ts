@@ -14,7 +14,8 @@ const successes: ReadonlySet<unknown> = new Set(['read_ok', 'write_ok', 'cas_ok'
 const setupRequests: ReadonlySet<unknown> = new Set(['init', 'topology'])
 /** Lin-kv's own fields, and those that say who made a call or when it ran. */
 const harmlessField =
-  /^(key|value|createifnotexists|(client|session)(id)?|seq(no|num)?|serial|attempt|timeout.*|term|index|text)$/
+  /^(key|value|createifnotexists|(client|session)(id)?|seq(no|num)?|serial|attempt|timeout.*|term|(log|commit|applied)?index|text|(latency|elapsed|duration).*)$/
+const successField = /^(ok|success|succeeded|swapped|applied|committed|found|exists)$/
 const eventFields = 'ev t id re src dest dst body payload message msg codeLine'.split(' ')
 const maxFields = 20
 const maxRecorderFields = 100
@@ -110,7 +111,7 @@ export class UnreadParts {
 }
 
 function mayMatter(name: string, value: unknown, isInSuccess: boolean): boolean {
-  if (isEmpty(value) || (value === true && isInSuccess)) return false
   const key = normalize(name)
+  if (isEmpty(value) || (isInSuccess && value === true && successField.test(key))) return false
   return !harmlessField.test(key) && !isRoutingKey(key)
 }

@@ -77,7 +77,8 @@ export class Findings {
 
 function undermines({ undermines: target }: Doubt, { first, needs }: Group): boolean {
   if (typeof target === 'string') return target === 'all' || needs.includes(target)
-  // The state rules compare states with everything that the messages show. So a doubt about any rule reaches them too.
-  const isAboutState = stateRules.some((rule) => rule === first.rule)
-  return isAboutState ? target.length > 0 : target.includes(first.rule)
+  // The state rules compare states with everything that the messages show. So a doubt about any message reaches them too.
+  return target.includes(first.rule) || (isStateRule(first.rule) && !target.every(isStateRule))
 }
+
+const isStateRule = (rule: RuleName): boolean => stateRules.some((each) => each === rule)

@@ -88,7 +88,7 @@ function checkSameCommand(run: Knowledge, event: ApplyEvent): void {
       wholeAndInOrder,
     )
   const first = run.applied.get(index)
-  if (first === undefined || showsMore(event, first))
+  if (first === undefined || (showsMore(event, first) && !showsMore(first, event)))
     run.applied.set(index, { node, line, command, parts })
   const difference = first && compareCommands(run, index, event, first)
   if (difference) {

@@ -38,12 +38,14 @@ it.each([
 })
 
 it.each([
-  ['command', {}, 'commits-differently'],
-  ['Cmd', {}, 'commits-differently'],
-  ['command', { entryCommand: null }, undefined],
-])('two states commit another %s, with the mapping %j: %s', (field, mapping, rule) => {
+  ['command', {}, true],
+  ['Cmd', {}, true],
+  ['command', { entryCommand: 'command.op' }, false],
+])('two states commit another %s, with the mapping %j: remark %s', (field, mapping, isRemarked) => {
   const t = replicated({ states: true, mapping })
   for (const node of ['a', 'b'])
-    t.add({ ev: 'state', node, log: [{ term: 1, [field]: node }], commitIndex: 1 })
-  expect(t.verdict().finding?.rule).toBe(rule)
+    t.add({ ev: 'state', node, log: [{ term: 1, [field]: { op: 'x', node } }], commitIndex: 1 })
+  const { finding, remarks } = t.verdict()
+  expect(finding).toBeNull()
+  expect(remarks.some(({ name }) => name === 'state-commands')).toBe(isRemarked)
 })

@@ -106,12 +106,21 @@ describe('state lines', () => {
   })
 
   it('a log whose first entry has a later index is not accused of being short', () => {
-    const trace = stated()
+    const trace = stated({ states: true, compacts: true })
     state(trace, 'b', { log: [{ index: 2, term: 1 }], commitIndex: 2 })
     expect(trace.verdict()).toMatchObject({
       result: 'cannot be judged',
       problems: [expect.stringContaining('its first entry has index 2')],
     })
+  })
+
+  it.each([
+    [true, 'vote-changes', { votedFor: 'c' }],
+    [false, 'deletes-without-conflict', {}],
+  ])('with such a log and compacts %s, %s stands', (compacts, rule, fields) => {
+    const trace = stated({ states: true, compacts })
+    state(trace, 'b', { log: [{ index: 2, term: 1 }], ...fields })
+    expect(trace.verdict().finding?.rule).toBe(rule)
   })
 
   it.each([

@@ -9,7 +9,7 @@ import {
   type ServerFacts,
   type ServerState,
 } from '../knowledge'
-import { stateRules } from '../rule-names'
+import { statedLogRules } from '../doubt'
 import {
   emptyLog,
   isBehind,
@@ -29,7 +29,7 @@ import {
   type TraceEvent,
 } from '../trace'
 import type { Citation } from '../verdict'
-import { compareCommands, remarkOnOperand } from './commands'
+import { remarkOnOperand } from './commands'
 
 type StateEvent = Extract<TraceEvent, { ev: 'state' }>
 
@@ -60,7 +60,7 @@ export function observeState(run: Knowledge, event: StateEvent): void {
 function nextLog(
   run: Knowledge,
   old: StatedLog | undefined,
-  { change: { lastIncluded, log: listed }, line }: StateEvent,
+  { change: { lastIncluded, log: listed, isSaved }, line }: StateEvent,
 ): { readonly log: StatedLog | undefined; readonly kept: number } {
   if (listed === undefined && lastIncluded === undefined) return { log: old, kept: Infinity }
   if ((run.origin ?? 0) < 0)
@@ -83,18 +83,28 @@ function nextLog(
     )
     return { log: undefined, kept: Infinity }
   }
-  if (listed.firstEntryIndex && listed.firstEntryIndex !== from)
-    run.report.doubt('shifted-log', {
-      text: `the log is read from index ${from}, but its first entry has index ${listed.firstEntryIndex}. After a snapshot, write lastIncludedIndex and lastIncludedTerm, and only the entries after it. For the end of a log, write logFrom.`,
-      undermines: stateRules,
-      allowsPass: true,
-      remark: 'shifted-log',
-    })
+  if (listed.from === null) doubtShiftedLog(run, from, listed.firstEntryIndex, isSaved)
   remarkOnOperand(run, listed.entries.find((each) => each.unreadOperand)?.unreadOperand)
   const { log, added, kept } = replaceFrom(before, from, listed.entries, line)
   run.statedEntries += added.length
   checkLimit('entries', run.statedEntries, line)
   return { log, kept }
+}
+
+/** A whole log whose first entry names another index may have been compacted. An index of 0 may only fill the field. */
+function doubtShiftedLog(
+  run: Knowledge,
+  from: number,
+  ownIndex: number | null,
+  isSaved: boolean,
+): void {
+  if (!run.compacts || !ownIndex || ownIndex === from) return
+  run.report.doubt(isSaved ? 'shifted-saved-log' : 'shifted-log', {
+    text: `the log is read from index ${from}, but its first entry has index ${ownIndex}. After a snapshot, write lastIncludedIndex and lastIncludedTerm, and only the entries after it. If no server compacts its log, write "compacts": false in the start line.`,
+    undermines: isSaved ? ['commits-too-early', 'unsaved'] : statedLogRules,
+    allowsPass: true,
+    remark: 'shifted-log',
+  })
 }
 
 /** The rules about terms and leaders go by messages, because a state line may be written halfway through a change of role. */
@@ -258,15 +268,11 @@ function checkCommitted(
         [{ line: first.line, text: `${label(first.node)} commits ${entryName(first)}` }],
         index,
       )
-    const difference = compareCommands(run, index, entry, first)
-    if (difference === null) continue
-    const [now, before] = difference
-    return run.report.accuse(
-      'commits-differently',
-      `${label(name)} takes ${entryName(entry)} as committed, with the command ${now}`,
-      [{ line: first.line, text: `${label(first.node)} commits it with the command ${before}` }],
-      index,
-    )
+    if (command !== first.command)
+      run.report.remark(
+        'state-commands',
+        `${label(name)} commits ${entryName(entry)}, but doesn't show the same command for it as ${label(first.node)} in line ${first.line}. That is a mistake, unless one line only shows more, such as a result. Only the commands in messages and apply lines are judged.`,
+      )
   }
   if (newest !== null) checkCommitSafe(run, name, newest)
 }
