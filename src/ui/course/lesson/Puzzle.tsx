@@ -173,31 +173,26 @@ export function PuzzleButtons({ player, puzzle, after }: PuzzleButtonsProps) {
         {chosen === null ? 'Skip the prediction' : 'Build the run'}
       </button>
     )
-  const again = (
-    <button type="button" className={`btn ${styles.again}`} onClick={puzzle.restart}>
-      Start again
-    </button>
-  )
-  if (puzzle.shown !== 'attempt')
-    return (
-      <>
-        <button key="back" type="button" className="btn ink" onClick={() => player.showMoves()}>
-          Back to your moves
-        </button>
-        {again}
-      </>
-    )
+  const isLooking = puzzle.shown !== 'attempt'
   const hasHint = hints < goal.hints.length && state !== 'solved'
   return (
     <>
-      <button type="button" className="btn" disabled={moves === 0} onClick={undo}>
+      <button type="button" className="btn" disabled={moves === 0 || isLooking} onClick={undo}>
         Undo
       </button>
-      {again}
-      <button type="button" className="btn" onClick={hasHint ? showHint : () => player.goTo(2)}>
-        {!hasHint ? 'Show a solution' : hints === 0 ? 'Hint' : 'Another hint'}
+      <button type="button" className={`btn ${styles.again}`} onClick={puzzle.restart}>
+        Start again
       </button>
-      {state === 'solved' && after !== undefined && (
+      {isLooking ? (
+        <button key="back" type="button" className="btn ink" onClick={() => player.showMoves()}>
+          Resume puzzle
+        </button>
+      ) : (
+        <button type="button" className="btn" onClick={hasHint ? showHint : () => player.goTo(2)}>
+          {!hasHint ? 'Show a solution' : hints === 0 ? 'Hint' : 'Another hint'}
+        </button>
+      )}
+      {state === 'solved' && !isLooking && after !== undefined && (
         <button type="button" className="btn ink" data-next onClick={() => openLesson(after.name)}>
           {after.label}
         </button>
