@@ -119,7 +119,7 @@ export function electionExercise(random: Random, variant: number): Exercise | nu
     ),
     pick: pickLines(
       question,
-      elections.map(({ id, hasWon, result }) => ({ answer: id, isRight: hasWon, why: result })),
+      elections.map(({ id, hasWon, why }) => ({ answer: id, isRight: hasWon, why })),
     ),
     solution: elections.flatMap(({ id, run, result }, i) => [
       i === 0 ? 'mark start' : 'fork start',
@@ -137,7 +137,9 @@ function tryElection(cluster: ScriptedCluster, id: ServerId) {
   const log = logTerms(cluster, id)
   const votes = voters.length === 1 ? 'only its own vote' : `votes from ${listOf(voters)}`
   const result = `${id}’s log ends with entry ${log.length} of term ${log.at(-1)}. With that log ${id} gets ${votes}, so it ${hasWon ? 'wins' : 'loses'}.`
-  return { id, run, log, hasWon, voters, result }
+  // Without the server's name, so that servers with equal logs share one reason.
+  const why = `A candidate whose log ends with entry ${log.length} of term ${log.at(-1)} gets ${votes}, so it ${hasWon ? 'wins' : 'loses'}.`
+  return { id, run, log, hasWon, voters, result, why }
 }
 
 /** Can these logs occur? The core makes one of them. Each of the others breaks a different rule. */

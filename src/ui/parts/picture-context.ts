@@ -22,6 +22,8 @@ export interface PictureSpec {
   readonly bareTerm: number
   /** Whether the column of values is there before the first write, so that the logs don't move then. */
   readonly hasWrites?: boolean
+  /** The least width of the column of voters, in characters. With it, the column stays when the servers agree. */
+  readonly votersRoom?: number
   /** In a recording, which the page's checker doesn't see: the clients whose answer is not linearizable. */
   readonly wrongClients?: readonly string[]
   /** In a lesson: the world that the step's changes are marked against, or null. Absent elsewhere. */

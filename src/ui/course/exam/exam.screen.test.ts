@@ -227,3 +227,10 @@ describe('the final test', () => {
     `)
   })
 })
+
+it('gives one reason for candidates with equal logs', async () => {
+  const app = await openSlides('#/learn/test-b7719/4')
+  await says(/^No server leads/u)
+  await app.press('Check', questionForm())
+  await sees('S2, S3 and S5 should each be marked')
+})

@@ -464,3 +464,9 @@ describe('a teacher', () => {
     `)
   })
 })
+
+it('keeps the column of voters when all servers have the new configuration', async () => {
+  await openSlides('#/learn/practice-members-1/4')
+  await says(/Entry 2 reaches S1, S2, S3 and S4/u)
+  await sees('S1 S2 S3 S4', await waitFor(() => find('[role=grid]')))
+})

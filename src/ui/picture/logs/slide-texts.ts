@@ -38,7 +38,7 @@ const wrappedVoteLength = 8
 export function logContent(
   world: World | null,
   view: LogsView,
-  { parts, hasWrites = false }: PictureSpec,
+  { parts, hasWrites = false, votersRoom = 0 }: PictureSpec,
   head: LogContent['head'],
   valuesRoom: number,
   hasLowRows = false,
@@ -46,7 +46,7 @@ export function logContent(
   const { valuesLength, votersLength, termLength } = textLengths(world, valuesRoom)
   const notes = notesColumn(world, parts)
   const lines = Object.values(world?.servers ?? {}).flatMap(notes.linesOf)
-  const voters = parts.has('members') ? votersLength : 0
+  const voters = parts.has('members') ? Math.max(votersLength, votersRoom) : 0
   const isWrapped = notes.title === 'votes' && valuesRoom < minNotesLength && !hasLowRows
   const others = isWrapped ? wrappedVoteLength : Math.max(minNotesLength, longest(lines))
   return {

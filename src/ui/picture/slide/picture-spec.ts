@@ -5,7 +5,9 @@ import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 export function specOf(lesson: Lesson, index: number, isAsking = true): PictureSpec {
   const step = lesson.steps[index]
   if (step === undefined) return usualSpec
-  const declared = serversOf(lesson.scenario).flatMap(({ log }) => log)
+  const servers = serversOf(lesson.scenario)
+  const opensWithChange = lesson.opening.some(({ statement }) => statement?.type === 'conf')
+  const declared = servers.flatMap(({ log }) => log)
   const isBare = declared.every(({ put }) => put === null)
   return {
     parts: step.parts,
@@ -16,6 +18,7 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
     supposition: step.supposition,
     before: null,
     hasWrites: lesson.scenario.lines.some(({ statement }) => statement?.type === 'write'),
+    votersRoom: opensWithChange ? servers.map(({ id }) => id).join(' ').length : 0,
     bareTerm: isBare ? Math.max(0, ...declared.map(({ term }) => term)) : 0,
   }
 }
