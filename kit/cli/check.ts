@@ -88,7 +88,8 @@ function checkHistory(
   const keys = type === 'illegal' ? wrong.map(({ key }) => key) : results.undecided
   const counts = countCalls(history)
   const json = { type, ...wrong[0], keys, answered, counts, sentence, assumes, gap, notes }
-  const lines = [headlineOf(explained) + sentence, ...notes, `${describeCalls(history)}.`]
+  const scope = history.failed === undefined ? ' This format leaves out refused calls.' : ''
+  const lines = [headlineOf(explained) + sentence, ...notes, `${describeCalls(history)}.${scope}`]
   return { exitCode: gap === undefined ? exitCodes[type] : 2, lines, json }
 }
 

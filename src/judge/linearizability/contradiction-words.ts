@@ -52,12 +52,13 @@ function describeOrigin(origin: ValueOrigin, wrong: HistoryOperation): string {
     return write.response === null || hasFailed(write)
       ? `a write of ${value} was tried only later (${place})`
       : `${value} was written only later (${place})`
+  const isSwap = write.operation.type === 'cas'
   if (origin.type === 'maybeFailed')
-    return `${value} may come from a ${write.operation.type === 'cas' ? 'swap' : 'write'} that was reported as failed (${place})`
+    return `${value} may come from a ${isSwap ? 'swap' : 'write'} that was reported as failed (${place})`
   if (origin.type === 'onlyFailed')
     return origin.count === 1
-      ? `the only write of ${value} until then was reported as failed (${place})`
-      : `the ${origin.count} writes of ${value} until then were reported as failed (one at ${place})`
+      ? `the only write of ${value} until then${isSwap ? ', a swap,' : ''} was reported as failed (${place})`
+      : `the ${origin.count} writes of ${value} until then were reported as failed (${isSwap ? 'a swap' : 'one'} at ${place})`
   const [written, seen] = value.startsWith('"') ? ['a number', 'text'] : ['text', 'a number']
   return `the value was ${write.response === null ? 'sent' : 'written'} as ${written} (${place}) and ${wrong.operation.type === 'get' ? 'read' : 'found'} as ${seen}`
 }

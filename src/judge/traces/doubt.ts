@@ -53,12 +53,3 @@ export const indexRules: readonly RuleName[] = [
   'entry-differs',
   'malformed',
 ]
-
-/** The rules that read the log in a server's variables. */
-export const statedLogRules: readonly RuleName[] = [
-  'deletes-without-conflict',
-  'match-unproven',
-  'commits-unmatched',
-  'commits-too-early',
-  'commits-differently',
-]

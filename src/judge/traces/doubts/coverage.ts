@@ -9,6 +9,8 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
   const { counts } = run
   // Without a list of the members, a restart looks like a new server, or like the first line of a late trace.
   const orUnlisted = run.listedMembers.size > 0 ? '' : ', or the start line lacks "nodes"'
+  const showsDisk = [...run.servers.values()].some(({ saved }) => saved !== null)
+  const ofDisk: readonly RuleName[] = showsDisk ? ['unsaved'] : []
   const cases: readonly (readonly [boolean, readonly RuleName[], string])[] = [
     [run.members.size === 0, absenceRules, 'no start or boot line names the members'],
     [run.membersChange, countingRules, `the members change${orUnlisted}`],
@@ -30,7 +32,14 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
     ],
     [
       counts.unmatchedReplies > 0,
-      ['two-votes', 'accepts-older-term', 'term-falls', 'accepts-mismatch', ...holdingRules],
+      [
+        'two-votes',
+        'accepts-older-term',
+        'term-falls',
+        'accepts-mismatch',
+        ...holdingRules,
+        ...ofDisk,
+      ],
       `to ${counts.matchedReplies > counts.unmatchedReplies ? 'some' : 'most'} replies, since no id says which request they answer`,
     ],
     [

@@ -7,6 +7,7 @@ import { stateRules } from '../rule-names'
 import { normalize } from '../spellings'
 import type { JsonObject, StateChange, TraceEvent } from '../trace'
 import type { RuleName, Verdict } from '../verdict'
+import { ShiftedLogs } from './shifted-logs'
 
 /** Each variable with the rules that need it, and the names under which it may hide. */
 const variables = {
@@ -51,6 +52,7 @@ export class StateCensus {
   /** The first event that is skipped although it has a server's variables. */
   private skipped: { readonly line: number; readonly name: string } | null = null
   private readonly lastChanges = new Map<string, StateChange>()
+  private readonly shiftedLogs = new ShiftedLogs()
   private writesEmptyVote = false
   private leftOutVote: Doubt | null = null
 
@@ -60,6 +62,7 @@ export class StateCensus {
     if (event.ev === 'crash' || event.ev === 'boot') this.lastChanges.delete(event.node)
     if (event.ev !== 'state') return
     this.firstLine ??= line
+    this.shiftedLogs.take(event)
     for (const key in event.change) if (key in variables) this.read.add(key)
     for (const leaf of leavesOf(event.unread)) {
       if (isRoutingKey(leaf.key)) continue
@@ -83,7 +86,7 @@ export class StateCensus {
       return [{ text: `Line ${skipped.line}: ${advice}`, undermines: [] }]
     }
     const ofVote = leftOutVote === null || this.writesEmptyVote ? [] : [leftOutVote]
-    return [...this.doubtUnread(), ...ofVote]
+    return [...this.doubtUnread(), ...ofVote, ...this.shiftedLogs.doubts(run)]
   }
 
   notApplied({ hasStates }: Knowledge): Verdict['notApplied'] {
@@ -116,7 +119,7 @@ export class StateCensus {
     })
     if (doubts.length > 0) return doubts
     const paths = unread.map(({ path }) => printable(path, 60)).join(', ')
-    const text = `Line ${first.line}: these fields of state lines are not read: ${paths}. The judge reads ${Object.keys(variables).join(', ')}, and a role only as a word.`
+    const text = `Line ${first.line}: these fields of state lines are not read: ${paths}. The judge reads ${Object.keys(variables).join(', ')}, logFrom, lastIncludedIndex, lastIncludedTerm, and a role only as a word.`
     return [{ text, undermines: [], allowsPass: this.read.size > 0, remark: 'unread-state' }]
   }
 

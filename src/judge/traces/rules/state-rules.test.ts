@@ -115,6 +115,31 @@ describe('state lines', () => {
   })
 
   it.each([
+    [{ lastSnapshotIndex: 2 }, 'cannot be judged'],
+    [{ raftLog: { base: 2 } }, 'cannot be judged'],
+    [{ baseIndex: 0, firstLogIndex: 1, lastApplied: 2, snapshotThreshold: 10 }, 'forbidden'],
+  ])('a log that becomes empty beside %j: %s', (fields, result) => {
+    const trace = stated({ states: true, compacts: true })
+    state(trace, 'a', { log: [], commitIndex: 2, ...fields })
+    expect(trace.verdict().result).toBe(result)
+  })
+
+  it('a log that becomes empty may have been compacted if a snapshot is sent later', () => {
+    const trace = stated({ states: true, compacts: true })
+    state(trace, 'a', { log: [], commitIndex: 2 })
+    trace.send('a', 'c', { type: 'InstallSnapshot', term: 1, lastIncludedIndex: 2 })
+    expect(trace.verdict().result).toBe('cannot be judged')
+  })
+
+  it('a placeholder for the snapshot is not accused', () => {
+    const trace = stated({ states: true, compacts: true })
+    const log = [{ term: 1 }, { term: 1, command: 'x' }]
+    state(trace, 'a', { lastIncludedIndex: 1, lastIncludedTerm: 1, log })
+    state(trace, 'a', { lastIncludedIndex: 2, lastIncludedTerm: 1, log: [] })
+    expect(trace.verdict().problems.join()).toContain('may stand for the snapshot')
+  })
+
+  it.each([
     [true, 'vote-changes', { votedFor: 'c' }],
     [false, 'deletes-without-conflict', {}],
   ])('with such a log and compacts %s, %s stands', (compacts, rule, fields) => {

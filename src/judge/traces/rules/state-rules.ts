@@ -9,7 +9,6 @@ import {
   type ServerFacts,
   type ServerState,
 } from '../knowledge'
-import { statedLogRules } from '../doubt'
 import {
   emptyLog,
   isBehind,
@@ -60,7 +59,7 @@ export function observeState(run: Knowledge, event: StateEvent): void {
 function nextLog(
   run: Knowledge,
   old: StatedLog | undefined,
-  { change: { lastIncluded, log: listed, isSaved }, line }: StateEvent,
+  { change: { lastIncluded, log: listed }, line }: StateEvent,
 ): { readonly log: StatedLog | undefined; readonly kept: number } {
   if (listed === undefined && lastIncluded === undefined) return { log: old, kept: Infinity }
   if ((run.origin ?? 0) < 0)
@@ -83,28 +82,11 @@ function nextLog(
     )
     return { log: undefined, kept: Infinity }
   }
-  if (listed.from === null) doubtShiftedLog(run, from, listed.firstEntryIndex, isSaved)
   remarkOnOperand(run, listed.entries.find((each) => each.unreadOperand)?.unreadOperand)
   const { log, added, kept } = replaceFrom(before, from, listed.entries, line)
   run.statedEntries += added.length
   checkLimit('entries', run.statedEntries, line)
   return { log, kept }
-}
-
-/** A whole log whose first entry names another index may have been compacted. An index of 0 may only fill the field. */
-function doubtShiftedLog(
-  run: Knowledge,
-  from: number,
-  ownIndex: number | null,
-  isSaved: boolean,
-): void {
-  if (!run.compacts || !ownIndex || ownIndex === from) return
-  run.report.doubt(isSaved ? 'shifted-saved-log' : 'shifted-log', {
-    text: `the log is read from index ${from}, but its first entry has index ${ownIndex}. After a snapshot, write lastIncludedIndex and lastIncludedTerm, and only the entries after it. If no server compacts its log, write "compacts": false in the start line.`,
-    undermines: isSaved ? ['commits-too-early', 'unsaved'] : statedLogRules,
-    allowsPass: true,
-    remark: 'shifted-log',
-  })
 }
 
 /** The rules about terms and leaders go by messages, because a state line may be written halfway through a change of role. */

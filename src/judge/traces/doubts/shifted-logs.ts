@@ -1,0 +1,105 @@
+import { printable } from '../../../core/lib/printable'
+import type { Doubt } from '../doubt'
+import { integer, leavesOf } from '../fields'
+import type { Knowledge } from '../knowledge'
+import type { Position, TraceEntry, TraceEvent } from '../trace'
+import type { RuleName } from '../verdict'
+
+type StateEvent = Extract<TraceEvent, { ev: 'state' }>
+
+/** The rules that read the log in a server's variables, and on its disk. */
+const rulesOf = {
+  variables: [
+    'deletes-without-conflict',
+    'match-unproven',
+    'commits-unmatched',
+    'commits-too-early',
+    'commits-differently',
+  ],
+  disk: ['commits-too-early', 'unsaved'],
+} as const satisfies Record<string, readonly RuleName[]>
+type Place = keyof typeof rulesOf
+
+const offsetName = /snap|base|offset|first|start|compact|trunc|trim|include|purg|discard|index0/
+const otherMeaning = /(time|ms|at|restarts|every|threshold|interval|limit)$/
+const advice =
+  'After a snapshot, write lastIncludedIndex and lastIncludedTerm, and only the entries after it. If no server compacts its log, write "compacts": false in the start line.'
+
+/** Notices whole logs in `state` lines that may begin at another index than the judge takes, because of a compaction. */
+export class ShiftedLogs {
+  /** By place and server. */
+  private readonly lastLogs = new Map<string, { length: number; base: Position | undefined }>()
+  /** The first log whose own first entry speaks against its place. */
+  private readonly misplaced = new Map<Place, { line: number; sign: string }>()
+  /** The first line with a log that names no snapshot, and has lost entries or may have an offset. */
+  private readonly shortened = new Map<Place, number>()
+  /** An unread field that may say where a log begins. */
+  private offsetField: string | undefined
+
+  take({ node, change, unread, line }: StateEvent): void {
+    const { log, commitIndex = 0 } = change
+    if (log === undefined) return
+    const place = change.isSaved ? 'disk' : 'variables'
+    const last = this.lastLogs.get(place + node)
+    const base = change.lastIncluded ?? last?.base
+    const length = (log.from ?? 1) - 1 + log.entries.length
+    this.lastLogs.set(place + node, { length, base })
+    if (log.from !== null) return
+    const sign = signInFirstEntry(log.entries, log.firstEntryIndex, base)
+    if (sign !== null && !this.misplaced.has(place)) this.misplaced.set(place, { line, sign })
+    if (base !== undefined) return
+    const offset = leavesOf(unread).find(({ path, value }) => mayBeOffset(path, value))
+    this.offsetField ??= offset?.path
+    const isShort = length < Math.max(commitIndex, last?.length ?? 0)
+    if ((isShort || offset !== undefined) && !this.shortened.has(place))
+      this.shortened.set(place, line)
+  }
+
+  doubts({ compacts, hasSnapshots }: Knowledge): Doubt[] {
+    if (!compacts) return []
+    const { misplaced, shortened, offsetField } = this
+    const doubts = [...misplaced].map(([place, { line, sign }]) => doubt(place, line, sign))
+    if (offsetField === undefined && !hasSnapshots) return doubts
+    const reason =
+      offsetField === undefined
+        ? 'the servers send snapshots'
+        : `"${printable(offsetField, 60)}" is not read`
+    const sign = `the log is read from index 1, but may have been compacted, since ${reason}`
+    return [...doubts, ...[...shortened].map(([place, line]) => doubt(place, line, sign))]
+  }
+}
+
+function doubt(place: Place, line: number, sign: string): Doubt {
+  return {
+    text: `Line ${line}: ${sign}. ${advice}`,
+    undermines: rulesOf[place],
+    from: line,
+    allowsPass: true,
+    remark: 'shifted-log',
+  }
+}
+
+/** A field such as `firstIndex` is 1 before any compaction. */
+function mayBeOffset(path: string, value: unknown): boolean {
+  const name = path.toLowerCase()
+  const uncompacted = /first|start/.test(name) ? 1 : 0
+  return (integer(value) ?? 0) > uncompacted && offsetName.test(name) && !otherMeaning.test(name)
+}
+
+function signInFirstEntry(
+  [first, second]: readonly TraceEntry[],
+  ownIndex: number | null,
+  base: Position | undefined,
+): string | null {
+  const from = (base?.index ?? 0) + 1
+  if (first === undefined || ownIndex === from) return null
+  // An index of 0 may only fill the field.
+  if (ownIndex)
+    return `the log is read from index ${from}, but its first entry has index ${ownIndex}`
+  // A no-op would begin a new term.
+  const isPlaceholder =
+    first.term === base?.term && first.command === null && second?.command != null
+  return isPlaceholder
+    ? 'the log begins with an empty entry, which may stand for the snapshot'
+    : null
+}
