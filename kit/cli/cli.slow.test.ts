@@ -84,7 +84,9 @@ describe('the exit code and the output of', () => {
     expect(stdout).toContain(
       '\nNot linearizable, unless lines are missing: b was told that x=2 replaced nothing',
     )
-    expect(stdout).toContain('\n2 calls: 2 succeeded, 0 failed, 0 unknown.\n')
+    expect(stdout).toContain(
+      '\n2 calls: 2 succeeded, 0 failed, 0 unknown. This format leaves out refused calls.\n',
+    )
     expect(JSON.parse((await cli('check', wrong, '--json')).stdout)).toMatchObject({
       assumes: expect.any(Array),
       counts: { calls: 2 },

@@ -107,6 +107,7 @@ function readLog(
   const entries = items.map((item: unknown): TraceEntry => {
     const entry = isObject(item) ? withKnownKeys(item) : { term: item, command: null }
     const term = integer(entry.term) ?? refuse(line, 'log', expected)
+    if (mapping.json.entryCommand === null) return { term, command: null }
     const op = fieldsOf(item, mapping).entryCommand ?? entry.command
     return { term, ...readEntryCommand(op, item, mapping) }
   })

@@ -40,6 +40,7 @@ it.each([
 it.each([
   ['command', {}, true],
   ['Cmd', {}, true],
+  ['command', { entryCommand: null }, false],
   ['command', { entryCommand: 'command.op' }, false],
 ])('two states commit another %s, with the mapping %j: remark %s', (field, mapping, isRemarked) => {
   const t = replicated({ states: true, mapping })

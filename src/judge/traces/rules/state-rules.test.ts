@@ -150,6 +150,7 @@ describe('state lines', () => {
 
   it.each([
     ['state-two-leaders', { role: 'leader' }],
+    ['shifted-log', { logFrom: 1, log: [{ index: 2, term: 1 }] }],
     ['state-term-falls', { currentTerm: 0 }],
   ])('remark %s', (name, fields) => {
     const trace = stated()

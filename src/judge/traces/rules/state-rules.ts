@@ -82,6 +82,11 @@ function nextLog(
     )
     return { log: undefined, kept: Infinity }
   }
+  if (listed.firstEntryIndex && listed.firstEntryIndex !== from)
+    run.report.remark(
+      'shifted-log',
+      `the log is read from index ${from}, but its first entry has index ${listed.firstEntryIndex}.`,
+    )
   remarkOnOperand(run, listed.entries.find((each) => each.unreadOperand)?.unreadOperand)
   const { log, added, kept } = replaceFrom(before, from, listed.entries, line)
   run.statedEntries += added.length
