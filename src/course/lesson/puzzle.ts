@@ -45,7 +45,7 @@ export function progressIn(
   let beforeAction: number | null = null
   for (const step of steps) {
     for (const { type } of requestsIn(step, before).filter(isMove)) {
-      if (type !== last || !together.has(type))
+      if (beginsMove(type, last))
         progress = { ...progress, moves: progress.moves + 1, before: step.event - 1 }
       last = type
       beforeAction = step.event - 1
@@ -65,6 +65,19 @@ export function progressIn(
   return isSpent
     ? { ...progress, lost: progress.lost ?? `All ${mostMoves} moves are used.` }
     : progress
+}
+
+/** The event before each move of a run. */
+export function eventsBeforeMoves(start: World, steps: readonly RecordedStep[]): readonly number[] {
+  const requestsIn = requestReader()
+  return steps
+    .flatMap((step, i) =>
+      requestsIn(step, steps[i - 1]?.applied.world ?? start)
+        .filter(isMove)
+        .map(({ type }) => ({ type, before: step.event - 1 })),
+    )
+    .filter(({ type }, i, all) => beginsMove(type, all[i - 1]?.type ?? null))
+    .map(({ before }) => before)
 }
 
 /** Whether a condition holds at the start or after any step, also in the middle of a server's action. */
@@ -112,6 +125,10 @@ function isMidAction({ disk, servers }: World): boolean {
     disk !== 'hand' &&
     Object.values(servers).some(({ status, writing }) => status === 'up' && writing !== null)
   )
+}
+
+function beginsMove(type: Request['type'], last: Request['type'] | null): boolean {
+  return type !== last || !together.has(type)
 }
 
 export function isMove({ type }: Request): boolean {

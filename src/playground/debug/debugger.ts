@@ -38,6 +38,12 @@ export interface Branch {
   readonly formerIds?: readonly string[]
 }
 
+/** The place after an event of a branch. */
+export interface Point {
+  readonly branch: string
+  readonly event: number
+}
+
 /** A past moment that is shown. */
 export interface Moment {
   readonly branch: string
@@ -113,6 +119,8 @@ export interface DebugState {
   readonly isPausedByMove: boolean
   /** Whether the user's last act was to pause. The servers take a few more steps then, which the user did not ask for. */
   readonly isJustPaused: boolean
+  /** Where the latest request or step has led while time was paused. Looking at another moment doesn't change it. */
+  readonly actedTo?: Point
   readonly work: Work | null
   readonly report: ReplayReport | null
 }
@@ -153,8 +161,6 @@ export type Move = (typeof moves)[number]
 /** The moves that need no story. */
 export type EventMove = Exclude<Move, 'nextStep' | 'previousStep'>
 
-export type RequestListener = (request: Request, result: Promise<unknown>) => void
-
 /**
  * A cluster with a past. It takes all requests that a cluster takes. While the past is shown, a
  * request is carried out at that moment: the servers continue from there in a new branch, or in an
@@ -163,8 +169,6 @@ export type RequestListener = (request: Request, result: Promise<unknown>) => vo
 export interface Debugger extends Cluster {
   /** Carries out a request in the live branch, whatever is shown. It is for programs that run by themselves. */
   requestLive: Cluster['request']
-  /** Calls the listener when `request` is called. Returns a function that unsubscribes. */
-  onRequest(listener: RequestListener): () => void
   state(): DebugState
   /**
    * Calls the listener with the current state, then at each change. Returns a function that

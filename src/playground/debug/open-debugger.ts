@@ -12,14 +12,7 @@ import type { BranchTree } from './branches/branch-tree'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
 import type { Breakpoint } from './breakpoints/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
-import type {
-  Debugger,
-  DiskChange,
-  Moment,
-  OpenedBranches,
-  Recorded,
-  RequestListener,
-} from './debugger'
+import type { Debugger, DiskChange, Moment, OpenedBranches, Recorded } from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
 import type { Moves } from './moves/moves'
 import { firstEventOf, type SharedRun } from './recording/shared-run'
@@ -48,7 +41,7 @@ export function openDebugger(cluster: Cluster): Debugger {
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
 
   return {
-    ...observed((asked) => send(parts, asked, 'shown')),
+    request: (asked) => send(parts, asked, 'shown'),
     requestLive: (asked) => send(parts, asked, 'live'),
     diskChanges: (id) => parts.diskChanges.filter((change) => isIn(tree, id, change)),
     move: async (to) => (await loadMoves()).move(to),
@@ -99,21 +92,6 @@ export function openDebugger(cluster: Cluster): Debugger {
   }
 }
 
-function observed(request: Debugger['request']): Pick<Debugger, 'request' | 'onRequest'> {
-  const listeners = new Set<RequestListener>()
-  return {
-    request(asked) {
-      const result = request(asked)
-      for (const listener of listeners) listener(asked, result)
-      return result
-    },
-    onRequest(listener) {
-      listeners.add(listener)
-      return () => listeners.delete(listener)
-    },
-  }
-}
-
 function timeOf(moment: Moment | null): number | undefined {
   return moment?.now ?? moment?.world.at
 }
@@ -144,11 +122,14 @@ function onClusterEvent(parts: Parts, event: ClusterEvent): void {
     case 'records': {
       const before = tree.last(context.live())
       tree.addSteps(context.live(), event.steps)
-      if (tree.branch(context.live()).isWatched === true && isByUser(parts, event.steps))
+      const isAction = isByUser(parts, event.steps)
+      if (tree.branch(context.live()).isWatched === true && isAction)
         tree.setWatched(context.live(), false)
       context.setRunning(event.world.perMille > 0)
       context.emit(event)
       context.grow()
+      if (isAction && !context.isRunning())
+        context.change({ actedTo: { branch: context.live(), event: event.world.count } })
       return stopper.onSteps(before, event.steps)
     }
     case 'audit':

@@ -125,6 +125,8 @@ const entrySchema = v.object({
   solved: v.fallback(v.array(v.union([v.string(), v.number()])), []),
   // The cluster validates each request.
   moves: v.fallback(v.array(v.custom<Request>(() => true)), []),
+  /** The stored moves, as JSON, if the storage was too full to replace them with this entry's. */
+  outdatedMoves: v.fallback(v.string(), ''),
   dialog: v.fallback(v.nullable(v.custom<DialogName>((name) => typeof name === 'string')), null),
   isDialogEntry: v.fallback(v.boolean(), false),
   /** The address of the test that has led to a run. */

@@ -44,6 +44,7 @@ export async function actInPast(
     return done(cluster, request)
   }
   await travel.goTo(already.event, already.branch)
+  context.change({ actedTo: already })
   return { answer: Promise.resolve({ type: 'accepted' }) }
 }
 

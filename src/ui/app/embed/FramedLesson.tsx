@@ -11,7 +11,12 @@ import { useLesson } from '../../course/lesson/LessonPage'
 import { PuzzleButtons } from '../../course/lesson/Puzzle'
 import { StepButtons } from '../../course/lesson/StepButtons'
 import { isMoving } from '../../course/lesson/lesson-player'
-import { setStepLabel, usePosition, useStepLabel } from '../../course/lesson/position'
+import {
+  setStepLabel,
+  usePosition,
+  useStepLabel,
+  type PositionStore,
+} from '../../course/lesson/position'
 import { useLessonSlide } from '../../course/lesson/use-lesson-slide'
 import { usePlayer, usePlayerState } from '../../course/lesson/use-player'
 import { useStores } from '../../parts/stores'
@@ -46,6 +51,7 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
   const player = usePlayer(lesson, position)
   const { step: wanted, index, text, phase, isAsking, isPaused, hasMotion } = usePlayerState(player)
   const { content, puzzle } = useLessonSlide(player)
+  useEffect(() => clearMovesOnLeaving(position), [position])
   const last = lesson.steps.length
   const target = Math.min(wanted, last)
   const shown = text === '' ? target : index + 1
@@ -101,6 +107,14 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
       <PuzzleButtons player={player} puzzle={puzzle} />
     </FramePanel>
   )
+}
+
+/** The page around a frame relies on a puzzle's opening when it returns to the first step. */
+function clearMovesOnLeaving(position: PositionStore): () => void {
+  return position.subscribe(() => {
+    const { step, moves } = position.getState()
+    if (step !== 1 && moves.length > 0) position.setState({ moves: [] })
+  })
 }
 
 /**

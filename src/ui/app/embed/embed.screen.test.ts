@@ -71,6 +71,26 @@ describe('a lesson in a frame', () => {
     expect(frame.heard).toHaveLength(before)
   })
 
+  it.each([
+    [
+      { raft: 'goTo', step: 2 },
+      { raft: 'goTo', step: 'step_1' },
+    ],
+    [{ raft: 'next' }, { raft: 'previous' }],
+  ])('shows a puzzle’s opening again after %o and %o', async (away, back) => {
+    const frame = await openFrame('?embed#/learn/elect-s2')
+    const moves = () => find('[data-moves]').dataset['moves']
+    await sees('Time is paused.')
+    await frame.user.selectOptions(find('select'), 'S1, follower')
+    await frame.press('Time out S1')
+    await waitFor(() => expect(moves()).toBe('1'))
+    frame.send(away)
+    await says(/^S2’s timer runs out/u)
+    frame.send(back)
+    await sees('Time is paused.')
+    expect(moves()).toBe('0')
+  })
+
   it('goes on by itself to the next step while it plays', async () => {
     const frame = await openFrame(link)
     await says('All three wait.')

@@ -1,9 +1,8 @@
-import { useLayoutEffect, useState } from 'react'
+import { useLayoutEffect } from 'react'
 
 import { queueOf } from '../../../runtime/cluster/paused'
-import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import type { Debugger } from '../../../playground/debug/debugger'
-import type { Goal, Lesson } from '../../../course/lesson/lesson'
+import type { Lesson } from '../../../course/lesson/lesson'
 import { progressIn } from '../../../course/lesson/puzzle'
 import {
   boardMessages,
@@ -33,8 +32,8 @@ import { useSpoken } from '../../parts/use-spoken'
 import type { PuzzleState } from './Puzzle'
 import styles from './Puzzle.module.css'
 import { Question } from './Question'
-import { rest, restBefore, restMs } from './pace'
-import type { LessonPlayer } from './lesson-player'
+import { restBefore, restMs, type MotionClock } from './pace'
+import type { Move } from './use-move-queue'
 import { readRun } from './use-progress'
 
 interface BoardProps {
@@ -63,9 +62,9 @@ function noteOn({ state, shown, player }: PuzzleState): string | null {
   if (shown === 'timed')
     return 'You have let time run, so this run is not kept. Your moves from before are kept.'
   if (state === 'elsewhere') return 'This moment is not part of the puzzle. Your moves are kept.'
-  if (shown === 'solution') return 'This is your last solution.'
+  if (shown === 'solution') return 'This is your last solution. Changes to it are not kept.'
   if (shown === 'other')
-    return `You are looking at another moment. Your moves are kept${state === 'open' ? ', unless you make a new move from here' : ''}.`
+    return 'You are looking at another moment. Your moves are kept, unless you make a new move from here.'
   return state !== 'loading' && player.playback.getState().hasRefusedMove === true
     ? 'One of your earlier moves is no longer possible, so the board has stopped before it.'
     : null
@@ -74,7 +73,7 @@ function noteOn({ state, shown, player }: PuzzleState): string | null {
 function MovesOrOutcome({ lesson, puzzle }: BoardProps) {
   const { clusterStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world)
-  const { goal, state, shown, obstacle, codes, player, undoLoss } = puzzle
+  const { state, shown, obstacle, codes, player, undoLoss } = puzzle
   const question = lesson.steps[0]?.question ?? null
   const title = titles[state] ?? ''
   const why = state === 'solved' ? (lesson.steps.at(-1)?.say.text ?? '') : (obstacle ?? '')
@@ -89,7 +88,7 @@ function MovesOrOutcome({ lesson, puzzle }: BoardProps) {
     return <p className={styles.note}>The board is repeating your earlier moves…</p>
   if (state === 'loading' || state === 'elsewhere' || world === null) return null
   if (state === 'open')
-    return shown !== 'timed' && <Moves player={player} goal={goal} world={world} />
+    return (shown === 'attempt' || shown === 'other') && <Moves puzzle={puzzle} world={world} />
   return (
     <div ref={scrollIntoView}>
       <p className={styles.outcome} data-solved={state === 'solved'}>
@@ -144,26 +143,21 @@ interface Piece {
 }
 
 interface MovesProps {
-  readonly player: LessonPlayer
-  readonly goal: Goal
+  readonly puzzle: PuzzleState
   readonly world: World
 }
 
 /** The actions of the server or message that is selected, in the picture or in the list. */
-function Moves({ player, goal, world }: MovesProps) {
-  const { lesson } = player
+function Moves({ puzzle, world }: MovesProps) {
+  const { lesson } = puzzle.player
+  const { waiting } = puzzle.queue
   const { cluster, clusterStore, viewStore } = useStores()
   const selected = useFrameStore(viewStore, ({ selection }) => JSON.stringify(selection))
-  const { press, waiting, problem } = useMoveQueue(player)
+  const { run, problem } = useRequest()
+  const press = (button: string, move: Move) => run(() => puzzle.queue.press(button, move))
   const messages = boardMessages(world)
   const pieces = piecesIn(world, lesson)
   const piece = pieces.find(({ selection }) => JSON.stringify(selection) === selected)
-  async function move(request: Request, isWanted: () => boolean): Promise<void> {
-    await restBefore(request, 0)
-    const played = await readRun(player, cluster)
-    if (played !== null && isWanted() && !progressIn(goal, played.start, played.steps).isReached)
-      await cluster.request(numberWrite(request, lesson, played))
-  }
   return (
     <div className={styles.board}>
       <select
@@ -184,9 +178,9 @@ function Moves({ player, goal, world }: MovesProps) {
         type="button"
         className="btn"
         disabled={messages.length === 0}
-        aria-disabled={waiting.at(-1) === 'all'}
+        aria-disabled={waiting === 'all'}
         onClick={() =>
-          press('all', (isWanted) => deliverAll(cluster, clusterStore, player, goal, isWanted))
+          press('all', (begin, clock) => deliverAll(cluster, clusterStore, puzzle, begin, clock))
         }
       >
         Deliver everything{messages.length > 0 && ` (${messages.length})`}
@@ -198,10 +192,8 @@ function Moves({ player, goal, world }: MovesProps) {
             type="button"
             className="btn"
             disabled={request === null}
-            aria-disabled={waiting.at(-1) === selected + label}
-            onClick={() =>
-              request && press(selected + label, (isWanted) => move(request, isWanted))
-            }
+            aria-disabled={waiting === selected + label}
+            onClick={() => request && press(selected + label, moveOf(request, puzzle, cluster))}
           >
             {label}
           </button>
@@ -221,25 +213,14 @@ function Moves({ player, goal, world }: MovesProps) {
   )
 }
 
-interface MoveQueue {
-  readonly press: (button: string, move: (isWanted: () => boolean) => Promise<void>) => void
-  /** The buttons whose moves are not finished, oldest first. */
-  readonly waiting: readonly string[]
-  readonly problem: string | null
-}
-
-/** Makes moves in the order in which they were pressed, also during a motion. A double click is one press. */
-function useMoveQueue(player: LessonPlayer): MoveQueue {
-  const { run, problem } = useRequest()
-  const [queue] = useState(createTaskQueue)
-  const [waiting, setWaiting] = useState<readonly string[]>([])
-  const press: MoveQueue['press'] = (button, move) => {
-    if (waiting.at(-1) === button) return
-    const isWanted = player.learnersTurn()
-    setWaiting((old) => [...old, button])
-    run(() => queue.run(() => move(isWanted)).finally(() => setWaiting((old) => old.slice(1))))
+/** The goal may be reached while the move waits. It is not made then. */
+function moveOf(request: Request, { player, goal }: PuzzleState, cluster: Debugger): Move {
+  return async (begin, clock) => {
+    await restBefore(request, 0, clock)
+    const played = await readRun(player, cluster)
+    if (played !== null && !progressIn(goal, played.start, played.steps).isReached && begin())
+      await cluster.request(numberWrite(request, player.lesson, played))
   }
-  return { press, waiting, problem }
 }
 
 const howToPlay =
@@ -290,9 +271,9 @@ function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly wo
 async function deliverAll(
   cluster: Debugger,
   { getState }: ClusterStore,
-  player: LessonPlayer,
-  goal: Goal,
-  isWanted: () => boolean,
+  { player, goal }: PuzzleState,
+  begin: () => boolean,
+  clock: MotionClock,
 ): Promise<void> {
   let last = -1
   let branch: string | null = null
@@ -300,14 +281,14 @@ async function deliverAll(
     const played = await readRun(player, cluster)
     const { world } = getState()
     // Going back in time leads to an earlier event. The first delivery may begin a branch.
-    if (world === null || world.count <= last || !isWanted()) return
+    if (world === null || world.count <= last) return
     if (branch !== null && cluster.state().live !== branch) return
     if (played === null || progressIn(goal, played.start, played.steps).isReached) return
     const next = queueOf(world).find((flying) => whyNotDelivered(flying, world) === null)
-    if (next === undefined) return
+    if (next === undefined || !begin()) return
     last = world.count
     await cluster.request({ type: 'deliver', message: next.id })
     branch ??= cluster.state().live
-    await rest(restMs.delivery)
+    await clock.rest(restMs.delivery)
   }
 }

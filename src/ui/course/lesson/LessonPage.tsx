@@ -131,10 +131,10 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
       tools={(inspect) => <LessonMenu name={name} lesson={lesson} onInspect={inspect} />}
       onInspected={() => isLooking && player.showMoves()}
       keys={{
-        next: isLooking ? () => player.showMoves() : next,
+        next: isLooking ? puzzle.lookForward : next,
         previous,
         toggleMotion,
-        isWatched: puzzle === null,
+        isWatched: puzzle === null || puzzle.shown === 'solution',
       }}
     >
       {step === ending ? (

@@ -2,19 +2,20 @@ import { useState } from 'react'
 
 import { count } from '../../../core/explain/words'
 import type { Goal } from '../../../course/lesson/lesson'
-import { isBreakIt } from '../../../course/lesson/puzzle'
+import { eventsBeforeMoves, isBreakIt, progressIn } from '../../../course/lesson/puzzle'
 import { select } from '../../../playground/store/selection-store'
 import type { World } from '../../../core/world/world'
 import type { Overwrites } from '../../parts/picture-context'
-import { useOpenLesson, useStores } from '../../parts/stores'
-import { useRequest } from '../../parts/use-request'
+import { useOpenLesson, useStores, type Stores } from '../../parts/stores'
 import styles from './Puzzle.module.css'
 import type { LessonPlayer } from './lesson-player'
-import { useKeptMoves } from './use-kept-moves'
+import { pointShown } from './lesson-run'
+import { useKeptMoves, type KeptMoves } from './use-kept-moves'
+import { useMoveQueue, type MoveQueue } from './use-move-queue'
 import { usePlayerState } from './use-player'
-import { useProgress, type ShownRun } from './use-progress'
+import { keepUpTo, leadsTo, readRun, useProgress, type ShownRun } from './use-progress'
 
-export interface PuzzleState {
+export interface PuzzleState extends Travel {
   readonly goal: Goal
   /** predicting: its question comes before the board. elsewhere: the page shows another run than the puzzle's. */
   readonly state: 'predicting' | 'loading' | 'elsewhere' | 'open' | 'solved' | 'lost'
@@ -30,13 +31,20 @@ export interface PuzzleState {
   readonly worldBefore: World | null
   readonly overwrites: Overwrites | undefined
   readonly player: LessonPlayer
+  readonly queue: MoveQueue
   readonly showBoard: () => void
   readonly showHint: () => void
   readonly restart: () => void
   /** Shows the learner's last solution. Null if they have none. */
   readonly showSolved: (() => void) | null
+}
+
+interface Travel {
   /** Shows the moment before the last move, without taking the move back. */
   readonly lookBack: () => void
+  /** Shows the moment after the next move. If there is none, resumes the puzzle. */
+  readonly lookForward: () => void
+  /** Takes back the latest move, which may still be waiting. */
   readonly undo: () => void
   /** Goes back to the moment before the action after which the board noticed the dead end. */
   readonly undoLoss: () => void
@@ -44,12 +52,12 @@ export interface PuzzleState {
 
 /** The learner's attempt at a puzzle. Null in a lesson, and while a solution is shown. */
 export function usePuzzle(player: LessonPlayer): PuzzleState | null {
-  const { cluster, viewStore } = useStores()
-  const { run } = useRequest('notice')
+  const stores = useStores()
+  const queue = useMoveQueue(player)
   const { index, phase, text, moves: saved } = usePlayerState(player)
   const goal = index === 0 && text !== '' ? player.lesson.goal : null
   const kept = useKeptMoves(player)
-  const { progress, keepAfter } = useProgress(player, phase === 'ready' ? goal : null, kept)
+  const progress = useProgress(player, phase === 'ready' ? goal : null, kept)
   const [hints, setHints] = useState(0)
   const [hasBoard, setHasBoard] = useState(!isBreakIt(player.lesson))
   // A solution has given the prediction away.
@@ -60,6 +68,7 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   if (goal === null) return null
   const solution = kept.solution()
   const actions = {
+    ...travelIn(stores, { goal, player, queue }, kept),
     showHint: () => setHints(hints + 1),
     showBoard: () => setHasBoard(true),
     showSolved: solution && (() => player.showMoves(solution)),
@@ -69,18 +78,11 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
       setIsResumed(false)
     },
   }
-  const idle = { ...actions, ...unmoved, goal, player, hints }
+  const idle = { ...actions, ...unmoved, goal, player, queue, hints }
   if (!hasBoard && !isResumed) return { ...idle, state: 'predicting' }
   if (progress === null) return { ...idle, state: 'loading' }
   if (progress === 'elsewhere') return { ...idle, state: 'elsewhere', shown: 'other' }
-  const { moves, before, lost, beforeLoss, isReached, codes, worldBefore } = progress
-  function goBack(event: number | null, isUndo = true): void {
-    if (event === null) return
-    // What is selected may not have been there yet.
-    select(viewStore, null)
-    player.cancelMoves()
-    run(() => (isUndo ? keepAfter(cluster.goTo(event)) : cluster.goTo(event)))
-  }
+  const { moves, lost, isReached, codes, worldBefore } = progress
   return {
     ...idle,
     state: lost !== null ? 'lost' : isReached ? 'solved' : 'open',
@@ -90,9 +92,49 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
     overwrites: progress.overwrites,
     obstacle: lost,
     shown: progress.shown,
-    lookBack: () => goBack(before, false),
-    undo: () => goBack(before),
-    undoLoss: () => goBack(beforeLoss ?? before),
+  }
+}
+
+/** Each of these reads the run when its turn comes, because moves may be waiting before it. */
+function travelIn(
+  { cluster, viewStore }: Stores,
+  { goal, player, queue }: Pick<PuzzleState, 'goal' | 'player' | 'queue'>,
+  kept: KeptMoves,
+): Travel {
+  const endOfMoves = () => player.playback.getState().end ?? pointShown(cluster)
+  function goTo(event: number, branch: string): Promise<void> {
+    // What is selected may not be there at that moment.
+    select(viewStore, null)
+    return cluster.goTo(event, branch)
+  }
+  async function goBack(how: 'look' | 'undo' | 'undoLoss'): Promise<void> {
+    const from = how === 'look' ? pointShown(cluster) : endOfMoves()
+    const run = await readRun(player, cluster, from)
+    if (run === null) return
+    const { before, beforeLoss } = progressIn(goal, run.start, run.steps)
+    const event = how === 'undoLoss' ? (beforeLoss ?? before) : before
+    if (event === null) return
+    await goTo(event, from.branch)
+    if (how !== 'look') await keepUpTo({ ...from, event }, player, cluster, kept)
+  }
+  async function goForward(): Promise<void> {
+    const [from, end] = [pointShown(cluster), endOfMoves()]
+    const run = await readRun(player, cluster, end)
+    if (run === null || from.event === end.event || !leadsTo(cluster, from, end))
+      return player.showMoves()
+    const next = eventsBeforeMoves(run.start, run.steps).find((event) => event > from.event)
+    await goTo(next ?? end.event, end.branch)
+  }
+  return {
+    lookBack: () => queue.after(() => goBack('look')),
+    lookForward: () => queue.after(goForward),
+    undo() {
+      if (!queue.cancel()) queue.after(() => goBack('undo'))
+    },
+    undoLoss() {
+      queue.cancel()
+      queue.after(() => goBack('undoLoss'))
+    },
   }
 }
 
@@ -103,9 +145,6 @@ const unmoved = {
   codes: null,
   worldBefore: null,
   overwrites: undefined,
-  lookBack: () => {},
-  undo: () => {},
-  undoLoss: () => {},
 } as const
 
 /** The goal and the latest hint. A *Break it* also asks the questions of the course's method. */
@@ -174,10 +213,11 @@ export function PuzzleButtons({ player, puzzle, after }: PuzzleButtonsProps) {
       </button>
     )
   const isLooking = puzzle.shown !== 'attempt'
+  const hasMove = moves > 0 || puzzle.queue.waiting !== undefined
   const hasHint = hints < goal.hints.length && state !== 'solved'
   return (
     <>
-      <button type="button" className="btn" disabled={moves === 0 || isLooking} onClick={undo}>
+      <button type="button" className="btn" disabled={!hasMove || isLooking} onClick={undo}>
         Undo
       </button>
       <button type="button" className={`btn ${styles.again}`} onClick={puzzle.restart}>

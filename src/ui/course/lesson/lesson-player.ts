@@ -4,12 +4,12 @@ import { createTaskQueue, type TaskQueue } from '../../../runtime/cluster/task-q
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { RequestError } from '../../../core/lib/request-error'
-import type { Debugger } from '../../../playground/debug/debugger'
+import type { Debugger, Point } from '../../../playground/debug/debugger'
 import type { Answer, Lesson, Question } from '../../../course/lesson/lesson'
 import { ending } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
-import { bannerOf, startLessonRun, type LessonRun, type Pacer } from './lesson-run'
+import { bannerOf, pointShown, startLessonRun, type LessonRun, type Pacer } from './lesson-run'
 import { MotionClock, bannerMs, restBefore, restMs, restWithin } from './pace'
 import type { PositionStore } from './position'
 import { rehearse, type RehearsedStep } from './rehearsal'
@@ -36,6 +36,10 @@ export interface Playback {
   readonly problem: string | null
   /** Whether a saved move could not be repeated. */
   readonly hasRefusedMove?: boolean
+  /** Whether a puzzle shows other moves than the position's. */
+  readonly hasOtherMoves?: boolean
+  /** Where a puzzle's moves end. The learner may be looking at another moment. */
+  readonly end?: Point
 }
 
 /** Makes sentences and servers follow a position in a lesson. The position may change at any time. */
@@ -150,11 +154,6 @@ export class LessonPlayer {
     return () => turn !== null && this.turn === turn
   }
 
-  /** Begins a new turn, so that moves which still wait are not made. */
-  cancelMoves(): void {
-    this.turn &&= Symbol()
-  }
-
   /** The picture that a puzzle begins with; null before it was shown. */
   firstPicture(): ReturnType<LessonRun['picture']> {
     return this.live?.run.picture(0) ?? null
@@ -200,12 +199,14 @@ export class LessonPlayer {
         const text = await run.show(index, isMoving(start) ? pacer : undefined)
         const moves = index > 0 ? [] : (otherMoves ?? this.position.getState().moves)
         const isRepeated = await this.repeatMoves(moves, cluster, isLatest)
-        const hasRefusedMove = !isRepeated && otherMoves === undefined
+        const hasOtherMoves = otherMoves !== undefined
+        const hasRefusedMove = !isRepeated && !hasOtherMoves
+        const end = pointShown(cluster)
         // The last event has happened, so there is nothing left to pause.
         clock.setPaused(false)
         const before = run.picture(index)?.before ?? null
         if (isLatest()) this.turn = Symbol()
-        set({ ...atRest, text, still: null, before, hasRefusedMove })
+        set({ ...atRest, text, still: null, before, hasRefusedMove, hasOtherMoves, end })
       })
     } catch (error) {
       set({ ...atRest, index, before: null, problem: problemText(error) })

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { RequestError } from '../../../core/lib/request-error'
-import type { Debugger } from '../../../playground/debug/debugger'
+import type { Debugger, Point } from '../../../playground/debug/debugger'
 import type { ScenarioLine } from '../../../runtime/scenario/language/syntax'
 import { linesTo, movesPicture, type Lesson } from '../../../course/lesson/lesson'
 import { startScenario, type RunningScenario } from '../../../runtime/scenario/run/run'
@@ -25,11 +25,6 @@ export interface Pacer {
   /** Awaited when the cluster shows the state that the motion starts from: after the step's last `fork` or `skip`. */
   begin(): Promise<void>
   before(request: Request): Promise<void>
-}
-
-interface Point {
-  readonly branch: string
-  readonly event: number
 }
 
 /** A request, and the point at which it was made. */
@@ -177,6 +172,11 @@ function reset(run: Run): void {
 /** The learner may look at the past, and the page stops where a rule is broken. */
 async function showPresent(cluster: Debugger): Promise<void> {
   if (cluster.state().moment !== null) await cluster.backToPresent()
+}
+
+export function pointShown(cluster: Debugger): Point {
+  const { branch, event } = cluster.state().moment ?? present(cluster)
+  return { branch, event }
 }
 
 function present(cluster: Debugger): Point {

@@ -76,10 +76,6 @@ export class MotionClock {
   }
 }
 
-export function rest(ms: number): Promise<void> {
-  return new MotionClock().rest(ms)
-}
-
 /** Waits before the `nth` event of a motion. The rests get shorter, so that a long step doesn't take too long. */
 export async function restBefore(
   request: Request,

@@ -1,13 +1,21 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
 import { solutionLink } from '../../../course/lesson/solution-link'
-import { controls, sees, textOf, waitFor, type OpenedApp } from '../../app/testing/open-app'
+import {
+  controls,
+  openApp,
+  sees,
+  textOf,
+  waitFor,
+  type OpenedApp,
+} from '../../app/testing/open-app'
 import { all, arrivesAt, find, linksIn, textsOf } from '../../app/testing/read-page'
 import { openSlides, questionForm, says, stepRow } from '../../app/testing/slides'
+import { MotionClock } from './pace'
 
 const goal = () => textOf(find('[aria-label=Goal]'))
 const hasMade = (moves: number) =>
@@ -296,6 +304,117 @@ describe('the learner’s work in a puzzle', () => {
     await app.press('Resume puzzle')
     await hasMade(1)
     expect(attempts.read('elect-s2')).toMatchObject([{ type: 'crash', server: 'S3' }])
+  })
+
+  it('includes the moves that are made by stepping', async () => {
+    const app = await openSlides('#/learn/elect-s2')
+    await move(app, 'S2, follower', 'Time out S2')
+    await hasMade(1)
+    for (let i = 0; i < 4; i++) await app.cluster.move('nextStep')
+    await sees('Solved.')
+    expect(stepRow()).toContain('Next lesson')
+    app.close()
+    await openSlides('#/learn/elect-s2')
+    await sees('Solved.')
+    expect(stepRow()).toContain('Next lesson')
+  })
+
+  it('goes on while a script’s write waits for its answer', async () => {
+    const app = await openSlides('#/learn/elect-s2')
+    await sees('Time is paused.')
+    const put = { type: 'put', key: 'x', value: '1', server: null, mode: null, as: null } as const
+    app.cluster.request(put).catch(() => {})
+    await move(app, 'S3, follower', 'Time out S3')
+    await hasMade(2)
+  })
+
+  it('includes a move that is undone and made again', async () => {
+    const app = await openSolved()
+    await app.press('Undo')
+    await waitFor(() => expect(attempts.read('elect-s2')).toHaveLength(1))
+    await move(app, 'S2→S1 RequestVote, term 1', 'Deliver S2→S1')
+    await waitFor(() => expect(attempts.read('elect-s2')).toHaveLength(2))
+  })
+
+  /** Makes one move, and presses a second one, whose timer is still running out. */
+  async function openInMotion(): Promise<OpenedApp> {
+    const app = await openApp('#/learn/elect-s2')
+    await move(app, 'S1, follower', 'Crash S1')
+    await hasMade(1)
+    const held = vi.spyOn(MotionClock.prototype, 'runOut')
+    onTestFinished(() => held.mockRestore())
+    held.mockImplementation(() => new Promise((resolve) => (endMotion = resolve)))
+    await move(app, 'S3, follower', 'Time out S3')
+    return app
+  }
+  let endMotion = (): void => {}
+
+  it('loses only the waiting move to Undo during a motion', async () => {
+    const app = await openInMotion()
+    await app.press('Undo')
+    endMotion()
+    await move(app, 'S2, follower', 'Crash S2')
+    await waitFor(() =>
+      expect(attempts.read('elect-s2')).toMatchObject([{ server: 'S1' }, { server: 'S2' }]),
+    )
+  })
+
+  it('includes the waiting move if the learner looks back during a motion', async () => {
+    const app = await openInMotion()
+    await app.user.keyboard('{ArrowLeft}')
+    endMotion()
+    await sees('You are looking at another moment.')
+    expect(attempts.read('elect-s2')).toMatchObject([{ server: 'S1' }, { server: 'S3' }])
+    await hasMade(1)
+  })
+
+  it('stays as it is if a move is made in the last solution', async () => {
+    const app = await openSolved()
+    await app.press('Start again')
+    await move(app, 'S1, follower', 'Time out S1')
+    await hasMade(1)
+    await app.press('Show your last solution')
+    await sees('This is your last solution.')
+    await app.user.keyboard('3c')
+    await app.cluster.request(timeout('S1'))
+    await app.press('Resume puzzle')
+    await hasMade(1)
+    expect(attempts.read('elect-s2')).toEqual([timeout('S1')])
+    expect(openStored(storageKeys.puzzleSolution).read('elect-s2')).toHaveLength(4)
+  })
+
+  it.each([
+    ['all of them possible', ['S1', 'S3', 'S1']],
+    ['up to a refused one', ['S1', 'S3', 'S1', 'S9']],
+  ])('is shown move by move with the arrow keys, %s', async (_, servers) => {
+    attempts.write('elect-s2', servers.map(timeout))
+    const app = await openSlides('#/learn/elect-s2')
+    await hasMade(3)
+    for (const [i, moves] of [2, 1, 0, 1, 2, 3].entries()) {
+      await app.user.keyboard(i < 3 ? '{ArrowLeft}' : '{ArrowRight}')
+      await hasMade(moves)
+      expect(stepRow()).toContain(moves < 3 ? 'Resume puzzle' : 'Hint')
+    }
+    expect(attempts.read('elect-s2')).toEqual(servers.map(timeout))
+  })
+
+  it('comes from the history entry if the storage was too full for it', async () => {
+    attempts.write('elect-s2', [timeout('S1')])
+    const app = await openSlides('#/learn/elect-s2')
+    await hasMade(1)
+    const full = vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+      throw new DOMException('Full', 'QuotaExceededError')
+    })
+    onTestFinished(() => full.mockRestore())
+    await move(app, 'S3, follower', 'Time out S3')
+    await hasMade(2)
+    const entry: unknown = history.state
+    app.close()
+    await openSlides('#/learn/figure-2')
+    history.pushState(entry, '', '#/learn/elect-s2')
+    dispatchEvent(new Event('popstate'))
+    await hasMade(2)
+    expect(attempts.read('elect-s2')).toEqual([timeout('S1')])
   })
 
   it('goes on from the moves of another tab', async () => {

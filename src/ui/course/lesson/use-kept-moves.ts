@@ -1,6 +1,7 @@
 import { useLayoutEffect, useMemo } from 'react'
 
 import type { Request } from '../../../core/world/request'
+import { saveInEntry, savedInEntry } from '../../../playground/store/address'
 import { isLinked, type Page } from '../../../route'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
@@ -17,7 +18,7 @@ export interface KeptMoves {
 
 /**
  * A puzzle of the course has one attempt, which is stored. Every tab and history entry shows that one, so a move
- * never continues an outdated copy. The moves of a history entry count only while nothing is stored.
+ * never continues an outdated copy. The moves of a history entry count only if the storage lacks or has refused them.
  */
 export function useKeptMoves(player: LessonPlayer): KeptMoves {
   const { lesson, position } = player
@@ -33,7 +34,9 @@ export function useKeptMoves(player: LessonPlayer): KeptMoves {
     const attempts = openStored(storageKeys.puzzleMoves)
     const load = (): boolean => {
       const moves = attempts.read(name)
-      if (moves === null || areSameMoves(moves, position.getState().moves)) return false
+      const own = position.getState().moves
+      const isOutdated = own.length > 0 && JSON.stringify(moves) === savedInEntry().outdatedMoves
+      if (moves === null || isOutdated || areSameMoves(moves, own)) return false
       position.setState({ moves })
       return true
     }
@@ -48,7 +51,11 @@ export function useKeptMoves(player: LessonPlayer): KeptMoves {
     return {
       setAttempt(moves) {
         position.setState({ moves })
-        if (name !== null) openStored(storageKeys.puzzleMoves).write(name, moves)
+        if (name === null) return
+        const attempts = openStored(storageKeys.puzzleMoves)
+        const isSaved = attempts.write(name, moves)
+        const outdatedMoves = isSaved ? '' : JSON.stringify(attempts.readSaved(name))
+        if (outdatedMoves !== savedInEntry().outdatedMoves) saveInEntry({ outdatedMoves })
       },
       setSolution(moves) {
         if (name !== null) solutions.write(name, moves)

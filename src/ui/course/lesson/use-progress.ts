@@ -1,10 +1,10 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 
 import { partingOf } from '../../../playground/debug/branches/branch-relations'
-import type { Debugger } from '../../../playground/debug/debugger'
+import type { Debugger, Point } from '../../../playground/debug/debugger'
 import { requestReader } from '../../../runtime/scenario/from-run/requests-in'
 import type { Goal, Lesson } from '../../../course/lesson/lesson'
-import { isMove, progressIn, type Progress } from '../../../course/lesson/puzzle'
+import { progressIn, type Progress } from '../../../course/lesson/puzzle'
 import type { PlayedRun } from '../../../course/lesson/puzzle-moves'
 import { codesIn } from '../../../course/lesson/solution-link'
 import type { Request } from '../../../core/world/request'
@@ -14,7 +14,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { overwritesIn } from '../../picture/logs/log-changes'
 import type { LessonPlayer } from './lesson-player'
-import type { Picture } from './lesson-run'
+import { pointShown, type Picture } from './lesson-run'
 import { areSameMoves, type KeptMoves } from './use-kept-moves'
 
 /**
@@ -33,117 +33,107 @@ interface BoardProgress extends Progress {
 
 type ShownProgress = (BoardProgress & { readonly shown: ShownRun }) | 'elsewhere' | null
 
-interface Attempt {
-  /** `elsewhere`: what is shown doesn't continue the puzzle's first picture. Null without a goal, and until the moves are read. */
-  readonly progress: ShownProgress
-  /** Makes the run that is shown after an action the learner's attempt. */
-  readonly keepAfter: (action: Promise<unknown>) => Promise<void>
-}
-
 /**
- * How far the learner has come at the moment that is shown. Their attempt follows the moves that they request, with
- * whichever button or key, and never what they only look at.
+ * How far the learner has come at the moment that is shown. `elsewhere`: that moment doesn't continue the puzzle's
+ * first picture. Null without a goal, and until the moves are read.
  */
-export function useProgress(player: LessonPlayer, goal: Goal | null, kept: KeptMoves): Attempt {
+export function useProgress(
+  player: LessonPlayer,
+  goal: Goal | null,
+  kept: KeptMoves,
+): ShownProgress {
   const { cluster, debugStore } = useStores()
-  const branch = useFrameStore(debugStore, ({ shown }) => shown)
-  const event = useFrameStore(debugStore, () => eventShown(cluster))
+  const point = useFrameStore(debugStore, () => pointShown(cluster))
+  const isWorking = useFrameStore(debugStore, ({ work }) => work !== null)
   const [progress, setProgress] = useState<ShownProgress>(null)
   if (goal === null && progress !== null) setProgress(null)
-  const { actions, finished, keepAfter } = useActions(player, goal, kept)
   // It changes when the player has brought the servers somewhere, however quickly.
-  const playback = useFrameStore(player.playback, (state) => [state])
+  const end = useFrameStore(player.playback, (state) => [state.end])
+  useEffect(() => followActions(player, cluster, kept), [player, cluster, kept])
   useEffect(() => {
-    if (goal === null || player.firstPicture() === null || actions.size > 0) return
+    if (goal === null || player.firstPicture() === null || isWorking) return
     let isStale = false
     const isTheirTurn = player.learnersTurn()
-    void readRun(player, cluster)
-      // If the events are no longer kept, this can’t be the puzzle any more.
-      .catch(() => null)
-      .then((run) => {
-        if (isStale || !isTheirTurn()) return
-        if (run === null) return setProgress('elsewhere')
-        const moves = movesIn(run)
-        const shown = shownRun(moves, player, kept)
-        const reached = progressOf(player.lesson, goal, run)
-        if (moves !== null && shown === 'attempt' && reached.isReached) kept.setSolution(moves)
-        setProgress({ ...reached, shown })
-      })
+    const runs = [
+      readRun(player, cluster),
+      readRun(player, cluster, player.playback.getState().end),
+    ] as const
+    void Promise.all(runs).then(([run, attempt]) => {
+      if (isStale || !isTheirTurn()) return
+      if (run === null) return setProgress('elsewhere')
+      const moves = movesIn(run)
+      const shown = shownRun(player, moves, attempt && movesIn(attempt))
+      const reached = progressOf(player.lesson, goal, run)
+      if (moves !== null && shown === 'attempt' && reached.isReached) kept.setSolution(moves)
+      setProgress({ ...reached, shown })
+    })
     return () => {
       isStale = true
     }
-  }, [goal, player, cluster, kept, actions, finished, playback, branch, event])
-  return { progress, keepAfter }
+  }, [goal, player, cluster, kept, end, point, isWorking])
+  return progress
 }
 
-interface Actions extends Pick<Attempt, 'keepAfter'> {
-  /** Those under way. The board waits for them, because their events come before the attempt has them. */
-  readonly actions: ReadonlySet<Promise<unknown>>
-  readonly finished: number
+/**
+ * The attempt follows what the learner does to the servers, with whichever button, key or script, and never what they
+ * only look at. Returns a function that unsubscribes.
+ */
+function followActions(player: LessonPlayer, cluster: Debugger, kept: KeptMoves): () => void {
+  let last = cluster.state().actedTo
+  return cluster.watch(({ actedTo, work }) => {
+    // A long task is kept once, at its end.
+    if (actedTo === undefined || actedTo === last || work !== null) return
+    last = actedTo
+    void keepUpTo(actedTo, player, cluster, kept)
+  })
 }
 
-/** Keeps the run after each move that the learner requests. */
-function useActions(player: LessonPlayer, goal: Goal | null, kept: KeptMoves): Actions {
-  const { cluster } = useStores()
-  const [actions] = useState(() => new Set<Promise<unknown>>())
-  const [finished, setFinished] = useState(0)
-  const keepAfter = useCallback(
-    async (action: Promise<unknown>) => {
-      const isTheirTurn = player.learnersTurn()
-      actions.add(action)
-      try {
-        await action
-        const run = await readRun(player, cluster)
-        const moves = run && movesIn(run)
-        if (moves === null || !isTheirTurn()) return
-        kept.setAttempt(moves)
-        player.playback.setState({ hasRefusedMove: false })
-      } finally {
-        actions.delete(action)
-        setFinished((count) => count + 1)
-      }
-    },
-    [player, cluster, kept, actions],
-  )
-  useEffect(() => {
-    if (goal === null) return
-    return cluster.onRequest((request, result) => {
-      // The sender reports a refusal. A script may send anything.
-      if (request != null && isMove(request)) keepAfter(result).catch(() => {})
-    })
-  }, [goal, cluster, keepAfter])
-  return { actions, finished, keepAfter }
+/** Makes the run up to a point the learner's attempt, if it is their turn in a puzzle. */
+export async function keepUpTo(
+  end: Point,
+  player: LessonPlayer,
+  cluster: Debugger,
+  kept: KeptMoves,
+): Promise<void> {
+  const { lesson, playback } = player
+  const { index, hasOtherMoves = false } = playback.getState()
+  const isTheirTurn = player.learnersTurn()
+  if (lesson.goal === null || index > 0 || hasOtherMoves || !isTheirTurn()) return
+  playback.setState({ end, hasRefusedMove: false })
+  const run = await readRun(player, cluster, end)
+  const moves = run && movesIn(run)
+  if (moves !== null && isTheirTurn() && playback.getState().end === end) kept.setAttempt(moves)
 }
 
 function shownRun(
-  moves: readonly Request[] | null,
   player: LessonPlayer,
-  kept: KeptMoves,
+  moves: readonly Request[] | null,
+  attempt: readonly Request[] | null,
 ): ShownRun {
   if (moves === null) return 'timed'
-  const { moves: attempt } = player.position.getState()
-  const { hasRefusedMove = false } = player.playback.getState()
-  if (areSameMoves(moves, hasRefusedMove ? attempt.slice(0, moves.length) : attempt))
-    return 'attempt'
-  const solution = kept.solution()
-  return solution !== null && areSameMoves(moves, solution) ? 'solution' : 'other'
+  if (player.playback.getState().hasOtherMoves === true) return 'solution'
+  return attempt !== null && areSameMoves(moves, attempt) ? 'attempt' : 'other'
 }
 
-function eventShown(cluster: Debugger): number {
-  const { moment, branches, shown } = cluster.state()
-  return moment?.event ?? branches.find(({ id }) => id === shown)?.length ?? 0
-}
-
-/** Null if the run that is shown doesn't continue the puzzle's first picture. */
-export async function readRun(player: LessonPlayer, cluster: Debugger): Promise<PlayedRun | null> {
+/** The run up to a point. Null if it doesn't continue the puzzle's first picture, or if its events are no longer kept. */
+export async function readRun(
+  player: LessonPlayer,
+  cluster: Debugger,
+  end = pointShown(cluster),
+): Promise<PlayedRun | null> {
   const start: Picture | null = player.firstPicture()
-  if (start?.world == null) return null
-  const { branches, shown } = cluster.state()
-  const event = eventShown(cluster)
-  const shared = partingOf(branches, start.branch, shown)?.event ?? -1
-  if (Math.min(shared, event) < start.event) return null
-  return { start: start.world, steps: await cluster.events(start.event + 1, event, shown) }
+  if (start?.world == null || !leadsTo(cluster, start, end)) return null
+  const steps = await cluster.events(start.event + 1, end.event, end.branch).catch(() => null)
+  return steps && { start: start.world, steps }
 }
+
+export function leadsTo(cluster: Debugger, from: Point, to: Point): boolean {
+  const shared = partingOf(cluster.state().branches, from.branch, to.branch)?.event ?? -1
+  return from.event <= Math.min(shared, to.event)
+}
+
+/** Far more than any puzzle needs. Only servers that run on by themselves get there. */
+const mostKeptRequests = 1000
 
 /** The requests that repeat a run. Null if its time has run, because running servers take their inputs in batches. */
 function movesIn({ start, steps }: PlayedRun): readonly Request[] | null {
@@ -151,7 +141,8 @@ function movesIn({ start, steps }: PlayedRun): readonly Request[] | null {
   const requests = steps.flatMap((step, i) =>
     requestsIn(step, steps[i - 1]?.applied.world ?? start),
   )
-  if (requests.some(({ type }) => type === 'play')) return null
+  if (requests.length > mostKeptRequests || requests.some(({ type }) => type === 'play'))
+    return null
   return requests.filter(({ type }) => type !== 'pause' && type !== 'setSpeed')
 }
 
