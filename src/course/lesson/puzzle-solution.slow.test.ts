@@ -73,6 +73,11 @@ it.each(puzzles.filter(({ goal }) => goal.lost.length > 0))(
 it.each([
   ['no-check', 't1 d12 d21 p1 p1 d13.3 d13.3', false],
   ['forget-term', 'p2 d23 d32 c2 r2 c3 r3', true],
+  [
+    'two-at-once',
+    'd14 d15 x41 x51 c1 r1 t1 d14 d15 d41 d51 t2 d23 d32 d14 d15 d41 d51 p1 d14 d15 d41 d51',
+    true,
+  ],
   ['depose', 'c1 r1 t3 d31', true],
   ['two-crashed', 'r2 c2 t3 d34 d35 d43 d53 p3 d34.2 d35.2 d43 d53', true],
 ])(

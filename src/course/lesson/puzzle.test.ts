@@ -116,6 +116,7 @@ it.each([
   ['06-always-delete', 'put a x=2 @S1, deliver AE S1>S2 nth=2, deliver AE S1>S2, timeout S2, deliver RV S2>S3, deliver RVR', 'learn from a reply', 'deliver AER'],
   ['15-forget-term', 'crash S3, restart S3, put a x=2 @S1, deliver AE S1>S3', 'conclude from a reply', 'deliver AER'],
   ['18-two-at-once', 'deliver AE S1>S4,S5, timeout S2, deliver RV S2>S3, deliver RVR', 'conclude from replies', 'deliver AER'],
+  ['15-forget-term', 'crash S2, restart S2, put a x=2 @S1, deliver AE S1>S2', 'was elected in a later term without', 'deliver AER'],
   ['16-no-serials', 'timeout S2, settle, incr client.again n @S2 seq=1, deliver AE', 'apply', 'deliver AER'],
   ['09-better-log', 'crash S1, timeout S3, drop RV', 'a candidate that was refused', 'timeout S3, settle'],
   ['09-better-log', 'crash S1, timeout S3, deliver RV S3>S2, deliver RVR', 'no message on its way', 'drop RV'],
@@ -126,6 +127,14 @@ it.each([
   expect(await progressAfter(name, moves)).toMatchObject({ isReached: false, lost: null })
   expect(goals.get(name)?.text).toContain(words)
   expect(await progressAfter(name, `${moves}, ${rest}`)).toMatchObject({ isReached: true })
+}) // prettier-ignore
+
+it.each([
+  ['15-forget-term', 'crash S3, restart S3, crash S1, restart S1, cut S1>S2, timeout S1 S1, settle, put a x=2 @S1, settle'],
+  ['18-two-at-once', 'deliver AE S1>S4,S5, drop *, crash S1, restart S1, part S1,S4,S5|S2,S3, timeout S1 S2, settle, put a x=2 @S1, settle'],
+])('%s asks for a later term, so a second leader of the same term is not enough', async (name, moves) => {
+  expect(goals.get(name)?.text).toContain('later term')
+  expect(await progressAfter(name, moves)).toMatchObject({ isReached: false })
 }) // prettier-ignore
 
 // By the glossary, an entry is committed before any server knows it. A condition sees only what servers know.
