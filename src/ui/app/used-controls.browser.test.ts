@@ -63,6 +63,17 @@ it('nor does a second click that comes late, until the first one is long over', 
   expect(pressed).toEqual(['Crash the leader', 'Crash S2'])
 })
 
+it('a choice in a list between two clicks shows that both are meant', async () => {
+  const first = addButton('Deliver S1→S2', (button) => button.closest('section')?.remove())
+  await clickAt(0, first)
+  const second = addButton('Deliver S1→S3', () => undefined)
+  const list = document.body.appendChild(document.createElement('select'))
+  list.append(new Option('S1→S2'), new Option('S1→S3'))
+  await userEvent.selectOptions(list, 'S1→S3')
+  await clickAt(600, second)
+  expect(pressed).toEqual(['Deliver S1→S2', 'Deliver S1→S3'])
+})
+
 it('a double click presses a button and the one that takes its place, where both say the same', async () => {
   const deliver = (button: HTMLButtonElement) => {
     button.closest('section')?.remove()

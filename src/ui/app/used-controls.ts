@@ -93,11 +93,17 @@ export function guardDoubleClicks(page: Document): () => void {
   const onMouseDown = (event: MouseEvent) => {
     if (first !== null && isMeantFor(first, event)) event.preventDefault()
   }
+  /** After a choice in a list, the next click is a new one. */
+  const onChange = ({ target }: Event) => {
+    if (target instanceof HTMLSelectElement) first = null
+  }
+  page.addEventListener('change', onChange, true)
   page.addEventListener('click', onClick, true)
   page.addEventListener('mousedown', onMouseDown, true)
   return () => {
     page.removeEventListener('click', onClick, true)
     page.removeEventListener('mousedown', onMouseDown, true)
+    page.removeEventListener('change', onChange, true)
   }
 }
 
