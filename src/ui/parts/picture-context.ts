@@ -17,6 +17,8 @@ export interface PictureSpec {
   readonly isAsking: boolean
   /** Whether the step has a question, open or not. */
   readonly hasQuestion?: boolean
+  /** Whether the learner makes the moves. */
+  readonly isBoard?: boolean
   readonly supposition?: Supposition | undefined
   /** Up to this term, an entry without a command only stands for its term, as in Figure 7. Later ones are no-ops. */
   readonly bareTerm: number

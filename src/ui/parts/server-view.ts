@@ -66,7 +66,7 @@ export function serverView(world: World | null, id: ServerId): ServerView | null
     lastIndex: last.index,
     lastTerm: last.term,
     votedFor: server?.raft.votedFor ?? null,
-    tally: tallyOf(world, slot),
+    tally: tallyOf(slot, world.servers),
     note: noteOf(world, slot),
   }
 }
@@ -95,8 +95,8 @@ function otherStandingOf(world: World, slot: ServerSlot): string {
   return isOut ? `${word}, but does not know it` : `${word} in ${of}’s log`
 }
 
-/** A leader stops counting at a majority, so the later votes are read from the voters. */
-function tallyOf({ servers }: World, slot: ServerSlot): string {
+/** A leader stops counting at a majority, so the later votes are read from the voters among `servers`. */
+export function tallyOf(slot: ServerSlot, servers: World['servers'] = {}): string {
   const raft = slot.server?.raft
   if (raft === undefined || raft.role.type === 'follower') return ''
   const { type, votes } = raft.role

@@ -16,6 +16,7 @@ import { solutionLink } from '../../../course/lesson/solution-link'
 import type { ClusterStore } from '../../../playground/store/cluster-store'
 import { isLinked } from '../../../route'
 import { select, type Selection } from '../../../playground/store/selection-store'
+import { speak } from '../../../playground/store/spoken-store'
 import { nextEvents, whyNotDelivered, type NextEvent } from '../../../core/world/next-events'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
@@ -78,6 +79,8 @@ function MovesOrOutcome({ lesson, puzzle }: BoardProps) {
   const title = titles[state] ?? ''
   const why = state === 'solved' ? (lesson.steps.at(-1)?.say.text ?? '') : (obstacle ?? '')
   useSpoken(title + why)
+  // A screen reader can still find the last announcement, so an outcome must not outlast its picture.
+  useLayoutEffect(() => (title === '' ? undefined : () => speak('')), [title])
   // A card would cover what the learner selects next, so the board itself describes the selected message.
   useLayoutEffect(() => {
     cardStore.setState({ isOff: true })

@@ -19,7 +19,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { SlidePage } from '../../playground/present/SlidePage'
 import { EndingButtons, EndingText, chapterSummary, unsolvedSteps } from './Ending'
 import { LessonMenu } from './LessonMenu'
-import { PuzzleButtons } from './Puzzle'
+import { PuzzleButtons, ResumeButton } from './Puzzle'
 import { StepButtons } from './StepButtons'
 import type { LessonPlayer } from './lesson-player'
 import { earlyText } from './early-text'
@@ -150,6 +150,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
           lastLabel={after.label}
         >
           {step > 1 && <NextChapter name={name} />}
+          <ResumeButton player={player} />
         </StepButtons>
       )}
     </SlidePage>

@@ -240,3 +240,14 @@ export function PuzzleButtons({ player, puzzle, after }: PuzzleButtonsProps) {
     </>
   )
 }
+
+/** Leads from a step of the course's solution back to the learner's moves, if there are any. */
+export function ResumeButton({ player }: { readonly player: LessonPlayer }) {
+  const { index, moves } = usePlayerState(player)
+  if (index === 0 || moves.length === 0) return null
+  return (
+    <button type="button" className="btn" onClick={() => player.goTo(1)}>
+      Resume puzzle
+    </button>
+  )
+}

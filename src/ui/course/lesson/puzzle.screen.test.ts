@@ -4,6 +4,7 @@ import { serverId } from '../../../core/raft/index'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { spokenStore } from '../../../playground/store/spoken-store'
 import { solutionLink } from '../../../course/lesson/solution-link'
 import {
   controls,
@@ -109,6 +110,18 @@ describe('a puzzle', () => {
     dispatchEvent(new Event('popstate'))
     await hasMade(2)
     expect(stored.read('elect-s2')).toEqual(moves)
+  })
+
+  it('doesn’t count a vote for a leader that has not received it', async () => {
+    const app = await openSlides('#/learn/many-votes')
+    await app.press('Skip the prediction')
+    await move(app, 'S1, follower', 'Time out S1')
+    await move(app, 'S2, follower', 'Time out S2')
+    await pressWhenFree(app, 'Deliver everything (4)')
+    await sees('Solved.')
+    const label = () => find('button[data-server=S2]').getAttribute('aria-label')
+    await waitFor(() => expect(label()).toContain('leader'))
+    expect(label()).toContain('won with 2 of 3')
   })
 
   it('marks what the last move has changed in the logs', async () => {
@@ -289,6 +302,24 @@ describe('the learner’s work in a puzzle', () => {
     await says(/^S2’s timer runs out/u)
     await app.press('Back')
     await sees('Your solution')
+  })
+
+  it('is one press away from any step of the course’s solution', async () => {
+    attempts.write('elect-s2', [timeout('S1')])
+    const app = await openSlides('#/learn/elect-s2/3')
+    await says(/^The first server to ask/u)
+    expect(stepRow()).toContain('Resume puzzle')
+    await app.press('Resume puzzle')
+    await hasMade(1)
+  })
+
+  it('is no longer announced as solved on the next page', async () => {
+    await openSolved()
+    await waitFor(() => expect(spokenStore.getState().text).toContain('Solved.'))
+    history.pushState(null, '', solutionLink('elect-s2', ['t2']).slice(0, -2))
+    dispatchEvent(new Event('popstate'))
+    await sees('This solution can’t be checked')
+    expect(spokenStore.getState().text).not.toContain('Solved.')
   })
 
   it('has the last solution beside a new attempt, whose moves may come from keys', async () => {

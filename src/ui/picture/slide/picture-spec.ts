@@ -15,6 +15,7 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
     linkLabels: step.linkLabels,
     isAsking: isAsking && step.question !== null,
     hasQuestion: step.question !== null && lesson.goal === null,
+    isBoard: lesson.goal !== null && index === 0,
     supposition: step.supposition,
     before: null,
     hasWrites: lesson.scenario.lines.some(({ statement }) => statement?.type === 'write'),

@@ -15,6 +15,7 @@ import {
   roleWord,
   roleWords,
   serverView,
+  tallyOf,
   type ServerView,
 } from '../../parts/server-view'
 import { voteText } from '../../parts/vote-text'
@@ -55,14 +56,21 @@ function slideWord(view: ServerView, parts: Parts): string {
 }
 
 /** The small lines of a server's label. */
-export function slideNotes(world: World, id: ServerId, { parts, look }: PictureSpec): string[] {
+export function slideNotes(
+  world: World,
+  id: ServerId,
+  { parts, look, isBoard }: PictureSpec,
+): string[] {
   const [slot, view] = [world.servers[id], serverView(world, id)]
   if (slot === undefined || view === null) return []
   const lease = parts.has('lease') ? leaseText(slot, world.at) : ''
   const copies = parts.has('copies') && !parts.has('logs') ? copiesOf(world, look) : null
+  // The learner may hold back or drop a later vote, so only the votes that the leader has counted are certain.
+  const won = isBoard === true && parts.has('tally') && view.role === 'leader' ? tallyOf(slot) : ''
+  const votes = won === '' ? voteText(world, id, parts.has('tally')) : `won with ${won}`
   return [
     view.status === 'down' && !parts.has('terms') ? '' : view.note,
-    lease || (parts.has('roles') ? voteText(world, id, parts.has('tally')) : ''),
+    lease || (parts.has('roles') ? votes : ''),
     parts.has('members') ? halvesText(world, id) : '',
     copies?.server === id ? `entry ${copies.index}: ${copies.text}` : '',
   ].filter(Boolean)
