@@ -82,7 +82,9 @@ function nextLog(
     )
     return { log: undefined, kept: Infinity }
   }
-  if (listed.firstEntryIndex && listed.firstEntryIndex !== from)
+  // A whole log that may have been compacted is a matter for `ShiftedLogs`.
+  const isPlaceKnown = listed.from !== null || !run.compacts
+  if (isPlaceKnown && listed.firstEntryIndex && listed.firstEntryIndex !== from)
     run.report.remark(
       'shifted-log',
       `the log is read from index ${from}, but its first entry has index ${listed.firstEntryIndex}.`,
