@@ -55,7 +55,7 @@ const noteTexts = {
   repeatAfterBoot:
     'a client repeats a request with its msg_id after a restart. That may be a retry or a new call, so a wrong answer to it may pass. Give a new call a new msg_id.',
   secondResult:
-    'a swap that was sent again gets another result, so it ran twice. Answers that follow its success are not checked.',
+    'a swap that was sent again gets another result. Either it ran twice, or an answer is wrong. Answers that follow its success are not checked.',
   sharedId:
     'a client that has restarted uses the msg_id of a request that is still open, so answers to that id are not checked. Give a new call a new msg_id.',
   strayAnswer: 'an answer fits no request of its client, so it is not checked.',
@@ -280,7 +280,7 @@ export class MaelstromHistory {
     const isSecondResult = this.isSecondSwapResult(requestId, body)
     if (isSecondResult && this.mayRunTwice.has(requestId)) this.note('secondResult', answer.place)
     else if (isSecondResult) {
-      this.unreadAnswer ??= `${placeOf(line)} gives a retried swap another result than before, so it ran twice. Only one of these answers can be true.`
+      this.unreadAnswer ??= `${placeOf(line)} gives a retried swap another result than before. Either it ran twice, or one of these answers is wrong.`
       return
     }
     if (request === undefined) return this.takeRepeatedAnswer(requestId, body, answer)

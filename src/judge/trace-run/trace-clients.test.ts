@@ -296,7 +296,7 @@ it.each([
   t.send('c1', 'a', swap)
   call(t, 2, swap, first)
   t.send('a', 'c1', { ...second, in_reply_to: 2 })
-  expect(explainClients(t.text()).sentence).toMatch(/^Not known: .* ran twice/)
+  expect(explainClients(t.text()).sentence).toMatch(/^Not known: .* Either it ran twice, or/)
 })
 
 it('says that a request which comes again after a restart may be a retry', () => {

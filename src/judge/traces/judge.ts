@@ -10,6 +10,7 @@ import { LineOrder } from './doubts/line-order'
 import type { Mapping } from './mapping'
 import { MissingLines } from './doubts/missing-lines'
 import { observe } from './rules/observe'
+import { doubtPartialAcks } from './rules/unread-acks'
 import { TraceReader } from './reader/reader'
 import { rules } from './rule-table'
 import { StateCensus } from './doubts/state-census'
@@ -46,8 +47,10 @@ export class TraceJudge {
   newFindings: Finding[] = []
   private readonly reader: TraceReader
   private readonly reporter: Reporter = {
-    accuse: (rule, text, proof, index = null, needs = []) =>
-      this.accuse({ rule, text, proof, index }, needs),
+    accuse: (rule, text, proof, index = null, needs = []) => {
+      doubtPartialAcks(this.run, rule, [this.line, ...proof.map(({ line }) => line)])
+      this.accuse({ rule, text, proof, index }, needs)
+    },
     doubt: (name, doubt) => {
       const { line, signs } = this
       if (!signs.doubts.has(name))

@@ -259,6 +259,8 @@ export class Knowledge {
 
   /** By index: the first state that has it as committed. */
   readonly committed = new Map<number, Sighting & Command & { readonly node: string }>()
+  /** By line: the replies that may acknowledge only a part of their request. */
+  readonly partialAcks = new Map<number, UnreadAck>()
   /** By term: the first state with the role of its leader. */
   readonly statedLeaders = new Map<number, { readonly node: string; readonly line: number }>()
 

@@ -40,7 +40,7 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
         ...holdingRules,
         ...ofDisk,
       ],
-      `to ${counts.matchedReplies > counts.unmatchedReplies ? 'some' : 'most'} replies, since no id says which request they answer`,
+      `to ${counts.matchedReplies > counts.unmatchedReplies ? 'some' : 'most'} replies, since no unique id says which request they answer`,
     ],
     [
       counts.repliesWithoutTerm > 0,

@@ -77,7 +77,7 @@ export class UnknownMessages {
     // Without a leader or without an election, one of Raft's kinds of message must have another name.
     const lacksKind = run.leaders.size === 0 || (!hasElection && !run.late)
     const areMostUnknown = this.count > messages
-    const share = ` ${this.count.toLocaleString('en')} of ${(this.count + messages).toLocaleString('en')} messages between servers are unknown.`
+    const share = ` Messages between servers: ${this.count.toLocaleString('en')} unknown, ${messages.toLocaleString('en')} read as Raft's.`
     return [...this.samples.values()].map((sample, at) => {
       const { excerpt, draft, resemblesRaft, hasValues } = sample
       const advice = askForName(draft) + (areMostUnknown && at === 0 ? share : '')

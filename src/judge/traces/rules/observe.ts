@@ -20,7 +20,7 @@ import {
   type TraceEvent,
 } from '../trace'
 import { remarkOnOperand } from './commands'
-import { findUnreadAck } from './unread-acks'
+import { findUnreadAck, notePartialAck } from './unread-acks'
 
 /** Checks one event against what is known, and adds what it proves. */
 export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): void {
@@ -105,6 +105,7 @@ function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
   } else if ('term' in message) {
     const request = matchRequest(run, transit, event.request)
     if (!isZombie) counts[request === null ? 'unmatchedReplies' : 'matchedReplies']++
+    if (request !== null) notePartialAck(run, transit, request, event.body, mapping)
     checkReply(run, transit, request)
     if (message.kind === 'HeartbeatReply' || mapping.fields.has('nextIndex'))
       limitCredits(run, transit)

@@ -1,10 +1,14 @@
 import { printable } from '../../../core/lib/printable'
 import { label } from '../citations'
-import { termOf } from '../delivery'
+import { endOf, termOf } from '../delivery'
+import { holdingRules } from '../doubt'
 import { integer, isRoutingKey, leavesOf } from '../fields'
 import type { Knowledge, Leader, Transit, UnreadAck } from '../knowledge'
 import type { Mapping } from '../mapping'
 import type { JsonObject } from '../trace'
+import type { RuleName } from '../verdict'
+
+const isNoIndex = (key: string): boolean => isRoutingKey(key) || /term$|^(me|round|seq)$/.test(key)
 
 /**
  * A reply to a heartbeat or to an overtaken request may say how far the follower really is, in a field that is not read.
@@ -25,7 +29,7 @@ export function findUnreadAck(
   let best: UnreadAck | null = null
   for (const { key, path, value } of leavesOf(body)) {
     const number = integer(value)
-    if (number === null || isRoutingKey(key) || /term$|^(me|round|seq)$/.test(key)) continue
+    if (number === null || isNoIndex(key)) continue
     const isNext = key.includes('next') || number > delivered
     const index = isNext ? number - 1 : number
     if (index > delivered || index <= (best ?? known).index) continue
@@ -48,6 +52,42 @@ export function doubtUnreadAcks(run: Knowledge, leader: Leader, commit: number):
   run.report.doubt('unread-ack', {
     text: `the commit depends on "${printable(path, 60)}" in line ${line}, which is not read. It may say that ${label(follower)} has the entries up to ${index}. Name it in a mapping. If the leader does not use it so, write "matchIndex": null there.`,
     undermines: ['commit-without-majority', 'commit-of-older-term'],
+    allowsPass: true,
+    draft: { [meaning]: `<${path}>` },
+  })
+}
+
+/** A follower may take only a part of a request, and say so in a field that is not read. Keeps a number that lies within the request. */
+export function notePartialAck(
+  run: Knowledge,
+  { sent, message }: Transit,
+  { message: append }: Transit,
+  body: JsonObject,
+  mapping: Mapping,
+): void {
+  if (message.kind !== 'AppendEntriesReply' || append.kind !== 'AppendEntries') return
+  if (!message.success || message.matchIndex !== null || mapping.fields.has('matchIndex')) return
+  if (append.entryCount < 2) return
+  for (const { key, path, value } of leavesOf(body)) {
+    const number = integer(value)
+    if (!number || isNoIndex(key) || /commit|appl|conflict|prev|count|entries/.test(key)) continue
+    const meaning = key.includes('next') ? 'nextIndex' : 'matchIndex'
+    const index = meaning === 'nextIndex' ? number - 1 : number
+    if (index > append.prevLogIndex && index < endOf(append))
+      run.partialAcks.set(sent.line, { term: append.term, index, line: sent.line, path, meaning })
+  }
+}
+
+const promiseRules: readonly RuleName[] = [...holdingRules, 'unsaved']
+
+/** Doubts a finding that holds a follower to a whole request, if one of its lines may acknowledge only a part. */
+export function doubtPartialAcks(run: Knowledge, rule: RuleName, lines: readonly number[]): void {
+  const [ack] = lines.flatMap((line) => run.partialAcks.get(line) ?? [])
+  if (ack === undefined || !promiseRules.includes(rule)) return
+  const { line, path, index, meaning } = ack
+  run.report.doubt('partial-ack', {
+    text: `the verdict depends on "${printable(path, 60)}" in line ${line}, which is not read. It may acknowledge only the entries up to ${index}. Name it in a mapping. If the leader does not use it so, write "matchIndex": null there.`,
+    undermines: promiseRules,
     allowsPass: true,
     draft: { [meaning]: `<${path}>` },
   })
