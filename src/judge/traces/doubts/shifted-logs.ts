@@ -19,20 +19,24 @@ const rulesOf = {
   disk: ['commits-too-early', 'unsaved'],
 } as const satisfies Record<string, readonly RuleName[]>
 type Place = keyof typeof rulesOf
+type Sign = { readonly line: number; readonly sign: string }
 
 const offsetName = /snap|base|offset|first|start|compact|trunc|trim|include|purg|discard|index0/
-const otherMeaning = /(time|ms|at|restarts|every|threshold|interval|limit)$/
+const otherMeaning = /time|clock|election|database|(ms|at|restarts|every|threshold|interval|limit)$/
 const advice =
-  'After a snapshot, write lastIncludedIndex and lastIncludedTerm, and only the entries after it. If no server compacts its log, write "compacts": false in the start line.'
+  'After a snapshot, write lastIncludedIndex and lastIncludedTerm, and only the entries after it.'
+const otherAdvice = 'If no server compacts its log, write "compacts": false in the start line.'
 
 /** Notices whole logs in `state` lines that may begin at another index than the judge takes, because of a compaction. */
 export class ShiftedLogs {
   /** By place and server. */
   private readonly lastLogs = new Map<string, { length: number; base: Position | undefined }>()
   /** The first log whose own first entry speaks against its place. */
-  private readonly misplaced = new Map<Place, { line: number; sign: string }>()
+  private readonly misplaced = new Map<Place, Sign>()
   /** The first line with a log that names no snapshot, and has lost entries or may have an offset. */
   private readonly shortened = new Map<Place, number>()
+  /** A recorder that names a snapshot once can be trusted to have none where it names none. */
+  private readonly namesSnapshots = new Set<Place>()
   /** An unread field that may say where a log begins. */
   private offsetField: string | undefined
 
@@ -42,6 +46,7 @@ export class ShiftedLogs {
     const place = change.isSaved ? 'disk' : 'variables'
     const last = this.lastLogs.get(place + node)
     const base = change.lastIncluded ?? last?.base
+    if (base !== undefined) this.namesSnapshots.add(place)
     const length = (log.from ?? 1) - 1 + log.entries.length
     this.lastLogs.set(place + node, { length, base })
     if (log.from !== null) return
@@ -57,25 +62,29 @@ export class ShiftedLogs {
 
   doubts({ compacts, hasSnapshots }: Knowledge): Doubt[] {
     if (!compacts) return []
-    const { misplaced, shortened, offsetField } = this
-    const doubts = [...misplaced].map(([place, { line, sign }]) => doubt(place, line, sign))
-    if (offsetField === undefined && !hasSnapshots) return doubts
+    const remedy = hasSnapshots ? advice : `${advice} ${otherAdvice}`
+    return [...this.misplaced, ...this.unnamedSnapshots(hasSnapshots)].map(
+      ([place, { line, sign }]) => ({
+        text: `Line ${line}: ${sign}. ${remedy}`,
+        undermines: rulesOf[place],
+        from: line,
+        allowsPass: true,
+        remark: 'shifted-log',
+      }),
+    )
+  }
+
+  private unnamedSnapshots(hasSnapshots: boolean): (readonly [Place, Sign])[] {
+    const { shortened, offsetField, namesSnapshots } = this
+    if (offsetField === undefined && !hasSnapshots) return []
     const reason =
       offsetField === undefined
         ? 'the servers send snapshots'
         : `"${printable(offsetField, 60)}" is not read`
     const sign = `the log is read from index 1, but may have been compacted, since ${reason}`
-    return [...doubts, ...[...shortened].map(([place, line]) => doubt(place, line, sign))]
-  }
-}
-
-function doubt(place: Place, line: number, sign: string): Doubt {
-  return {
-    text: `Line ${line}: ${sign}. ${advice}`,
-    undermines: rulesOf[place],
-    from: line,
-    allowsPass: true,
-    remark: 'shifted-log',
+    return [...shortened]
+      .filter(([place]) => !namesSnapshots.has(place))
+      .map(([place, line]) => [place, { line, sign }])
   }
 }
 

@@ -118,17 +118,20 @@ describe('state lines', () => {
     [{ lastSnapshotIndex: 2 }, 'cannot be judged'],
     [{ raftLog: { base: 2 } }, 'cannot be judged'],
     [{ baseIndex: 0, firstLogIndex: 1, lastApplied: 2, snapshotThreshold: 10 }, 'forbidden'],
+    [{ electionTimerStart: 1700, database: { x: 5 } }, 'forbidden'],
   ])('a log that becomes empty beside %j: %s', (fields, result) => {
     const trace = stated({ states: true, compacts: true })
     state(trace, 'a', { log: [], commitIndex: 2, ...fields })
     expect(trace.verdict().result).toBe(result)
   })
 
-  it('a log that becomes empty may have been compacted if a snapshot is sent later', () => {
+  it('a log that becomes empty may have been compacted if snapshots are sent, and no state names one', () => {
     const trace = stated({ states: true, compacts: true })
     state(trace, 'a', { log: [], commitIndex: 2 })
     trace.send('a', 'c', { type: 'InstallSnapshot', term: 1, lastIncludedIndex: 2 })
     expect(trace.verdict().result).toBe('cannot be judged')
+    state(trace, 'c', { lastIncludedIndex: 2, lastIncludedTerm: 1, log: [] })
+    expect(trace.verdict().finding?.rule).toBe('deletes-without-conflict')
   })
 
   it('a placeholder for the snapshot is not accused', () => {

@@ -86,7 +86,7 @@ export function doubtPartialAcks(run: Knowledge, rule: RuleName, lines: readonly
   if (ack === undefined || !promiseRules.includes(rule)) return
   const { line, path, index, meaning } = ack
   run.report.doubt('partial-ack', {
-    text: `the verdict depends on "${printable(path, 60)}" in line ${line}, which is not read. It may acknowledge only the entries up to ${index}. Name it in a mapping. If the leader does not use it so, write "matchIndex": null there.`,
+    text: `the verdict may depend on "${printable(path, 60)}" in line ${line}, which is not read. It may acknowledge only the entries up to ${index}. Name it in a mapping. If the leader does not use it so, write "matchIndex": null there.`,
     undermines: promiseRules,
     allowsPass: true,
     draft: { [meaning]: `<${path}>` },
