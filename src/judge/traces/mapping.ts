@@ -116,7 +116,9 @@ function parseField(key: string, value: unknown): FieldMapping {
 }
 
 function parseType(name: string, to: unknown): string {
-  if (typeof to === 'string' && !isPlaceholder(to) && kindOfName(to).family !== null) return to
+  // A draft's list of choices is no choice, also without its brackets.
+  const isChosen = typeof to === 'string' && !isPlaceholder(to) && !to.endsWith(', or ignore')
+  if (isChosen && kindOfName(to).family !== null) return to
   throw mappingError(
     `types.${name}`,
     'must be RequestVote, AppendEntries, InstallSnapshot or Heartbeat, one of them with Reply, PreVote or ignore',

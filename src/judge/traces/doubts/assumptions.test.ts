@@ -461,3 +461,8 @@ it('remarks on an index that one server applies without a command', () => {
   t.add({ ev: 'apply', node: 'b', index: 1, command: null })
   expect(t.verdict().remarks.map(({ name }) => name)).toContain('partial-command')
 })
+
+it('refuses a draft’s list of choices as a message’s type', () => {
+  const types = { Ping: 'Heartbeat, AppendEntries, one of them with Reply, or ignore' }
+  expect(() => replicated({ mapping: { types } }).verdict()).toThrow('"types.Ping" must be')
+})
