@@ -67,17 +67,17 @@ export function progressIn(
     : progress
 }
 
-/** The event before each move of a run. */
-export function eventsBeforeMoves(start: World, steps: readonly RecordedStep[]): readonly number[] {
+/** The event before each single action of a run. Messages in a row count as one move, but each is an action. */
+export function eventsBeforeActions(
+  start: World,
+  steps: readonly RecordedStep[],
+): readonly number[] {
   const requestsIn = requestReader()
-  return steps
-    .flatMap((step, i) =>
-      requestsIn(step, steps[i - 1]?.applied.world ?? start)
-        .filter(isMove)
-        .map(({ type }) => ({ type, before: step.event - 1 })),
-    )
-    .filter(({ type }, i, all) => beginsMove(type, all[i - 1]?.type ?? null))
-    .map(({ before }) => before)
+  return steps.flatMap((step, i) =>
+    requestsIn(step, steps[i - 1]?.applied.world ?? start)
+      .filter(isMove)
+      .map(() => step.event - 1),
+  )
 }
 
 /** Whether a condition holds at the start or after any step, also in the middle of a server's action. */

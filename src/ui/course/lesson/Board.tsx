@@ -33,6 +33,7 @@ import { useSpoken } from '../../parts/use-spoken'
 import type { PuzzleState } from './Puzzle'
 import styles from './Puzzle.module.css'
 import { Question } from './Question'
+import { pointShown } from './lesson-run'
 import { restBefore, restMs, type MotionClock } from './pace'
 import type { Move } from './use-move-queue'
 import { readRun } from './use-progress'
@@ -278,6 +279,7 @@ async function deliverAll(
   begin: () => boolean,
   clock: MotionClock,
 ): Promise<void> {
+  const from = pointShown(cluster).event
   let last = -1
   let branch: string | null = null
   for (;;) {
@@ -292,6 +294,7 @@ async function deliverAll(
     last = world.count
     await cluster.request({ type: 'deliver', message: next.id })
     branch ??= cluster.state().live
+    player.playback.setState({ deliveredAll: { from, to: pointShown(cluster).event } })
     await clock.rest(restMs.delivery)
   }
 }

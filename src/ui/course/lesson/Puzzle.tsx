@@ -2,7 +2,7 @@ import { useState } from 'react'
 
 import { count } from '../../../core/explain/words'
 import type { Goal } from '../../../course/lesson/lesson'
-import { eventsBeforeMoves, isBreakIt, progressIn } from '../../../course/lesson/puzzle'
+import { eventsBeforeActions, isBreakIt, progressIn } from '../../../course/lesson/puzzle'
 import { select } from '../../../playground/store/selection-store'
 import type { World } from '../../../core/world/world'
 import type { Overwrites } from '../../parts/picture-context'
@@ -111,9 +111,12 @@ function travelIn(
     const from = how === 'look' ? pointShown(cluster) : endOfMoves()
     const run = await readRun(player, cluster, from)
     if (run === null) return
-    const { before, beforeLoss } = progressIn(goal, run.start, run.steps)
-    const event = how === 'undoLoss' ? (beforeLoss ?? before) : before
-    if (event === null) return
+    const { beforeLoss } = progressIn(goal, run.start, run.steps)
+    const { deliveredAll } = player.playback.getState()
+    let event = eventsBeforeActions(run.start, run.steps).at(-1)
+    if (how === 'undoLoss') event = beforeLoss ?? event
+    if (how === 'undo' && deliveredAll?.to === from.event) event = deliveredAll.from
+    if (event === undefined) return
     await goTo(event, from.branch)
     if (how !== 'look') await keepUpTo({ ...from, event }, player, cluster, kept)
   }
@@ -122,7 +125,7 @@ function travelIn(
     const run = await readRun(player, cluster, end)
     if (run === null || from.event === end.event || !leadsTo(cluster, from, end))
       return player.showMoves()
-    const next = eventsBeforeMoves(run.start, run.steps).find((event) => event > from.event)
+    const next = eventsBeforeActions(run.start, run.steps).find((event) => event > from.event)
     await goTo(next ?? end.event, end.branch)
   }
   return {

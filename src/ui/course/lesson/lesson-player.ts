@@ -40,6 +40,8 @@ export interface Playback {
   readonly hasOtherMoves?: boolean
   /** Where a puzzle's moves end. The learner may be looking at another moment. */
   readonly end?: Point
+  /** The events between which the latest *Deliver everything* has acted, so that one *Undo* takes it back. */
+  readonly deliveredAll?: { readonly from: number; readonly to: number } | null
 }
 
 /** Makes sentences and servers follow a position in a lesson. The position may change at any time. */
@@ -206,7 +208,16 @@ export class LessonPlayer {
         clock.setPaused(false)
         const before = run.picture(index)?.before ?? null
         if (isLatest()) this.turn = Symbol()
-        set({ ...atRest, text, still: null, before, hasRefusedMove, hasOtherMoves, end })
+        set({
+          ...atRest,
+          text,
+          still: null,
+          before,
+          hasRefusedMove,
+          hasOtherMoves,
+          end,
+          deliveredAll: null,
+        })
       })
     } catch (error) {
       set({ ...atRest, index, before: null, problem: problemText(error) })

@@ -341,13 +341,42 @@ describe('the learner’s work in a puzzle', () => {
     const app = await openSlides('#/learn/elect-s2')
     await move(app, 'S2, follower', 'Time out S2')
     await hasMade(1)
-    for (let i = 0; i < 4; i++) await app.cluster.move('nextStep')
+    await app.cluster.move('nextStep')
     await sees('Solved.')
     expect(stepRow()).toContain('Next lesson')
+    for (let i = 0; i < 3; i++) await app.cluster.move('nextStep')
     app.close()
     await openSlides('#/learn/elect-s2')
     await sees('Solved.')
     expect(stepRow()).toContain('Next lesson')
+  })
+
+  it('leaves out a step in which the servers run on for long', async () => {
+    const app = await openSlides('#/learn/many-votes')
+    await app.press('Skip the prediction')
+    await move(app, 'S2, follower', 'Time out S2')
+    await pressWhenFree(app, 'Deliver everything (2)')
+    await waitFor(() => expect(attempts.read('many-votes')).toHaveLength(9))
+    await app.cluster.move('nextStep')
+    await sees('You have let time run')
+    expect(attempts.read('many-votes')).toHaveLength(9)
+  })
+
+  it('loses one press to Undo, whether that delivered one message or all', async () => {
+    const app = await openSlides('#/learn/elect-s2')
+    const hasKept = (length: number) =>
+      waitFor(() => expect(attempts.read('elect-s2')).toHaveLength(length))
+    await move(app, 'S1, follower', 'Time out S1')
+    await move(app, 'S1→S2 RequestVote, term 1', 'Deliver S1→S2')
+    await hasKept(2)
+    await move(app, 'S1→S3 RequestVote, term 1', 'Deliver S1→S3')
+    await hasKept(3)
+    await pressWhenFree(app, 'Deliver everything (2)')
+    await hasKept(9)
+    await app.press('Undo')
+    await hasKept(3)
+    await app.press('Undo')
+    await hasKept(2)
   })
 
   it('goes on while a script’s write waits for its answer', async () => {

@@ -61,8 +61,8 @@ export function useProgress(
     void Promise.all(runs).then(([run, attempt]) => {
       if (isStale || !isTheirTurn()) return
       if (run === null) return setProgress('elsewhere')
-      const moves = movesIn(run)
-      const shown = shownRun(player, moves, attempt && movesIn(attempt))
+      const moves = movesIn(run, player)
+      const shown = shownRun(player, moves, attempt && movesIn(attempt, player))
       const reached = progressOf(player.lesson, goal, run)
       if (moves !== null && shown === 'attempt' && reached.isReached) kept.setSolution(moves)
       setProgress({ ...reached, shown })
@@ -99,9 +99,9 @@ export async function keepUpTo(
   const { index, hasOtherMoves = false } = playback.getState()
   const isTheirTurn = player.learnersTurn()
   if (lesson.goal === null || index > 0 || hasOtherMoves || !isTheirTurn()) return
-  playback.setState({ end, hasRefusedMove: false })
+  playback.setState({ end, hasRefusedMove: false, deliveredAll: null })
   const run = await readRun(player, cluster, end)
-  const moves = run && movesIn(run)
+  const moves = run && movesIn(run, player)
   if (moves !== null && isTheirTurn() && playback.getState().end === end) kept.setAttempt(moves)
 }
 
@@ -132,17 +132,20 @@ export function leadsTo(cluster: Debugger, from: Point, to: Point): boolean {
   return from.event <= Math.min(shared, to.event)
 }
 
-/** Far more than any puzzle needs. Only servers that run on by themselves get there. */
-const mostKeptRequests = 1000
+/** A step of the debugger that moves the clock more often than this has let the servers run on by themselves. */
+const mostNewAdvances = 10
+
+const countAdvances = (requests: readonly Request[]): number =>
+  requests.filter(({ type }) => type === 'advance').length
 
 /** The requests that repeat a run. Null if its time has run, because running servers take their inputs in batches. */
-function movesIn({ start, steps }: PlayedRun): readonly Request[] | null {
+function movesIn({ start, steps }: PlayedRun, player: LessonPlayer): readonly Request[] | null {
   const requestsIn = requestReader()
   const requests = steps.flatMap((step, i) =>
     requestsIn(step, steps[i - 1]?.applied.world ?? start),
   )
-  if (requests.length > mostKeptRequests || requests.some(({ type }) => type === 'play'))
-    return null
+  const newAdvances = countAdvances(requests) - countAdvances(player.position.getState().moves)
+  if (newAdvances > mostNewAdvances || requests.some(({ type }) => type === 'play')) return null
   return requests.filter(({ type }) => type !== 'pause' && type !== 'setSpeed')
 }
 
