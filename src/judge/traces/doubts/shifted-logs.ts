@@ -21,8 +21,9 @@ const rulesOf = {
 type Place = keyof typeof rulesOf
 type Sign = { readonly line: number; readonly sign: string }
 
-const offsetName = /snap|base|offset|first|start|compact|trunc|trim|include|purg|discard|index0/
-const otherMeaning = /time|clock|election|database|(ms|at|restarts|every|threshold|interval|limit)$/
+const offsetName =
+  /snap|(?<!data)base|offset|first|start|compact|trunc|trim|include|purg|discard|index0/
+const otherMeaning = /(time|clock|election)[^.]*$|(ms|at|restarts|every|threshold|interval|limit)$/
 const advice =
   'After a snapshot, write lastIncludedIndex and lastIncludedTerm, and only the entries after it.'
 const otherAdvice = 'If no server compacts its log, write "compacts": false in the start line.'
@@ -35,10 +36,13 @@ export class ShiftedLogs {
   private readonly misplaced = new Map<Place, Sign>()
   /** The first line with a log that names no snapshot, and has lost entries or may have an offset. */
   private readonly shortened = new Map<Place, number>()
-  /** A recorder that names a snapshot once can be trusted to have none where it names none. */
-  private readonly namesSnapshots = new Set<Place>()
+  private readonly snapshotSenders = new Set<string>()
   /** An unread field that may say where a log begins. */
   private offsetField: string | undefined
+
+  addSnapshotSender(node: string): void {
+    this.snapshotSenders.add(node)
+  }
 
   take({ node, change, unread, line }: StateEvent): void {
     const { log, commitIndex = 0 } = change
@@ -46,7 +50,6 @@ export class ShiftedLogs {
     const place = change.isSaved ? 'disk' : 'variables'
     const last = this.lastLogs.get(place + node)
     const base = change.lastIncluded ?? last?.base
-    if (base !== undefined) this.namesSnapshots.add(place)
     const length = (log.from ?? 1) - 1 + log.entries.length
     this.lastLogs.set(place + node, { length, base })
     if (log.from !== null) return
@@ -63,27 +66,27 @@ export class ShiftedLogs {
   doubts({ compacts, hasSnapshots }: Knowledge): Doubt[] {
     if (!compacts) return []
     const remedy = hasSnapshots ? advice : `${advice} ${otherAdvice}`
-    return [...this.misplaced, ...this.unnamedSnapshots(hasSnapshots)].map(
-      ([place, { line, sign }]) => ({
-        text: `Line ${line}: ${sign}. ${remedy}`,
-        undermines: rulesOf[place],
-        from: line,
-        allowsPass: true,
-        remark: 'shifted-log',
-      }),
-    )
+    return [...this.misplaced, ...this.unnamedSnapshots()].map(([place, { line, sign }]) => ({
+      text: `Line ${line}: ${sign}. ${remedy}`,
+      undermines: rulesOf[place],
+      from: line,
+      allowsPass: true,
+      remark: 'shifted-log',
+    }))
   }
 
-  private unnamedSnapshots(hasSnapshots: boolean): (readonly [Place, Sign])[] {
-    const { shortened, offsetField, namesSnapshots } = this
-    if (offsetField === undefined && !hasSnapshots) return []
+  /** A recorder that names the snapshots which are sent can be trusted to have none where it names none. */
+  private unnamedSnapshots(): (readonly [Place, Sign])[] {
+    const { shortened, offsetField, snapshotSenders, lastLogs } = this
+    const lacksSentSnapshot = (place: Place): boolean =>
+      [...snapshotSenders].some((node) => lastLogs.get(place + node)?.base === undefined)
     const reason =
       offsetField === undefined
         ? 'the servers send snapshots'
         : `"${printable(offsetField, 60)}" is not read`
     const sign = `the log is read from index 1, but may have been compacted, since ${reason}`
     return [...shortened]
-      .filter(([place]) => !namesSnapshots.has(place))
+      .filter(([place]) => offsetField !== undefined || lacksSentSnapshot(place))
       .map(([place, line]) => [place, { line, sign }])
   }
 }

@@ -116,6 +116,7 @@ describe('state lines', () => {
 
   it.each([
     [{ lastSnapshotIndex: 2 }, 'cannot be judged'],
+    [{ runtime: { snapshotIndex: 2 } }, 'cannot be judged'],
     [{ raftLog: { base: 2 } }, 'cannot be judged'],
     [{ baseIndex: 0, firstLogIndex: 1, lastApplied: 2, snapshotThreshold: 10 }, 'forbidden'],
     [{ electionTimerStart: 1700, database: { x: 5 } }, 'forbidden'],
@@ -125,12 +126,14 @@ describe('state lines', () => {
     expect(trace.verdict().result).toBe(result)
   })
 
-  it('a log that becomes empty may have been compacted if snapshots are sent, and no state names one', () => {
+  it('a log that becomes empty may have been compacted if snapshots are sent, and their sender names none', () => {
     const trace = stated({ states: true, compacts: true })
-    state(trace, 'a', { log: [], commitIndex: 2 })
+    state(trace, 'b', { log: [], commitIndex: 2 })
     trace.send('a', 'c', { type: 'InstallSnapshot', term: 1, lastIncludedIndex: 2 })
     expect(trace.verdict().result).toBe('cannot be judged')
     state(trace, 'c', { lastIncludedIndex: 2, lastIncludedTerm: 1, log: [] })
+    expect(trace.verdict().result).toBe('cannot be judged')
+    state(trace, 'a', { lastIncludedIndex: 2, lastIncludedTerm: 1, log: [] })
     expect(trace.verdict().finding?.rule).toBe('deletes-without-conflict')
   })
 
