@@ -345,6 +345,7 @@ describe('the learner’s work in a puzzle', () => {
     await sees('Solved.')
     expect(stepRow()).toContain('Next lesson')
     for (let i = 0; i < 3; i++) await app.cluster.move('nextStep')
+    await sees('You have let time run')
     app.close()
     await openSlides('#/learn/elect-s2')
     await sees('Solved.')

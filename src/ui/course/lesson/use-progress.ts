@@ -145,7 +145,9 @@ function movesIn({ start, steps }: PlayedRun, player: LessonPlayer): readonly Re
     requestsIn(step, steps[i - 1]?.applied.world ?? start),
   )
   const newAdvances = countAdvances(requests) - countAdvances(player.position.getState().moves)
-  if (newAdvances > mostNewAdvances || requests.some(({ type }) => type === 'play')) return null
+  const isSolution = player.playback.getState().hasOtherMoves === true
+  const isLongStep = !isSolution && newAdvances > mostNewAdvances
+  if (isLongStep || requests.some(({ type }) => type === 'play')) return null
   return requests.filter(({ type }) => type !== 'pause' && type !== 'setSpeed')
 }
 
