@@ -31,6 +31,7 @@ test('the cluster moves to the second tab once the first is closed', async ({ ra
   await raft.put('x', 'of the first tab')
   await raft.audit()
   await otherTab.visit()
+  await expect(otherTab.screen.text('This cluster runs in another tab.')).toBeVisible()
   await raft.close()
   await otherTab.untilFree()
 
