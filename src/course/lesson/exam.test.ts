@@ -8,6 +8,11 @@ const exam = examQuestions(1)
 const second = examQuestions('b1')
 
 describe('the final test', () => {
+  it('leads from a question on members to the lesson that counts a new configuration’s majority', () => {
+    const members = second.find(({ name }) => name.startsWith('practice-members'))
+    expect(members?.teaching).toBe('one-at-a-time')
+  })
+
   // A class shares the seed, and printed forms name only that.
   it('keeps its questions', () => {
     expect(exam.map(({ name }) => name).join(' ')).toMatchInlineSnapshot(

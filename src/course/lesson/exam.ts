@@ -39,7 +39,7 @@ const topics = {
   logs: 'possible-logs',
   retry: 'sessions',
   read: 'readindex',
-  members: 'remove-server',
+  members: 'one-at-a-time',
   snapshot: 'snapshot',
 } as const satisfies Partial<Record<Practice['kind'], string>>
 
