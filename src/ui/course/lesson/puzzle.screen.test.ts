@@ -352,6 +352,21 @@ describe('the learner’s work in a puzzle', () => {
     expect(stepRow()).toContain('Next lesson')
   })
 
+  it('shows a last solution of many short steps as a solution, and not as one long step', async () => {
+    const app = await openSlides('#/learn/elect-s2')
+    await sees('Time is paused.')
+    for (let steps = 1; steps <= 11; steps++) {
+      await app.cluster.request({ type: 'advance', ms: 1 })
+      await waitFor(() => expect(attempts.read('elect-s2')).toHaveLength(steps))
+    }
+    await move(app, 'S2, follower', 'Time out S2')
+    await pressWhenFree(app, 'Deliver everything (2)')
+    await sees('Solved.')
+    await app.press('Start again')
+    await app.press('Show your last solution')
+    await sees('This is your last solution.')
+  })
+
   it('leaves out a step in which the servers run on for long', async () => {
     const app = await openSlides('#/learn/many-votes')
     await app.press('Skip the prediction')
