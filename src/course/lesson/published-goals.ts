@@ -64,12 +64,6 @@ const publishedLines: ReadonlyMap<string, readonly string[]> = new Map([
     ],
   ],
   [
-    'two-at-once',
-    [
-      'goal "The newest leader lacks a committed entry." any(S.role == leader and S.term == term and S.last < committed)',
-    ],
-  ],
-  [
     'one-by-one',
     [
       'goal "S1 has heard that a majority holds x=2, while its no-op is on no other server." S1.match.S2 == 2 and S2.last == 2 and S2.lastTerm == 2',

@@ -120,6 +120,7 @@ it.each([
   ['16-no-serials', 'timeout S2, settle, incr client.again n @S2 seq=1, deliver AE', 'apply', 'deliver AER'],
   ['09-better-log', 'crash S1, timeout S3, drop RV', 'a candidate that was refused', 'timeout S3, settle'],
   ['09-better-log', 'crash S1, timeout S3, deliver RV S3>S2, deliver RVR', 'no message on its way', 'drop RV'],
+  ['09-better-log', 'timeout S2, settle', 'S1 could still win', 'crash S1'],
   ['09-better-log', 'hb S1, settle, timeout S3, drop RV S3>S1, settle', 'no leader', 'crash S1'],
   ['17-no-refusal', 'crash S3, put a x=2 @S1, drop AE', 'however many heartbeats follow', 'timeout S2, settle'],
   ['17-no-refusal', 'timeout S2 S3, put a x=2 @S1, settle', 'exactly two running servers', 'crash S3'],
@@ -129,13 +130,19 @@ it.each([
   expect(await progressAfter(name, `${moves}, ${rest}`)).toMatchObject({ isReached: true })
 }) // prettier-ignore
 
-it.each([
-  ['15-forget-term', 'crash S3, restart S3, crash S1, restart S1, cut S1>S2, timeout S1 S1, settle, put a x=2 @S1, settle'],
-  ['18-two-at-once', 'deliver AE S1>S4,S5, drop *, crash S1, restart S1, part S1,S4,S5|S2,S3, timeout S1 S2, settle, put a x=2 @S1, settle'],
-])('%s asks for a later term, so a second leader of the same term is not enough', async (name, moves) => {
-  expect(goals.get(name)?.text).toContain('later term')
-  expect(await progressAfter(name, moves)).toMatchObject({ isReached: false })
-}) // prettier-ignore
+it('forget-term asks for a later term, so a second leader of the same term is not enough', async () => {
+  const moves =
+    'crash S3, restart S3, crash S1, restart S1, cut S1>S2, timeout S1 S1, settle, put a x=2 @S1, settle'
+  expect(goals.get('15-forget-term')?.text).toContain('later term')
+  expect(await progressAfter('15-forget-term', moves)).toMatchObject({ isReached: false })
+})
+
+it('two-at-once is also solved by the two leaders of Figure 10', async () => {
+  const moves =
+    'deliver AE S1>S4,S5, drop *, crash S1, restart S1, part S1,S4,S5|S2,S3, timeout S1 S2, settle'
+  expect(await progressAfter('18-two-at-once', moves)).toMatchObject({ isReached: true })
+  expect(goals.get('18-two-at-once')?.text).toContain('one term two leaders')
+})
 
 // By the glossary, an entry is committed before any server knows it. A condition sees only what servers know.
 it('a goal that speaks of a commit says who must know of it', () => {

@@ -45,7 +45,7 @@ export function progressIn(
   let beforeAction: number | null = null
   for (const step of steps) {
     for (const { type } of requestsIn(step, before).filter(isMove)) {
-      if (beginsMove(type, last))
+      if (type !== last || !together.has(type))
         progress = { ...progress, moves: progress.moves + 1, before: step.event - 1 }
       last = type
       beforeAction = step.event - 1
@@ -125,10 +125,6 @@ function isMidAction({ disk, servers }: World): boolean {
     disk !== 'hand' &&
     Object.values(servers).some(({ status, writing }) => status === 'up' && writing !== null)
   )
-}
-
-function beginsMove(type: Request['type'], last: Request['type'] | null): boolean {
-  return type !== last || !together.has(type)
 }
 
 export function isMove({ type }: Request): boolean {
