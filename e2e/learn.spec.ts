@@ -355,6 +355,19 @@ test('a puzzle takes a move during a motion, and returns to its moves after time
   await expect(learn.goal).toHaveAttribute('data-moves', '2')
 })
 
+test('in a low window, selecting a server brings its moves into view', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  await raft.page.setViewportSize({ width: 844, height: 390 })
+  await raft.visit('./?speed=0#/learn/no-refusal')
+  await learn.act('Skip the prediction').click()
+  await view.server('S2').click()
+  await expect(learn.act('Crash S2')).toBeInViewport({ ratio: 1 })
+  await expect(view.server('S1')).toBeInViewport()
+})
+
 test('a puzzle gives hints, then a solution, and can be tried again', async ({
   raft,
   learn,

@@ -1,4 +1,4 @@
-import { useLayoutEffect } from 'react'
+import { useLayoutEffect, useRef } from 'react'
 
 import { queueOf } from '../../../runtime/cluster/paused'
 import type { Debugger } from '../../../playground/debug/debugger'
@@ -112,9 +112,9 @@ function MovesOrOutcome({ lesson, puzzle }: BoardProps) {
   )
 }
 
-/** On a phone, the outcome may begin below the edge. A frame must not scroll the page around it by itself. */
-function scrollIntoView(outcome: HTMLElement | null): void {
-  if (document.hasFocus()) outcome?.scrollIntoView({ block: 'nearest' })
+/** On a phone, the moves or the outcome may begin below the edge. A frame must not scroll the page around it by itself. */
+function scrollIntoView(element: HTMLElement | null): void {
+  if (document.hasFocus()) element?.scrollIntoView({ block: 'nearest' })
 }
 
 /** Only the course's own puzzles have such a link: its reader must know what was asked. */
@@ -162,6 +162,8 @@ function Moves({ puzzle, world }: MovesProps) {
   const messages = boardMessages(world)
   const pieces = piecesIn(world, lesson)
   const piece = pieces.find(({ selection }) => JSON.stringify(selection) === selected)
+  const lastButton = useRef<HTMLButtonElement>(null)
+  useLayoutEffect(() => scrollIntoView(lastButton.current), [selected])
   return (
     <div className={styles.board}>
       <select
@@ -193,6 +195,7 @@ function Moves({ puzzle, world }: MovesProps) {
         {piece?.moves.map(({ label, request }, i) => (
           <button
             key={i}
+            ref={i === piece.moves.length - 1 ? lastButton : null}
             type="button"
             className="btn"
             disabled={request === null}
