@@ -2,7 +2,7 @@ import { printable } from '../../../core/lib/printable'
 import type { Doubt } from '../doubt'
 import { integer, leavesOf } from '../fields'
 import type { Knowledge } from '../knowledge'
-import type { Position, TraceEntry, TraceEvent } from '../trace'
+import type { Position, Sent, TraceEntry, TraceEvent } from '../trace'
 import type { RuleName } from '../verdict'
 
 type StateEvent = Extract<TraceEvent, { ev: 'state' }>
@@ -28,37 +28,49 @@ const advice =
   'After a snapshot, write lastIncludedIndex and lastIncludedTerm, and only the entries after it.'
 const otherAdvice = 'If no server compacts its log, write "compacts": false in the start line.'
 
+const snapshotKey = (node: string, index: number): string => `${index} ${node}`
+
 /** Notices whole logs in `state` lines that may begin at another index than the judge takes, because of a compaction. */
 export class ShiftedLogs {
   /** By place and server. */
-  private readonly lastLogs = new Map<string, { length: number; base: Position | undefined }>()
+  private readonly lastLogs = new Map<string, { lastIndex: number; base: Position | undefined }>()
   /** The first log whose own first entry speaks against its place. */
   private readonly misplaced = new Map<Place, Sign>()
   /** The first line with a log that names no snapshot, and has lost entries or may have an offset. */
   private readonly shortened = new Map<Place, number>()
-  private readonly snapshotSenders = new Set<string>()
+  /** These three hold keys of `snapshotKey`. A server's own snapshot is one that it sends without having got it. */
+  private readonly receivedSnapshots = new Set<string>()
+  private readonly ownSnapshots = new Set<string>()
+  private readonly namedSnapshots = { variables: new Set<string>(), disk: new Set<string>() }
   /** An unread field that may say where a log begins. */
   private offsetField: string | undefined
 
-  addSnapshotSender(node: string): void {
-    this.snapshotSenders.add(node)
+  takeMessage({ src, dest, message }: Sent): void {
+    if (message.kind !== 'InstallSnapshot') return
+    const ofSender = snapshotKey(src, message.lastIncludedIndex)
+    if (!this.receivedSnapshots.has(ofSender)) this.ownSnapshots.add(ofSender)
+    this.receivedSnapshots.add(snapshotKey(dest, message.lastIncludedIndex))
   }
 
   take({ node, change, unread, line }: StateEvent): void {
-    const { log, commitIndex = 0 } = change
-    if (log === undefined) return
+    const { log, lastIncluded, commitIndex = 0 } = change
     const place = change.isSaved ? 'disk' : 'variables'
+    if (lastIncluded !== undefined)
+      this.namedSnapshots[place].add(snapshotKey(node, lastIncluded.index))
+    if (log === undefined) return
     const last = this.lastLogs.get(place + node)
-    const base = change.lastIncluded ?? last?.base
-    const length = (log.from ?? 1) - 1 + log.entries.length
-    this.lastLogs.set(place + node, { length, base })
+    const base = lastIncluded ?? last?.base
+    const firstIndex = log.from ?? (base?.index ?? 0) + 1
+    const lastIndex = firstIndex + log.entries.length - 1
+    this.lastLogs.set(place + node, { lastIndex, base })
     if (log.from !== null) return
     const sign = signInFirstEntry(log.entries, log.firstEntryIndex, base)
     if (sign !== null && !this.misplaced.has(place)) this.misplaced.set(place, { line, sign })
-    if (base !== undefined) return
-    const offset = leavesOf(unread).find(({ path, value }) => mayBeOffset(path, value))
+    if (lastIncluded !== undefined) return
+    const fields = base === undefined ? leavesOf(unread) : []
+    const offset = fields.find(({ path, value }) => mayBeOffset(path, value))
     this.offsetField ??= offset?.path
-    const isShort = length < Math.max(commitIndex, last?.length ?? 0)
+    const isShort = lastIndex < Math.max(commitIndex, last?.lastIndex ?? 0)
     if ((isShort || offset !== undefined) && !this.shortened.has(place))
       this.shortened.set(place, line)
   }
@@ -75,18 +87,18 @@ export class ShiftedLogs {
     }))
   }
 
-  /** A recorder that names the snapshots which are sent can be trusted to have none where it names none. */
+  /** A recorder that names a server's own snapshot, and not only installed ones, can be trusted to have none where it names none. */
   private unnamedSnapshots(): (readonly [Place, Sign])[] {
-    const { shortened, offsetField, snapshotSenders, lastLogs } = this
-    const lacksSentSnapshot = (place: Place): boolean =>
-      [...snapshotSenders].some((node) => lastLogs.get(place + node)?.base === undefined)
+    const { shortened, offsetField, ownSnapshots, namedSnapshots } = this
+    const lacksOwnSnapshots = (place: Place): boolean =>
+      ownSnapshots.size > 0 && ![...ownSnapshots].some((key) => namedSnapshots[place].has(key))
     const reason =
       offsetField === undefined
         ? 'the servers send snapshots'
         : `"${printable(offsetField, 60)}" is not read`
-    const sign = `the log is read from index 1, but may have been compacted, since ${reason}`
+    const sign = `the line names no snapshot, but its log may have been compacted, since ${reason}`
     return [...shortened]
-      .filter(([place]) => offsetField !== undefined || lacksSentSnapshot(place))
+      .filter(([place]) => offsetField !== undefined || lacksOwnSnapshots(place))
       .map(([place, line]) => [place, { line, sign }])
   }
 }

@@ -60,8 +60,7 @@ export class StateCensus {
     const { line } = event
     if (event.ev === 'other') this.takeSkipped(event.json, line, run)
     if (event.ev === 'crash' || event.ev === 'boot') this.lastChanges.delete(event.node)
-    if (event.ev === 'send' && event.sent.message.kind === 'InstallSnapshot')
-      this.shiftedLogs.addSnapshotSender(event.sent.src)
+    if (event.ev === 'send') this.shiftedLogs.takeMessage(event.sent)
     if (event.ev !== 'state') return
     this.firstLine ??= line
     this.shiftedLogs.take(event)

@@ -137,6 +137,35 @@ describe('state lines', () => {
     expect(trace.verdict().finding?.rule).toBe('deletes-without-conflict')
   })
 
+  describe('a recorder that names only installed snapshots', () => {
+    function install(trace: ReturnType<typeof stated>, from: string, to: string, index: number) {
+      const snapshot = { lastIncludedIndex: index, lastIncludedTerm: 1 }
+      trace.send(from, to, { type: 'InstallSnapshot', term: from === 'a' ? 1 : 2, ...snapshot })
+      state(trace, to, { ...snapshot, log: index === 1 ? [1] : [] })
+    }
+    const refusal = {
+      result: 'cannot be judged',
+      problems: [expect.stringContaining('may have been compacted')],
+    }
+
+    it('is not trusted once every sender has installed one', () => {
+      const trace = stated({ states: true, compacts: true })
+      state(trace, 'a', { log: [1], commitIndex: 2 })
+      install(trace, 'a', 'b', 1)
+      install(trace, 'a', 'c', 1)
+      trace.elect('b', 'c', 2, [2, 1])
+      install(trace, 'b', 'a', 2)
+      expect(trace.verdict()).toMatchObject(refusal)
+    })
+
+    it('may hide a compaction that follows an installed one', () => {
+      const trace = stated({ states: true, compacts: true })
+      install(trace, 'a', 'b', 1)
+      state(trace, 'b', { log: [] })
+      expect(trace.verdict()).toMatchObject(refusal)
+    })
+  })
+
   it('a placeholder for the snapshot is not accused', () => {
     const trace = stated({ states: true, compacts: true })
     const log = [{ term: 1 }, { term: 1, command: 'x' }]
