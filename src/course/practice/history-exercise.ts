@@ -169,7 +169,7 @@ function illegalKey(calls: readonly Call[], stuck: Call, suspects: readonly Call
     wrong: [
       ...[1, 2].map((first) => ({
         text: yes(first),
-        why: stuck.value === 0 ? missed : (whyFirst(calls, otherValue(first)) ?? missed),
+        why: stuck.value === 0 ? missed : (whyNotFirst(calls, first) ?? missed),
       })),
       ...suspects
         .filter((read) => read !== stuck)
@@ -180,13 +180,25 @@ function illegalKey(calls: readonly Call[], stuck: Call, suspects: readonly Call
 
 /** Why this value must have been put before the other one; undefined if it need not. */
 function whyFirst(calls: readonly Call[], value: number): string | undefined {
+  const evidence = evidenceOfFirst(calls, value)
+  return (
+    evidence && `The value must be ${value} before it is ${otherValue(value)}, because ${evidence}.`
+  )
+}
+
+/** Rules out one order without asserting the other, because an illegal history allows neither. */
+function whyNotFirst(calls: readonly Call[], value: number): string | undefined {
+  const evidence = evidenceOfFirst(calls, otherValue(value))
+  return evidence && `That order is impossible, because ${evidence}.`
+}
+
+function evidenceOfFirst(calls: readonly Call[], value: number): string | undefined {
   const putsFirst = calls.toSorted((a, b) => Number(a.type === 'read') - Number(b.type === 'read'))
   for (const early of putsFirst.filter((call) => call.value === value)) {
     const late = putsFirst.find(
       (call) => call.value === otherValue(value) && call.start > early.end,
     )
-    if (late !== undefined)
-      return `The value must be ${value} before it is ${late.value}, because ${withValue(early)} ended before ${withValue(late)} began.`
+    if (late !== undefined) return `${withValue(early)} ended before ${withValue(late)} began`
   }
   return undefined
 }

@@ -254,3 +254,10 @@ describe('the name of a question', () => {
     expect(digestText(questions.join('\n'))).toBe(digest)
   })
 })
+
+it('the reasons of a history never assert both orders of its values', () => {
+  const ordersIn = (seed: number) =>
+    new Set(practiceText({ kind: 'history', seed }).match(/must be \d before/gu)).size
+  const counts = Array.from({ length: 40 }, (_, seed) => ordersIn(seed))
+  expect(Math.max(...counts)).toBe(1)
+})
