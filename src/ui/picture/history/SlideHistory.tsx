@@ -50,9 +50,7 @@ export function SlideHistory({ isLive }: { readonly isLive: boolean }) {
   return (
     <div ref={box} className={styles.slide} role="group" aria-label="History" data-ready>
       <p data-verdict={verdict} data-testid="history-verdict">
-        {verdict === 'illegal'
-          ? sentence
-          : 'From call to answer. At a dot, it may have taken effect.'}
+        {verdict === 'illegal' ? sentence : 'A bar is a call. It may have taken effect at its dot.'}
       </p>
       <svg viewBox={`0 0 ${width} ${height}`} preserveAspectRatio="xMinYMin">
         {shapes.map(elementOf)}
