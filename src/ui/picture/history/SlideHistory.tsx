@@ -50,7 +50,9 @@ export function SlideHistory({ isLive }: { readonly isLive: boolean }) {
   return (
     <div ref={box} className={styles.slide} role="group" aria-label="History" data-ready>
       <p data-verdict={verdict} data-testid="history-verdict">
-        {verdict === 'illegal' ? sentence : 'A bar is a call. It may have taken effect at its dot.'}
+        {verdict === 'illegal'
+          ? sentence
+          : 'A client’s bar is a call. It may take effect at its dot.'}
       </p>
       <svg viewBox={`0 0 ${width} ${height}`} preserveAspectRatio="xMinYMin">
         {shapes.map(elementOf)}

@@ -94,7 +94,7 @@ it('the history of a lesson ends at the moment that is shown', async () => {
   const { cluster, clusterStore } = await openPicture(staleRead, only)
   await becomes(() => attributesOf(verdict, 'data-verdict'), ['illegal'])
   await cluster.goTo((clusterStore.getState().world?.count ?? 0) - 1)
-  await seesTexts(verdict, ['A bar is a call. It may have taken effect at its dot.'])
+  await seesTexts(verdict, ['A client’s bar is a call. It may take effect at its dot.'])
 })
 
 it('a file is judged again with the first value that the user gives', async () => {

@@ -41,6 +41,6 @@ it('draws and names only the parts that are on', async () => {
 
 it('draws the history up to its own step', async () => {
   const text = await draw('settle; say "Look."; show history; put B y=2 @S1; settle; say "Later."')
-  expect(text).toContain('From call to answer')
+  expect(text).toContain('A client’s bar is a call')
   expect(text).not.toContain('y=2')
 })
