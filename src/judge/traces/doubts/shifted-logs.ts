@@ -38,26 +38,31 @@ export class ShiftedLogs {
   private readonly misplaced = new Map<Place, Sign>()
   /** The first line with a log that names no snapshot, and has lost entries or may have an offset. */
   private readonly shortened = new Map<Place, number>()
-  /** These three hold keys of `snapshotKey`. A server's own snapshot is one that it sends without having got it. */
-  private readonly receivedSnapshots = new Set<string>()
-  private readonly ownSnapshots = new Set<string>()
-  private readonly namedSnapshots = { variables: new Set<string>(), disk: new Set<string>() }
+  /** By place and server: those whose next log is the first after a restart. */
+  private readonly restarted = new Set<string>()
+  /** The snapshots that were sent, by the `snapshotKey` of their receiver. */
+  private readonly sentSnapshots = new Set<string>()
+  /** Where a running server has named a snapshot of its own entries, which it was not sent. */
+  private readonly namesCompactions = new Set<Place>()
   /** An unread field that may say where a log begins. */
   private offsetField: string | undefined
 
-  takeMessage({ src, dest, message }: Sent): void {
-    if (message.kind !== 'InstallSnapshot') return
-    const ofSender = snapshotKey(src, message.lastIncludedIndex)
-    if (!this.receivedSnapshots.has(ofSender)) this.ownSnapshots.add(ofSender)
-    this.receivedSnapshots.add(snapshotKey(dest, message.lastIncludedIndex))
+  takeMessage({ dest, message }: Sent): void {
+    if (message.kind === 'InstallSnapshot')
+      this.sentSnapshots.add(snapshotKey(dest, message.lastIncludedIndex))
+  }
+
+  takeRestart(node: string): void {
+    for (const place in rulesOf) this.restarted.add(place + node)
   }
 
   take({ node, change, unread, line }: StateEvent): void {
     const { log, lastIncluded, commitIndex = 0 } = change
-    const place = change.isSaved ? 'disk' : 'variables'
-    if (lastIncluded !== undefined)
-      this.namedSnapshots[place].add(snapshotKey(node, lastIncluded.index))
     if (log === undefined) return
+    const place = change.isSaved ? 'disk' : 'variables'
+    const isRestored = this.restarted.delete(place + node)
+    if (!isRestored && lastIncluded !== undefined && this.isCompaction(place, node, lastIncluded))
+      this.namesCompactions.add(place)
     const last = this.lastLogs.get(place + node)
     const base = lastIncluded ?? last?.base
     const firstIndex = log.from ?? (base?.index ?? 0) + 1
@@ -87,18 +92,24 @@ export class ShiftedLogs {
     }))
   }
 
-  /** A recorder that names a server's own snapshot, and not only installed ones, can be trusted to have none where it names none. */
+  private isCompaction(place: Place, node: string, { index }: Position): boolean {
+    const last = this.lastLogs.get(place + node)
+    if (last === undefined || this.sentSnapshots.has(snapshotKey(node, index))) return false
+    return index > (last.base?.index ?? 0) && index <= last.lastIndex
+  }
+
+  /** A recorder that names one compaction can be trusted to have none where it names none. */
   private unnamedSnapshots(): (readonly [Place, Sign])[] {
-    const { shortened, offsetField, ownSnapshots, namedSnapshots } = this
-    const lacksOwnSnapshots = (place: Place): boolean =>
-      ownSnapshots.size > 0 && ![...ownSnapshots].some((key) => namedSnapshots[place].has(key))
+    const { shortened, offsetField, sentSnapshots, namesCompactions } = this
+    const hidesCompactions = (place: Place): boolean =>
+      sentSnapshots.size > 0 && !namesCompactions.has(place)
     const reason =
       offsetField === undefined
         ? 'the servers send snapshots'
         : `"${printable(offsetField, 60)}" is not read`
     const sign = `the line names no snapshot, but its log may have been compacted, since ${reason}`
     return [...shortened]
-      .filter(([place]) => offsetField !== undefined || lacksOwnSnapshots(place))
+      .filter(([place]) => offsetField !== undefined || hidesCompactions(place))
       .map(([place, line]) => [place, { line, sign }])
   }
 }

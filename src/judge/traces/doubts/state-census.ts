@@ -59,7 +59,10 @@ export class StateCensus {
   take(event: TraceEvent, run: Knowledge): void {
     const { line } = event
     if (event.ev === 'other') this.takeSkipped(event.json, line, run)
-    if (event.ev === 'crash' || event.ev === 'boot') this.lastChanges.delete(event.node)
+    if (event.ev === 'crash' || event.ev === 'boot') {
+      this.lastChanges.delete(event.node)
+      this.shiftedLogs.takeRestart(event.node)
+    }
     if (event.ev === 'send') this.shiftedLogs.takeMessage(event.sent)
     if (event.ev !== 'state') return
     this.firstLine ??= line

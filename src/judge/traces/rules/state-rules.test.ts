@@ -158,6 +158,25 @@ describe('state lines', () => {
       expect(trace.verdict()).toMatchObject(refusal)
     })
 
+    it.each(['restores', 'gets back'])('is not trusted if a server %s its own', (how) => {
+      const trace = stated({ states: true, compacts: true })
+      state(trace, 'a', { log: [1], commitIndex: 2 })
+      for (const follower of ['b', 'c']) install(trace, 'a', follower, 1)
+      trace.elect('b', 'c', 2, [2, 1])
+      if (how === 'restores') trace.restart('a')
+      else install(trace, 'b', 'a', 1)
+      state(trace, 'a', { lastIncludedIndex: 1, lastIncludedTerm: 1, log: [1] })
+      expect(trace.verdict()).toMatchObject(refusal)
+    })
+
+    it('is told from one whose leader keeps entries of the snapshot that it sends', () => {
+      const trace = stated({ states: true, compacts: true })
+      state(trace, 'a', { lastIncludedIndex: 1, lastIncludedTerm: 1, log: [1], commitIndex: 2 })
+      install(trace, 'a', 'c', 2)
+      state(trace, 'b', { log: [1] })
+      expect(trace.verdict().finding?.rule).toBe('deletes-without-conflict')
+    })
+
     it('may hide a compaction that follows an installed one', () => {
       const trace = stated({ states: true, compacts: true })
       install(trace, 'a', 'b', 1)
