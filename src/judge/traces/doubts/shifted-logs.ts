@@ -38,31 +38,36 @@ export class ShiftedLogs {
   private readonly misplaced = new Map<Place, Sign>()
   /** The first line with a log that names no snapshot, and has lost entries or may have an offset. */
   private readonly shortened = new Map<Place, number>()
-  /** By place and server: those whose next log is the first after a restart. */
-  private readonly restarted = new Set<string>()
+  /** By place and server: those that have shown no entry or snapshot since a restart. */
+  private readonly restoring = new Set<string>()
   /** The snapshots that were sent, by the `snapshotKey` of their receiver. */
   private readonly sentSnapshots = new Set<string>()
-  /** Where a running server has named a snapshot of its own entries, which it was not sent. */
-  private readonly namesCompactions = new Set<Place>()
+  /** The servers that have sent a snapshot that nobody sent them, so they have made it themselves. */
+  private readonly snapshotMakers = new Set<string>()
+  /** By place and server: those that have named a snapshot that was neither installed nor restored. */
+  private readonly namesCompactions = new Set<string>()
   /** An unread field that may say where a log begins. */
   private offsetField: string | undefined
 
-  takeMessage({ dest, message }: Sent): void {
-    if (message.kind === 'InstallSnapshot')
-      this.sentSnapshots.add(snapshotKey(dest, message.lastIncludedIndex))
+  takeMessage({ src, dest, message }: Sent): void {
+    if (message.kind !== 'InstallSnapshot') return
+    const index = message.lastIncludedIndex
+    if (!this.sentSnapshots.has(snapshotKey(src, index))) this.snapshotMakers.add(src)
+    this.sentSnapshots.add(snapshotKey(dest, index))
   }
 
   takeRestart(node: string): void {
-    for (const place in rulesOf) this.restarted.add(place + node)
+    for (const place in rulesOf)
+      if (this.lastLogs.has(place + node)) this.restoring.add(place + node)
   }
 
   take({ node, change, unread, line }: StateEvent): void {
     const { log, lastIncluded, commitIndex = 0 } = change
     if (log === undefined) return
     const place = change.isSaved ? 'disk' : 'variables'
-    const isRestored = this.restarted.delete(place + node)
-    if (!isRestored && lastIncluded !== undefined && this.isCompaction(place, node, lastIncluded))
-      this.namesCompactions.add(place)
+    if (lastIncluded !== undefined && this.isCompaction(place, node, lastIncluded))
+      this.namesCompactions.add(place + node)
+    if (log.entries.length > 0 || lastIncluded?.index) this.restoring.delete(place + node)
     const last = this.lastLogs.get(place + node)
     const base = lastIncluded ?? last?.base
     const firstIndex = log.from ?? (base?.index ?? 0) + 1
@@ -93,16 +98,16 @@ export class ShiftedLogs {
   }
 
   private isCompaction(place: Place, node: string, { index }: Position): boolean {
-    const last = this.lastLogs.get(place + node)
-    if (last === undefined || this.sentSnapshots.has(snapshotKey(node, index))) return false
-    return index > (last.base?.index ?? 0) && index <= last.lastIndex
+    const isNew = index > (this.lastLogs.get(place + node)?.base?.index ?? 0)
+    const isInstalled = this.sentSnapshots.has(snapshotKey(node, index))
+    return isNew && !isInstalled && !this.restoring.has(place + node)
   }
 
-  /** A recorder that names one compaction can be trusted to have none where it names none. */
+  /** The recorder is trusted if every server that has made a snapshot also names a compaction. */
   private unnamedSnapshots(): (readonly [Place, Sign])[] {
-    const { shortened, offsetField, sentSnapshots, namesCompactions } = this
+    const { shortened, offsetField, snapshotMakers, namesCompactions } = this
     const hidesCompactions = (place: Place): boolean =>
-      sentSnapshots.size > 0 && !namesCompactions.has(place)
+      [...snapshotMakers].some((node) => !namesCompactions.has(place + node))
     const reason =
       offsetField === undefined
         ? 'the servers send snapshots'

@@ -169,12 +169,30 @@ describe('state lines', () => {
       expect(trace.verdict()).toMatchObject(refusal)
     })
 
-    it('is told from one whose leader keeps entries of the snapshot that it sends', () => {
+    it('is not suspected if a leader keeps entries of the snapshot that it sends', () => {
       const trace = stated({ states: true, compacts: true })
       state(trace, 'a', { lastIncludedIndex: 1, lastIncludedTerm: 1, log: [1], commitIndex: 2 })
       install(trace, 'a', 'c', 2)
       state(trace, 'b', { log: [1] })
       expect(trace.verdict().finding?.rule).toBe('deletes-without-conflict')
+    })
+
+    it('is not suspected if a sender names its snapshot in its first state line', () => {
+      const trace = stated({ states: true, compacts: true })
+      state(trace, 'b', { log: [1] })
+      trace.accept(trace.append('a', 'c', 1, [0, 0], [1, 1]))
+      state(trace, 'c', { lastIncludedIndex: 2, lastIncludedTerm: 1, log: [] })
+      trace.elect('c', 'a', 2, [2, 1])
+      install(trace, 'c', 'b', 2)
+      expect(trace.verdict().finding?.rule).toBe('deletes-without-conflict')
+    })
+
+    it('is not trusted because another server than the sender names a compaction', () => {
+      const trace = stated({ states: true, compacts: true })
+      state(trace, 'a', { log: [], commitIndex: 2 })
+      install(trace, 'a', 'c', 2)
+      state(trace, 'b', { lastIncludedIndex: 2, lastIncludedTerm: 1, log: [] })
+      expect(trace.verdict()).toMatchObject(refusal)
     })
 
     it('may hide a compaction that follows an installed one', () => {
