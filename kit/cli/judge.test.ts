@@ -9,7 +9,7 @@ import { explainHistory } from '../../src/judge/linearizability/explain-history'
 import { inSlices } from '../../src/playground/debug/recording/in-slices'
 import { readTrace } from '../../src/judge/trace-run/read-trace'
 import { rules } from '../../src/judge/traces/rule-table'
-import { spellings } from '../../src/judge/traces/spellings'
+import { spellings } from '../../src/judge/traces/importer/spellings'
 import { replicated } from '../../src/judge/traces/testing/trace-builder'
 import { cli, tempFolder } from './testing/cli'
 

@@ -1,4 +1,4 @@
-import { isFromLeader } from '../../../src/judge/traces/delivery'
+import { isFromLeader } from '../../../src/judge/traces/rules/delivery'
 import type { Message } from '../../../src/judge/traces/trace'
 import type { Cluster } from './cluster'
 import type { Leader } from './traffic-monitor'

@@ -1,4 +1,4 @@
-import { isFromLeader } from '../../../src/judge/traces/delivery'
+import { isFromLeader } from '../../../src/judge/traces/rules/delivery'
 import type { Sent, TraceEvent } from '../../../src/judge/traces/trace'
 
 /** What happened in a run, besides its faults. */

@@ -1,17 +1,16 @@
 import { count } from '../../core/explain/words'
-import { integer, nameOf } from '../traces/fields'
-import type { Knowledge, ServerState } from '../traces/knowledge'
+import { integer, nameOf } from '../traces/importer/fields'
+import type { Knowledge, ServerState } from '../traces/rules/knowledge'
 import {
   isReply,
   type JsonObject,
   type Message,
   saysYes,
-  type SendEvent,
   type Sent,
   type StateChange,
   type TraceEntry,
-  type TraceEvent,
 } from '../traces/trace'
+import type { ImportedSend, ImportedEvent } from '../traces/importer/imported-event'
 import {
   unobserved,
   type Content,
@@ -51,7 +50,7 @@ export function newObservation(): Observation {
 const eventFraction = 2 ** -22
 
 /** Adds an event that the judge has just taken. */
-export function observe(run: Observation, traced: TraceEvent, knowledge: Knowledge): void {
+export function observe(run: Observation, traced: ImportedEvent, knowledge: Knowledge): void {
   const last = run.steps.at(-1)
   const event = Math.max(traced.line, (last?.event ?? 0) + eventFraction)
   const servers = last?.servers ?? new Map<string, ObservedServer>()
@@ -161,7 +160,7 @@ function otherStep({ hasStates }: Observation, json: JsonObject): Partial<DraftS
   }
 }
 
-function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<DraftStep> {
+function stepOf(run: Observation, traced: ImportedEvent, event: number): Partial<DraftStep> {
   if ('node' in traced) run.servers.add(traced.node)
   switch (traced.ev) {
     case 'start':
@@ -214,7 +213,7 @@ function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<Dr
 
 function addMessage(
   run: Observation,
-  { sent, request, reading }: SendEvent,
+  { sent, request, reading }: ImportedSend,
   event: number,
 ): DraftMessage {
   const { src, dest, message } = sent

@@ -1,6 +1,6 @@
 import { grouped } from '../../core/explain/words'
 import { TraceJudge } from '../traces/judge'
-import { parseMapping, type Mapping } from '../traces/mapping'
+import { parseMapping, type Mapping } from '../traces/importer/mapping'
 import type { Finding } from '../traces/verdict'
 import { kindOfInput, wrongInput } from '../input-kind'
 import { reasonOf } from '../../core/lib/reason-of'

@@ -1,6 +1,6 @@
 import { type Body, isEmptyAnswer } from '../history-formats/lin-kv-messages'
 import type { RequestCopy } from '../history-formats/maelstrom-history'
-import { put } from '../traces/knowledge'
+import { put } from '../traces/rules/knowledge'
 import { isReply, type Message, type Sent } from '../traces/trace'
 
 /** Follows each copy of the clients' requests through one run, to tell from when on it can have an effect. */

@@ -3,8 +3,9 @@ import { requestIdOf } from '../history-formats/lin-kv-messages'
 import { MaelstromHistory } from '../history-formats/maelstrom-history'
 import type { History, HistoryOperation } from '../linearizability/history'
 import { count } from '../../core/explain/words'
-import type { Knowledge } from '../traces/knowledge'
-import type { JsonObject, SendEvent, Sent, TraceEvent } from '../traces/trace'
+import type { Knowledge } from '../traces/rules/knowledge'
+import type { JsonObject, Sent } from '../traces/trace'
+import type { ImportedSend, ImportedEvent } from '../traces/importer/imported-event'
 import type { Verdict } from '../traces/verdict'
 import { emptyMap } from '../../core/lib/persistent-map'
 import { Proxies } from './proxies'
@@ -53,7 +54,7 @@ export class TraceClients {
   }
 
   /** Takes an event that the judge has just taken. `at` is its position in the history. */
-  take(event: TraceEvent, knowledge: Knowledge, at: number): void {
+  take(event: ImportedEvent, knowledge: Knowledge, at: number): void {
     if (event.ev === 'start') {
       this.endRun()
       this.listedMembers = event.nodes
@@ -97,7 +98,7 @@ export class TraceClients {
     }
   }
 
-  private add(event: SendEvent, at: number): void {
+  private add(event: ImportedSend, at: number): void {
     const { sent, line, t } = event
     const { src, dest } = sent
     const body = this.bodyOf(event)
@@ -128,7 +129,7 @@ export class TraceClients {
   }
 
   /** The body as Maelstrom would have it. A recorder may write the type beside it, and name the request with `re`. */
-  private bodyOf({ sent, body, json }: SendEvent): JsonObject {
+  private bodyOf({ sent, body, json }: ImportedSend): JsonObject {
     const named = json.re == null ? undefined : this.msgIds.get(requestIdOf(sent.dest, json.re))
     return { type: sent.name, ...body, in_reply_to: body.in_reply_to ?? named }
   }

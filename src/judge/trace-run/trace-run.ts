@@ -1,6 +1,6 @@
 import type { History } from '../linearizability/history'
-import type { Knowledge } from '../traces/knowledge'
-import { type StatedEntry, statedEntry, type StatedLog } from '../traces/stated-log'
+import type { Knowledge } from '../traces/rules/knowledge'
+import { type StatedEntry, statedEntry, type StatedLog } from '../traces/rules/stated-log'
 import type { TraceEntry } from '../traces/trace'
 import type { Verdict } from '../traces/verdict'
 

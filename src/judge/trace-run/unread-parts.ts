@@ -6,9 +6,10 @@ import {
   writeSuccesses,
 } from '../history-formats/lin-kv-messages'
 import { isEmpty, mayExplainAnswer } from '../history-formats/unread-fields'
-import { isRoutingKey } from '../traces/fields'
-import { normalize } from '../traces/spellings'
-import type { JsonObject, SendEvent } from '../traces/trace'
+import { isRoutingKey } from '../traces/importer/fields'
+import { normalize } from '../traces/importer/spellings'
+import type { JsonObject } from '../traces/trace'
+import type { ImportedSend } from '../traces/importer/imported-event'
 
 const successes: ReadonlySet<unknown> = new Set(['read_ok', 'write_ok', 'cas_ok'])
 const setupRequests: ReadonlySet<unknown> = new Set(['init', 'topology'])
@@ -42,7 +43,7 @@ export class UnreadParts {
     )
   }
 
-  takeRequest(body: Body, { json, line }: SendEvent): void {
+  takeRequest(body: Body, { json, line }: ImportedSend): void {
     if (operationOf(body) !== null && 'msg_id' in body) this.takeFields(body, json)
     else if (!setupRequests.has(body['type'])) this.skipRequest(line)
   }
@@ -55,7 +56,7 @@ export class UnreadParts {
     this.receivers.add(name)
   }
 
-  takeServerRequest({ sent: { src, dest }, body, line }: SendEvent): void {
+  takeServerRequest({ sent: { src, dest }, body, line }: ImportedSend): void {
     if (operationOf(body) === null) return
     if (src === dest || !this.receivers.has(src)) this.serverRequestLine ??= line
     this.addReceiver(dest)
@@ -66,7 +67,7 @@ export class UnreadParts {
     for (const name in json) if (!isEmpty(json[name])) this.recorderFields.add(name)
   }
 
-  takeAnswer(body: Body, { json, line }: SendEvent): void {
+  takeAnswer(body: Body, { json, line }: ImportedSend): void {
     if (successes.has(body['type'])) this.takeFields(body, json)
     if (writeSuccesses.has(body['type']) && body['value'] === false) this.fields.add('value')
     if (body['type'] === 'error' && !hasKnownCode(body)) this.errorLine ??= line

@@ -27,6 +27,8 @@ export interface Doubt {
   readonly draft?: JsonObject | null
 }
 
+export const vouchAdvice = 'write "complete": true in the start line'
+
 /** What a line tells about the trace, although it is not read as an event. */
 export type Notice = 'lines-cut' | 'logfmt-event' | 'headless-event' | 'distant-echo'
 

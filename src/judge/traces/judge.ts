@@ -2,20 +2,17 @@ import { printable } from '../../core/lib/printable'
 import { type Assumption, assumptions } from '../../core/lib/assumptions'
 import { missingTraffic, progressRemarks, rulesNotApplied, blindSpots } from './doubts/coverage'
 import { type Doubt, indexRules } from './doubt'
-import { mergeDrafts } from './doubts/draft-mapping'
-import { FieldCensus } from './doubts/field-census'
+import { mergeDrafts } from './importer/draft-mapping'
 import { Findings } from './findings'
-import { Knowledge, put, type Reporter } from './knowledge'
+import { Knowledge, put, type Reporter } from './rules/knowledge'
 import { LineOrder } from './doubts/line-order'
-import type { Mapping } from './mapping'
+import type { Mapping } from './importer/mapping'
 import { MissingLines } from './doubts/missing-lines'
 import { observe } from './rules/observe'
-import { doubtPartialAcks } from './rules/unread-acks'
-import { TraceReader } from './reader/reader'
+import type { ImportedEvent } from './importer/imported-event'
+import { type ImportListener, TraceImporter } from './importer/importer'
 import { rules } from './rule-table'
-import { StateCensus } from './doubts/state-census'
-import type { JsonObject, SendEvent, TraceEvent } from './trace'
-import { UnknownMessages } from './doubts/unknown-messages'
+import type { JsonObject, TraceEvent } from './trace'
 import type { Finding, Verdict } from './verdict'
 
 /** Judges a whole trace. Throws CannotJudge if it is refused. */
@@ -28,7 +25,7 @@ export function judgeTrace(text: string, mapping?: Mapping): Verdict {
 interface JudgeOptions {
   readonly mapping?: Mapping | undefined
   /** Called after each event, with what is known about its run by then. */
-  readonly onEvent?: (event: TraceEvent, knowledge: Knowledge) => void
+  readonly onEvent?: (event: ImportedEvent, knowledge: Knowledge) => void
 }
 
 /** The first entry may have an index up to this. */
@@ -45,12 +42,10 @@ export class TraceJudge {
   isUnreadable = false
   /** The findings of the latest event. They may still be withdrawn. */
   newFindings: Finding[] = []
-  private readonly reader: TraceReader
+  private readonly importer: TraceImporter
   private readonly reporter: Reporter = {
-    accuse: (rule, text, proof, index = null, needs = []) => {
-      doubtPartialAcks(this.run, rule, [this.line, ...proof.map(({ line }) => line)])
-      this.accuse({ rule, text, proof, index }, needs)
-    },
+    accuse: (rule, text, proof, index = null, needs = []) =>
+      this.accuse({ rule, text, proof, index }, needs),
     doubt: (name, doubt) => {
       const { line, signs } = this
       if (!signs.doubts.has(name))
@@ -75,7 +70,6 @@ export class TraceJudge {
   private run = new Knowledge({}, this.reporter)
   private signs = newSigns()
   private readonly findings = new Findings()
-  private census: FieldCensus | null = null
   private runLine = 1
   private line = 0
   private t: number | null = null
@@ -89,9 +83,8 @@ export class TraceJudge {
   private isOrdered = true
   private simulatorFinding: Finding | null = null
   private hasMatchIndex = false
-  /** Remarks about the last run, and about fields that were taken as 0. Only a pass shows them. */
+  /** Remarks about the last run. Only a pass shows them. */
   private runRemarks: Verdict['remarks'] = []
-  private fieldRemarks: Verdict['remarks'] = []
   private readonly problems: string[] = []
   /** By name: the doubts that have changed nothing, but are worth a remark. */
   private readonly harmlessDoubts = new Map<string, string>()
@@ -107,14 +100,17 @@ export class TraceJudge {
   }
 
   constructor({ mapping, onEvent }: JudgeOptions = {}) {
-    this.reader = new TraceReader(
-      (event) => {
+    const listener: ImportListener = {
+      knowledge: () => this.run,
+      event: (event) => {
         this.take(event)
         onEvent?.(event, this.run)
+        return this.newFindings
       },
-      mapping,
-      (notice, line) => this.signs.missing.takeNotice(notice, line),
-    )
+      notice: (notice, line) => this.signs.missing.takeNotice(notice, line),
+      endMapping: (doubts, ended) => this.weigh(doubts, 0, ended),
+    }
+    this.importer = new TraceImporter(listener, mapping)
   }
 
   /** How many of Raft's messages were understood so far. */
@@ -129,18 +125,19 @@ export class TraceJudge {
 
   /** How many lines were read so far. */
   get lines(): number {
-    return this.reader.lines
+    return this.importer.reader.lines
   }
 
   write(text: string): void {
-    this.reader.write(text)
+    this.importer.reader.write(text)
   }
 
   end(): Verdict {
-    this.reader.end()
+    this.importer.reader.end()
     this.endRun()
-    this.endMapping()
-    const { simulatorFinding, problems, read, reader, whileDown } = this
+    this.importer.endMapping()
+    const { simulatorFinding, problems, read, whileDown } = this
+    const { reader, fieldRemarks } = this.importer
     const { finding, earlier, later } =
       simulatorFinding === null
         ? this.findings.choose()
@@ -165,7 +162,7 @@ export class TraceJudge {
     }))
     for (const [name, text] of this.harmlessDoubts) remarks.push({ name, text })
     const result = this.resultWith(finding)
-    if (result === 'nothing forbidden') remarks.push(...this.fieldRemarks, ...this.runRemarks)
+    if (result === 'nothing forbidden') remarks.push(...fieldRemarks, ...this.runRemarks)
     return {
       result,
       finding,
@@ -200,13 +197,15 @@ export class TraceJudge {
       this.run = new Knowledge(event, this.reporter)
       this.runLine = event.line
     }
-    if (event.ev === 'send') this.takeMessage(event)
+    if (event.ev === 'send' && event.sent.message.kind === 'unreadable') {
+      this.isUnreadable = true
+      this.run.hasGap = true
+    }
     this.signs.order.take(event)
     this.signs.missing.take(event)
-    this.signs.states.take(event, this.run)
     if (event.ev === 'finding' && event.faultyLine !== null && this.run.isSimulated)
       this.overrule(event, event.faultyLine)
-    else observe(this.run, event, this.reader.mapping)
+    else observe(this.run, event)
   }
 
   /** A simulator knows more than its messages show. Its finding takes the place of the judge's own in that run. */
@@ -225,20 +224,6 @@ export class TraceJudge {
       proof: [],
       assumes: [],
     }
-  }
-
-  private takeMessage(event: SendEvent): void {
-    const { kind } = event.sent.message
-    const { mapping } = this.reader
-    if (kind === 'client' || kind === 'zombie') return
-    if (kind === 'other') this.signs.unknown.take(event, mapping)
-    if (kind === 'unreadable') {
-      this.isUnreadable = true
-      this.run.hasGap = true
-    }
-    if (this.census?.mapping !== mapping) this.endMapping()
-    this.census ??= new FieldCensus(mapping)
-    this.census.take(event, this.run)
   }
 
   private accuse(
@@ -271,12 +256,12 @@ export class TraceJudge {
 
   /** False if a missing line could show that the entries count otherwise, or that one near `index` is a placeholder. */
   private isIndexingCertain(index: number | null): boolean {
-    if (this.reader.firstIndex.isInferred) return false
+    if (this.importer.reader.firstIndex.isInferred) return false
     return this.run.origin !== null || index === null || index > maxFirstIndex
   }
 
   /** Lets doubts withdraw the findings from line `from` on, and reports those that matter as problems. */
-  private weigh(doubts: readonly Doubt[], from = 0, mapping = this.reader.mapping): void {
+  private weigh(doubts: readonly Doubt[], from = 0, mapping = this.importer.reader.mapping): void {
     if (this.simulatorFinding !== null) return
     const { harmlessDoubts } = this
     const decisive = this.findings.weigh(doubts, from)
@@ -305,29 +290,12 @@ export class TraceJudge {
     if (problems.length < maxProblems && !problems.includes(problem)) problems.push(problem)
   }
 
-  private endMapping(): void {
-    const { census } = this
-    if (census === null) return
-    this.census = null
-    this.fieldRemarks = census.remarks()
-    const { guessedAt } = this.reader.firstIndex
-    const doubts = census.doubts()
-    if (guessedAt !== null)
-      doubts.push({
-        text: `Line ${guessedAt}: an index is null, and no message shows whether the first entry has index 0 or 1. Say so in a mapping.`,
-        draft: { firstIndex: '<0 or 1>' },
-        undermines: indexRules,
-        allowsPass: true,
-      })
-    this.weigh(doubts, 0, census.mapping)
-  }
-
-  private weighRun(): void {
+  private weighRun(ofImporter: readonly Doubt[]): void {
     const { run, runLine } = this
-    const { order, missing, unknown, states, doubts } = this.signs
+    const { order, missing, doubts } = this.signs
     if ([...run.strangers.values()].every((isServer) => isServer)) doubts.delete('stranger')
     const disorder = run.isSimulated ? [] : order.doubts(run)
-    this.isOrdered &&= disorder.every(({ allowsPass }) => allowsPass)
+    this.isOrdered &&= disorder.every(({ allowsPass }) => allowsPass) && !doubts.has('second-group')
     // A gap has been reported already, and explains why messages are missing.
     const ofTraffic = (run.isSimulated ? [] : missingTraffic(run, order, runLine)).map((doubt) =>
       run.hasGap ? { ...doubt, allowsPass: true } : doubt,
@@ -335,14 +303,7 @@ export class TraceJudge {
     const ofLines = unsettled(missing.doubts(run), run)
     run.lacksMessages = ofLines.find(({ undermines }) => undermines === 'no-missing-lines')
     run.isOrderInDoubt = ofLines.some(({ undermines }) => undermines === 'lines-in-order')
-    const all = [
-      ...doubts.values(),
-      ...unknown.doubts(run),
-      ...ofTraffic,
-      ...disorder,
-      ...ofLines,
-      ...states.doubts(run),
-    ]
+    const all = [...doubts.values(), ...ofImporter, ...ofTraffic, ...disorder, ...ofLines]
     this.weigh(unsettled(all, run), runLine)
     if (order.firstFall !== null && this.isOrdered && !this.remarks.has('time-falls')) {
       const text = 'the time goes back. The verdict rests on the order of the lines.'
@@ -351,9 +312,10 @@ export class TraceJudge {
   }
 
   private endRun(): void {
-    const { run, signs, read } = this
+    const { run, read } = this
     const { counts } = run
-    this.weighRun()
+    const imported = this.importer.endRun(run)
+    this.weighRun(imported.doubts)
     this.run = new Knowledge({}, this.reporter)
     this.signs = newSigns()
     this.whileDown += counts.whileDown
@@ -372,7 +334,7 @@ export class TraceJudge {
       text: where + text,
     }))
     this.hasMatchIndex ||= counts.withMatchIndex > 0
-    for (const each of [...rulesNotApplied(run), ...signs.states.notApplied(run)])
+    for (const each of [...rulesNotApplied(run), ...imported.notApplied])
       this.notApplied.set(each.reason, each)
   }
 }
@@ -381,8 +343,6 @@ export class TraceJudge {
 const newSigns = () => ({
   order: new LineOrder(),
   missing: new MissingLines(),
-  unknown: new UnknownMessages(),
-  states: new StateCensus(),
   doubts: new Map<string, Doubt>(),
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { judgeTrace } from './judge'
-import { parseMapping } from './mapping'
+import { parseMapping } from './importer/mapping'
 import { verdictLines } from './report'
 import { replicated, TraceBuilder } from './testing/trace-builder'
 import { isObject, type JsonObject } from './trace'

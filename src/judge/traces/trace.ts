@@ -1,10 +1,9 @@
 import { CannotJudge } from '../../core/lib/cannot-judge'
 import type { Assumption } from '../../core/lib/assumptions'
 import type { RuleName } from './rule-names'
-import type { Field } from './spellings'
 
 /**
- * The events of a trace of another implementation of Raft, with Figure 2's field names. Names of servers, terms and
+ * The strict events of a trace, with Figure 2's field names, as the importer yields them. Names of servers, terms and
  * indexes are the author's own: the first entry may have index 0, 1 or 2. See docs/reference/traces.md.
  */
 export type TraceEvent = {
@@ -22,11 +21,12 @@ export type TraceEvent = {
       readonly request: Sent | null
       /** False if a missing line may be the real request, as when a restarted server uses a `msg_id` again. */
       readonly isRequestCertain: boolean
-      /** As written, except that integers too large for a double are strings. */
-      readonly body: JsonObject
-      /** The whole event. */
-      readonly json: JsonObject
-      readonly reading: Reading
+      /** The entries of an AppendEntries. Empty if the trace gives only their number. */
+      readonly entries: readonly TraceEntry[]
+      /** Some implementations send the commit index in messages of any kind. */
+      readonly commitIndex: number | null
+      /** True if no rule checks the index that a reply names, because it may be a hint. */
+      readonly isIndexUnchecked: boolean
       /** The line of the author's code that sent it. */
       readonly codeLine: number | null
     }
@@ -43,7 +43,6 @@ export type TraceEvent = {
       readonly ev: 'state'
       readonly node: string
       readonly change: StateChange
-      readonly unread: JsonObject
     }
   /** The recorder has found what no message shows. */
   | {
@@ -58,8 +57,8 @@ export type TraceEvent = {
     }
   /** An event is missing or damaged here. */
   | { readonly ev: 'gap'; readonly reason: string }
-  /** An event that the judge has no use for, such as a tester's fault. */
-  | { readonly ev: 'other'; readonly json: JsonObject }
+  /** An event that is not judged: a tester's fault, a state without `states`, or the recv of a message from before the beginning. */
+  | { readonly ev: 'other'; readonly skipped?: 'state' | 'recv' }
 )
 
 export type SendEvent = Extract<TraceEvent, { ev: 'send' }>
@@ -183,7 +182,9 @@ export type Message =
       readonly matchIndex?: number | null
     }
   /** `client`: from or to a client. `other`: between servers, but not of Figure 2. */
-  | { readonly kind: 'PreVote' | 'client' | 'other' }
+  | { readonly kind: 'client' | 'other' }
+  /** If only a flag marks a pre-vote, its reply may look like a vote. */
+  | { readonly kind: 'PreVote'; readonly isOnlyFlagged?: true }
   /** From an instance that was killed. It proves nothing, but its delivery may excuse the receiver. */
   | { readonly kind: 'zombie'; readonly original: Message }
   /** It seems to be Raft's, but these keys of a mapping are needed to read it. */
@@ -231,35 +232,4 @@ export function checkLimit(
       line,
       `The run has more than ${traceLimits[what].toLocaleString('en')} ${what}, which is the limit. The lines before this one can be judged alone.`,
     )
-}
-
-/**
- * How a field appears in a message that needs it. For `success` and `voteGranted`, `set` is a yes, `zero` is a no, and
- * `implied` is a yes that the encoder left out.
- */
-export type FieldState = 'absent' | 'implied' | 'null' | 'invalid' | 'zero' | 'set'
-
-/** A message, and how it was read. */
-export interface Reading {
-  readonly message: Message
-  readonly name: string
-  /** The object that has its fields. */
-  readonly body: JsonObject
-  /** The entries of an AppendEntries. Empty if the trace gives only their number. */
-  readonly entries: readonly TraceEntry[]
-  /** The first entry as the trace has it. */
-  readonly firstEntry: unknown
-  readonly firstEntryIndex: number | null
-  /** Some implementations send the commit index in messages of any kind. */
-  readonly commitIndex: number | null
-  readonly states: Partial<Record<Field, FieldState>>
-  /** The keys of a mapping that are needed to read it. */
-  readonly missing: readonly string[]
-  readonly isEtcd: boolean
-  /** The fields that it may have under two names. */
-  readonly repeated: readonly Field[]
-  /** The yes or no in a message that is read as a request. Null if it has no such field. */
-  readonly answerInRequest: boolean | null
-  /** Nothing in it tells whether it is a request or a reply. */
-  readonly isDirectionGuessed?: boolean
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 
 import { judgeTrace } from './judge'
-import { parseMapping } from './mapping'
+import { parseMapping } from './importer/mapping'
 import { verdictJson } from './report'
 
 const folder = process.env['CONFORMANCE_TRACES'] ?? ''

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 
 import { lineOf, type Mark } from '../../judge/trace-run/trace-run'
 import { clip, describeStep } from '../../judge/trace-run/trace-words'
-import { closeBraces } from '../../judge/traces/json-lines'
+import { closeBraces } from '../../judge/traces/importer/json-lines'
 import styles from './Trace.module.css'
 import type { CursorProps } from './use-cursor'
 

@@ -1,6 +1,6 @@
-import { label } from '../citations'
+import { label } from '../rules/citations'
 import { absenceRules, countingRules, type Doubt, holdingRules } from '../doubt'
-import type { Knowledge } from '../knowledge'
+import type { Knowledge } from '../rules/knowledge'
 import { type LineOrder, manyMessages, oneObserver } from './line-order'
 import type { RuleName, Verdict } from '../verdict'
 

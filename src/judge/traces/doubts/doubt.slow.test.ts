@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 
 import { CannotJudge } from '../../../core/lib/cannot-judge'
 import { judgeTrace } from '../judge'
-import { parseMapping } from '../mapping'
+import { parseMapping } from '../importer/mapping'
 import { TraceBuilder } from '../testing/trace-builder'
 import { anyEdit, type Edit, type Lines, oneView } from '../testing/trace-edits'
 import { isObject, type JsonObject } from '../trace'

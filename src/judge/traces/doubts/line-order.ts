@@ -1,8 +1,7 @@
-import { label } from '../citations'
+import { label } from '../rules/citations'
 import { absenceRules, type Doubt } from '../doubt'
-import { nameOf } from '../fields'
-import { type Knowledge, put } from '../knowledge'
-import type { SendEvent, TraceEvent } from '../trace'
+import type { Knowledge } from '../rules/knowledge'
+import type { TraceEvent } from '../trace'
 
 /** Fewer messages than this may well have gone unanswered, or have passed between two servers only. */
 export const manyMessages = 20
@@ -13,12 +12,11 @@ const linesPerFall = 20
 const deepFallLines = 3
 /** A run with a smaller share of delivered messages has lost most of them. */
 const minDeliveredShare = 1 / 4
-const maxGroupLength = 100
 
 export const oneObserver =
   'A trace needs the messages of all servers, in the order in which one observer saw them.'
 
-/** Looks for signs that the lines of a run are one server's log, several logs one after another, or several groups. */
+/** Looks for signs that the lines of a run are one server's log, or several logs one after another. */
 export class LineOrder {
   /** The first line whose time is before that of the line above it. */
   firstFall: number | null = null
@@ -51,10 +49,6 @@ export class LineOrder {
   /** A line whose time puts it on the other side of the finding. */
   private misplaced: number | null = null
 
-  /** By server: the Raft group of its first message. */
-  private readonly groups = new Map<string, string>()
-  private secondGroup: Doubt | null = null
-
   take(event: TraceEvent): void {
     const { t, line } = event
     const isMessage = event.ev === 'send' || event.ev === 'recv'
@@ -70,8 +64,6 @@ export class LineOrder {
         this.hasIdFallen ||= event.id < this.lastId
         this.lastId = event.id
       }
-      const hasEnvelope = event.body !== event.reading.body
-      if (hasEnvelope) this.takeGroup(event)
     }
     if (t === null) return
     this.takeTime(t, line, [receiver, sender])
@@ -95,11 +87,7 @@ export class LineOrder {
   doubts(run: Knowledge): Doubt[] {
     const servers = Math.max(run.members.size, run.servers.size)
     const wasCandidate = (run.servers.get(this.accused?.node ?? '')?.candidacies.size ?? 0) > 0
-    const doubts = [
-      this.secondGroup,
-      this.doubtOrder(servers),
-      this.doubtOneView(servers, wasCandidate),
-    ]
+    const doubts = [this.doubtOrder(servers), this.doubtOneView(servers, wasCandidate)]
     return doubts.filter((doubt) => doubt !== null)
   }
 
@@ -167,20 +155,6 @@ export class LineOrder {
     if (this.hubs?.length === 0) return
     this.ends.add(src).add(dest)
     this.hubs = (this.hubs ?? [dest, src]).filter((hub) => hub === src || hub === dest)
-  }
-
-  /** An envelope may say which of a store's Raft groups the message belongs to, as TinyKV's does. */
-  private takeGroup({ sent: { src, line }, body }: SendEvent): void {
-    const key = Object.keys(body).find((each) => /^(region|group|shard|range)_?id$/i.test(each))
-    const group = key === undefined ? undefined : nameOf(body[key])?.slice(0, maxGroupLength)
-    if (group === undefined) return
-    const firstGroup = this.groups.get(src) ?? put(this.groups, src, group)
-    if (group !== firstGroup)
-      this.secondGroup ??= {
-        text: `Line ${line}: ${label(src)} sends with a second ${key}. Give each Raft group a trace of its own.`,
-        undermines: 'all',
-        from: line,
-      }
   }
 
   private takeTime(t: number, line: number, ends: readonly string[]): void {

@@ -1,18 +1,14 @@
-import { label } from '../citations'
-import { termOf } from '../delivery'
-import type { Doubt, Notice } from '../doubt'
-import { type Knowledge, put } from '../knowledge'
+import { label } from '../rules/citations'
+import { termOf } from '../rules/delivery'
+import { type Doubt, type Notice, vouchAdvice } from '../doubt'
+import { type Knowledge, maxFirstTerm, put } from '../rules/knowledge'
 import { isReply, type SendEvent, type TraceEvent } from '../trace'
 
-/** Some servers begin in term 1, so their first election is in term 2. */
-export const maxFirstTerm = 2
 /** Ids are taken for a counter if at least this share of them follow each other. */
 const minCountingShare = 1 / 3
 /** Fewer replies to one server may well all have been lost. */
 const manyReplies = 5
 const roundId = 1000
-
-export const vouchAdvice = 'write "complete": true in the start line'
 
 const noticeDoubts: Readonly<Record<Notice, Doubt>> = {
   'lines-cut': {

@@ -1,7 +1,7 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
-import { label } from '../citations'
-import type { Knowledge } from '../knowledge'
-import { vouchAdvice } from '../doubts/missing-lines'
+import { label } from './citations'
+import type { Knowledge } from './knowledge'
+import { vouchAdvice } from '../doubt'
 import type { TraceEvent } from '../trace'
 import { compareCommands, showsMore } from './commands'
 

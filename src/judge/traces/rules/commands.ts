@@ -1,5 +1,5 @@
-import { contrast } from '../json-lines'
-import type { Knowledge, SeenCommand } from '../knowledge'
+import { printable } from '../../../core/lib/printable'
+import type { Knowledge, SeenCommand } from './knowledge'
 import type { Command } from '../trace'
 
 const partsOf = ({ command, parts }: Command): readonly (string | null)[] => parts ?? [command]
@@ -32,10 +32,15 @@ export function compareCommands(
   return null
 }
 
-export function remarkOnOperand(run: Knowledge, name: string | undefined): void {
-  if (name === undefined) return
-  run.report.remark(
-    'unread-operand',
-    `the field "${name}" beside a command is not compared. If it is a part of the command, write the whole command as one object.`,
+/** In characters. */
+const shown = { maxSame: 80, beforeDifference: 40, maxLength: 120 } as const
+
+/** Two different commands, shortened to where they differ. */
+function contrast(a: string, b: string): readonly string[] {
+  let same = 0
+  while (same < a.length && a[same] === b[same]) same++
+  const isCut = same > shown.maxSame
+  return [a, b].map((text) =>
+    printable(isCut ? `…${text.slice(same - shown.beforeDifference)}` : text, shown.maxLength),
   )
 }

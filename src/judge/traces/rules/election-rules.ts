@@ -1,5 +1,5 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
-import { citeCrash, citeHolding, citeLoss, entryName, label, logEnding } from '../citations'
+import { citeCrash, citeHolding, citeLoss, entryName, label, logEnding } from './citations'
 import {
   type Holding,
   holdingsFrom,
@@ -8,7 +8,7 @@ import {
   type ServerFacts,
   type Transit,
   type Vote,
-} from '../knowledge'
+} from './knowledge'
 import { isMoreUpToDate, type MessageOf, type Sent } from '../trace'
 
 /** A server stands for election. */

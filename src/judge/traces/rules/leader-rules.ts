@@ -1,6 +1,6 @@
 import { type Assumption, wholeAndInOrder } from '../../../core/lib/assumptions'
-import { entryName, label, logEnding } from '../citations'
-import { endOf, type LeaderMessage } from '../delivery'
+import { entryName, label, logEnding } from './citations'
+import { endOf, type LeaderMessage } from './delivery'
 import { checkElected } from './election-rules'
 import {
   addHolding,
@@ -11,10 +11,9 @@ import {
   type Position,
   put,
   type Sighting,
-} from '../knowledge'
+} from './knowledge'
 import { checkLimit, type MessageOf, type Sent, type TraceEntry } from '../trace'
 import { compareCommands } from './commands'
-import { doubtUnreadAcks } from './unread-acks'
 
 /** A server sends what only a leader may send. */
 export function checkLeader(
@@ -344,7 +343,6 @@ function accuseOfEarlyCommit(
   { leaderCommit, majority, line }: { leaderCommit: number; majority: number; line: number },
 ): void {
   const commit = leaderCommit - run.commitOffset
-  doubtUnreadAcks(run, leader, commit)
   const bestAcks = run.server(leader.node).acks.get(leader.term) ?? []
   const acks = [...bestAcks].filter(([node]) => node !== leader.node)
   const reaching = acks.filter(([, { index }]) => index >= commit)

@@ -1,13 +1,17 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
 import { checkApply } from './apply-rules'
-import { label } from '../citations'
-import { deliver, isFromLeader, type LeaderMessage, matchRequest, termOf } from '../delivery'
+import { label } from './citations'
+import { deliver, isFromLeader, type LeaderMessage, matchRequest, termOf } from './delivery'
 import { checkCandidacy } from './election-rules'
-import { integer, isRoutingKey, leavesOf } from '../fields'
-import { type Knowledge, put, type ServerFacts, type Span, type Transit } from '../knowledge'
+import {
+  type Knowledge,
+  maxFirstTerm,
+  put,
+  type ServerFacts,
+  type Span,
+  type Transit,
+} from './knowledge'
 import { checkLeader } from './leader-rules'
-import type { Mapping } from '../mapping'
-import { maxFirstTerm } from '../doubts/missing-lines'
 import { checkReply, checkTermKept, limitCredits } from './reply-rules'
 import { checkSaved, forgetUnsaved, observeState } from './state-rules'
 import {
@@ -19,14 +23,12 @@ import {
   type TraceEntry,
   type TraceEvent,
 } from '../trace'
-import { remarkOnOperand } from './commands'
-import { findUnreadAck, notePartialAck } from './unread-acks'
 
 /** Checks one event against what is known, and adds what it proves. */
-export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): void {
+export function observe(run: Knowledge, event: TraceEvent): void {
   switch (event.ev) {
     case 'send':
-      return observeSend(run, event, mapping)
+      return observeSend(run, event)
     case 'recv':
       run.hasRecv = true
       return observeDelivery(run, run.transits[event.sent.serial] ?? null, event.line)
@@ -35,7 +37,6 @@ export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): vo
     case 'boot':
       return boot(run, run.server(event.node), event.line)
     case 'apply':
-      remarkOnOperand(run, event.unreadOperand)
       if (run.server(event.node).status === 'down') skipReport(run, event)
       else checkApply(run, event)
       return
@@ -48,22 +49,19 @@ export function observe(run: Knowledge, event: TraceEvent, mapping: Mapping): vo
     case 'gap':
       return run.report.gap(event.reason)
     case 'other':
-      run.hasSkippedStates ||= event.json.ev === 'state'
-      // The reader passes on a recv as `other` if its message was sent before the trace began.
-      if (event.json.ev === 'recv') {
+      run.hasSkippedStates ||= event.skipped === 'state'
+      if (event.skipped === 'recv') {
         run.hasRecv = true
         run.hasUnknownDelivery = true
       }
   }
 }
 
-function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
-  const { sent, line } = event
-  const { entries, commitIndex } = event.reading
+function observeSend(run: Knowledge, event: SendEvent): void {
+  const { sent, line, entries, commitIndex } = event
   const message = sent.message.kind === 'zombie' ? sent.message.original : sent.message
   run.transits[sent.serial] = null
   if (message.kind === 'client' || message.kind === 'unreadable') return
-  remarkOnOperand(run, entries.find((entry) => entry.unreadOperand)?.unreadOperand)
   if (entries.some((entry) => entry.skipsIndex)) {
     run.mayLackEntries = true
     run.report.remark(
@@ -81,7 +79,7 @@ function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
     message,
     isZombie,
     pairingNeeds: event.isRequestCertain ? [] : wholeAndInOrder,
-    unreadAck: null,
+    request: null,
     commitIndex,
     spans: spansOf(message, entries),
     credits: null,
@@ -94,22 +92,13 @@ function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
   if (message.kind === 'RequestVote' || isFromLeader(message)) {
     // A leader may have any entry of its own term.
     if (message.kind !== 'RequestVote') server.mayHave.set(message.term, Infinity)
-    if (message.term === 0 && mapping.fields.has('term') && mayHideTerm(event))
-      run.report.doubt('term-zero', {
-        text: 'the mapping gives this request term 0. If requests have another name for the term, list both names in the mapping.',
-        undermines: 'all',
-        allowsPass: true,
-        remark: 'term-zero',
-      })
     if (!isZombie) checkRequest(run, sent, message, entries)
   } else if ('term' in message) {
     const request = matchRequest(run, transit, event.request)
     if (!isZombie) counts[request === null ? 'unmatchedReplies' : 'matchedReplies']++
-    if (request !== null) notePartialAck(run, transit, request, event.body, mapping)
+    transit.request = request
     checkReply(run, transit, request)
-    if (message.kind === 'HeartbeatReply' || mapping.fields.has('nextIndex'))
-      limitCredits(run, transit)
-    transit.unreadAck = findUnreadAck(run, transit, event.body, mapping)
+    if (event.isIndexUnchecked) limitCredits(run, transit)
   }
   if (!isZombie) {
     checkSaved(run, event)
@@ -119,10 +108,6 @@ function observeSend(run: Knowledge, event: SendEvent, mapping: Mapping): void {
   } else if (isMarked) counts.zombies++
   else if ('term' in message) skipWhileDown(run, server, event)
   if (!run.hasRecv) observeDelivery(run, transit, line)
-}
-
-function mayHideTerm({ body }: SendEvent): boolean {
-  return leavesOf(body).some(({ key, value }) => !isRoutingKey(key) && (integer(value) ?? 0) > 0)
 }
 
 function skipReport(run: Knowledge, { ev, node }: { ev: string; node: string }): void {

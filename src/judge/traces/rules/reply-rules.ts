@@ -1,6 +1,6 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
-import { citeCrash, citeHolding, citeLoss, entryName, label } from '../citations'
-import { assumeStored, creditsOf, endOf, termOf } from '../delivery'
+import { citeCrash, citeHolding, citeLoss, entryName, label } from './citations'
+import { assumeStored, creditsOf, endOf, termOf } from './delivery'
 import { checkVote } from './election-rules'
 import {
   addHolding,
@@ -8,7 +8,7 @@ import {
   type Knowledge,
   type ServerFacts,
   type Transit,
-} from '../knowledge'
+} from './knowledge'
 import { type MessageOf, saysYes } from '../trace'
 import type { Citation } from '../verdict'
 
@@ -37,7 +37,7 @@ export function checkReply(run: Knowledge, reply: Transit, request: Transit | nu
   if (isYes) checkMatchIndex(run, reply, message, request)
 }
 
-/** No rule checks a mapped nextIndex, or the index in a heartbeat's reply. So it counts only for what the follower can have. */
+/** An index that no rule checks counts only for what the follower can have. */
 export function limitCredits(run: Knowledge, reply: Transit): void {
   const server = run.server(reply.sent.src)
   reply.credits &&= reply.credits.map(({ term, index }) => {

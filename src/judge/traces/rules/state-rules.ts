@@ -1,6 +1,6 @@
 import { CannotJudge } from '../../../core/lib/cannot-judge'
-import { entryName, label } from '../citations'
-import { endOf, isFromLeader } from '../delivery'
+import { entryName, label } from './citations'
+import { endOf, isFromLeader } from './delivery'
 import {
   type Knowledge,
   maxTermsBack,
@@ -8,7 +8,7 @@ import {
   put,
   type ServerFacts,
   type ServerState,
-} from '../knowledge'
+} from './knowledge'
 import {
   emptyLog,
   isBehind,
@@ -18,7 +18,7 @@ import {
   statedEntry,
   type StatedLog,
   termAt,
-} from '../stated-log'
+} from './stated-log'
 import {
   checkLimit,
   type Message,
@@ -28,7 +28,6 @@ import {
   type TraceEvent,
 } from '../trace'
 import type { Citation } from '../verdict'
-import { remarkOnOperand } from './commands'
 
 type StateEvent = Extract<TraceEvent, { ev: 'state' }>
 
@@ -89,7 +88,6 @@ function nextLog(
       'shifted-log',
       `the log is read from index ${from}, but its first entry has index ${listed.firstEntryIndex}.`,
     )
-  remarkOnOperand(run, listed.entries.find((each) => each.unreadOperand)?.unreadOperand)
   const { log, added, kept } = replaceFrom(before, from, listed.entries, line)
   run.statedEntries += added.length
   checkLimit('entries', run.statedEntries, line)

@@ -1,8 +1,8 @@
 import { CannotJudge } from '../../../core/lib/cannot-judge'
 import { isCutNoticeInTrace } from '../../../core/lib/cut-notice'
 import type { Notice } from '../doubt'
-import { closeBraces, isFromDict, objectsOnLine } from '../json-lines'
-import { normalize } from '../spellings'
+import { closeBraces, isFromDict, objectsOnLine } from './json-lines'
+import { normalize } from './spellings'
 import { isObject, type JsonObject, traceLimits } from '../trace'
 import { Echoes } from './echoes'
 

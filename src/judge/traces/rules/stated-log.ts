@@ -1,4 +1,4 @@
-import { isMoreUpToDate, type Position, type TraceEntry } from './trace'
+import { isMoreUpToDate, type Position, type TraceEntry } from '../trace'
 
 /** An entry, and the `state` line that showed it first. */
 export interface StatedEntry extends TraceEntry {

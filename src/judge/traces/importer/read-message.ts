@@ -8,10 +8,11 @@ import {
   isRoutingKey,
   leavesOf,
   valueAt,
-} from '../fields'
-import { hasReplyName, mappedType, type Mapping } from '../mapping'
-import { type Field, fieldsOfKey, kindOfName, type NameKind } from '../spellings'
-import type { JsonObject, Message, TraceEntry, FieldState, Reading } from '../trace'
+} from './fields'
+import { hasReplyName, mappedType, type Mapping } from './mapping'
+import { type Field, fieldsOfKey, kindOfName, type NameKind } from './spellings'
+import type { JsonObject, Message, TraceEntry } from '../trace'
+import type { FieldState, Reading } from './imported-event'
 import { readEntryCommand } from './operands'
 
 type Kind = Exclude<Message['kind'], 'zombie'>

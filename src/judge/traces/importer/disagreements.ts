@@ -1,11 +1,11 @@
 import { printable } from '../../../core/lib/printable'
 import { type Doubt, indexRules } from '../doubt'
 import { about, draftNames, type Excerpt, excerptOf, isAnswer, placeholder } from './draft-mapping'
-import { integer, isFilled, type Leaf, mappedValue } from '../fields'
-import { put } from '../knowledge'
-import { mappedNames, type Mapping } from '../mapping'
-import { type Field, fieldsOfKey } from '../spellings'
-import type { SendEvent } from '../trace'
+import { integer, isFilled, type Leaf, mappedValue } from './fields'
+import { put } from '../rules/knowledge'
+import { mappedNames, type Mapping } from './mapping'
+import { type Field, fieldsOfKey } from './spellings'
+import type { ImportedSend } from './imported-event'
 
 /** Two names of one field in one kind of message. */
 interface Pair {
@@ -28,7 +28,7 @@ const maxPairs = 64
 export class Disagreements {
   private readonly pairs = new Map<string, Pair>()
 
-  take(event: SendEvent, mapping: Mapping): void {
+  take(event: ImportedSend, mapping: Mapping): void {
     const { repeated, message, states } = event.reading
     for (const field of repeated) {
       if (
@@ -76,7 +76,7 @@ export class Disagreements {
     read: Named,
     other: Named,
     isMapped: boolean,
-    event: SendEvent,
+    event: ImportedSend,
   ): void {
     const readValue = comparable(field, read.value)
     const otherValue = comparable(field, other.value)
@@ -115,7 +115,7 @@ function isAboutLog(field: Field): boolean {
 /** The values under the mapping's names that must agree. Null if the mapping leaves this message to the usual spellings. */
 function mappedValues(
   field: Field,
-  { body, reading }: SendEvent,
+  { body, reading }: ImportedSend,
   mapping: Mapping,
 ): Named[] | null {
   const mapped = mapping.fields.get(field)
@@ -129,7 +129,7 @@ function mappedValues(
 }
 
 /** The one that is read comes first. A later one that the mapping gives another meaning is left out. */
-function spelledValues(field: Field, { reading }: SendEvent, mapping: Mapping): Named[] {
+function spelledValues(field: Field, { reading }: ImportedSend, mapping: Mapping): Named[] {
   const rankOf = (key: string): number =>
     fieldsOfKey(key).find((each) => each.field === field)?.rank ?? -1
   const taken = new Set([...mapping.fields.keys()].flatMap((each) => mappedNames(each, mapping)))

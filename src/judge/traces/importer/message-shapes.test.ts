@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { judgeTrace } from '../judge'
-import { parseMapping } from '../mapping'
+import { parseMapping } from './mapping'
 import { TraceReader } from './reader'
 import { TraceBuilder } from '../testing/trace-builder'
 import { isObject, type JsonObject } from '../trace'

@@ -1,5 +1,5 @@
-import { put } from '../knowledge'
-import type { Reading } from '../trace'
+import { put } from '../rules/knowledge'
+import type { Reading } from './imported-event'
 
 /**
  * Some implementations write null for "no entry". That is index -1 if the first entry has index 0, and index 0 if it has 1. This finds

@@ -1,11 +1,12 @@
 import { printable } from '../../../core/lib/printable'
-import { label } from '../citations'
+import { label } from '../rules/citations'
 import type { Doubt } from '../doubt'
-import { isRoutingKey, type Leaf, leavesOf, nameOf } from '../fields'
-import type { Knowledge } from '../knowledge'
+import { isRoutingKey, type Leaf, leavesOf, nameOf } from './fields'
+import type { Knowledge } from '../rules/knowledge'
 import { stateRules } from '../rule-names'
-import { normalize } from '../spellings'
-import type { JsonObject, StateChange, TraceEvent } from '../trace'
+import { normalize } from './spellings'
+import type { JsonObject, StateChange } from '../trace'
+import type { ImportedEvent } from './imported-event'
 import type { RuleName, Verdict } from '../verdict'
 import { ShiftedLogs } from './shifted-logs'
 
@@ -56,7 +57,7 @@ export class StateCensus {
   private writesEmptyVote = false
   private leftOutVote: Doubt | null = null
 
-  take(event: TraceEvent, run: Knowledge): void {
+  take(event: ImportedEvent, run: Knowledge): void {
     const { line } = event
     if (event.ev === 'other') this.takeSkipped(event.json, line, run)
     if (event.ev === 'crash' || event.ev === 'boot') {

@@ -1,6 +1,6 @@
 import type { Notice } from '../doubt'
-import { canonicalCommand, objectsOnLine } from '../json-lines'
-import { normalize } from '../spellings'
+import { canonicalCommand, objectsOnLine } from './json-lines'
+import { normalize } from './spellings'
 import type { JsonObject } from '../trace'
 import { meantEvent } from './event-keys'
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 
 import { CannotJudge } from '../../../core/lib/cannot-judge'
 import { judgeTrace, TraceJudge } from '../judge'
-import { parseMapping } from '../mapping'
+import { parseMapping } from './mapping'
 import { readMessage } from './read-message'
 import { verdictLines } from '../report'
 import { replicated, TraceBuilder } from '../testing/trace-builder'

@@ -6,8 +6,8 @@ import {
 } from '../../../core/lib/cannot-judge'
 import { nearWord } from '../../../core/lib/near-word'
 import { type Assumption, assumptions } from '../../../core/lib/assumptions'
-import { flagOf, integer, nameOf } from '../fields'
-import { memoize, normalize, spellings } from '../spellings'
+import { flagOf, integer, nameOf } from './fields'
+import { memoize, normalize, spellings } from './spellings'
 import { isObject, type JsonObject, type RunSettings } from '../trace'
 
 const eventKeys = 'ev t id re src dest body type node index command snapshot zombie'.split(' ')

@@ -1,7 +1,7 @@
 import { CannotJudge, type FieldNames, refuseNearMiss } from '../../../core/lib/cannot-judge'
-import { fieldsOf, integer, nameOf } from '../fields'
-import type { Mapping } from '../mapping'
-import { memoize, normalize } from '../spellings'
+import { fieldsOf, integer, nameOf } from './fields'
+import type { Mapping } from './mapping'
+import { memoize, normalize } from './spellings'
 import { isObject, type JsonObject, type StateChange, type TraceEntry } from '../trace'
 import { readEntryCommand } from './operands'
 

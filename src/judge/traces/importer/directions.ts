@@ -1,9 +1,10 @@
-import { termOf } from '../delivery'
-import { integer, isFilled, nameOf, valueAt } from '../fields'
-import { hasReplyName, type Mapping, meaningOf } from '../mapping'
+import { termOf } from '../rules/delivery'
+import { integer, isFilled, nameOf, valueAt } from './fields'
+import { hasReplyName, type Mapping, meaningOf } from './mapping'
 import { readMessage } from './read-message'
-import { kindOfName } from '../spellings'
-import { isReply, type JsonObject, type Reading, saysYes, type Sent } from '../trace'
+import { kindOfName } from './spellings'
+import { isReply, type JsonObject, saysYes, type Sent } from '../trace'
+import type { Reading } from './imported-event'
 
 interface Send extends Pick<Sent, 'src' | 'dest' | 'name'> {
   readonly body: JsonObject

@@ -1,8 +1,8 @@
-import type { Assumption } from '../../core/lib/assumptions'
-import type { Doubt } from './doubt'
+import type { Assumption } from '../../../core/lib/assumptions'
+import type { Doubt } from '../doubt'
 import type { StatedLog } from './stated-log'
-import type { Command, Message, Position, RunSettings, Sent, StateChange } from './trace'
-import type { Citation, RuleName } from './verdict'
+import type { Command, Message, Position, RunSettings, Sent, StateChange } from '../trace'
+import type { Citation, RuleName } from '../verdict'
 
 export type { Position }
 
@@ -54,12 +54,6 @@ interface TermAt {
   readonly line: number
 }
 
-/** A number in a reply that was not read, and that may acknowledge up to `index` in the leader's `term`. */
-export interface UnreadAck extends Sighting {
-  readonly path: string
-  readonly meaning: 'matchIndex' | 'nextIndex'
-}
-
 export interface Vote {
   readonly node: string
   readonly line: number
@@ -75,7 +69,8 @@ export interface Transit {
   readonly isZombie: boolean
   /** For a reply: what must hold if it is to answer the request that it was paired with. */
   readonly pairingNeeds: readonly Assumption[]
-  unreadAck: UnreadAck | null
+  /** For a reply: the request that it answers, if that is certain. */
+  request: Transit | null
   readonly commitIndex: number | null
   spans: readonly Span[] | null
   /** For a reply that says yes: each term in which it may count, with the index up to which it may acknowledge. */
@@ -136,8 +131,6 @@ export class ServerFacts {
   lastApplied: { readonly index: number; readonly line: number } | null = null
   firstApplied: number | null = null
   refusals = 0
-  /** By follower, the highest that has arrived. */
-  readonly unreadAcks = new Map<string, UnreadAck>()
   /** Null after a crash. */
   state: ServerState | null = null
   saved: ServerState | null = null
@@ -183,6 +176,9 @@ export interface Reporter {
   remark(name: string, text: string): void
   gap(reason: string): void
 }
+
+/** Some servers begin in term 1, so their first election is in term 2. */
+export const maxFirstTerm = 2
 
 /** Searches go back this many terms, which keeps the time linear. Beyond that, nothing is proven. */
 export const maxTermsBack = 200
@@ -259,8 +255,6 @@ export class Knowledge {
 
   /** By index: the first state that has it as committed. */
   readonly committed = new Map<number, Sighting & Command & { readonly node: string }>()
-  /** By line: the replies that may acknowledge only a part of their request. */
-  readonly partialAcks = new Map<number, UnreadAck>()
   /** By term: the first state with the role of its leader. */
   readonly statedLeaders = new Map<number, { readonly node: string; readonly line: number }>()
 

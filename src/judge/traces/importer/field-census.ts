@@ -1,6 +1,6 @@
 import { nearWord } from '../../../core/lib/near-word'
 import { printable } from '../../../core/lib/printable'
-import { isMarkedReply } from '../reader/directions'
+import { isMarkedReply } from './directions'
 import { Disagreements } from './disagreements'
 import { type Doubt, indexRules } from '../doubt'
 import {
@@ -18,12 +18,13 @@ import {
   isAnswer,
   placeholder,
 } from './draft-mapping'
-import { fieldsOf, firstFilled, integer, isFilled, type Leaf, leavesOf } from '../fields'
-import { type Knowledge, put } from '../knowledge'
-import { mappedNames, type Mapping, meaningOf, parseMapping } from '../mapping'
-import { isLeftOut, readMessage } from '../reader/read-message'
-import { type Field, fieldsOfKey, kindOfName, normalize } from '../spellings'
-import type { JsonObject, SendEvent, Reading, FieldState } from '../trace'
+import { fieldsOf, firstFilled, integer, isFilled, type Leaf, leavesOf } from './fields'
+import { type Knowledge, put } from '../rules/knowledge'
+import { mappedNames, type Mapping, meaningOf, parseMapping } from './mapping'
+import { isLeftOut, readMessage } from './read-message'
+import { type Field, fieldsOfKey, kindOfName, normalize } from './spellings'
+import type { JsonObject } from '../trace'
+import type { ImportedSend, Reading, FieldState } from './imported-event'
 import type { Verdict } from '../verdict'
 
 /** How one field appears in the messages that need it. */
@@ -78,7 +79,7 @@ export class FieldCensus {
   }
 
   /** Takes a message between servers, before `run` has seen it. */
-  take(event: SendEvent, run: Knowledge): void {
+  take(event: ImportedSend, run: Knowledge): void {
     if (this.unseen.size > 0) this.findMapped(event)
     const { reading } = event
     if (reading.missing.includes('types')) return this.takeUnknownKind(event, run)
@@ -144,7 +145,7 @@ export class FieldCensus {
    * A reply needs no term, and a 0 may only fill a structure. But if other messages have their own names for the term,
    * a number with a similar name is probably the term of this one.
    */
-  private findUnreadTerm(event: SendEvent): void {
+  private findUnreadTerm(event: ImportedSend): void {
     const { mapping, usages } = this
     const { message, body, name } = event.reading
     const usage = usages.get('term')
@@ -166,7 +167,7 @@ export class FieldCensus {
     noteGuess(usage, terms)
   }
 
-  private takeFields(event: SendEvent, reading: Reading, run: Knowledge): void {
+  private takeFields(event: ImportedSend, reading: Reading, run: Knowledge): void {
     const { states, missing, message } = reading
     for (const field of ['entryTerm', 'entryIndex'] as const)
       if (missing.includes(field) && !this.others.has(field))
@@ -208,7 +209,7 @@ export class FieldCensus {
   private noteUnread(
     field: Field,
     usage: Usage,
-    event: SendEvent,
+    event: ImportedSend,
     { states, missing }: Reading,
   ): void {
     const leaves = contentOf(event.body).filter((leaf) => !this.isOtherField(leaf, field, states))
@@ -257,7 +258,7 @@ export class FieldCensus {
   }
 
   /** A message with a list is probably AppendEntries. The draft then has its fields too. */
-  private takeUnknownKind(event: SendEvent, run: Knowledge): void {
+  private takeUnknownKind(event: ImportedSend, run: Knowledge): void {
     const { sent, body, line } = event
     const { family } = kindOfName(sent.name)
     // One structure for all messages has the list in each of them.
@@ -283,7 +284,7 @@ export class FieldCensus {
   }
 
   /** Ticks off the mapping's paths and names that this message has, and looks for typos in the others. */
-  private findMapped({ sent, body, reading, line }: SendEvent): void {
+  private findMapped({ sent, body, reading, line }: ImportedSend): void {
     const { mapping, unseen } = this
     for (const [key, doubt] of unseen) {
       const paths = mapping.fields.get(key as Field)?.paths ?? []

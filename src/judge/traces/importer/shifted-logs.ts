@@ -1,11 +1,12 @@
 import { printable } from '../../../core/lib/printable'
 import type { Doubt } from '../doubt'
-import { integer, leavesOf } from '../fields'
-import type { Knowledge } from '../knowledge'
-import type { Position, Sent, TraceEntry, TraceEvent } from '../trace'
+import { integer, leavesOf } from './fields'
+import type { Knowledge } from '../rules/knowledge'
+import type { Position, Sent, TraceEntry } from '../trace'
+import type { ImportedEvent } from './imported-event'
 import type { RuleName } from '../verdict'
 
-type StateEvent = Extract<TraceEvent, { ev: 'state' }>
+type StateEvent = Extract<ImportedEvent, { ev: 'state' }>
 
 /** The rules that read the log in a server's variables, and on its disk. */
 const rulesOf = {

@@ -1,10 +1,11 @@
 import { absenceRules, type Doubt, holdingRules } from '../doubt'
 import { about, askForName, draftType, type Excerpt, excerptOf } from './draft-mapping'
-import { integer, isRoutingKey, type Leaf, leavesOf } from '../fields'
-import type { Knowledge } from '../knowledge'
-import { mappedType, type Mapping } from '../mapping'
-import { kindOfName, normalize } from '../spellings'
-import type { JsonObject, SendEvent, Sent } from '../trace'
+import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
+import type { Knowledge } from '../rules/knowledge'
+import { mappedType, type Mapping } from './mapping'
+import { kindOfName, normalize } from './spellings'
+import type { JsonObject, Sent } from '../trace'
+import type { ImportedSend } from './imported-event'
 
 interface Sample {
   readonly excerpt: Excerpt
@@ -32,7 +33,7 @@ export class UnknownMessages {
   private readonly samples = new Map<string, Sample>()
   private readonly operations = new WeakSet<Sent>()
 
-  take(event: SendEvent, mapping: Mapping): void {
+  take(event: ImportedSend, mapping: Mapping): void {
     const { sent, request, body } = event
     if (mappedType(sent.name, mapping) !== null) return
     const leaves = leavesOf(body)

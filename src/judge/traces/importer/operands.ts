@@ -1,6 +1,6 @@
-import { valueAt } from '../fields'
-import { canonicalCommand } from '../json-lines'
-import type { Mapping } from '../mapping'
+import { valueAt } from './fields'
+import { canonicalCommand } from './json-lines'
+import type { Mapping } from './mapping'
 import { type Command, isObject, type JsonObject } from '../trace'
 
 /** The command of an entry, with the operands that stand beside it unless a mapping names it. */

@@ -1,6 +1,6 @@
 import type { Mapping } from './mapping'
 import { type Field, fieldsOfKey, normalize } from './spellings'
-import { isObject, type JsonObject } from './trace'
+import { isObject, type JsonObject } from '../trace'
 
 export type Fields = Partial<Record<Field, unknown>>
 

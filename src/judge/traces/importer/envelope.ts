@@ -1,7 +1,7 @@
-import { fieldsOf, mappedValue, nameOf, valueAt } from '../fields'
-import { parseObject } from '../json-lines'
-import { type Mapping, meaningOf } from '../mapping'
-import { kindOfName, normalize } from '../spellings'
+import { fieldsOf, mappedValue, nameOf, valueAt } from './fields'
+import { parseObject } from './json-lines'
+import { type Mapping, meaningOf } from './mapping'
+import { kindOfName, normalize } from './spellings'
 import { isObject, type JsonObject } from '../trace'
 
 /** One way to read a message: by the fields of its body, or of an object inside it. */

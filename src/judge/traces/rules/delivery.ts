@@ -8,8 +8,7 @@ import {
   type Sighting,
   type Transit,
 } from './knowledge'
-import { kindOfName } from './spellings'
-import { isMoreUpToDate, type Message, type Sent } from './trace'
+import type { Message, Sent } from '../trace'
 
 /** These bound what is kept for each server. */
 const maxKept = {
@@ -48,20 +47,13 @@ export function deliver(run: Knowledge, transit: Transit, line: number): void {
   // An unknown message with a commit index may bring the committed state along.
   if (message.kind === 'other')
     server.mayHaveUpTo = Math.max(server.mayHaveUpTo, transit.commitIndex ?? -1)
-  // A pre-vote that only a flag marks may be answered by what looks like a vote.
-  if (message.kind === 'PreVote' && kindOfName(sent.name).family !== 'preVote')
+  if (message.kind === 'PreVote' && message.isOnlyFlagged)
     channelOf(server, 'vote', sent.src).isCountable = false
   if (message.kind === 'RequestVote')
     openRequest(channelOf(server, 'vote', sent.src), transit, message.term)
   if (isFromLeader(message)) deliverFromLeader(server, transit, message, line)
   if (message.kind === 'RequestVoteReply') noteVoidVote(server, transit, line)
   countCredits(run, server, transit)
-  const { unreadAck } = transit
-  if (
-    unreadAck !== null &&
-    !isMoreUpToDate(server.unreadAcks.get(sent.src) ?? unreadAck, unreadAck)
-  )
-    server.unreadAcks.set(sent.src, unreadAck)
 }
 
 /** Counts a reply as a vote or as an acknowledgement for its receiver. */

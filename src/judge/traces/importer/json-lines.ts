@@ -1,5 +1,4 @@
-import { printable } from '../../core/lib/printable'
-import { isObject, type JsonObject } from './trace'
+import { isObject, type JsonObject } from '../trace'
 
 /**
  * The JSON objects and Python dicts on a line, whatever text is before, between or after them. A quoted value of logfmt
@@ -165,17 +164,4 @@ export function canonicalCommand(value: unknown, depth = 0): string | null {
     if (member !== null) members.push(`${JSON.stringify(key)}:${member}`)
   }
   return members.length === 0 ? null : ['{', members.join(','), '}'].join('')
-}
-
-/** In characters. */
-const shown = { maxSame: 80, beforeDifference: 40, maxLength: 120 } as const
-
-/** Two different commands, shortened to where they differ. */
-export function contrast(a: string, b: string): readonly string[] {
-  let same = 0
-  while (same < a.length && a[same] === b[same]) same++
-  const isCut = same > shown.maxSame
-  return [a, b].map((text) =>
-    printable(isCut ? `…${text.slice(same - shown.beforeDifference)}` : text, shown.maxLength),
-  )
 }

@@ -1,9 +1,10 @@
 import { printable } from '../../../core/lib/printable'
 import type { Doubt } from '../doubt'
-import { integer, isRoutingKey, type Leaf, leavesOf } from '../fields'
-import { mappedNames, type Mapping } from '../mapping'
-import { type Field, kindOfName, normalize } from '../spellings'
-import { isObject, type JsonObject, type SendEvent } from '../trace'
+import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
+import { mappedNames, type Mapping } from './mapping'
+import { type Field, kindOfName, normalize } from './spellings'
+import { isObject, type JsonObject } from '../trace'
+import type { ImportedSend } from './imported-event'
 
 const maxListed = { alternatives: 6, fields: 12 } as const
 
@@ -14,7 +15,7 @@ export interface Excerpt {
   readonly fields: string
 }
 
-export function excerptOf({ sent, request, body }: SendEvent): Excerpt {
+export function excerptOf({ sent, request, body }: ImportedSend): Excerpt {
   const name = sent.name === '' ? 'a message' : printable(sent.name, 60)
   const subject = request?.name === sent.name ? `the reply to ${name}` : name
   const fields = listFields(leavesOf(body).map(({ path, value }) => [path, value]))
@@ -31,7 +32,7 @@ export function about(
 
 /** The part of a mapping that says what kind of message this is. Null if it has no name to tell it from others. */
 export function draftType(
-  { sent, body }: SendEvent,
+  { sent, body }: ImportedSend,
   mapping: Mapping,
   guess?: string,
 ): JsonObject | null {
@@ -119,7 +120,7 @@ export function draftField(
 /** Why the entries of a message can't be read, and the part of a mapping for that. */
 export function explainEntries(
   field: 'entryTerm' | 'entryIndex',
-  event: SendEvent,
+  event: ImportedSend,
   entry: unknown,
 ): { readonly text: string; readonly draft: JsonObject } {
   const subject = `Line ${event.line}: ${printable(event.sent.name, 60) || 'a message'}`

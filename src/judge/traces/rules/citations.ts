@@ -1,5 +1,5 @@
 import type { Holding, Position, ServerFacts } from './knowledge'
-import type { Citation } from './verdict'
+import type { Citation } from '../verdict'
 
 /** A bare number would be taken for a term or an index. */
 export const label = (server: string): string =>

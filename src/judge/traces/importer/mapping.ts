@@ -1,7 +1,7 @@
-import { CannotJudge, meantField } from '../../core/lib/cannot-judge'
-import { printable } from '../../core/lib/printable'
+import { CannotJudge, meantField } from '../../../core/lib/cannot-judge'
+import { printable } from '../../../core/lib/printable'
 import { type Field, kindOfName, normalize, spellings } from './spellings'
-import { isObject, type JsonObject } from './trace'
+import { isObject, type JsonObject } from '../trace'
 
 /** Says how to read what the usual spellings don't cover. */
 export interface Mapping {

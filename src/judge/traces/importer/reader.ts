@@ -1,29 +1,22 @@
 import { CannotJudge } from '../../../core/lib/cannot-judge'
-import { termOf } from '../delivery'
+import { termOf } from '../rules/delivery'
 import type { Notice } from '../doubt'
 import { Directions } from './directions'
 import { bodyOf, messageName } from './envelope'
 import { eventFlag, meantEvent, readStart, timeOf, withKnownKeys } from './event-keys'
-import { integer, nameOf } from '../fields'
+import { integer, nameOf } from './fields'
 import { FirstIndex } from './first-index'
-import { put } from '../knowledge'
+import { put } from '../rules/knowledge'
 import { LineReader } from './line-reader'
-import { type Mapping, parseMapping } from '../mapping'
+import { type Mapping, parseMapping } from './mapping'
 import { readMessage } from './read-message'
 import { readAppliedCommand } from './operands'
 import { readState } from './read-state'
 import { reportedRules, type RuleName } from '../rule-names'
 import { ruleNames } from '../rule-table'
-import { normalize } from '../spellings'
-import {
-  checkLimit,
-  isReply,
-  type JsonObject,
-  type Message,
-  type Sent,
-  type TraceEvent,
-  type Reading,
-} from '../trace'
+import { kindOfName, normalize } from './spellings'
+import { checkLimit, isReply, type JsonObject, type Message, type Sent } from '../trace'
+import type { ImportedEvent, Reading } from './imported-event'
 
 type Id = string | number
 type NoticeListener = (notice: Notice, line: number) => void
@@ -41,7 +34,7 @@ export class TraceReader {
   /** The `start` line's mapping, with the caller's keys over it. */
   mapping: Mapping
   private readonly callerMapping: Mapping
-  private readonly onEvent: (event: TraceEvent) => void
+  private readonly onEvent: (event: ImportedEvent) => void
   private readonly onNotice: NoticeListener | undefined
   private readonly text = new LineReader({
     event: (json, line) => this.takeEvent(withKnownKeys(json), line),
@@ -58,7 +51,7 @@ export class TraceReader {
   private run = newRun()
 
   constructor(
-    onEvent: (event: TraceEvent) => void,
+    onEvent: (event: ImportedEvent) => void,
     mapping: Mapping = parseMapping({}),
     onNotice?: NoticeListener,
   ) {
@@ -116,7 +109,7 @@ export class TraceReader {
     for (const read of waiting) read()
   }
 
-  private readEvent(ev: string, json: JsonObject): TraceEvent | null {
+  private readEvent(ev: string, json: JsonObject): ImportedEvent | null {
     if (ev === '') return this.gap('the event has no name in "ev"')
     const { line } = this
     const t = timeOf(json)
@@ -155,7 +148,7 @@ export class TraceReader {
     this.run.lastSeq = seq
   }
 
-  private readRecv(json: JsonObject, t: number | null): TraceEvent {
+  private readRecv(json: JsonObject, t: number | null): ImportedEvent {
     const { line } = this
     const id = idOf(json.id)
     if (id === null) return this.gap('recv has no id')
@@ -163,11 +156,11 @@ export class TraceReader {
     if (sent !== undefined) return { ev: 'recv', line, t, sent }
     if (!this.run.late) return this.gap(`recv names id ${id}, which no earlier send has`)
     this.skip('deliveries of messages from before the beginning')
-    return { ev: 'other', line, t, json: { ...json, ev: 'recv' } }
+    return { ev: 'other', skipped: 'recv', line, t, json: { ...json, ev: 'recv' } }
   }
 
   /** An event with an unknown name is skipped, unless it seems to be one of ours under another name. */
-  private readUnknown(ev: string, json: JsonObject, t: number | null): TraceEvent {
+  private readUnknown(ev: string, json: JsonObject, t: number | null): ImportedEvent {
     // With the id of an earlier message it can't be a send, even if it repeats the body.
     const hasKnownId = this.run.byId.has(idOf(json.id) ?? '')
     const meant = meantEvent(ev, hasKnownId ? { id: json.id } : json)
@@ -177,11 +170,17 @@ export class TraceReader {
     if (meant !== null)
       return this.gap(`the event "${ev}" is not read. If it means "${meant}", call it that`)
     this.skip('other events')
-    return { ev: 'other', line: this.line, t, json }
+    return {
+      ev: 'other',
+      line: this.line,
+      t,
+      json,
+      ...(json.ev === 'state' && { skipped: 'state' }),
+    }
   }
 
   /** A `state` line, or a `finding` of this rule. */
-  private readReport(json: JsonObject, t: number | null, rule?: RuleName): TraceEvent {
+  private readReport(json: JsonObject, t: number | null, rule?: RuleName): ImportedEvent {
     const { line, run } = this
     const node = nameOf(json.node)
     if (node === null) return this.gap(`${rule === undefined ? 'state' : 'finding'} has no node`)
@@ -199,7 +198,7 @@ export class TraceReader {
     return { ev: 'finding', line, t, node, rule, text, ...places }
   }
 
-  private readStart(json: JsonObject, t: number | null): TraceEvent {
+  private readStart(json: JsonObject, t: number | null): ImportedEvent {
     const { mapping, ...settings } = readStart(json, this.line)
     const { nodes, late, membersChange } = settings
     const merged = { ...parseMapping(mapping).json, ...this.callerMapping.json }
@@ -216,7 +215,7 @@ export class TraceReader {
     return { ev: 'start', line: this.line, t, ...settings }
   }
 
-  private readSend(json: JsonObject, t: number | null, isZombie: boolean): TraceEvent | null {
+  private readSend(json: JsonObject, t: number | null, isZombie: boolean): ImportedEvent | null {
     const { run, line, mapping, firstIndex } = this
     const body = bodyOf(json) ?? {}
     const src = this.intern(nameOf(json.src))
@@ -238,6 +237,8 @@ export class TraceReader {
     }
     const name = this.intern(reading.name)
     let read = reading.message
+    if (read.kind === 'PreVote' && kindOfName(name).family !== 'preVote')
+      read = { kind: 'PreVote', isOnlyFlagged: true }
     const mayEcho = request === null && !isZombie
     if (mayEcho && this.mayEchoSnapshot({ src, dest, name, message: read }, reading.body)) {
       this.onEvent(this.gap('this may be a snapshot or the reply to one. Give replies "re"'))
@@ -270,6 +271,9 @@ export class TraceReader {
       sent,
       request,
       isRequestCertain,
+      entries: reading.entries,
+      commitIndex: reading.commitIndex,
+      isIndexUnchecked: read.kind === 'HeartbeatReply' || mapping.fields.has('nextIndex'),
       body,
       json,
       reading,
@@ -370,7 +374,7 @@ export class TraceReader {
     checkLimit('servers', this.run.servers.add(name).size, this.line)
   }
 
-  private gap(reason: string): TraceEvent {
+  private gap(reason: string): ImportedEvent {
     return { ev: 'gap', line: this.line, t: null, reason }
   }
 
