@@ -1,6 +1,5 @@
-# Publishes the npm package when a version is tagged: `npm version minor && git push --follow-tags`. In npm's settings of
-# the package, this workflow must be its trusted publisher. The site is published from main, see site.yml.
-# CONTRIBUTING.md describes the first release.
+# Publishes the npm package when a version's tag is pushed. In npm's settings of the package, this workflow must be its
+# trusted publisher. The site is published from main, see site.yml. CONTRIBUTING.md has the steps of a release.
 name: Release
 
 on:
