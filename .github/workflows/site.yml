@@ -1,5 +1,5 @@
 # Tests every change, and publishes the site from main. In the repository's settings, Pages must have
-# "GitHub Actions" as its source.
+# "GitHub Actions" as its source. publish.yml publishes without the tests.
 name: Site
 
 on:
@@ -53,6 +53,8 @@ jobs:
     if: github.ref == 'refs/heads/main'
     needs: test
     runs-on: ubuntu-latest
+    # Shared with publish.yml, so that two deploys never overlap.
+    concurrency: pages
     permissions:
       pages: write
       id-token: write
