@@ -12,12 +12,14 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
+import { launchOptions } from './chromium.mjs'
 import { root } from './install.mjs'
 
 /** A command is run unless one of these rules matches it. */
 const skipRules = [
   { reason: 'it needs the reader’s own files', pattern: /\byour-|\/path\/to\// },
   { reason: 'it is for a clone', pattern: /^(\w+=\S+ )*npm (start|test|pack|run)\b/ },
+  { reason: 'it downloads a browser', pattern: /^npx playwright install\b/ },
 ]
 
 /** Real processes never keep the same timing, so only the first word of this command's output is compared. */
@@ -56,6 +58,9 @@ export function checkGuides(project) {
 export function runPage(markdown, project) {
   const folder = mkdtempSync(join(tmpdir(), 'raft-guide-'))
   symlinkSync(join(project, 'node_modules'), join(folder, 'node_modules'), 'junction')
+  // Playwright must use this machine's browser, which may be slow.
+  const here = JSON.stringify({ timeout: 300_000, use: { launchOptions: launchOptions() } })
+  writeFileSync(join(folder, 'playwright.config.mjs'), `export default ${here}\n`)
   const blocks = markdown.matchAll(/^ *```(\w*)(.*)\n([^]*?)^ *```(?:\s*```text\n([^]*?)^ *```)?/gm)
   try {
     return [...blocks].flatMap(([, language = '', info = '', text = '', output = '']) => {

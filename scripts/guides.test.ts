@@ -6,6 +6,7 @@ import { expect, it } from 'vitest'
 import { runPage } from './guides.mjs'
 import { root } from './install.mjs'
 
+const read = (path: string) => readFileSync(join(root, path), 'utf8')
 const block = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\`\n\n`
 const sh = (text: string) => block('sh', text)
 
@@ -25,8 +26,13 @@ it.each([
 })
 
 it('the README’s kit test is a part of the example, which `npm run example` runs', () => {
-  const read = (path: string) => readFileSync(join(root, path), 'utf8')
   const [, code = ''] = /```ts\n([^]+?)```/u.exec(read('README.md')) ?? expect.fail()
   for (const part of code.split('\n\n'))
     expect(read('examples/playwright/tests/failover.spec.ts')).toContain(part)
+})
+
+it.each(['install', 'playwright'])('the guide %s names this version’s packed file', (guide) => {
+  const { version } = JSON.parse(read('package.json'))
+  const names = read(`docs/guide/${guide}.md`).match(/raft-playground-\S+\.tgz/gu)
+  expect(names).toEqual([`raft-playground-${version}.tgz`])
 })
