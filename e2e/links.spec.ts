@@ -57,7 +57,7 @@ test('an error in the text of a link is named with its place, and the page goes 
 /** What a visitor finds at each of these published addresses. */
 const promised: Readonly<Record<string, string>> = {
   '#/learn/split-vote/two-votes-each': 'Who will lead term 1?',
-  '#/learn/figure-8/tempting-rule': 'who could vote for S5 in a new term?',
+  '#/learn/workshop/a-generous-voter': 'S2 votes for S3 in term 1, after voting for S1',
   '#/learn/workshop/fix': 'One line of this Raft is wrong.',
   '#/learn/two-leaders': 'Have two leaders at the same time.',
   '#/learn/cloudflare-2020': 'On 2 November 2020, Cloudflare’s dashboard and API had trouble',
@@ -65,13 +65,13 @@ const promised: Readonly<Record<string, string>> = {
   'article.html': 'When nobody wins the election',
 }
 
-test('published addresses and the README’s counterexample open in a browser that was never here', async ({
+test('published addresses and the README’s lesson open in a browser that was never here', async ({
   elsewhere,
 }) => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8')
-  const [, verdict = 'a picture of the workshop'] =
-    /!\[(.+)\]\(\.github\/workshop\.png\)/.exec(readme) ?? []
-  const pages = { ...promised, '#/learn/workshop/a-generous-voter': verdict }
+  const [, question = 'a picture of a lesson'] =
+    /asks: (.+)\]\(\.github\/lesson\.png\)/.exec(readme) ?? []
+  const pages = { ...promised, '#/learn/figure-8/tempting-rule': question }
   for (const [address, text] of Object.entries(pages)) {
     await elsewhere.page.goto(`./${address}`)
     await expect(elsewhere.screen.text(text).first()).toBeVisible()

@@ -62,7 +62,7 @@ async function checkInstall(name, source) {
   const programs = join(folder, 'node_modules', 'raft-playground', 'package')
   assert.match(readFileSync(join(programs, 'licenses.txt'), 'utf8'), /^sirv /m)
   assert.match(readFileSync(join(programs, '../examples/go/trace.go'), 'utf8'), /^package labrpc$/m)
-  for (const file of ['docs/reference/playwright-kit.md', 'examples/playwright/package.json'])
+  for (const file of ['docs/guide/sandbox.png', 'examples/playwright/package.json'])
     assert.ok(existsSync(join(programs, '..', file)), `The package lacks ${file}.`)
   await checkPage(join(programs, 'cli.js'))
   await checkOpen(join(programs, 'cli.js'), join(folder, 'election.raft'))

@@ -11,7 +11,7 @@ import { preview } from 'vite'
 import { launchOptions } from './chromium.mjs'
 import { root } from './install.mjs'
 
-/** Makes the README's pictures from the built site, by using it as a visitor does. ImageMagick writes the files. */
+/** Makes the pictures of the README and the guides from the built site, by using it as a visitor does. ImageMagick writes the files. */
 
 /** @typedef {import('playwright').Page} Page */
 
@@ -29,8 +29,12 @@ const scratch = mkdtempSync(join(tmpdir(), 'raft-pictures-'))
 const server = await preview({ root, preview: { host: '127.0.0.1', port: 0, open: false } })
 const browser = await chromium.launch(launchOptions())
 try {
-  await picture('workshop.png', '#/learn/workshop/a-generous-voter', counterexample)
-  await picture('demo.gif', '#/sandbox', demo)
+  const page = await browser.newPage({ viewport })
+  await page.goto(`${server.resolvedUrls?.local[0]}#/sandbox`)
+  await demo(page)
+  await page.goto(`${server.resolvedUrls?.local[0]}#/learn/figure-8/tempting-rule`)
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  save('.github/lesson.png', [await createCamera(page).filmUntil(/who could vote for S5/)])
 } finally {
   await browser.close()
   await server.close()
@@ -38,31 +42,15 @@ try {
 }
 
 /**
- * @param {string} name
- * @param {string} address
- * @param {(page: Page) => Promise<string[]>} take resolves with the arguments for ImageMagick
+ * @param {string} name the file, from the root of the project
+ * @param {string[]} args what ImageMagick makes it of
  */
-async function picture(name, address, take) {
-  const page = await browser.newPage({ viewport })
-  await page.goto(`${server.resolvedUrls?.local[0]}${address}`)
-  const args = await take(page)
-  await page.close()
-  const file = join(root, '.github', name)
+function save(name, args) {
+  const file = join(root, name)
   execFileSync(magick, [...args, '-strip', file])
   const kb = Math.round(statSync(file).size / 1000)
-  console.log(`.github/${name}: ${kb} kB`)
+  console.log(`${name}: ${kb} kB`)
   if (kb > maxKb) throw new Error(`${name} is larger than ${maxKb} kB.`)
-}
-
-/** @param {Page} page */
-async function counterexample(page) {
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await page.locator('.cm-line.next').first().waitFor()
-  await page.getByRole('group', { name: 'Servers' }).waitFor()
-  await page.evaluate('document.fonts.ready')
-  const path = join(scratch, 'workshop.png')
-  await page.screenshot({ path, animations: 'disabled' })
-  return [path]
 }
 
 /**
@@ -95,10 +83,12 @@ async function demo(page) {
   await filmUntil(/put x=1 .* committed/)
   await partition('Cut off the leader with a minority')
   await filmUntil(new RegExp(`(?!${old})S\\d wins term`))
+  // The film begins with the two leaders, because a reader who has turned animation off sees only its first frame.
+  const first = frames.length - 1
   await send(`put x=2 @${old}`)
   await filmUntil(/reaches 2 of 5/)
   await send(`put x=3 @${String(await page.evaluate(`${leaders}.find((id) => id !== "${old}")`))}`)
-  await filmUntil(/done, index 5/)
+  const bothSides = await filmUntil(/done, index 5/)
   await partition('Heal all')
   await filmUntil(/S\d and S\d replace x=2/)
 
@@ -106,8 +96,10 @@ async function demo(page) {
   const palette = join(scratch, 'palette.gif')
   const held = frames.filter(({ ms }) => ms === frameMs.held).map(({ path }) => path)
   execFileSync(magick, [...held, '-append', '+dither', '-colors', '127', '-unique-colors', palette])
-  const timed = frames.flatMap(({ path, ms }) => ['-delay', String(ms / 10), path])
-  return [...timed, '+dither', '-remap', palette, '-layers', 'Optimize', '-loop', '0']
+  const timed = frames.slice(first).flatMap(({ path, ms }) => ['-delay', String(ms / 10), path])
+  const film = [...timed, '+dither', '-remap', palette, '-layers', 'Optimize', '-loop', '0']
+  save('.github/demo.gif', film)
+  save('docs/guide/sandbox.png', [bothSides])
 }
 
 /** @param {Page} page */
@@ -119,8 +111,9 @@ function createCamera(page) {
     const path = join(scratch, `${frames.length}.png`)
     frames.push({ path, ms })
     await Promise.all([page.screenshot({ path }), sleep(frameMs.taken)])
+    return path
   }
-  /** @param {RegExp} text */
+  /** @type {(text: RegExp) => Promise<string>} resolves with the file of the last frame */
   async function filmUntil(text) {
     for (let left = 100; (await page.getByText(text).count()) === 0; left--) {
       if (left === 0) throw new Error(`The page never said ${text}.`)
@@ -128,7 +121,7 @@ function createCamera(page) {
     }
     // The followers hear of it a moment later.
     for (let i = 0; i < 5; i++) await shoot(frameMs.shown)
-    await shoot(frameMs.held)
+    return shoot(frameMs.held)
   }
   return { frames, filmUntil }
 }
