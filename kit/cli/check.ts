@@ -81,13 +81,13 @@ function checkHistory(
   if (!hasRoomToSearch(history)) throw tooLarge()
   const results = searchKeys(history, (used) => progress('searching', used))
   const explained = explainKeys(history, results)
-  const { verdict: type, notes = [], assumes = [], gap } = explained
+  const { verdict: type, notes = [], assumes = [], hole, gap } = explained
   const sentence = prefix + sentenceWithAdvice(explained, 'commandLine')
   const { length: answered } = history.operations.filter(isAnswered)
   const wrong = keysToBlame(history, results)
   const keys = type === 'illegal' ? wrong.map(({ key }) => key) : results.undecided
   const counts = countCalls(history)
-  const json = { type, ...wrong[0], keys, answered, counts, sentence, assumes, gap, notes }
+  const json = { type, ...wrong[0], keys, answered, counts, sentence, assumes, hole, gap, notes }
   const scope = history.failed === undefined ? ' This format leaves out refused calls.' : ''
   const lines = [headlineOf(explained) + sentence, ...notes, `${describeCalls(history)}.${scope}`]
   return { exitCode: gap === undefined ? exitCodes[type] : 2, lines, json }
@@ -109,13 +109,12 @@ async function historiesIn(input: Input, initial: string | undefined): Promise<C
 
 /** Null if the input is a run. */
 export function historyIn(
-  { text, kind, path, progress }: Input,
+  { text, kind, progress }: Input,
   initial: string | undefined,
 ): History | null {
   if (kind !== 'run')
     return readHistory(text, {
       initial,
-      path,
       onProgress(done) {
         if (isHeapFull()) throw tooLarge()
         progress('reading', done)

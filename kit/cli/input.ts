@@ -1,5 +1,5 @@
 import { createReadStream, existsSync, readdirSync, statSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 
 import { fragmentIn, isAddress } from '../../src/route'
 import { decodeStream, withoutFence } from '../../src/runtime/adapters/decode-text'
@@ -18,8 +18,6 @@ import { print, printError, printJson, startProgress } from './output'
 export interface Input {
   /** What messages call it. */
   readonly name: string
-  /** The absolute path of the file that was read. Empty for a link or standard input. */
-  readonly path: string
   /** The decoded text. Of a link, it is the scenario in it, or else the fragment. */
   readonly text: string
   readonly kind: InputKind
@@ -55,7 +53,7 @@ export function reportEach(
     const kind = kindOfInput(text)
     const refusal = wrongInput(kind, format.reads)
     if (refusal !== null) throw new Error(refusal)
-    const report = await examine({ ...input, path: isOnDisk ? resolve(source) : '', text, kind })
+    const report = await examine({ ...input, text, kind })
     if (!isRunFolder || report.lines.length === 0) return report
     return { ...report, lines: [...report.lines, `The history is ${printable(source, Infinity)}.`] }
   })

@@ -17,7 +17,9 @@ const { file } = tempFolder()
 const clean = replicated().text()
 const twoVotes = replicated()
 twoVotes.grant(twoVotes.stand('c', 'b', 1))
-const reference = readFileSync(new URL('../../docs/reference/traces.md', import.meta.url), 'utf8')
+const reference = ['traces', 'verdicts', 'mappings']
+  .map((page) => readFileSync(new URL(`../../docs/reference/${page}.md`, import.meta.url), 'utf8'))
+  .join('\n')
 
 it('prints the finding as the reference shows it, and exits with 1', async () => {
   const path = file('votes.jsonl', Buffer.from(`\ufeff${twoVotes.text()}`, 'utf16le'))
@@ -68,7 +70,7 @@ it("begins with the page's sentence about a stale read, also in a compressed fil
   expect(exitCode).toBe(1)
   expect(sentence).toContain('is absent (line 16)')
   expect(stdout.split('\n')[0]).toBe(
-    `Not linearizable, unless lines are missing or out of order: ${sentence}`,
+    `Not linearizable, unless lines are missing (the ids jump at line 4) or out of order: ${sentence}`,
   )
   expect(JSON.parse((await cli('judge', '--json', path)).stdout)).toMatchObject({
     result: 'not linearizable',

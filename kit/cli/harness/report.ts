@@ -7,7 +7,7 @@ import {
   type KeyResults,
 } from '../../../src/judge/linearizability/explain-history'
 import type { History } from '../../../src/judge/linearizability/history'
-import { verdictJson, verdictLines } from '../../../src/judge/traces/report'
+import { describeLostEntry, verdictJson, verdictLines } from '../../../src/judge/traces/report'
 import type { Verdict } from '../../../src/judge/traces/verdict'
 import type { Report } from '../input'
 import type { Problem } from './cluster'
@@ -195,5 +195,6 @@ function conclude(run: Run, clients: ExplainedHistory): readonly [keyof typeof r
       'no verdict',
       `The run ended before any ${missed.join(' or ')}. Raise --time, or choose --faults none.`,
     ]
+  if (traffic.lostEntry !== null) return ['passed', describeLostEntry(traffic.lostEntry)]
   return ['passed', 'Nothing forbidden was sent in this run, and its history is linearizable.']
 }

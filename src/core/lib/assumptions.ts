@@ -8,10 +8,17 @@ export type Assumption =
 /** What a verdict needs if it concludes from silence: that something did not happen before a line. */
 export const wholeAndInOrder: readonly Assumption[] = ['no-missing-lines', 'lines-in-order']
 
+/** What a verdict takes for granted. */
+export interface Assuming {
+  readonly assumes?: readonly Assumption[] | undefined
+  /** The first hole in the file's numbers, which may or may not mean missing lines: "the ids jump at line 18". */
+  readonly hole?: string | undefined
+}
+
 /** A headline with what it assumes: "Forbidden, unless lines are missing". */
-export function qualify(headline: string, assumes: readonly Assumption[] = []): string {
+export function qualify(headline: string, { assumes = [], hole }: Assuming): string {
   const ofLines: string[] = []
-  if (assumes.includes('no-missing-lines')) ofLines.push('missing')
+  if (assumes.includes('no-missing-lines')) ofLines.push(hole ? `missing (${hole})` : 'missing')
   if (assumes.includes('lines-in-order')) ofLines.push('out of order')
   const exceptions: string[] = []
   if (ofLines.length > 0) exceptions.push(`lines are ${ofLines.join(' or ')}`)

@@ -26,9 +26,9 @@ const log = (row: Fields) =>
   `2024-06-01 08:00:00,${String(row['time'] ?? 0).padStart(3, '0')} INFO [worker] jepsen.util: ${text(row)}`
 
 /** The verdict with its assumptions, or the refusal. */
-function resultOf(lines: readonly string[], path = ''): string {
+function resultOf(lines: readonly string[]): string {
   try {
-    const { verdict, assumes = [] } = explainHistory(readHistory(lines.join('\n'), { path }))
+    const { verdict, assumes = [] } = explainHistory(readHistory(lines.join('\n')))
     return [verdict, ...assumes].join(' ')
   } catch (error) {
     if (!(error instanceof CannotJudge)) throw error
@@ -60,8 +60,8 @@ it.each([
   [[0, 1, 2], [], both],
   [[1, 2, 3, 4], [], 'illegal no-missing-lines'],
   [[0, 1, 0, 1], [1, 2, 3, 4], 'illegal no-missing-lines'],
-  [[0, 1, 6, 7], [], 'unknown'],
-  [[40, 41, 42, 43], [], 'unknown'],
+  [[0, 1, 6, 7], [], 'illegal no-missing-lines'],
+  [[40, 41, 42, 43], [], 'illegal no-missing-lines'],
   [[2, 3, 0, 1], [1, 2, 3, 4], expect.stringContaining('different orders')],
 ])('a stale read with the indexes %j and times %j is %s', (indexes, times, result) => {
   expect(resultOf(withField('index', indexes, withField('time', times, stale)).map(edn))).toEqual(
@@ -69,11 +69,11 @@ it.each([
   )
 })
 
-it('takes neither the nemesis nor the other keys of a run for a gap', () => {
+it('names a hole in :index, unless a row of the nemesis fills it', () => {
   const lines = withField('index', [0, 1, 3, 4], stale).map(edn)
-  expect(readHistory(lines.join('\n')).gaps?.[0]?.text).toContain('jumps from 1 to 3 in line 3')
+  expect(readHistory(lines.join('\n')).hole).toBe('the :index jumps at line 3')
   expect(resultOf(lines.toSpliced(2, 0, edn({ process: 'nemesis', index: 2 })))).toBe('illegal')
-  expect(resultOf(lines, 'run/independent/4/history.edn')).toBe('illegal no-missing-lines')
+  expect(resultOf(lines)).toBe('illegal no-missing-lines')
 })
 
 it.each([

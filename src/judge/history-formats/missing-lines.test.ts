@@ -1,11 +1,17 @@
 import { expect, it } from 'vitest'
 
-import { explainHistory, keysToBlame, searchKeys } from '../linearizability/explain-history'
+import {
+  explainHistory,
+  headlineOf,
+  keysToBlame,
+  searchKeys,
+} from '../linearizability/explain-history'
 import { readHistory } from './read-history'
 
-/** Each call is `f value number`, by a process of its own. Its two rows have that number and the next in `field`. */
+/** Each call is `f value number`, by a process of its own. Its two rows have that number and the next in `field`. `cut` is a notice. */
 function historyOf(calls: string, field = 'index') {
   const rows = calls.split(', ').flatMap((call, process) => {
+    if (call === 'cut') return '; 20 lines omitted'
     const [f, value, number] = call.match(/\[.*\]|\S+/g) ?? []
     return ['invoke', 'ok'].map(
       (type, i) =>
@@ -18,24 +24,26 @@ function historyOf(calls: string, field = 'index') {
 const explain = (calls: string, field?: string) => explainHistory(historyOf(calls, field))
 
 it('lets a gap excuse only the answers after it', () => {
-  expect(explain('write 1 0, read nil 4').verdict).toBe('unknown')
-  expect(explain('write 1 0, read nil 2, read 1 8').verdict).toBe('illegal')
+  expect(explain('write 1 0, cut, read nil 4').verdict).toBe('unknown')
+  expect(explain('write 1 0, read nil 2, cut, read 1 8').verdict).toBe('illegal')
 })
 
-it('takes many gaps between whole calls for the rows of other keys, and says so', () => {
-  const { verdict, assumes, notes } = explain('write 1 40, write 2 46, read 2 50, read 1 58')
-  expect(verdict).toBe('illegal')
-  expect(assumes).toEqual(['no-missing-lines'])
-  expect(notes?.join()).toContain('other keys')
-  expect(explain('write 1 40, write 2 42, read 2 44, read 1 58').verdict).toBe('unknown')
+it.each([
+  ['write 1 0, read nil 4', 'jumps at line 3'],
+  ['write 1 40, write 2 46, read 2 50, read 1 58', 'begins at 40'],
+  ['write 1 0, write 2 2, read 2 4, read 1 58', 'jumps at line 7'],
+])('names the first hole of %s in its verdict', (calls, hole) => {
+  expect(headlineOf(explain(calls))).toBe(
+    `Not linearizable, unless lines are missing (the :index ${hole}): `,
+  )
 })
 
-it('does not trust the outcome of a call that is open at a gap', () => {
+it('names a hole that a failed call spans', () => {
   const text = `{:process 0 :type :invoke :f :write :value 1 :index 0}
     {:process 1 :type :invoke :f :read :value nil :index 1}
     {:process 1 :type :ok :f :read :value 1 :index 2}
     {:process 0 :type :fail :f :write :value 1 :index 5}`
-  expect(explainHistory(readHistory(text)).verdict).toBe('unknown')
+  expect(headlineOf(explainHistory(readHistory(text)))).toContain('the :index jumps at line 4')
 })
 
 it.each(['read', 'write'])('does not let a %s that hangs excuse an answer before the gap', (f) => {
@@ -49,12 +57,12 @@ it.each(['read', 'write'])('does not let a %s that hangs excuse an answer before
 })
 
 it('blames no key whose wrong answer comes after the gap', () => {
-  const history = historyOf('write [1 1] 0, read [1 nil] 2, read [2 5] 8')
+  const history = historyOf('write [1 1] 0, read [1 nil] 2, cut, read [2 5] 8')
   expect(keysToBlame(history, searchKeys(history)).map(({ key }) => key)).toEqual(['1'])
 })
 
-it('names a gap in a history that passes', () => {
-  expect(explain('write 1 0, read 1 4').notes?.join()).toContain('jumps from 1 to 4')
+it('names a hole in a history that passes', () => {
+  expect(explain('write 1 0, read 1 4').notes?.join()).toContain('jumps at line 3')
 })
 
 it('names a gap that cuts through an operation', () => {
@@ -88,4 +96,11 @@ it.each([
     ; ${comment}
     {:process 1 :type :ok :f :read :value 3}`
   expect(explainHistory(readHistory(text)).verdict).toBe(verdict)
+})
+
+it('passes writes alone, and says that any store would', () => {
+  expect(explain('write 1 0, write 2 2')).toMatchObject({
+    verdict: 'linearizable',
+    sentence: expect.stringContaining('any store would pass'),
+  })
 })

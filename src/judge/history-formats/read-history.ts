@@ -23,8 +23,6 @@ export function checkHistorySize(size: number): void {
 interface Options {
   /** The first value of every key, as the user typed it. */
   readonly initial?: string | undefined
-  /** The file's path, if it is known. */
-  readonly path?: string
   readonly onProgress?: (done: number) => void
   /** Is told how many operations of a Jepsen history are in memory, and may throw. Our own format's rows are too long for that to matter. */
   readonly checkCount?: (operations: number) => void
@@ -36,7 +34,7 @@ interface Options {
  */
 export function readHistory(
   content: string,
-  { initial, path = '', onProgress, checkCount }: Options = {},
+  { initial, onProgress, checkCount }: Options = {},
 ): History {
   checkHistorySize(content.length)
   const refusal = wrongInput(kindOfInput(content), ['history'])
@@ -67,22 +65,18 @@ export function readHistory(
   if (!has('process', 'f') && !(has('type') && has('value'))) refuse(first.line, notAHistory)
   const isPaired = hasPairs(rows([]))
   const missing = new MissingLines()
-  const isOneKey = pathOfOneKey.test(path)
   let history: History
   try {
     history = readJepsenHistory(rows(notes, missing), { initial, isPaired }, notes, checkCount)
   } catch (error) {
     // A gap mostly cuts through an operation, which is then refused.
-    const gap = missing.describeGap(isOneKey)
-    if (error instanceof CannotJudge && gap !== null) error.message += ` ${gap}`
+    const gap = missing.explainRefusal()
+    if (error instanceof CannotJudge && gap !== undefined) error.message += ` ${gap}`
     throw error
   }
   checkCollections(history, rows([]), isPaired)
-  return missing.end(history, isOneKey)
+  return missing.end(history)
 }
-
-/** Jepsen saves each key's rows here, with the `:index` that they have in the whole history. */
-const pathOfOneKey = /(^|[\\/])independent[\\/][^\\/]+[\\/]history\.[\w.]+$/
 
 const sliceLength = 2 ** 16
 

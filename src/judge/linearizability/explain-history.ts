@@ -1,6 +1,6 @@
 import { count, grouped } from '../../core/explain/words'
 import { definitionOf } from '../../core/kv/operation'
-import { qualify, type Assumption } from '../../core/lib/assumptions'
+import { qualify, type Assuming } from '../../core/lib/assumptions'
 import { endOf, findContradiction } from './contradiction'
 import { describeContradiction } from './contradiction-words'
 import { type History, type HistoryOperation, initialClient } from './history'
@@ -11,14 +11,14 @@ import { describeKeys, describeVerdict, shorten } from './linearizability-words'
 import {
   findValueOrigin,
   hasFailed,
-  mayBeExplainedBy,
   tryAsFirstValue,
   tryEarlyValues,
   type FirstValueTrial,
 } from './value-origin'
 
 /** A verdict with its evidence. Numbers are indexes into `operations`. */
-export interface ExplainedHistory extends Pick<History, 'failed' | 'moreFailed' | 'faults'> {
+export interface ExplainedHistory
+  extends Assuming, Pick<History, 'failed' | 'moreFailed' | 'faults'> {
   readonly operations: readonly HistoryOperation[]
   /** `empty` if there is nothing to check. */
   readonly verdict: Verdict['type'] | 'empty'
@@ -27,8 +27,6 @@ export interface ExplainedHistory extends Pick<History, 'failed' | 'moreFailed' 
   /** More sentences: about further wrong keys, and about how a file was read. */
   readonly notes?: readonly string[]
   readonly isRegister?: boolean
-  /** What the verdict `illegal` rests on, beyond the operations that were read. */
-  readonly assumes?: readonly Assumption[]
   /** One legal order for each key that was found to have one. */
   readonly orders: readonly (readonly number[])[]
   /** Answers that can't all be right. The last is the one at which the history became illegal. */
@@ -130,6 +128,7 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
       ...evidence,
       verdict: 'illegal',
       assumes: (history.assumes ?? []).concat(firstValue?.fits ? 'first-value' : []),
+      hole: history.hole,
       sentence: first.sentence + also + assumption,
       ...(firstValue && { firstValue }),
     }
@@ -145,38 +144,46 @@ export function keysToBlame(history: History, { wrong }: KeyResults): KeyResults
 }
 
 function explainPass(history: History): Pick<ExplainedHistory, 'verdict' | 'sentence' | 'notes'> {
-  const { gaps = [], notes = [], unreadAnswer } = history
+  const { gaps = [], hole, notes = [], unreadAnswer } = history
   if (unreadAnswer !== undefined)
     return { verdict: 'unknown', sentence: `Not known: ${unreadAnswer}` }
   const reason = whyNothingToCheck(history)
   if (reason !== null) return { verdict: 'empty', sentence: `Nothing to check: ${reason}.` }
-  const sentence = 'Linearizable: a single store could have given these answers.'
-  const caveats = gaps
-    .slice(0, 1)
-    .map(({ text }) => `Missing lines may hide a wrong answer. ${text}`)
+  const sentence = tellsNoValue(history)
+    ? 'Linearizable, but any store would pass, because the history has only writes.'
+    : 'Linearizable: a single store could have given these answers.'
+  const caveats: string[] = []
+  if (gaps[0] !== undefined) caveats.push(`Missing lines may hide a wrong answer. ${gaps[0].text}`)
+  else if (hole !== undefined && history.assumed !== undefined)
+    caveats.push(`If lines are missing (${hole}), they may hide a wrong answer.`)
   return { verdict: 'linearizable', sentence, notes: [...caveats, ...notes] }
 }
 
 /** The sign of missing lines that may excuse a wrong answer. */
 function gapBefore(history: History, answer: HistoryOperation | null): string | undefined {
   const at = answer === null ? Infinity : endOf(answer)
-  const gap = history.gaps?.find(({ from, to, failedAcross = [] }) => {
-    if (at >= from) return at <= to
-    return answer !== null && mayBeExplainedBy(history, answer, failedAcross)
-  })
-  return gap?.text
+  return history.gaps?.find(({ from, to }) => at >= from && at <= to)?.text
 }
 
 export function isAnswered({ client, response }: HistoryOperation): boolean {
   return response !== null && client !== initialClient
 }
 
-function whyNothingToCheck({ operations, failed = [], assumed }: History): string | null {
+function whyNothingToCheck(history: History): string | null {
+  const { operations, failed = [] } = history
   if (!operations.some(isAnswered))
     return failed.length > 0 ? 'every call that was answered failed' : 'no operation was answered'
-  // Only a history file assumes a first value. A run or a trace is judged by more than its answers.
-  if (assumed === undefined || operations.some(tellsValue)) return null
-  return 'no answer tells a value, so any store would pass'
+  const asksForValue = ({ operation }: HistoryOperation): boolean =>
+    operation.type === 'cas' || definitionOf(operation).isRead
+  const hasAsked = operations.some(asksForValue) || failed.some(asksForValue)
+  return hasAsked && tellsNoValue(history)
+    ? 'no answer tells a value, so any store would pass'
+    : null
+}
+
+/** Only a history file assumes a first value. A run or a trace is judged by more than its answers. */
+function tellsNoValue({ operations, assumed }: History): boolean {
+  return assumed !== undefined && !operations.some(tellsValue)
 }
 
 function tellsValue({ operation, response }: HistoryOperation): boolean {
@@ -232,8 +239,8 @@ function describeFirstValue({ assumed = null, isRegister }: History, key: string
 }
 
 /** What stands before the sentence of an illegal history: "Not linearizable, unless lines are missing: ". */
-export function headlineOf({ verdict, assumes }: ExplainedHistory): string {
-  return verdict === 'illegal' ? `${qualify('Not linearizable', assumes)}: ` : ''
+export function headlineOf(history: ExplainedHistory): string {
+  return history.verdict === 'illegal' ? `${qualify('Not linearizable', history)}: ` : ''
 }
 
 /** The sentence, followed by advice on how to set another first value, if the reader may suspect that. */

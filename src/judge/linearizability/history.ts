@@ -1,7 +1,7 @@
 import type { Values } from '../../core/kv/execute'
 import type { Operation, OperationReply } from '../../core/kv/operation'
 import { get } from '../../core/lib/persistent-map'
-import type { Assumption } from '../../core/lib/assumptions'
+import type { Assuming } from '../../core/lib/assumptions'
 
 /**
  * What clients asked of the store and what they were answered, from their point of view: no servers, logs or
@@ -16,7 +16,7 @@ export interface History extends HistorySource {
 }
 
 /** What a reader knows about a history that came from a file. */
-interface HistorySource {
+interface HistorySource extends Assuming {
   /** The first value of the keys that `initial` lacks; null if they are absent. A file doesn't tell, so it is assumed. */
   readonly assumed?: string | null
   /** Whether there is only one key, which has no name in the file. */
@@ -27,16 +27,8 @@ interface HistorySource {
   readonly unread?: string
   /** The same about an answer. Its call counts as unanswered, so other answers can still be shown to be wrong. */
   readonly unreadAnswer?: string
-  /** What the file does not show, although a wrong answer is only wrong if it holds. */
-  readonly assumes?: readonly Assumption[]
   /** Signs that lines are missing. No answer between these positions is called wrong. */
-  readonly gaps?: readonly {
-    readonly text: string
-    readonly from: number
-    readonly to: number
-    /** The calls that begin before the gap and fail after it. The failure may be another call's, so they may have happened. */
-    readonly failedAcross?: readonly HistoryOperation[] | undefined
-  }[]
+  readonly gaps?: readonly { readonly text: string; readonly from: number; readonly to: number }[]
   /** The calls that were reported to have had no effect. They explain and are drawn, but the search leaves them out. */
   readonly failed?: readonly HistoryOperation[]
   /** How many more calls have failed than `failed` has room for. */

@@ -33,8 +33,8 @@ it('names the refused write that a client reads, and what that assumes', () => {
   })
 })
 
-it('lets a jump of the ids excuse only the answers after it', () => {
-  expect([explain(10).verdict, explain(18).verdict]).toEqual(['unknown', 'illegal'])
+it('names a jump of the ids beside a wrong answer', () => {
+  expect(explain(10)).toMatchObject({ verdict: 'illegal', hole: 'the ids jump at line 4' })
 })
 
 it.each([

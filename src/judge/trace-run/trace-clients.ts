@@ -29,6 +29,7 @@ export class TraceClients {
   /** The line and the position of each answer in this run. */
   private answers: { readonly line: number; readonly at: number }[] = []
   private readonly assumes = new Set<Assumption>()
+  private hole: string | undefined
   private skippedRuns = 0
   private knowledge: Knowledge | null = null
   /** A line or the beginning is missing. That may be a write, so the values that clients read can't be judged. */
@@ -91,6 +92,7 @@ export class TraceClients {
       operations,
       notes,
       assumes: [...this.assumes],
+      hole: this.assumes.has('no-missing-lines') ? this.hole : undefined,
       failed: isOrdered ? this.failed.flat() : [],
       gaps,
       ...(unread !== undefined && { unread }),
@@ -213,6 +215,7 @@ export class TraceClients {
       if (this.notes.length === 0) this.notes = notes
       for (const each of assumes) this.assumes.add(each)
       this.noteGap()
+      this.hole ??= this.knowledge?.hole
       this.failed.push(withKeySuffix(failed, suffix))
       for (const each of wholeAndInOrder)
         if (!this.knowledge?.vouches.includes(each)) this.assumes.add(each)

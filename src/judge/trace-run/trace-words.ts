@@ -1,6 +1,7 @@
 import type { ExplainedHistory } from '../linearizability/explain-history'
+import { passIfCompacted } from '../traces/report'
 import { headlineOfRule } from '../traces/rule-table'
-import type { RuleName, Verdict } from '../traces/verdict'
+import type { Verdict } from '../traces/verdict'
 import { shortOperation } from '../../core/explain/words'
 import type { Operation } from '../../core/kv/operation'
 import { parseJson } from '../../core/lib/json'
@@ -106,14 +107,15 @@ function exactText(value: unknown): string | undefined {
 
 /** One headline for the judge's result and the clients' history. It is calm only if both are. */
 export function headlineOf(
-  result: Verdict['result'],
+  { result, finding, lostEntry }: Pick<Verdict, 'result' | 'finding' | 'lostEntry'>,
   history: ExplainedHistory['verdict'] | 'checking',
-  rule?: RuleName,
 ): { readonly state: 'bad' | 'unknown' | 'calm'; readonly text: string } {
-  if (rule !== undefined) return { state: 'bad', text: headlineOfRule(rule) }
+  if (finding !== null) return { state: 'bad', text: headlineOfRule(finding.rule) }
   if (history === 'checking' && result === 'nothing forbidden')
     return { state: 'unknown', text: 'Checking the answers…' }
-  return headlines[resultOf(result, history === 'checking' ? 'empty' : history)]
+  const headline = headlines[resultOf(result, history === 'checking' ? 'empty' : history)]
+  if (headline.state !== 'calm' || lostEntry === null) return headline
+  return { state: 'unknown', text: passIfCompacted(lostEntry.node) }
 }
 
 const headlines = {

@@ -21,8 +21,6 @@ export interface Doubt {
   readonly from?: number
   /** True if the doubt could make a correct message look wrong, but can't hide a mistake. The trace may then pass. */
   readonly allowsPass?: boolean
-  /** True if a flawless recorder could cause the sign too. The finding that it withdraws is then told all the same. */
-  readonly tellsFinding?: boolean
   /** The part of a mapping that would settle the doubt. */
   readonly draft?: JsonObject | null
 }

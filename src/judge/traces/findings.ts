@@ -1,7 +1,7 @@
 import type { Assumption } from '../../core/lib/assumptions'
 import type { Doubt } from './doubt'
 import { stateRules } from './rule-names'
-import type { Finding, RuleName, Verdict } from './verdict'
+import type { Citation, Finding, RuleName, Verdict } from './verdict'
 
 /** The findings that have the same rule and the same needs. Only the first is kept whole. */
 interface Group {
@@ -34,9 +34,9 @@ export class Findings {
 
   /**
    * Withdraws the findings from line `from` on that a doubt undermines. This is the only place where that happens.
-   * Returns the doubts that have withdrawn a finding before the first one that stands, each with the first such finding.
+   * Returns the doubts that have withdrawn a finding before the first one that stands.
    */
-  weigh(doubts: readonly Doubt[], from: number): ReadonlyMap<Doubt, Finding> {
+  weigh(doubts: readonly Doubt[], from: number): readonly Doubt[] {
     const withdrawn = new Map<Doubt, Finding>()
     for (const [key, group] of this.groups)
       for (const doubt of doubts.filter((each) => undermines(each, group))) {
@@ -49,7 +49,14 @@ export class Findings {
       }
     const [standing] = this.groups.values()
     const standingLine = standing?.first.line ?? Infinity
-    return new Map([...withdrawn].filter(([, { line }]) => line < standingLine))
+    return [...withdrawn].filter(([, { line }]) => line < standingLine).map(([doubt]) => doubt)
+  }
+
+  /** Names a hole in the findings from its line on. */
+  nameHole(hole: Citation): void {
+    for (const { first } of this.groups.values())
+      if (first.line >= hole.line && first.assumes.includes('no-missing-lines'))
+        first.hole = hole.text
   }
 
   choose(): Pick<Verdict, 'finding' | 'earlier' | 'later'> {

@@ -82,6 +82,7 @@ export class TraceJudge {
   private whileDown = 0
   private isOrdered = true
   private simulatorFinding: Finding | null = null
+  private lostEntry: Verdict['lostEntry'] = null
   private hasMatchIndex = false
   /** Remarks about the last run. Only a pass shows them. */
   private runRemarks: Verdict['remarks'] = []
@@ -168,6 +169,7 @@ export class TraceJudge {
       finding,
       earlier,
       later,
+      lostEntry: result === 'nothing forbidden' ? this.lostEntry : null,
       problems,
       draftMapping: this.draft,
       remarks: remarks.map(({ name, text }) => ({ name, text: printable(text) })),
@@ -267,7 +269,7 @@ export class TraceJudge {
     const decisive = this.findings.weigh(doubts, from)
     const reported = [
       ...doubts.filter((doubt) => !doubt.allowsPass),
-      ...doubts.filter((doubt) => doubt.allowsPass && decisive.has(doubt)),
+      ...doubts.filter((doubt) => doubt.allowsPass && decisive.includes(doubt)),
     ]
     for (const { remark, text } of doubts.filter((doubt) => !reported.includes(doubt)))
       if (remark !== undefined && !harmlessDoubts.has(remark)) harmlessDoubts.set(remark, text)
@@ -275,11 +277,6 @@ export class TraceJudge {
       const hasNewFields = fields !== undefined && fields !== reported[at - 1]?.fields
       this.addProblem(hasNewFields ? `${text} Its fields: ${fields}.` : text)
     }
-    for (const [{ tellsFinding }, { line, text }] of decisive)
-      if (tellsFinding && reported.length === 1)
-        this.addProblem(
-          `A missing message may explain what the other lines show: at line ${line}, ${text}.`,
-        )
     const parts = reported.flatMap(({ draft }) => (draft ? [draft] : []))
     this.draft = mergeDrafts(this.draft ?? mapping.json, parts) ?? this.draft
   }
@@ -295,7 +292,8 @@ export class TraceJudge {
     const { order, missing, doubts } = this.signs
     if ([...run.strangers.values()].every((isServer) => isServer)) doubts.delete('stranger')
     const disorder = run.isSimulated ? [] : order.doubts(run)
-    this.isOrdered &&= disorder.every(({ allowsPass }) => allowsPass) && !doubts.has('second-group')
+    const joined = disorder.filter(({ allowsPass }) => !allowsPass)
+    this.isOrdered &&= joined.length === 0 && !doubts.has('second-group')
     // A gap has been reported already, and explains why messages are missing.
     const ofTraffic = (run.isSimulated ? [] : missingTraffic(run, order, runLine)).map((doubt) =>
       run.hasGap ? { ...doubt, allowsPass: true } : doubt,
@@ -303,8 +301,13 @@ export class TraceJudge {
     const ofLines = unsettled(missing.doubts(run), run)
     run.lacksMessages = ofLines.find(({ undermines }) => undermines === 'no-missing-lines')
     run.isOrderInDoubt = ofLines.some(({ undermines }) => undermines === 'lines-in-order')
-    const all = [...doubts.values(), ...ofImporter, ...ofTraffic, ...disorder, ...ofLines]
-    this.weigh(unsettled(all, run), runLine)
+    // One server's log and joined logs cause the other signs, so they are told first.
+    const causes = [...order.doubtOwnLog(run), ...joined]
+    const signs = [...doubts.values(), ...ofImporter, ...ofTraffic, ...disorder, ...ofLines]
+    this.weigh(unsettled([...new Set([...causes, ...signs])], run), runLine)
+    const hole = missing.firstHole()
+    run.hole = hole?.text
+    if (hole !== null) this.findings.nameHole(hole)
     if (order.firstFall !== null && this.isOrdered && !this.remarks.has('time-falls')) {
       const text = 'the time goes back. The verdict rests on the order of the lines.'
       this.remarks.set('time-falls', { text, line: order.firstFall, count: 1 })
@@ -321,6 +324,7 @@ export class TraceJudge {
     this.whileDown += counts.whileDown
     read.applies += counts.applies
     if (counts.messages === 0) return
+    if (!run.hasSnapshots && !run.namesSnapshot) this.lostEntry ??= run.lostEntry
     read.runs++
     read.servers = Math.max(read.servers, run.members.size, run.servers.size)
     read.messages += counts.messages

@@ -1,26 +1,17 @@
 import { lessonLink } from '../../route'
 import { printable } from '../../core/lib/printable'
 import { qualify } from '../../core/lib/assumptions'
+import { label } from './rules/citations'
 import { headlineOfRule, rules } from './rule-table'
 import type { Finding, Verdict } from './verdict'
 
 /** A verdict in words, for a terminal. */
 export function verdictLines(verdict: Verdict): string[] {
-  const { finding, earlier, result, remarks } = verdict
+  const { finding, remarks } = verdict
   const paragraphs = [
     finding === null ? [] : findingLines(finding),
-    earlier === null
-      ? []
-      : section(
-          `${earlierTitle}:`,
-          findingLines(earlier).filter((line) => line !== ''),
-        ),
-    result === 'nothing forbidden'
-      ? [
-          'Nothing forbidden in this trace. Other runs may differ, and traffic does not show every mistake.',
-        ]
-      : [],
-    laterLines(verdict),
+    passLines(verdict),
+    otherFindingLines(verdict),
     problemLines(verdict),
     section(
       'Remarks:',
@@ -64,14 +55,35 @@ export function verdictJson({ result, finding, ...rest }: Verdict): object {
   return { result, ...finding, proof, evidence: finding.proof, ...rule, ...rest }
 }
 
-export const earlierTitle = 'An earlier finding'
+/** The headline of a pass in which a server refuses an entry that it had. */
+export const passIfCompacted = (node: string): string =>
+  `Nothing forbidden only if ${printable(label(node))} has compacted its log`
+
+export const describeLostEntry = ({
+  node,
+  line,
+  text,
+}: NonNullable<Verdict['lostEntry']>): string =>
+  `${passIfCompacted(node)}: at line ${line}, ${text}.`
+
+export const compactionAdvice =
+  'The trace shows no snapshot. If your Raft takes none, the entry is lost: write "compacts": false in the start line to see the proof.'
 
 /** What to do about the assumptions of a finding. */
 export const assumptionAdvice =
   'The cited lines do not prove this alone. If your recorder writes every event, at once and in order, say so with "complete": true in the start line.'
 
-function findingLines({ rule, line, text, proof, assumes }: Finding): string[] {
-  const headline = qualify(headlineOfRule(rule), assumes)
+function passLines({ result, lostEntry }: Verdict): string[] {
+  if (result !== 'nothing forbidden') return []
+  if (lostEntry !== null) return [describeLostEntry(lostEntry), compactionAdvice]
+  return [
+    'Nothing forbidden in this trace. Other runs may differ, and traffic does not show every mistake.',
+  ]
+}
+
+function findingLines(finding: Finding): string[] {
+  const { rule, line, text, proof, assumes } = finding
+  const headline = qualify(headlineOfRule(rule), finding)
   const isProven = assumes.length === 0
   const { statement, section: source, cause, lesson } = rules[rule]
   const cited = proof.map(
@@ -88,13 +100,18 @@ function findingLines({ rule, line, text, proof, assumes }: Finding): string[] {
   ]
 }
 
-function laterLines({ later }: Verdict): string[] {
+function otherFindingLines({ earlier, later }: Verdict): string[] {
   const each = later.map(({ rule, line, count }) =>
     count === 1 ? `${rule} at line ${line}` : `${rule} ${counted(count, 'time')} from line ${line}`,
   )
-  return each.length === 0
-    ? []
-    : [`Later findings, which may follow from the first: ${each.join(', ')}.`]
+  const lines: string[] = []
+  if (earlier !== null)
+    lines.push(
+      `${qualify('An earlier finding', earlier)}: at line ${earlier.line}, ${earlier.text}.`,
+    )
+  if (each.length > 0)
+    lines.push(`Later findings, which may follow from the first: ${each.join(', ')}.`)
+  return lines
 }
 
 function problemLines({ finding, problems, draftMapping }: Verdict): string[] {

@@ -55,8 +55,8 @@ export type TraceEvent = {
       readonly text: string
       readonly codeLine: number | null
     }
-  /** An event is missing or damaged here. */
-  | { readonly ev: 'gap'; readonly reason: string }
+  /** An event is missing or damaged here. With `lacksSend`, the line is the delivery of a message that was never sent. */
+  | { readonly ev: 'gap'; readonly reason: string; readonly lacksSend?: true }
   /** An event that is not judged: a tester's fault, a state without `states`, or the recv of a message from before the beginning. */
   | { readonly ev: 'other'; readonly skipped?: 'state' | 'recv' }
 )

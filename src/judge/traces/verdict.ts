@@ -20,6 +20,8 @@ export interface Finding extends Citation {
   readonly proof: readonly Citation[]
   /** What the proof needs and the recorder has not vouched for. Empty for a full proof. */
   readonly assumes: readonly Assumption[]
+  /** A hole in the ids before it, if it assumes that no line is missing. It is known when the run has ended. */
+  hole?: string
 }
 
 export interface Verdict {
@@ -34,6 +36,8 @@ export interface Verdict {
     readonly line: number
     readonly count: number
   }[]
+  /** In a pass: the first refusal of an entry that its server had, if the run shows no compaction that would explain it. */
+  readonly lostEntry: (Citation & { readonly node: string }) | null
   /** What could not be read. Never empty if the result is `cannot be judged`. */
   readonly problems: readonly string[]
   /** A mapping for the author to complete, if one would help. */

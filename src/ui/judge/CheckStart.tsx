@@ -112,7 +112,7 @@ function OpenedBefore() {
   )
 }
 
-const example = `{"ev":"start","nodes":["a","b","c"]}
+const example = `{"ev":"start","nodes":["a","b","c"],"compacts":false}
 {"ev":"send","id":1,"src":"a","dest":"b","body":{"term":1,"lastLogIndex":0,"lastLogTerm":0}}
 {"ev":"recv","id":1}
 {"ev":"send","id":2,"re":1,"src":"b","dest":"a","body":{"term":1,"voteGranted":true}}`
@@ -122,7 +122,8 @@ function HowToRecord() {
     <>
       <h2>How to get a trace</h2>
       <p>
-        <b>A Maelstrom node:</b> run <code>raft-playground test --open -- ./my-node</code>
+        <b>A Maelstrom node:</b> run{' '}
+        <code>raft-playground test --no-snapshots --open -- ./my-node</code>
       </p>
       <p>
         <b>A course lab in Go:</b> add the recorder, as the project’s{' '}
@@ -130,7 +131,8 @@ function HowToRecord() {
       </p>
       <p>
         <b>Any other Raft:</b> print a line of JSON when a message is sent, and one before it is
-        delivered. Other output in between is skipped.
+        delivered. Other output in between is skipped. If your Raft takes snapshots, leave out{' '}
+        <code>compacts</code>.
       </p>
       <pre tabIndex={0} role="group" aria-label="Example">
         {example}

@@ -7,9 +7,9 @@ import { readMapping } from '../../judge/trace-run/read-trace'
 import { lineOf } from '../../judge/trace-run/trace-run'
 import { headlineOf } from '../../judge/trace-run/trace-words'
 import { count } from '../../core/explain/words'
-import { assumptionAdvice, coverageLines, earlierTitle } from '../../judge/traces/report'
+import { assumptionAdvice, compactionAdvice, coverageLines } from '../../judge/traces/report'
 import { rules } from '../../judge/traces/rule-table'
-import type { Finding, Verdict } from '../../judge/traces/verdict'
+import type { Citation, Finding, Verdict } from '../../judge/traces/verdict'
 import { reasonOf } from '../../core/lib/reason-of'
 import { Icon } from '../parts/Icon'
 import { LineButton } from './LinePanel'
@@ -32,8 +32,8 @@ interface VerdictPanelProps extends CursorProps, MappingProps {
 /** The judge's verdict on the whole file, and that on the clients' history. */
 export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPanelProps) {
   const { verdict } = cursor.run
-  const { result, finding, earlier, problems, draftMapping } = verdict
-  const { state, text } = headlineOf(result, history?.verdict ?? 'checking', finding?.rule)
+  const { result, finding, earlier, lostEntry, problems, draftMapping } = verdict
+  const { state, text } = headlineOf(verdict, history?.verdict ?? 'checking')
   const isDoubted = history?.verdict === 'illegal' || history?.verdict === 'unknown'
   const problemsComeFirst = result === 'cannot be judged' && history?.verdict !== 'illegal'
   // The editor stays in view: only the first problem is above it.
@@ -59,16 +59,27 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
         {state !== 'calm' && <Icon name={state === 'bad' ? 'bad' : 'warn'} />}
         <span>
           {text}
-          <small>{qualify('', finding?.assumes ?? history?.assumes)}</small>
+          <small>{qualify('', finding ?? history ?? {})}</small>
         </span>
       </h2>
       {finding !== null && <Forbidden cursor={cursor} finding={finding} />}
-      {earlier !== null && <Earlier cursor={cursor} finding={earlier} />}
+      {earlier !== null && (
+        <Cited
+          cursor={cursor}
+          citation={{ ...earlier, text: `An earlier finding: ${earlier.text}` }}
+        />
+      )}
+      {lostEntry !== null && !isDoubted && (
+        <>
+          <Cited cursor={cursor} citation={lostEntry} />
+          <p>{compactionAdvice}</p>
+        </>
+      )}
       {problemsComeFirst && unread}
       {isDoubted && (
         <>
           {finding !== null && history.verdict === 'illegal' && (
-            <h3>{qualify('Also not linearizable', history.assumes)}</h3>
+            <h3>{qualify('Also not linearizable', history)}</h3>
           )}
           {wrongAt === undefined ? (
             <p>{history.sentence}</p>
@@ -115,25 +126,18 @@ function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Findin
   )
 }
 
-function Earlier({ cursor, finding }: CursorProps & { readonly finding: Finding }) {
-  const { rule, line, text, assumes } = finding
-  const isInShownRun = line >= cursor.timeline.first.event
-  return (
-    <>
-      <h3>{earlierTitle}</h3>
-      {isInShownRun ? (
-        <LineButton cursor={cursor} event={line}>
-          {text}
-        </LineButton>
-      ) : (
-        <p>
-          line {line}: {text}
-        </p>
-      )}
-      <p>
-        {qualify('Forbidden', assumes)}. {rules[rule].statement}
-      </p>
-    </>
+/** A line of the file, as a button if it is in the run that is shown. */
+function Cited({ cursor, citation }: CursorProps & { readonly citation: Citation }) {
+  const { line, text } = citation
+  const { first, last } = cursor.timeline
+  return line >= first.event && line <= last.event ? (
+    <LineButton cursor={cursor} event={line}>
+      {text}
+    </LineButton>
+  ) : (
+    <p>
+      line {line}: {text}
+    </p>
   )
 }
 
@@ -248,17 +252,13 @@ function Remarks({ cursor }: CursorProps) {
         <details>
           <summary>Later findings</summary>
           <p>They mostly follow from the first.</p>
-          {later.map(({ rule, line, count: times }) =>
-            line > last.event ? (
-              <p key={rule}>
-                line {line}: {rule}, {count(times, 'time')}
-              </p>
-            ) : (
-              <LineButton key={rule} cursor={cursor} event={line}>
-                {rule}, {count(times, 'time')}
-              </LineButton>
-            ),
-          )}
+          {later.map(({ rule, line, count: times }) => (
+            <Cited
+              key={rule}
+              cursor={cursor}
+              citation={{ line, text: `${rule}, ${count(times, 'time')}` }}
+            />
+          ))}
         </details>
       )}
     </>

@@ -131,7 +131,17 @@ describe('the words of a trace', () => {
     ['cannot be judged', 'linearizable', 'unknown'],
     ['forbidden', 'linearizable', 'bad'],
   ] as const)('%s, with a history that is %s, has a %s headline', (result, history, state) => {
-    expect(headlineOf(result, history).state).toBe(state)
+    expect(headlineOf({ result, finding: null, lostEntry: null }, history).state).toBe(state)
+  })
+
+  it('a pass that needs a compaction is not calm', () => {
+    const t = replicated()
+    t.accept(t.append('a', 'b', 1, [2, 1], [], 2))
+    t.refuse(t.append('a', 'b', 1, [2, 1], [], 2))
+    expect(headlineOf(t.verdict(), 'empty')).toEqual({
+      state: 'unknown',
+      text: 'Nothing forbidden only if b has compacted its log',
+    })
   })
 
   it.each([

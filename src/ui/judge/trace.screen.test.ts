@@ -276,7 +276,9 @@ describe('a file', () => {
     trace.append('a', 'c', 1)
     await openTrace(trace.text())
     await seesTexts(headline, [
-      expect.stringMatching(/^Not linearizable ?, unless lines are missing or out of order$/),
+      expect.stringMatching(
+        /^Not linearizable ?, unless lines are missing \(the ids jump at line 4\) or out of order$/,
+      ),
     ])
     expect(shownView()).toEqual(['History'])
     expect(textsOf(`${verdictPanel} > :not(details), [aria-label=Line] h2`)).toMatchInlineSnapshot(`

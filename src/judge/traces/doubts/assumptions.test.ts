@@ -54,7 +54,7 @@ describe('a finding says what it assumes', () => {
     ],
     [{ complete: true }, 'Forbidden at line 12: ', []],
   ])('with %j', (start, beginning, assumes) => {
-    const verdict = mismatch(start).verdict()
+    const verdict = judgeLines(renumbered(mismatch(start), (n) => n))
     expect(verdictLines(verdict)[0]).toContain(beginning)
     expect(verdictJson(verdict)).toMatchObject({ result: 'forbidden', assumes })
   })
@@ -78,7 +78,10 @@ describe('a finding says what it assumes', () => {
       earlier: { rule: 'accepts-mismatch' },
       later: [],
     })
-    expect(verdictLines(plain.verdict()).join('\n')).toContain('at line 12, c accepts')
+    const told = verdictLines(plain.verdict()).filter((line) => /c accepts|line 10/.test(line))
+    expect(told).toEqual([
+      expect.stringMatching(/^An earlier finding, unless .*: at line 12, c accepts/),
+    ])
     expect(vouched.verdict()).toMatchObject({
       finding: { rule: 'accepts-mismatch' },
       earlier: null,
@@ -89,37 +92,46 @@ describe('a finding says what it assumes', () => {
 describe('the file speaks against an assumption', () => {
   const jumping = (n: number) => (n > 4 ? n + 2 : n)
 
-  it.each([{}, { complete: true }])('the ids jump, with %j', (start) => {
-    expect(judgeLines(renumbered(mismatch(start), jumping))).toMatchObject(
-      refused('jump from 4 to 7'),
-    )
+  it.each([
+    [
+      {},
+      'Forbidden, unless lines are missing (the ids jump at line 10) or out of order: at line 12',
+    ],
+    [{ complete: true }, 'Forbidden at line 12'],
+  ])('the ids jump, with %j', (start, beginning) => {
+    const verdict = judgeLines(renumbered(mismatch(start), jumping))
+    expect(verdictLines(verdict)[0]).toContain(beginning)
+    expect(verdict.finding?.proof).toMatchObject([{ line: 10 }])
   })
 
-  it('the finding that a jump withdraws is still told', () => {
-    expect(judgeLines(renumbered(mismatch(), jumping))).toMatchObject(
-      refused('A missing message may explain what the other lines show: at line 12, c accepts'),
-    )
+  it('a hole after the finding is not named', () => {
+    const t = mismatch()
+    t.append('a', 'b', 1)
+    const { finding } = judgeLines(renumbered(t, (n) => (n > 6 ? n + 1 : n)))
+    expect([finding?.line, finding?.hole]).toEqual([12, undefined])
   })
 
   it('a full proof stands all the same', () => {
     const t = mismatch()
     t.append('c', 'b', 1)
     expect(judgeLines(renumbered(t, jumping))).toMatchObject({
-      finding: { rule: 'two-leaders' },
-      earlier: null,
+      finding: { rule: 'two-leaders', assumes: [] },
+      earlier: { rule: 'accepts-mismatch', hole: 'the ids jump at line 10' },
     })
   })
 
-  it.each<[string, (n: number) => unknown]>([
+  it.each<[string, (n: number) => unknown, number?]>([
     ['count from 400', (n) => n + 400],
-    ['count in tens', (n) => n * 10],
+    ['count in tens', (n) => n * 10, 4],
     ['are exchanged', (n) => [1, 3, 2, 4, 5, 6][n - 1]],
-    ['have a range for each side', (n) => (n % 2) * 1000 + Math.ceil(n / 2)],
-    ['have a range for each server', (n) => [101, 201, 102, 202, 103, 301][n - 1]],
-    ['begin a new thousand', (n) => (n > 4 ? 1996 + n : 1000 + n)],
+    ['have a range for each side', (n) => (n % 2) * 1000 + Math.ceil(n / 2), 2],
+    ['have a range for each server', (n) => [101, 201, 102, 202, 103, 301][n - 1], 4],
+    ['begin a new thousand', (n) => (n > 4 ? 1996 + n : 1000 + n), 10],
     ['are texts', (n) => `m${jumping(n)}`],
-  ])('ids that %s are no sign', (_, idOf) => {
-    expect(judgeLines(renumbered(mismatch(), idOf))).toMatchObject({
+  ])('ids that %s withdraw no finding', (_, idOf, holeLine) => {
+    const verdict = judgeLines(renumbered(mismatch(), idOf))
+    expect(verdict.finding?.hole).toBe(holeLine && `the ids jump at line ${holeLine}`)
+    expect(verdict).toMatchObject({
       finding: { rule: 'accepts-mismatch', assumes: wholeAndInOrder },
       remarks: [],
     })
@@ -465,4 +477,82 @@ it('remarks on an index that one server applies without a command', () => {
 it('refuses a draft’s list of choices as a message’s type', () => {
   const types = { Ping: 'Heartbeat, AppendEntries, one of them with Reply, or ignore' }
   expect(() => replicated({ mapping: { types } }).verdict()).toThrow('"types.Ping" must be')
+})
+
+describe('a pass in which a server refuses a committed entry that it had', () => {
+  function refusal(start: object = {}) {
+    const t = replicated(start)
+    t.accept(t.append('a', 'b', 1, [2, 1], [], 2))
+    t.refuse(t.append('a', 'b', 1, [2, 1], [], 2))
+    return t
+  }
+
+  it.each([{}, { compacts: true, complete: true }])('says so first, with %j', (start) => {
+    const verdict = refusal(start).verdict()
+    expect(verdict.result).toBe('nothing forbidden')
+    expect(verdictLines(verdict)[0]).toBe(
+      'Nothing forbidden only if b has compacted its log: at line 16, b refuses entry 2 of term 1, which it had at line 8.',
+    )
+  })
+
+  it.each<[string, (t: TraceBuilder) => unknown]>([
+    ['a message', (t) => t.send('a', 'c', { term: 1, lastIncludedIndex: 2, lastIncludedTerm: 1 })],
+    ['an apply line', (t) => t.add({ ev: 'apply', node: 'b', index: 2, snapshot: true })],
+    [
+      'a state',
+      (t) => t.add({ ev: 'state', node: 'b', lastIncludedIndex: 2, lastIncludedTerm: 1, log: [] }),
+    ],
+  ])('is a plain pass if %s shows a snapshot', (_, showSnapshot) => {
+    const t = refusal({ states: true })
+    showSnapshot(t)
+    expect(verdictLines(t.verdict())[0]).toMatch(/^Nothing forbidden in this trace/)
+  })
+})
+
+describe('the first line names the cause', () => {
+  it.each(['a', 'b'])('of the own log of %s', (server) => {
+    const { lines } = replicated()
+    const isOwn = ({ ev, src, id }: Line) =>
+      ev === 'start' || (ev === 'send' ? src : lines[Number(id) - 1]?.['dest']) === server
+    expect(verdictLines(judgeLines(lines.filter(isOwn)))[0]).toContain(
+      `one server's own log: only ${server} sends`,
+    )
+  })
+
+  it('of a damaged line after the first message', () => {
+    const [start, request, ...rest] = replicated().text().split('\n')
+    const verdict = judgeTrace([start, request, '{"ev":"send","id":}', rest[0]].join('\n'))
+    expect(verdictLines(verdict)[0]).toContain('not valid JSON')
+  })
+
+  it.each([
+    [{ type: 'response_vote' }, { field: 'type', yes: 'response_vote' }],
+    [{ type: 'Vote' }, { field: 'type', yes: 'Vote' }],
+    [{ type: 'request_vote', ans: true }, 'ans'],
+  ])('of the reply %j, and its draft finds the mistake', (reply, voteGranted) => {
+    function twoVotes(start: object) {
+      const t = new TraceBuilder(start)
+      for (const candidate of ['a', 'c']) {
+        t.send(candidate, 'b', { type: 'request_vote', term: 1, lastLogIndex: 0, lastLogTerm: 0 })
+        t.send('b', candidate, { term: 1, ...reply })
+      }
+      return t.verdict()
+    }
+    const verdict = twoVotes({})
+    expect(verdictLines(verdict)[0]).toContain(
+      `${reply.type} seems to be a reply, but has no voteGranted`,
+    )
+    const mapping = JSON.parse(JSON.stringify(verdict.draftMapping).replaceAll(/[<>]/g, ''))
+    expect(mapping).toEqual({ voteGranted })
+    expect(twoVotes({ mapping }).finding?.rule).toBe('two-votes')
+  })
+
+  it('of a reply to AppendEntries that is sent only for a yes', () => {
+    const t = replicated()
+    t.append('a', 'b', 1, [2, 1])
+    t.send('b', 'a', { type: 'appended', term: 1 })
+    expect(verdictLines(t.verdict())[0]).toContain(
+      'appended seems to be a reply, but has no success',
+    )
+  })
 })

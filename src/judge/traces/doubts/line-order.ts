@@ -1,7 +1,7 @@
 import { label } from '../rules/citations'
 import { absenceRules, type Doubt } from '../doubt'
 import type { Knowledge } from '../rules/knowledge'
-import type { TraceEvent } from '../trace'
+import { isReply, type TraceEvent } from '../trace'
 
 /** Fewer messages than this may well have gone unanswered, or have passed between two servers only. */
 export const manyMessages = 20
@@ -14,7 +14,7 @@ const deepFallLines = 3
 const minDeliveredShare = 1 / 4
 
 export const oneObserver =
-  'A trace needs the messages of all servers, in the order in which one observer saw them.'
+  'A trace needs the messages of all servers, in the order in which one observer saw them. Let all processes append to one file.'
 
 /** Looks for signs that the lines of a run are one server's log, or several logs one after another. */
 export class LineOrder {
@@ -48,9 +48,18 @@ export class LineOrder {
     null
   /** A line whose time puts it on the other side of the finding. */
   private misplaced: number | null = null
+  /** The servers that send anything to another, also if it can't be read. */
+  private readonly speakers = new Set<string>()
+  /** The first line that shows that a server has got a message. */
+  private firstReceipt: number | null = null
 
   take(event: TraceEvent): void {
     const { t, line } = event
+    if (event.ev === 'send' && event.sent.message.kind !== 'client') {
+      this.speakers.add(event.sent.src)
+      if (isReply(event.sent.message)) this.firstReceipt ??= line
+    }
+    if (event.ev === 'gap' && event.lacksSend) this.firstReceipt ??= line
     const isMessage = event.ev === 'send' || event.ev === 'recv'
     const parties = partiesOf(event)
     if (parties === null) return
@@ -89,6 +98,14 @@ export class LineOrder {
     const wasCandidate = (run.servers.get(this.accused?.node ?? '')?.candidacies.size ?? 0) > 0
     const doubts = [this.doubtOrder(servers), this.doubtOneView(servers, wasCandidate)]
     return doubts.filter((doubt) => doubt !== null)
+  }
+
+  /** A server gets messages that no other server sends. That is a gap too, but this is its cause. */
+  doubtOwnLog({ hasGap }: Knowledge): Doubt[] {
+    const { speakers, firstReceipt, loneSender } = this
+    if (!hasGap || loneSender === undefined || speakers.size > 1 || firstReceipt === null) return []
+    const text = `It seems to be one server's own log: only ${label(loneSender)} sends, although it gets a message in line ${firstReceipt}. ${oneObserver}`
+    return [{ text, undermines: [] }]
   }
 
   private doubtOrder(servers: number): Doubt | null {

@@ -3,12 +3,10 @@ import { termOf } from '../rules/delivery'
 import { type Doubt, type Notice, vouchAdvice } from '../doubt'
 import { type Knowledge, maxFirstTerm, put } from '../rules/knowledge'
 import { isReply, type SendEvent, type TraceEvent } from '../trace'
+import type { Citation } from '../verdict'
 
-/** Ids are taken for a counter if at least this share of them follow each other. */
-const minCountingShare = 1 / 3
 /** Fewer replies to one server may well all have been lost. */
 const manyReplies = 5
-const roundId = 1000
 
 const noticeDoubts: Readonly<Record<Notice, Doubt>> = {
   'lines-cut': {
@@ -31,20 +29,14 @@ const noticeDoubts: Readonly<Record<Notice, Doubt>> = {
   },
 }
 
-/** A message's id, with its line and its place among the run's events. */
-interface NumberedMessage {
-  readonly id: number
-  readonly sender: string
-  readonly line: number
-  readonly event: number
-}
-
 /** Looks for signs that lines of a run are missing, although no line that is left refers to them. */
 export class MissingLines {
   /** The reader then checks each event's number, which says more than any of these signs. */
   private hasSeq = false
-  private events = 0
-  private readonly numbered: NumberedMessage[] = []
+  private hasEvents = false
+  /** The line of each id that is a number. */
+  private readonly ids = new Map<number, number>()
+  private lowestId = Infinity
   private firstMessage: SendEvent | null = null
   /** By the server that they were sent to. */
   private readonly replies = new Map<string, { line: number; sent: number; received: number }>()
@@ -60,13 +52,15 @@ export class MissingLines {
   take(event: TraceEvent): void {
     if (event.ev === 'start')
       this.hasSeq = event.seq !== null && event.vouches.includes('no-missing-lines')
-    this.events++
+    this.hasEvents = true
     if (this.hasSeq) return
     if (event.ev !== 'send' && event.ev !== 'recv') return
     const { line, sent } = event
     if (event.ev === 'send') {
-      if (typeof event.id === 'number')
-        this.numbered.push({ id: event.id, sender: sent.src, line, event: this.events })
+      if (typeof event.id === 'number') {
+        this.ids.set(event.id, line)
+        this.lowestId = Math.min(this.lowestId, event.id)
+      }
       if ('term' in sent.message) this.firstMessage ??= event
     }
     if (!isReply(sent.message)) return
@@ -75,8 +69,16 @@ export class MissingLines {
     counts[event.ev === 'send' ? 'sent' : 'received']++
   }
 
+  /** The first message whose id follows an unused one. Only the recorder's author knows whether that means a missing line. */
+  firstHole(): Citation | null {
+    for (const [id, line] of this.ids)
+      if (id > this.lowestId && !this.ids.has(id - 1))
+        return { line, text: `the ids jump at line ${line}` }
+    return null
+  }
+
   doubts(run: Knowledge): Doubt[] {
-    const signs = [this.lateBeginning(run), this.jumpOfIds(), this.undeliveredReplies(run)]
+    const signs = [this.lateBeginning(run), this.undeliveredReplies(run)]
       .filter((sign) => sign !== null)
       .map((sign): Doubt => ({ ...sign, undermines: 'no-missing-lines', allowsPass: true }))
     return [...signs, ...this.doubtsFromNotices()].sort((a, b) => (a.from ?? 0) - (b.from ?? 0))
@@ -84,7 +86,7 @@ export class MissingLines {
 
   private doubtsFromNotices(): Doubt[] {
     // Text before the first start line belongs to no run.
-    if (this.events === 0) return []
+    if (!this.hasEvents) return []
     return [...this.notices].map(([notice, line]) => ({
       ...noticeDoubts[notice],
       text: `Line ${line}: ${noticeDoubts[notice].text}`,
@@ -96,35 +98,17 @@ export class MissingLines {
 
   private lateBeginning({ late, base }: Knowledge): Sign | null {
     if (this.firstMessage === null || late) return null
-    const { line, id, sent } = this.firstMessage
+    const { line, sent } = this.firstMessage
     const { message } = sent
     const term = termOf(message) ?? 0
     const index = message.kind === 'AppendEntries' ? message.prevLogIndex : 0
     const hasLateIndex = index > Math.max(1, base)
     const hasLateTerm = term > maxFirstTerm && base < 0
     if (!hasLateIndex && !hasLateTerm) return null
-    const hasLateId = typeof id === 'number' && id > line
     return {
-      text: `Line ${line}: the run begins in term ${term}${hasLateIndex ? `, after index ${index}` : ''}, so its first lines seem to be missing. Add them, or write "late": true in the start line. If none is missing, ${hasLateId ? 'count the ids from 1, and ' : ''}${vouchAdvice}.`,
-      unlessVouched: hasLateId ? undefined : 'no-missing-lines',
+      text: `Line ${line}: the run begins in term ${term}${hasLateIndex ? `, after index ${index}` : ''}, so its first lines seem to be missing. Add them, or write "late": true in the start line. If none is missing, ${vouchAdvice}.`,
+      unlessVouched: 'no-missing-lines',
       remark: 'late-beginning',
-    }
-  }
-
-  /** Ids may count the messages, count all events, or count nothing. Threads may write them slightly out of order. */
-  private jumpOfIds(): Sign | null {
-    const sorted = this.numbered.sort((a, b) => a.id - b.id)
-    if (hasOneStep(sorted)) return null
-    const ofMessages = fitCounter(sorted, () => 1)
-    const ofEvents = fitCounter(sorted, (before, after) => after.event - before.event)
-    const { fits, jump } = ofEvents.fits > ofMessages.fits ? ofEvents : ofMessages
-    if (jump === null || fits < (sorted.length - 1) * minCountingShare) return null
-    const [before, after] = jump
-    return {
-      text: `Line ${after.line}: the ids jump from ${before.id} to ${after.id}, so messages seem to be missing. Record every message, heartbeats too. If none is missing, count the ids up by one, or write them like "m${after.id}".`,
-      from: before.line + 1,
-      remark: 'ids-jump',
-      tellsFinding: true,
     }
   }
 
@@ -143,34 +127,3 @@ export class MissingLines {
 }
 
 type Sign = Omit<Doubt, 'undermines'>
-
-/** A counter may rise by more than one. */
-function hasOneStep(sorted: readonly NumberedMessage[]): boolean {
-  const [first, second] = sorted
-  if (first === undefined || second === undefined) return true
-  return sorted.every(({ id }, at) => id === first.id + at * (second.id - first.id))
-}
-
-/** How many ids rise by the expected step, and the first two between which they rise by more. */
-function fitCounter(
-  sorted: readonly NumberedMessage[],
-  expectedStep: (before: NumberedMessage, after: NumberedMessage) => number,
-): { fits: number; jump: readonly [NumberedMessage, NumberedMessage] | null } {
-  // If each server has a range of ids of its own, the step from one range to the next is no jump.
-  const senderChanges = sorted.filter(({ sender }, at) => sender !== sorted[at - 1]?.sender)
-  const hasRanges = new Set(senderChanges.map(({ sender }) => sender)).size === senderChanges.length
-  let fits = 0
-  let jump: readonly [NumberedMessage, NumberedMessage] | null = null
-  for (const [at, after] of sorted.entries()) {
-    const before = sorted[at - 1]
-    if (before === undefined) continue
-    const excess = after.id - before.id - expectedStep(before, after)
-    if (excess === 0) fits++
-    // An id such as term * 1000 + n begins a new range in each term.
-    const isRound = after.id % roundId <= 1 && excess > roundId / 2
-    const isNextRange = isRound || (hasRanges && after.sender !== before.sender)
-    const isJump = excess > 0 && after.event > before.event && !isNextRange
-    if (isJump && before.line < (jump?.[0].line ?? Infinity)) jump = [before, after]
-  }
-  return { fits, jump }
-}

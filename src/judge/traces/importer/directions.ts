@@ -2,8 +2,8 @@ import { termOf } from '../rules/delivery'
 import { integer, isFilled, nameOf, valueAt } from './fields'
 import { hasReplyName, type Mapping, meaningOf } from './mapping'
 import { readMessage } from './read-message'
-import { kindOfName } from './spellings'
-import { isReply, type JsonObject, saysYes, type Sent } from '../trace'
+import { isAnswer, kindOfName } from './spellings'
+import { isReply, type JsonObject, type Message, saysYes, type Sent } from '../trace'
 import type { Reading } from './imported-event'
 
 interface Send extends Pick<Sent, 'src' | 'dest' | 'name'> {
@@ -26,6 +26,8 @@ export class Directions {
   private readonly led = new Map<string, number>()
   /** How many requests have no reply yet, by kind, sender and receiver. */
   private readonly unanswered = new Map<string, number>()
+  /** The latest request, by kind, sender and receiver. */
+  private readonly lastRequests = new Map<string, Message>()
   private hasMarkedReply = false
   private fillsIdWithZero = false
   private hasUnmarkedReply = false
@@ -37,22 +39,41 @@ export class Directions {
     if (this.isPairedByFiller(send, reading))
       return this.read({ ...send, request: null }, mapping, noEntry)
     this.hasMarkedReply ||= isMarkedReply(reading, request, mapping)
+    if (message.kind === 'unreadable' && request === null)
+      return this.readAsReply(send, reading, mapping) ?? reading
     if (!('term' in message) || message.term === null || isReply(message)) return reading
     const isOpen = request === null && mayBeReply(reading, send, mapping)
     const direction = isOpen ? this.directionOf(send, reading, message.term) : 'request'
     const isRequest = direction === 'request' || direction === 'probably request'
     if (isRequest) {
+      this.lastRequests.set(keyOf(message.kind, src, dest), message)
       const terms = message.kind === 'RequestVote' ? this.stood : this.led
       if (message.term > (terms.get(src) ?? -1)) terms.set(src, message.term)
     } else this.hasUnmarkedReply = true
     if (!isOpen) return reading
-    const key = isRequest ? keyOf(reading, src, dest) : keyOf(reading, dest, src)
+    const key = isRequest ? keyOf(message.kind, src, dest) : keyOf(message.kind, dest, src)
     this.unanswered.set(key, Math.max(0, (this.unanswered.get(key) ?? 0) + (isRequest ? 1 : -1)))
     // The fields that the reply repeats stand in for its request.
     const read = isRequest ? reading : readMessage(name, body, message, mapping, noEntry)
     return direction === 'request' || direction === 'reply'
       ? read
       : { ...read, isDirectionGuessed: true }
+  }
+
+  /** A reply whose answer is not found is taken for a request that lacks its position. What it really lacks is the answer. */
+  private readAsReply(
+    { src, dest, name, body }: Send,
+    { states }: Reading,
+    mapping: Mapping,
+  ): Reading | null {
+    const isVote = states.lastLogIndex === 'absent' && states.lastLogTerm === 'absent'
+    if (!isVote && states.prevLogTerm !== 'absent') return null
+    const request = this.lastRequests.get(
+      keyOf(isVote ? 'RequestVote' : 'AppendEntries', dest, src),
+    )
+    if (request === undefined) return null
+    const reply = readMessage(name, body, request, mapping)
+    return reply.missing.some(isAnswer) ? { ...reply, seemsReply: true } : null
   }
 
   /** Where requests have a reply id of 0 and ids count from 0, a request of a later term seems to refuse message 0. */
@@ -75,7 +96,7 @@ export class Directions {
     if (isId(body.in_reply_to) && (answer !== null || isToLeader || !claims(src))) return 'reply'
     // Only the replies of another RPC may be marked, and a yes to the leader is no request.
     if (this.hasMarkedReply) return answer === true && !isVote && claims(dest) ? 'reply' : 'request'
-    const isAsked = (this.unanswered.get(keyOf(reading, dest, src)) ?? 0) > 0
+    const isAsked = (this.unanswered.get(keyOf(message.kind, dest, src)) ?? 0) > 0
     if (isToLeader && answer !== true && reading.entries.length > 0) return 'probably request'
     // A candidate that has lost answers the leader. If nothing is left to answer, it may be a second leader.
     if (!isVote && answer !== true && isToLeader && claims(src))
@@ -132,5 +153,5 @@ function mayBeReply(
 /** A request may fill the field with 0, -1 or ''. */
 const isId = (value: unknown): boolean => isFilled(value) && integer(value) !== -1
 
-const keyOf = ({ message }: Reading, src: string, dest: string): string =>
-  `${message.kind}\n${src}\n${dest}`
+const keyOf = (kind: Message['kind'], src: string, dest: string): string =>
+  `${kind}\n${src}\n${dest}`

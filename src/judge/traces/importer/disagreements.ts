@@ -1,10 +1,10 @@
 import { printable } from '../../../core/lib/printable'
 import { type Doubt, indexRules } from '../doubt'
-import { about, draftNames, type Excerpt, excerptOf, isAnswer, placeholder } from './draft-mapping'
+import { about, draftNames, type Excerpt, excerptOf, placeholder } from './draft-mapping'
 import { integer, isFilled, type Leaf, mappedValue } from './fields'
 import { put } from '../rules/knowledge'
 import { mappedNames, type Mapping } from './mapping'
-import { type Field, fieldsOfKey } from './spellings'
+import { type Field, fieldsOfKey, isAnswer } from './spellings'
 import type { ImportedSend } from './imported-event'
 
 /** Two names of one field in one kind of message. */

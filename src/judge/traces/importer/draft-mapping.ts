@@ -2,7 +2,7 @@ import { printable } from '../../../core/lib/printable'
 import type { Doubt } from '../doubt'
 import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
 import { mappedNames, type Mapping } from './mapping'
-import { type Field, kindOfName, normalize } from './spellings'
+import { type Field, isAnswer, kindOfName, normalize } from './spellings'
 import { isObject, type JsonObject } from '../trace'
 import type { ImportedSend } from './imported-event'
 
@@ -15,9 +15,10 @@ export interface Excerpt {
   readonly fields: string
 }
 
-export function excerptOf({ sent, request, body }: ImportedSend): Excerpt {
+export function excerptOf({ sent, request, body, reading }: ImportedSend): Excerpt {
   const name = sent.name === '' ? 'a message' : printable(sent.name, 60)
-  const subject = request?.name === sent.name ? `the reply to ${name}` : name
+  let subject = request?.name === sent.name ? `the reply to ${name}` : name
+  if (reading.seemsReply) subject += ' seems to be a reply, but'
   const fields = listFields(leavesOf(body).map(({ path, value }) => [path, value]))
   return { line: sent.line, subject, fields }
 }
@@ -50,8 +51,6 @@ export function draftType(
 
 export const askForName = (draft: JsonObject | null): string =>
   draft === null ? ' Give each message its name in "type".' : ''
-
-export const isAnswer = (field: Field): boolean => field === 'success' || field === 'voteGranted'
 
 /** What a field must be, and what its name usually has in it. */
 export function expectationOf(field: Field): { readonly type: string; readonly hint: RegExp } {

@@ -15,14 +15,13 @@ import {
   draftType,
   expectationOf,
   explainEntries,
-  isAnswer,
   placeholder,
 } from './draft-mapping'
-import { fieldsOf, firstFilled, integer, isFilled, type Leaf, leavesOf } from './fields'
+import { fieldsOf, firstFilled, integer, isFilled, type Leaf, leavesOf, valueAt } from './fields'
 import { type Knowledge, put } from '../rules/knowledge'
 import { mappedNames, type Mapping, meaningOf, parseMapping } from './mapping'
 import { isLeftOut, readMessage } from './read-message'
-import { type Field, fieldsOfKey, kindOfName, normalize } from './spellings'
+import { type Field, fieldsOfKey, isAnswer, kindOfName, normalize } from './spellings'
 import type { JsonObject } from '../trace'
 import type { ImportedSend, Reading, FieldState } from './imported-event'
 import type { Verdict } from '../verdict'
@@ -319,7 +318,8 @@ export class FieldCensus {
     else if (draft === null) {
       const mayBeNull = field !== 'term' && !isAnswer(field)
       advice = ` Write it in every such message${mayBeNull ? ', as null if there is no entry' : ''}.`
-    }
+    } else if (valueAt(draft, [field, 'field']) === '<type>')
+      advice = ' Write it in every reply. If a name means yes, use the mapping instead.'
     return {
       ...about(message, `has no ${field} that is ${expectationOf(field).type}.${advice}`),
       undermines: 'all',
@@ -463,8 +463,11 @@ function draftOf(field: Field, { unread, beside }: Usage): JsonObject | null {
     field,
     leaves.filter(({ key }) => key !== 'type'),
   )
+  // A reply that has nothing else to answer with may be sent only for a yes.
+  const mayBeAnswer = (name: unknown): boolean =>
+    kindOfName(String(name)).isReply ? isAnswerName(name) : inBody.length === 0
   const names = leaves.filter(
-    ({ key, values }) => key === 'type' && (values.size > 1 || isAnswerName([...values][0])),
+    ({ key, values }) => key === 'type' && (values.size > 1 || mayBeAnswer([...values][0])),
   )
   const { hint } = expectationOf(field)
   const isLikelyInBody = inBody.some(
@@ -480,5 +483,4 @@ function draftOf(field: Field, { unread, beside }: Usage): JsonObject | null {
 const isRefusalName = (name: unknown): boolean =>
   /reject|refus|den(y|ied)|fail|nack|not/i.test(String(name))
 
-const isAnswerName = (name: unknown): boolean =>
-  kindOfName(String(name)).isReply && !/re(s|sp|sponse|sult|ply)$/i.test(String(name))
+const isAnswerName = (name: unknown): boolean => !/re(s|sp|sponse|sult|ply)$/i.test(String(name))

@@ -45,4 +45,6 @@ export interface Reading {
   readonly answerInRequest: boolean | null
   /** Nothing in it tells whether it is a request or a reply. */
   readonly isDirectionGuessed?: boolean
+  /** It has a name like a request's, but none of its fields, and goes back to a server that has sent one. */
+  readonly seemsReply?: boolean
 }

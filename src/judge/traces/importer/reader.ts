@@ -154,7 +154,8 @@ export class TraceReader {
     if (id === null) return this.gap('recv has no id')
     const sent = this.run.byId.get(id)
     if (sent !== undefined) return { ev: 'recv', line, t, sent }
-    if (!this.run.late) return this.gap(`recv names id ${id}, which no earlier send has`)
+    const reason = `recv names id ${id}, which no earlier send has`
+    if (!this.run.late) return { ev: 'gap', line, t: null, reason, lacksSend: true }
     this.skip('deliveries of messages from before the beginning')
     return { ev: 'other', skipped: 'recv', line, t, json: { ...json, ev: 'recv' } }
   }

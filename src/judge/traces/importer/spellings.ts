@@ -27,6 +27,8 @@ export const spellings = {
 
 export type Field = keyof typeof spellings
 
+export const isAnswer = (field: string): boolean => field === 'success' || field === 'voteGranted'
+
 /** What a message's name says about it. */
 export interface NameKind {
   readonly family: 'preVote' | 'vote' | 'append' | 'snapshot' | 'heartbeat' | 'ignore' | null

@@ -16,6 +16,7 @@ export function checkApply(run: Knowledge, event: ApplyEvent): void {
   const last = server.lastApplied
   server.lastApplied = { index, line }
   if (event.isSnapshot) {
+    run.namesSnapshot ||= index > Math.max(0, run.base)
     server.mayHaveUpTo = Math.max(server.mayHaveUpTo, index)
     // The state machine may take or ignore a snapshot that is behind it.
     if (last !== null && index < last.index) server.lastApplied = null

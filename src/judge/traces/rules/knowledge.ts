@@ -2,7 +2,7 @@ import type { Assumption } from '../../../core/lib/assumptions'
 import type { Doubt } from '../doubt'
 import type { StatedLog } from './stated-log'
 import type { Command, Message, Position, RunSettings, Sent, StateChange } from '../trace'
-import type { Citation, RuleName } from '../verdict'
+import type { Citation, RuleName, Verdict } from '../verdict'
 
 export type { Position }
 
@@ -193,6 +193,8 @@ export class Knowledge {
   readonly hasStates: RunSettings['states']
   /** When the run has ended: the first sign that it lacks messages. */
   lacksMessages: Doubt | undefined
+  /** When the run has ended: the first hole in its ids. */
+  hole: string | undefined
   /** The place of some event is not known, whatever the recorder has vouched for. */
   isOrderInDoubt = false
   /** The recorder has run the servers itself, and has seen their real state. */
@@ -208,6 +210,10 @@ export class Knowledge {
   hasGap = false
   hasRecv = false
   hasSnapshots = false
+  /** An `apply` or `state` line has named a snapshot. */
+  namesSnapshot = false
+  /** The first refusal that only a compaction can explain. */
+  lostEntry: Verdict['lostEntry'] = null
   /** The servers seem to begin anew, so the start line of another run may be missing. */
   mayHaveBegunAgain = false
   /** An entry's own index has shown that its message may be recorded without some entries. */

@@ -1,4 +1,5 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
+import { printable } from '../../../core/lib/printable'
 import { citeCrash, citeHolding, citeLoss, entryName, label } from './citations'
 import { assumeStored, creditsOf, endOf, termOf } from './delivery'
 import { checkVote } from './election-rules'
@@ -32,7 +33,7 @@ export function checkReply(run: Knowledge, reply: Transit, request: Transit | nu
   if (!isYes) server.refusals++
   if (request?.message.kind === 'AppendEntries') {
     if (isYes) checkAcceptance(run, sent.line, message, request, request.message)
-    else checkRefusal(run, message, request, request.message)
+    else checkRefusal(run, sent.line, message, request, request.message)
   }
   if (isYes) checkMatchIndex(run, reply, message, request)
 }
@@ -128,6 +129,7 @@ function checkAcceptance(
 
 function checkRefusal(
   run: Knowledge,
+  line: number,
   reply: MessageOf<'AppendEntriesReply'>,
   request: Transit,
   append: MessageOf<'AppendEntries'>,
@@ -162,11 +164,14 @@ function checkRefusal(
       'refuses-overtaken',
       `${label(server.name)} refuses an overtaken request, although it had ${entryName(previous)}. Figure 2 accepts it. Unless that is deliberate, the entry is lost.`,
     )
-  if (mayBeCompacted)
+  if (mayBeCompacted) {
+    const text = `${label(server.name)} refuses ${entryName(previous)}, which it had at line ${held.ackLine ?? held.line}`
+    run.lostEntry ??= { node: server.name, line, text: printable(text) }
     return run.report.remark(
       'maybe-compacted',
-      `${label(server.name)} refuses ${entryName(previous)}, which it had at line ${held.ackLine ?? held.line}. It has compacted or lost it. If your Raft takes no snapshots, write "compacts": false in the start line.`,
+      `${text}. It has compacted or lost it. If your Raft takes no snapshots, write "compacts": false in the start line.`,
     )
+  }
   run.report.accuse(
     'forgets-entries',
     `${label(server.name)} refuses a request that follows ${entryName(previous)}, after ${held.ackLine === null ? 'sending' : 'acknowledging'} entries up to ${held.index}`,

@@ -34,7 +34,8 @@ type StateEvent = Extract<TraceEvent, { ev: 'state' }>
 /** A server shows its variables, or what it has saved. */
 export function observeState(run: Knowledge, event: StateEvent): void {
   const server = run.server(event.node)
-  const { isSaved, lastIncluded: _, log: __, ...fields } = event.change
+  const { isSaved, lastIncluded, log: _, ...fields } = event.change
+  run.namesSnapshot ||= (lastIncluded?.index ?? 0) > Math.max(0, run.base)
   const old = isSaved ? server.saved : server.state
   const { log, kept } = nextLog(run, old?.log, event)
   const now: ServerState = { ...old, ...fields, log, line: event.line }
