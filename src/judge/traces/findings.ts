@@ -1,6 +1,6 @@
 import type { Assumption } from '../../core/lib/assumptions'
 import type { Doubt } from './doubt'
-import { stateRules } from './rule-names'
+import { stateRules } from './rule-table'
 import type { Citation, Finding, RuleName, Verdict } from './verdict'
 
 /** The findings that have the same rule and the same needs. Only the first is kept whole. */
@@ -88,4 +88,4 @@ function undermines({ undermines: target }: Doubt, { first, needs }: Group): boo
   return target.includes(first.rule) || (isStateRule(first.rule) && !target.every(isStateRule))
 }
 
-const isStateRule = (rule: RuleName): boolean => stateRules.some((each) => each === rule)
+const isStateRule = (rule: RuleName): boolean => rule in stateRules

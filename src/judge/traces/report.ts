@@ -64,10 +64,7 @@ export const describeLostEntry = ({
   line,
   text,
 }: NonNullable<Verdict['lostEntry']>): string =>
-  `${passIfCompacted(node)}: at line ${line}, ${text}.`
-
-export const compactionAdvice =
-  'The trace shows no snapshot. If your Raft takes none, the entry is lost: write "compacts": false in the start line to see the proof.'
+  `${passIfCompacted(node)}: at line ${line}, ${text}, and the trace shows no snapshot.`
 
 /** What to do about the assumptions of a finding. */
 export const assumptionAdvice =
@@ -75,7 +72,7 @@ export const assumptionAdvice =
 
 function passLines({ result, lostEntry }: Verdict): string[] {
   if (result !== 'nothing forbidden') return []
-  if (lostEntry !== null) return [describeLostEntry(lostEntry), compactionAdvice]
+  if (lostEntry !== null) return [describeLostEntry(lostEntry)]
   return [
     'Nothing forbidden in this trace. Other runs may differ, and traffic does not show every mistake.',
   ]

@@ -1,5 +1,4 @@
 import { type Assumption, assumptions, wholeAndInOrder } from '../../core/lib/assumptions'
-import type { RuleName } from './verdict'
 
 interface Rule {
   /** What each finding needs beyond the lines that it cites. Empty if they can prove it alone. */
@@ -15,7 +14,7 @@ interface Rule {
   readonly lesson: string
 }
 
-export const rules: Readonly<Record<RuleName, Rule>> = {
+const trafficRules = {
   'two-votes': {
     needs: [],
     statement: 'A server votes for at most one candidate in a term.',
@@ -153,6 +152,10 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
       'A follower raises commitIndex beyond the last entry that the request has matched, or applies entries before they are committed.',
     lesson: 'five-properties',
   },
+} satisfies Record<string, Rule>
+
+/** These need `state` lines. */
+export const stateRules = {
   'vote-changes': {
     needs: assumptions,
     statement: 'A server keeps its vote until its term changes.',
@@ -210,6 +213,10 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
       'A change of currentTerm, votedFor or the log is not saved, or is saved after the message is sent.',
     lesson: 'lost-vote',
   },
+} satisfies Record<string, Rule>
+
+/** Only a simulator that sees the real state can find these. */
+export const simulatorRules = {
   misstates: {
     needs: [],
     statement: 'A message states the term, the log and the commitIndex of its sender truly.',
@@ -266,6 +273,10 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
       'The result is not that of apply. Or a read skips the log, although the leader has not committed an entry of its term, or has not heard from a majority in reply to requests sent after the read. A lease needs exact timers, and these may fire early or late.',
     lesson: 'readindex',
   },
+} satisfies Record<string, Rule>
+
+/** Any recorder may report these in a `finding` line. */
+export const reportedRules = {
   'no-progress': {
     needs: [],
     headline: 'Stuck',
@@ -292,7 +303,13 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     cause: 'A name is misspelt, or the log is read at an index that it does not have.',
     lesson: 'late-message',
   },
-}
+} satisfies Record<string, Rule>
+
+const allRules = { ...trafficRules, ...stateRules, ...simulatorRules, ...reportedRules }
+
+export type RuleName = keyof typeof allRules
+
+export const rules: Readonly<Record<RuleName, Rule>> = allRules
 
 export const ruleNames = Object.keys(rules) as readonly RuleName[]
 

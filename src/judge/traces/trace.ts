@@ -1,6 +1,6 @@
 import { CannotJudge } from '../../core/lib/cannot-judge'
 import type { Assumption } from '../../core/lib/assumptions'
-import type { RuleName } from './rule-names'
+import type { RuleName } from './rule-table'
 
 /**
  * The strict events of a trace, with Figure 2's field names, as the importer yields them. Names of servers, terms and

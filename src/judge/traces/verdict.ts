@@ -1,5 +1,5 @@
 import type { Assumption } from '../../core/lib/assumptions'
-import type { RuleName } from './rule-names'
+import type { RuleName } from './rule-table'
 import type { JsonObject } from './trace'
 
 export type { RuleName }

@@ -7,7 +7,7 @@ import { readMapping } from '../../judge/trace-run/read-trace'
 import { lineOf } from '../../judge/trace-run/trace-run'
 import { headlineOf } from '../../judge/trace-run/trace-words'
 import { count } from '../../core/explain/words'
-import { assumptionAdvice, compactionAdvice, coverageLines } from '../../judge/traces/report'
+import { assumptionAdvice, coverageLines } from '../../judge/traces/report'
 import { rules } from '../../judge/traces/rule-table'
 import type { Citation, Finding, Verdict } from '../../judge/traces/verdict'
 import { reasonOf } from '../../core/lib/reason-of'
@@ -66,15 +66,13 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
       {earlier !== null && (
         <Cited
           cursor={cursor}
-          citation={{ ...earlier, text: `An earlier finding: ${earlier.text}` }}
+          citation={{
+            ...earlier,
+            text: `${qualify('An earlier finding', earlier)}: ${earlier.text}`,
+          }}
         />
       )}
-      {lostEntry !== null && !isDoubted && (
-        <>
-          <Cited cursor={cursor} citation={lostEntry} />
-          <p>{compactionAdvice}</p>
-        </>
-      )}
+      {lostEntry !== null && !isDoubted && <Cited cursor={cursor} citation={lostEntry} />}
       {problemsComeFirst && unread}
       {isDoubted && (
         <>

@@ -491,7 +491,7 @@ describe('a pass in which a server refuses a committed entry that it had', () =>
     const verdict = refusal(start).verdict()
     expect(verdict.result).toBe('nothing forbidden')
     expect(verdictLines(verdict)[0]).toBe(
-      'Nothing forbidden only if b has compacted its log: at line 16, b refuses entry 2 of term 1, which it had at line 8.',
+      'Nothing forbidden only if b has compacted its log: at line 16, b refuses entry 2 of term 1, which it had at line 8, and the trace shows no snapshot.',
     )
   })
 

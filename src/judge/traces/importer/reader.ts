@@ -12,8 +12,7 @@ import { type Mapping, parseMapping } from './mapping'
 import { readMessage } from './read-message'
 import { readAppliedCommand } from './operands'
 import { readState } from './read-state'
-import { reportedRules, type RuleName } from '../rule-names'
-import { ruleNames } from '../rule-table'
+import { reportedRules, type RuleName, ruleNames } from '../rule-table'
 import { kindOfName, normalize } from './spellings'
 import { checkLimit, isReply, type JsonObject, type Message, type Sent } from '../trace'
 import type { ImportedEvent, Reading } from './imported-event'
@@ -120,8 +119,10 @@ export class TraceReader {
     if (ev === 'start') return this.readStart(json, t)
     if (ev === 'recv') return this.readRecv(json, t)
     const isState = ev === 'state' && this.run.hasStates
-    const known = integer(json.line) === null ? reportedRules : ruleNames
-    const rule = ev === 'finding' ? known.find((each) => each === json.rule) : undefined
+    const isAllowed = (name: RuleName): boolean =>
+      name in reportedRules || integer(json.line) !== null
+    const rule =
+      ev === 'finding' ? ruleNames.filter(isAllowed).find((each) => each === json.rule) : undefined
     if (isState || rule !== undefined) return this.readReport(json, t, rule)
     if (this.run.hasStates && (ev === 'move' || ev === 'console'))
       return { ev: 'other', line, t, json }

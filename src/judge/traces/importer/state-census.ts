@@ -3,7 +3,7 @@ import { label } from '../rules/citations'
 import type { Doubt } from '../doubt'
 import { isRoutingKey, type Leaf, leavesOf, nameOf } from './fields'
 import type { Knowledge } from '../rules/knowledge'
-import { stateRules } from '../rule-names'
+import { stateRules } from '../rule-table'
 import { normalize } from './spellings'
 import type { JsonObject, StateChange } from '../trace'
 import type { ImportedEvent } from './imported-event'
@@ -97,7 +97,9 @@ export class StateCensus {
   notApplied({ hasStates }: Knowledge): Verdict['notApplied'] {
     if (!hasStates) return []
     if (this.firstLine === null)
-      return [{ rules: stateRules, reason: 'the trace has no state lines' }]
+      return [
+        { rules: Object.keys(stateRules) as RuleName[], reason: 'the trace has no state lines' },
+      ]
     return this.absent().map((name) => ({
       rules: variables[name].rules,
       reason: `${name} was read from no state line`,

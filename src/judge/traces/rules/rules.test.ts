@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { rules } from '../rule-table'
 import { replicated, TraceBuilder } from '../testing/trace-builder'
-import { reportedRules, type RuleName, simulatorRules, stateRules } from '../rule-names'
+import { reportedRules, type RuleName, rules, simulatorRules, stateRules } from '../rule-table'
 
 // The lines of `replicated`, with which every case begins.
 const [vote, entries, ack] = [4, 6, 8]
@@ -198,7 +197,7 @@ describe('forbidden', () => {
   })
 
   it('every rule has a case', () => {
-    const elsewhere = [...stateRules, ...reportedRules, ...simulatorRules]
+    const elsewhere = Object.keys({ ...stateRules, ...reportedRules, ...simulatorRules })
     expect(new Set([...violations.map(([rule]) => rule), ...elsewhere])).toEqual(
       new Set(Object.keys(rules)),
     )

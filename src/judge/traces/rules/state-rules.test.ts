@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { replicated, TraceBuilder } from '../testing/trace-builder'
-import { type RuleName, stateRules } from '../rule-names'
+import { type RuleName, stateRules } from '../rule-table'
 
 const state = (t: TraceBuilder, node: string, fields: object): number =>
   t.add({ ev: 'state', node, ...fields })
@@ -72,7 +72,7 @@ describe('state lines', () => {
   })
 
   it('every rule has a case', () => {
-    expect(violations.map(([rule]) => rule)).toEqual(stateRules)
+    expect(violations.map(([rule]) => rule)).toEqual(Object.keys(stateRules))
   })
 
   it.each([
