@@ -32,7 +32,7 @@ interface VerdictPanelProps extends CursorProps, MappingProps {
 /** The judge's verdict on the whole file, and that on the clients' history. */
 export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPanelProps) {
   const { verdict } = cursor.run
-  const { result, finding, earlier, lostEntry, problems, draftMapping } = verdict
+  const { result, finding, lostEntry, problems, draftMapping } = verdict
   const { state, text } = headlineOf(verdict, history?.verdict ?? 'checking')
   const isDoubted = history?.verdict === 'illegal' || history?.verdict === 'unknown'
   const problemsComeFirst = result === 'cannot be judged' && history?.verdict !== 'illegal'
@@ -63,16 +63,7 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
         </span>
       </h2>
       {finding !== null && <Forbidden cursor={cursor} finding={finding} />}
-      {earlier !== null && (
-        <Cited
-          cursor={cursor}
-          citation={{
-            ...earlier,
-            text: `${qualify('An earlier finding', earlier)}: ${earlier.text}`,
-          }}
-        />
-      )}
-      {lostEntry !== null && !isDoubted && <Cited cursor={cursor} citation={lostEntry} />}
+      {lostEntry !== null && !isDoubted && <Cited cursor={cursor} {...lostEntry} />}
       {problemsComeFirst && unread}
       {isDoubted && (
         <>
@@ -110,6 +101,7 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
 }
 
 function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Finding }) {
+  const { earlier } = cursor.run.verdict
   return (
     <>
       <LineButton
@@ -120,13 +112,19 @@ function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Findin
         {finding.text}
       </LineButton>
       <Reasons cursor={cursor} finding={finding} />
+      {earlier !== null && (
+        <Cited
+          cursor={cursor}
+          line={earlier.line}
+          text={`${qualify('An earlier finding', earlier)}: ${earlier.text}`}
+        />
+      )}
     </>
   )
 }
 
 /** A line of the file, as a button if it is in the run that is shown. */
-function Cited({ cursor, citation }: CursorProps & { readonly citation: Citation }) {
-  const { line, text } = citation
+function Cited({ cursor, line, text }: CursorProps & Citation) {
   const { first, last } = cursor.timeline
   return line >= first.event && line <= last.event ? (
     <LineButton cursor={cursor} event={line}>
@@ -254,7 +252,8 @@ function Remarks({ cursor }: CursorProps) {
             <Cited
               key={rule}
               cursor={cursor}
-              citation={{ line, text: `${rule}, ${count(times, 'time')}` }}
+              line={line}
+              text={`${rule}, ${count(times, 'time')}`}
             />
           ))}
         </details>

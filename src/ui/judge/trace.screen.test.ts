@@ -283,7 +283,7 @@ describe('a file', () => {
     expect(shownView()).toEqual(['History'])
     expect(textsOf(`${verdictPanel} > :not(details), [aria-label=Line] h2`)).toMatchInlineSnapshot(`
       [
-        "Not linearizable , unless lines are missing or out of order",
+        "Not linearizable , unless lines are missing (the ids jump at line 4) or out of order",
         "line 20: c2 read key "x" = 1 (line 20) after c1 was told that key "x" = 2 (line 16); 1 was written at line 12 and overwritten at line 16.",
         "Between the servers: nothing forbidden",
         "Other runs may differ, and traffic does not show every mistake.",
