@@ -7,7 +7,7 @@ import {
   type KeyResults,
 } from '../../../src/judge/linearizability/explain-history'
 import type { History } from '../../../src/judge/linearizability/history'
-import { describeLostEntry, verdictJson, verdictLines } from '../../../src/judge/traces/report'
+import { passIfCompacted, verdictJson, verdictLines } from '../../../src/judge/traces/report'
 import type { Verdict } from '../../../src/judge/traces/verdict'
 import type { Report } from '../input'
 import type { Problem } from './cluster'
@@ -195,6 +195,7 @@ function conclude(run: Run, clients: ExplainedHistory): readonly [keyof typeof r
       'no verdict',
       `The run ended before any ${missed.join(' or ')}. Raise --time, or choose --faults none.`,
     ]
-  if (traffic.lostEntry !== null) return ['passed', describeLostEntry(traffic.lostEntry)]
+  if (traffic.lostEntry !== null)
+    return ['passed', `${passIfCompacted(traffic.lostEntry.node)}. The history is linearizable.`]
   return ['passed', 'Nothing forbidden was sent in this run, and its history is linearizable.']
 }

@@ -37,7 +37,7 @@ export class Findings {
    * Returns the doubts that have withdrawn a finding before the first one that stands.
    */
   weigh(doubts: readonly Doubt[], from: number): readonly Doubt[] {
-    const withdrawn = new Map<Doubt, Finding>()
+    const withdrawn = new Map<Doubt, number>()
     for (const [key, group] of this.groups)
       for (const doubt of doubts.filter((each) => undermines(each, group))) {
         const firstInDoubt = Math.max(from, doubt.from ?? 0)
@@ -45,11 +45,11 @@ export class Findings {
         repeats.length = repeats.findLastIndex((line) => line < firstInDoubt) + 1
         if (first.line < firstInDoubt) continue
         this.groups.delete(key)
-        if (!withdrawn.has(doubt)) withdrawn.set(doubt, first)
+        if (!withdrawn.has(doubt)) withdrawn.set(doubt, first.line)
       }
     const [standing] = this.groups.values()
     const standingLine = standing?.first.line ?? Infinity
-    return [...withdrawn].filter(([, { line }]) => line < standingLine).map(([doubt]) => doubt)
+    return [...withdrawn].filter(([, line]) => line < standingLine).map(([doubt]) => doubt)
   }
 
   /** Names a hole in the findings from its line on. */

@@ -295,7 +295,7 @@ export class TraceJudge {
     const joined = disorder.filter(({ allowsPass }) => !allowsPass)
     this.isOrdered &&= joined.length === 0 && !doubts.has('second-group')
     // A gap has been reported already, and explains why messages are missing.
-    const ofTraffic = (run.isSimulated ? [] : missingTraffic(run, order, runLine)).map((doubt) =>
+    const ofTraffic = (run.isSimulated ? [] : missingTraffic(run, runLine)).map((doubt) =>
       run.hasGap ? { ...doubt, allowsPass: true } : doubt,
     )
     const ofLines = unsettled(missing.doubts(run), run)

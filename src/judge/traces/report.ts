@@ -59,20 +59,16 @@ export function verdictJson({ result, finding, ...rest }: Verdict): object {
 export const passIfCompacted = (node: string): string =>
   `Nothing forbidden only if ${printable(label(node))} has compacted its log`
 
-export const describeLostEntry = ({
-  node,
-  line,
-  text,
-}: NonNullable<Verdict['lostEntry']>): string =>
-  `${passIfCompacted(node)}: at line ${line}, ${text}, and the trace shows no snapshot.`
-
 /** What to do about the assumptions of a finding. */
 export const assumptionAdvice =
   'The cited lines do not prove this alone. If your recorder writes every event, at once and in order, say so with "complete": true in the start line.'
 
 function passLines({ result, lostEntry }: Verdict): string[] {
   if (result !== 'nothing forbidden') return []
-  if (lostEntry !== null) return [describeLostEntry(lostEntry)]
+  if (lostEntry !== null)
+    return [
+      `${passIfCompacted(lostEntry.node)}: at line ${lostEntry.line}, ${lostEntry.text}, and the trace shows no snapshot.`,
+    ]
   return [
     'Nothing forbidden in this trace. Other runs may differ, and traffic does not show every mistake.',
   ]

@@ -519,6 +519,20 @@ describe('the first line names the cause', () => {
     )
   })
 
+  it('of a follower’s own log without a start line', () => {
+    const own = replicated().lines.filter(
+      ({ ev, src, id }) => src === 'b' || (ev === 'recv' && id === 2),
+    )
+    expect(verdictLines(judgeLines(own))[0]).toContain("one server's own log")
+  })
+
+  it('of a new leader’s heartbeat without a position, which is no reply', () => {
+    const t = replicated()
+    t.elect('b', 'a', 2, [2, 1])
+    t.send('b', 'a', { type: 'append_entries', term: 2, leaderCommit: 0, entries: [] })
+    expect(verdictLines(t.verdict())[0]).toContain('append_entries has no prevLogIndex')
+  })
+
   it('of a damaged line after the first message', () => {
     const [start, request, ...rest] = replicated().text().split('\n')
     const verdict = judgeTrace([start, request, '{"ev":"send","id":}', rest[0]].join('\n'))
@@ -527,6 +541,10 @@ describe('the first line names the cause', () => {
 
   it.each([
     [{ type: 'response_vote' }, { field: 'type', yes: 'response_vote' }],
+    [
+      { type: 'response_vote', lastLogIndex: 0 },
+      { field: 'type', yes: 'response_vote' },
+    ],
     [{ type: 'Vote' }, { field: 'type', yes: 'Vote' }],
     [{ type: 'request_vote', ans: true }, 'ans'],
   ])('of the reply %j, and its draft finds the mistake', (reply, voteGranted) => {

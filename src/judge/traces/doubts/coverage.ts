@@ -1,7 +1,7 @@
 import { label } from '../rules/citations'
 import { absenceRules, countingRules, type Doubt, holdingRules } from '../doubt'
 import type { Knowledge } from '../rules/knowledge'
-import { type LineOrder, manyMessages, oneObserver } from './line-order'
+import { manyMessages, oneObserver } from './line-order'
 import type { RuleName, Verdict } from '../verdict'
 
 /** The rules that could not be applied to a run, or only to a part of it, each with the reason. */
@@ -65,7 +65,7 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
  * What the recorder seems to have left out of the run that begins at `line`. Such a trace must neither pass nor be
  * accused of lacking majorities.
  */
-export function missingTraffic(run: Knowledge, order: LineOrder, line: number): Doubt[] {
+export function missingTraffic(run: Knowledge, line: number): Doubt[] {
   const { counts } = run
   const isLong = counts.messages >= manyMessages
   const replies = counts.matchedReplies + counts.unmatchedReplies
@@ -77,11 +77,6 @@ export function missingTraffic(run: Knowledge, order: LineOrder, line: number): 
       counts.whileDown + counts.zombies > Math.max(manyMessages, counts.messages),
       'most messages come from crashed servers. Write a boot line when a server restarts.',
       { undermines: [] },
-    ],
-    [
-      order.loneSender !== undefined && run.leaders.size > 0 && (isLong || !run.late),
-      `only ${label(order.loneSender ?? '')} sends, as in its own log. ${oneObserver}`,
-      { undermines: 'no-missing-lines' },
     ],
     [
       replies > 0 && replies === counts.messages,

@@ -50,16 +50,16 @@ export class LineOrder {
   private misplaced: number | null = null
   /** The servers that send anything to another, also if it can't be read. */
   private readonly speakers = new Set<string>()
-  /** The first line that shows that a server has got a message. */
-  private firstReceipt: number | null = null
+  /** A line shows that a server has got a message. */
+  private hasReceived = false
 
   take(event: TraceEvent): void {
     const { t, line } = event
     if (event.ev === 'send' && event.sent.message.kind !== 'client') {
       this.speakers.add(event.sent.src)
-      if (isReply(event.sent.message)) this.firstReceipt ??= line
+      this.hasReceived ||= isReply(event.sent.message)
     }
-    if (event.ev === 'gap' && event.lacksSend) this.firstReceipt ??= line
+    if (event.ev === 'gap' && event.lacksSend) this.hasReceived = true
     const isMessage = event.ev === 'send' || event.ev === 'recv'
     const parties = partiesOf(event)
     if (parties === null) return
@@ -100,12 +100,17 @@ export class LineOrder {
     return doubts.filter((doubt) => doubt !== null)
   }
 
-  /** A server gets messages that no other server sends. That is a gap too, but this is its cause. */
-  doubtOwnLog({ hasGap }: Knowledge): Doubt[] {
-    const { speakers, firstReceipt, loneSender } = this
-    if (!hasGap || loneSender === undefined || speakers.size > 1 || firstReceipt === null) return []
-    const text = `It seems to be one server's own log: only ${label(loneSender)} sends, although it gets a message in line ${firstReceipt}. ${oneObserver}`
-    return [{ text, undermines: [] }]
+  /** No second server sends, although the first gets messages, or leads. */
+  doubtOwnLog({ hasGap, isSimulated, late, leaders }: Knowledge): Doubt[] {
+    const [server, second] = this.speakers
+    const leads = leaders.size > 0 && !hasGap && (this.messages >= manyMessages || !late)
+    if (second !== undefined || isSimulated || !(leads || (hasGap && this.hasReceived))) return []
+    const sign =
+      server === undefined
+        ? 'the messages that it gets have no send line'
+        : `only ${label(server)} sends`
+    const text = `It seems to be one server's own log: ${sign}. ${oneObserver}`
+    return [{ text, undermines: 'no-missing-lines' }]
   }
 
   private doubtOrder(servers: number): Doubt | null {
@@ -157,11 +162,6 @@ export class LineOrder {
       unlessVouched: 'no-missing-lines',
       allowsPass: true,
     }
-  }
-
-  /** The only server that sends, if there is just one. */
-  get loneSender(): string | undefined {
-    return this.senders.size === 1 ? (this.lastSender ?? undefined) : undefined
   }
 
   private takeMessage(src: string, dest: string, line: number): void {

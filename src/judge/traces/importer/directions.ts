@@ -1,5 +1,5 @@
 import { termOf } from '../rules/delivery'
-import { integer, isFilled, nameOf, valueAt } from './fields'
+import { fieldsOf, integer, isFilled, nameOf, valueAt } from './fields'
 import { hasReplyName, type Mapping, meaningOf } from './mapping'
 import { readMessage } from './read-message'
 import { isAnswer, kindOfName } from './spellings'
@@ -63,15 +63,16 @@ export class Directions {
   /** A reply whose answer is not found is taken for a request that lacks its position. What it really lacks is the answer. */
   private readAsReply(
     { src, dest, name, body }: Send,
-    { states }: Reading,
+    { states, body: inner }: Reading,
     mapping: Mapping,
   ): Reading | null {
-    const isVote = states.lastLogIndex === 'absent' && states.lastLogTerm === 'absent'
+    const isVote = states.lastLogTerm === 'absent'
     if (!isVote && states.prevLogTerm !== 'absent') return null
     const request = this.lastRequests.get(
       keyOf(isVote ? 'RequestVote' : 'AppendEntries', dest, src),
     )
-    if (request === undefined) return null
+    if (request === undefined || termOf(request) !== integer(fieldsOf(inner, mapping).term))
+      return null
     const reply = readMessage(name, body, request, mapping)
     return reply.missing.some(isAnswer) ? { ...reply, seemsReply: true } : null
   }

@@ -465,7 +465,9 @@ function draftOf(field: Field, { unread, beside }: Usage): JsonObject | null {
   )
   // A reply that has nothing else to answer with may be sent only for a yes.
   const mayBeAnswer = (name: unknown): boolean =>
-    kindOfName(String(name)).isReply ? isAnswerName(name) : inBody.length === 0
+    kindOfName(String(name)).isReply
+      ? isAnswerName(name)
+      : inBody.every(({ key }) => fieldsOfKey(key).length > 0)
   const names = leaves.filter(
     ({ key, values }) => key === 'type' && (values.size > 1 || mayBeAnswer([...values][0])),
   )
