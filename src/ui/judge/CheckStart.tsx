@@ -131,8 +131,8 @@ function HowToRecord() {
       </p>
       <p>
         <b>Any other Raft:</b> print a line of JSON when a message is sent, and one before it is
-        delivered. Other output in between is skipped. If your Raft takes snapshots, leave out{' '}
-        <code>compacts</code>.
+        delivered. Let all processes append to one file. Other output in between is skipped. If your
+        Raft takes snapshots, leave out <code>compacts</code>.
       </p>
       <pre tabIndex={0} role="group" aria-label="Example">
         {example}

@@ -545,6 +545,10 @@ describe('the first line names the cause', () => {
       { type: 'response_vote', lastLogIndex: 0 },
       { field: 'type', yes: 'response_vote' },
     ],
+    [
+      { type: 'Vote', denied: false },
+      { field: 'denied', yes: false },
+    ],
     [{ type: 'Vote' }, { field: 'type', yes: 'Vote' }],
     [{ type: 'request_vote', ans: true }, 'ans'],
   ])('of the reply %j, and its draft finds the mistake', (reply, voteGranted) => {
@@ -565,10 +569,11 @@ describe('the first line names the cause', () => {
     expect(twoVotes({ mapping }).finding?.rule).toBe('two-votes')
   })
 
-  it('of a reply to AppendEntries that is sent only for a yes', () => {
+  it('of a reply to AppendEntries without an answer, whose name is not drafted as a yes', () => {
     const t = replicated()
     t.append('a', 'b', 1, [2, 1])
-    t.send('b', 'a', { type: 'appended', term: 1 })
+    t.send('b', 'a', { type: 'appended', term: 1, matchIndex: 0 })
+    expect(t.verdict().draftMapping).toBeNull()
     expect(verdictLines(t.verdict())[0]).toContain(
       'appended seems to be a reply, but has no success',
     )

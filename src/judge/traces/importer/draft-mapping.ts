@@ -108,13 +108,18 @@ export function draftField(
   values: readonly unknown[],
 ): JsonObject {
   const name = placeholder(candidates)
-  const isFlag = isAnswer(field) || field === 'preVote'
-  if (!isFlag || typeof candidates[0]?.value === 'boolean') return { [field]: name }
+  const [first] = candidates
+  if (!isAnswer(field) && field !== 'preVote') return { [field]: name }
+  if (typeof first?.value === 'boolean')
+    return { [field]: isRefusalName(first.key) ? { field: name, yes: false } : name }
   const seen = printable(values.slice(0, maxListed.alternatives).map(String).join(' or '), 200)
   const isText = values.length > 0 && values.every((value) => typeof value === 'string')
   const yes = isText ? seen : `the value that means yes, such as ${seen || 1}, without quotes`
   return { [field]: { field: name, yes: `<${yes}>` } }
 }
+
+export const isRefusalName = (name: unknown): boolean =>
+  /reject|refus|den(y|ied)|declin|fail|err|conflict|mismatch|nack|not/i.test(String(name))
 
 /** Why the entries of a message can't be read, and the part of a mapping for that. */
 export function explainEntries(

@@ -15,6 +15,7 @@ import {
   draftType,
   expectationOf,
   explainEntries,
+  isRefusalName,
   placeholder,
 } from './draft-mapping'
 import { fieldsOf, firstFilled, integer, isFilled, type Leaf, leavesOf, valueAt } from './fields'
@@ -463,11 +464,11 @@ function draftOf(field: Field, { unread, beside }: Usage): JsonObject | null {
     field,
     leaves.filter(({ key }) => key !== 'type'),
   )
-  // A reply that has nothing else to answer with may be sent only for a yes.
+  // A vote may be sent only for a yes. A follower must be able to refuse, so a single name can't be its answer.
+  const isBareVote =
+    field === 'voteGranted' && inBody.every(({ key }) => fieldsOfKey(key).length > 0)
   const mayBeAnswer = (name: unknown): boolean =>
-    kindOfName(String(name)).isReply
-      ? isAnswerName(name)
-      : inBody.every(({ key }) => fieldsOfKey(key).length > 0)
+    kindOfName(String(name)).isReply ? isAnswerName(name) : isBareVote
   const names = leaves.filter(
     ({ key, values }) => key === 'type' && (values.size > 1 || mayBeAnswer([...values][0])),
   )
@@ -481,8 +482,5 @@ function draftOf(field: Field, { unread, beside }: Usage): JsonObject | null {
   const likely = values.filter((value) => candidates !== names || !isRefusalName(value))
   return draftField(field, candidates, likely)
 }
-
-const isRefusalName = (name: unknown): boolean =>
-  /reject|refus|den(y|ied)|fail|nack|not/i.test(String(name))
 
 const isAnswerName = (name: unknown): boolean => !/re(s|sp|sponse|sult|ply)$/i.test(String(name))

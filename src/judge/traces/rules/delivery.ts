@@ -162,7 +162,7 @@ export function matchRequest(run: Knowledge, reply: Transit, named: Sent | null)
   else channel.isCountable = false
   if (request !== null) {
     if (request.deliveredLine === null && !request.isZombie)
-      run.report.gap(`it answers line ${request.sent.line}, which has no recv`)
+      run.report.gap(`it answers line ${request.sent.line}, which has no recv before this line`)
     return request
   }
   if (newest === null && !run.late)
