@@ -107,20 +107,10 @@ function cannotRun(message: string, codeLine: number | null = null): WorkshopVer
   }
 }
 
-function describeCoverage({
-  moves,
-  leaders,
-  lost,
-  duplicated,
-  conflicts,
-  committed,
-  crashes,
-}: Coverage): string {
+function describeCoverage({ moves, leaders, conflicts, committed, crashes }: Coverage): string {
   const parts = [
     count(moves, 'move'),
     count(leaders, 'elected leader'),
-    count(lost, 'lost message'),
-    count(duplicated, 'repeated message'),
     count(conflicts, 'repaired conflict'),
     count(committed, 'committed entry', 'committed entries'),
     count(crashes, 'crash', 'crashes'),

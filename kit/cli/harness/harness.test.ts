@@ -290,6 +290,7 @@ describe('the result', () => {
     const { lines } = reportOf({ ...clean, faults, requestedFaults: ['restart', 'pause'] })
     expect(lines).toEqual(
       expect.arrayContaining([
+        expect.stringMatching(/^Faults: partitions 0, pauses 0\. Seed /),
         'Covered: leaders 1, contested elections 2, late votes 3, repaired logs 4, restarts 5.',
         'Warning: The run had no pauses. Raise --time.',
         expect.stringContaining('never replaced'),
