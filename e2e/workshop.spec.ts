@@ -66,6 +66,20 @@ test('no message covers a word, in any move of a failure', async ({ page, share 
   }
 })
 
+test('the first marked line is in view, and a link leads to a marked line that is not', async ({
+  page,
+  share,
+}) => {
+  const workshop = new Workshop(page)
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await share.openAt('./#/learn/workshop/committed-but-not-safe')
+  await expect(workshop.headline).toHaveText('Forbidden')
+  await expect.poll(() => workshop.linesInView()).toContain(148)
+  expect(await workshop.linesInView()).not.toContain(3)
+  await workshop.press(/^line 3$/)
+  await expect.poll(() => workshop.linesInView()).toContain(3)
+})
+
 /** Vite loads them, because they import our Raft as text. */
 async function loadExercises(): Promise<readonly Exercise[]> {
   const path = join(root, 'src/workshop/exercises.ts')

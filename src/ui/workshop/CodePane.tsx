@@ -10,6 +10,7 @@ import { TextEditor, type TextEditorProps } from '../parts/editor/TextEditor'
 import { centerLine, markLines } from '../parts/editor/editor-marks'
 import type { EditorLanguage } from '../parts/editor/text-editor'
 import { useStores } from '../parts/stores'
+import { CodeLine } from './MoveList'
 import { given, messageFields } from './Reference'
 import styles from './Workshop.module.css'
 import { codeMarks } from './code-marks'
@@ -24,6 +25,7 @@ interface CodePaneProps extends TaskCode, Pick<TextEditorProps, 'editor' | 'onOp
   readonly isSaved: boolean | undefined
   readonly result: Result | null
   readonly cursor: MoveCursor | null
+  readonly onLine: (line: number) => void
   /** Shown below the editor. */
   readonly children: ReactNode
 }
@@ -62,8 +64,12 @@ export function CodePane(props: CodePaneProps) {
       <p id="code-state">
         <span>
           {cursor !== null && ranLines.length > 0
-            ? `Grey lines ran in move ${cursor.number}.${blamedLines.length > 0 ? ' Look at › first.' : ''}`
+            ? `Grey lines ran in move ${cursor.number}.`
             : 'Ctrl Enter runs the code. Tab leaves the editor.'}
+          {blamedLines.length > 0 && ' Look at ›'}
+          {blamedLines.map((line) => (
+            <CodeLine key={line} ran={text} edited={text} line={line} onLine={props.onLine} />
+          ))}
         </span>
         {isSaved === true && <span>Saved</span>}
         {isSaved === false && (

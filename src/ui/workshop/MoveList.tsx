@@ -6,7 +6,7 @@ import {
   type TraceRun,
   type TraceStep,
 } from '../../judge/trace-run/trace-run'
-import { clip, describeStep } from '../../judge/trace-run/trace-words'
+import { describeStep } from '../../judge/trace-run/trace-words'
 import type { JsonObject } from '../../judge/traces/trace'
 import { useSize } from '../parts/use-size'
 import styles from './Workshop.module.css'
@@ -114,7 +114,7 @@ function Step({
     <li data-mark={mark}>
       {message === null && describeStep(step)}
       {type === 'send' && `${message?.from} sends ${message?.name} to ${message?.to}`}{' '}
-      {codeLine !== null && <CodeLine {...lines} line={codeLine} />}
+      <CodeLine {...lines} line={codeLine} />
       {message !== null && <code>{fieldsOf(message)}</code>}
       {type === 'recv' && message?.request != null && (
         <code>request: {`{ ${fieldsOf(message.request)} }`}</code>
@@ -123,18 +123,15 @@ function Step({
   )
 }
 
-/** Goes to a line of the code that ran, wherever edits have moved it. A line that was changed is quoted instead. */
+/** Goes to a line of the code that ran, wherever edits have moved it. A line that was changed has no link. */
 export function CodeLine({
   ran,
   edited,
   line,
   onLine,
-  isQuoted = false,
-}: CodeLines & { readonly line: number; readonly isQuoted?: boolean }) {
-  const quote = <code>{clip(ran.split('\n')[line - 1]?.trim() ?? '', 120)}</code>
-  const now = followLine(ran, edited, line)
-  if (now === null)
-    return <span className="muted">from a line that has changed since: {quote}</span>
+}: CodeLines & { readonly line: number | null }) {
+  const now = line === null ? null : followLine(ran, edited, line)
+  if (now === null) return null
   return (
     <button
       type="button"
@@ -142,8 +139,7 @@ export function CodeLine({
       title="Go to this line of the code"
       onClick={() => onLine(now)}
     >
-      <u>line {now}</u>
-      {isQuoted && <> {quote}</>}
+      line {now}
     </button>
   )
 }

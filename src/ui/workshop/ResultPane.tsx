@@ -53,8 +53,7 @@ export function ResultPane({
         <Headline result={result} isStale={isStale} />
         {cursor === null ? (
           <p>
-            {result.text}{' '}
-            {result.codeLine !== null && <CodeLine {...lines} line={result.codeLine} />}
+            {result.text} <CodeLine {...lines} line={result.codeLine} />
           </p>
         ) : (
           <Mistake cursor={cursor} lines={lines} showsCause={task.part !== 'fix'} />
@@ -80,9 +79,9 @@ interface MistakeProps {
   readonly showsCause: boolean
 }
 
-/** What went wrong and in which lines, the harm that it did, and the rule. */
+/** What went wrong and in which line, the harm that it did, and the rule. */
 function Mistake({ cursor: { failure, scale, goTo }, lines, showsCause }: MistakeProps) {
-  const { text, moves, codeLines, harm, why } = failure
+  const { text, moves, codeLine, harm, why } = failure
   const moveButton = (move: number, words: string) => (
     <button type="button" className={styles.moveLink} onClick={() => goTo(scale.eventOf(move))}>
       {words}
@@ -91,17 +90,8 @@ function Mistake({ cursor: { failure, scale, goTo }, lines, showsCause }: Mistak
   return (
     <>
       <p>
-        {moveButton(moves, `Move ${moves}`)}: {text}
+        {moveButton(moves, `Move ${moves}`)}: {text} <CodeLine {...lines} line={codeLine} />
       </p>
-      {codeLines.length > 0 && (
-        <ul className={styles.quotes} aria-label="Lines to look at">
-          {codeLines.map((line) => (
-            <li key={line}>
-              <CodeLine {...lines} line={line} isQuoted />
-            </li>
-          ))}
-        </ul>
-      )}
       {harm !== null && (
         <p>
           {moveButton(
@@ -144,7 +134,7 @@ function PassDetails({
           <ul className={styles.bullets} aria-label="Notes">
             {notes.map(({ text, codeLine }) => (
               <li key={text}>
-                {text} {codeLine !== null && <CodeLine {...lines} line={codeLine} />}
+                {text} <CodeLine {...lines} line={codeLine} />
               </li>
             ))}
           </ul>

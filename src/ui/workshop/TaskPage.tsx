@@ -83,6 +83,7 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
         {...outcome}
         isShown={isWide || tab === 'code'}
         onOpen={setEditor}
+        onLine={showLine}
       >
         {isWide && variables}
       </CodePane>

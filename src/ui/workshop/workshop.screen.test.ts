@@ -21,7 +21,7 @@ import { drafts, tasks } from './tasks'
 
 const headline = '[data-testid=workshop-verdict]'
 const verdict = '[aria-label=Verdict] > p'
-const quotes = '[aria-label="Lines to look at"]'
+const lineLinks = '#code-state button'
 const currentMove = '[aria-label=Moves] > [aria-current=true]'
 const fileItems = '[aria-label=File] button'
 
@@ -101,7 +101,7 @@ describe('a repair', () => {
     expect(rowsOf(headline, 'data-state')).toEqual(['failed'])
     expect(textsOf('[aria-label=Verdict]')).toMatchInlineSnapshot(`
       [
-        "Forbidden Move 4 : S2 votes for S3 in term 1, after voting for S1 in move 3. line 62 send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted }) line 57 const voteGranted = term === currentTerm && isFree && isUpToDate line 55 const isFree = votedFor === null || votedFor !== me line 56 const isUpToDate = true Later, in move 6 : Term 1 gets a second leader: first S1, and now S3. Why this is wrong A server votes for at most one candidate in a term. (§5.2) See the lesson on this rule",
+        "Forbidden Move 4 : S2 votes for S3 in term 1, after voting for S1 in move 3. line 62 Later, in move 6 : Term 1 gets a second leader: first S1, and now S3. Why this is wrong A server votes for at most one candidate in a term. (§5.2) See the lesson on this rule",
       ]
     `)
     expect(textsOf('[aria-label=Moves] > li')).toMatchInlineSnapshot(`
@@ -121,7 +121,9 @@ describe('a repair', () => {
       'S2, follower, term 1, voted for S3',
       'S3, candidate, term 1, voted for S3',
     ])
-    expect(textsOf('#code-state')).toEqual(['Grey lines ran in move 4. Look at › first.'])
+    expect(textsOf('#code-state')).toEqual([
+      'Grey lines ran in move 4. Look at › line 62 line 57 line 55 line 56',
+    ])
     expect(editor().contentDOM.getAttribute('aria-invalid')).toBe('false')
     await becomes(() => markedLines('next'), [55, 56, 57, 62])
     expect(markedLines('ran')).toEqual([26, 31, 32, 33, 41, 58, 59, 60])
@@ -161,20 +163,18 @@ describe('a repair', () => {
     await app.press('Space-time')
     await seesTexts('[aria-label="Space-time diagram"] > div > p', ['Moves 1 to 6'])
 
-    await app.press(/^line 62 send/u)
+    await app.press('line 62', await one('[aria-label=Verdict]'))
     expect(caretLine()).toBe(62)
     type(`// A new line\n${code()}`)
-    await seesTexts(`${quotes} u`, ['line 63', 'line 58', 'line 56', 'line 57'])
+    await app.press('Move 4')
+    await seesTexts(lineLinks, ['line 63', 'line 58', 'line 56', 'line 57'])
     expect(textsOf(headline)).toEqual(['Forbidden Before your last edit. Run it again.'])
     expect(rowsOf(headline, 'data-state')).toEqual(['stale'])
     expect(doneIn(app)).toEqual([])
 
     type(code().replace('voteGranted })', 'voteGranted }) // edited'))
-    await seesTexts(`${quotes} .muted code`, [
-      "send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted })",
-    ])
+    await seesTexts(lineLinks, ['line 58', 'line 56', 'line 57'])
     // The new first line has moved the lines of move 4 down, and the edited one is no longer marked.
-    await app.press('Move 4')
     await becomes(() => markedLines('next'), [56, 57, 58])
     await app.press('Task')
     expect(textsOf('#pane-panel > div > p')).toEqual([
