@@ -143,16 +143,22 @@ export function checkElection(facts: Facts, step: Step): Finding | null {
   const term = after.currentTerm
   const known = facts.leaders.get(term)
   if (after.role !== 'leader' || known?.id === server) return null
+  // Of the two variables, the one that was set last has made it the leader of this term.
+  const last = step.inspection?.changes.findLast(
+    ({ name }) => name === 'role' || name === 'currentTerm',
+  )
+  const clue = { variable: last?.name }
   if (before.role === 'leader') {
-    const text = `moves from term ${before.currentTerm} to term ${term}, but stays the leader`
-    return accuse(step, 'leads-unelected', text, { variable: 'currentTerm' })
+    const act =
+      last?.name === 'role' ? 'steps down, but becomes the leader again' : 'but stays the leader'
+    const text = `moves from term ${before.currentTerm} to term ${term}, ${act}`
+    return accuse(step, 'leads-unelected', text, clue)
   }
   const voters = facts.ids.filter((id) => {
     const { votes, backed } = facts.of(id)
     const vote = votes.get(term)?.candidate
     return vote === undefined ? id === server || backed.get(term)?.has(server) : vote === server
   })
-  const clue = { variable: 'role' }
   if (voters.length < facts.majority) {
     const votes = voters.map((id) => (id === server ? 'its own' : `${id}'s`))
     const whose = votes.length === 0 ? '' : `: ${listed(votes)}`

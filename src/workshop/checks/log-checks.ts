@@ -96,6 +96,8 @@ export function checkAppendRequest(
   if (leader?.id !== from) {
     const text = `sends AppendEntries in term ${term}, although it is a ${role}`
     return accuse(step, 'leads-unelected', text, {
+      // A new term is a good reason for a new role.
+      variable: currentTerm === step.before.currentTerm ? 'role' : undefined,
       stack: effect.stack.slice(effect.stack.length > 1 ? 1 : 0),
     })
   }

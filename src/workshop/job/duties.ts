@@ -38,10 +38,10 @@ export function findOmission(run: Run, missed: MissedGoal): Omission | null {
   }
   if (missed.goal === 'read') return findUnansweredRead(run, missed)
   const context = { run, missed, heeded: heededTypes(run) }
-  for (const duty of duties[missed.goal]) {
+  for (const [duty, clue] of duties[missed.goal]) {
     const omissions = histories.flatMap((steps) => lastingOmission(duty, steps, context) ?? [])
     const [first] = omissions.sort((a, b) => a.step.index - b.step.index)
-    if (first !== undefined) return { clue: clues.get(duty) ?? {}, ...first }
+    if (first !== undefined) return { clue, ...first }
   }
   return null
 }
@@ -197,6 +197,9 @@ function isUpToDate(request: MessageOf<'RequestVote'>, { log }: State): boolean 
   return request.lastLogIndex >= log.length - 1
 }
 
+/** Without a line that sets the role, the new term shows where that line belongs. */
+const ofRole = { variable: 'role', pattern: /\bcurrentTerm *(\+|=[^=])/ }
+
 const adoptsTerm: Duty = (step, earlier) => {
   const { received, before, after } = step
   if (received === null) return null
@@ -206,9 +209,9 @@ const adoptsTerm: Duty = (step, earlier) => {
   if (message.type.startsWith('RequestVote') && received.unread.length > 0) return null
   // A server may drop the reply to a request of an earlier term without reading it.
   if (request !== null && currentMessage(step, message.type) === null) return null
-  if (after.currentTerm >= message.term) return 'done'
+  if (after.currentTerm === message.term || sends(step, 'RequestVote')) return 'done'
   if (message.type === 'RequestVote' && hasLeader(step, earlier())) return null
-  const text = `stays in term ${after.currentTerm}, although the message has term ${message.term}`
+  const text = `${after.currentTerm === before.currentTerm ? 'stays in' : 'moves to'} term ${after.currentTerm}, although the message has term ${message.term}`
   return { step, text }
 }
 
@@ -234,6 +237,11 @@ const keepsTimer: Duty = (step, earlier) => {
   const last = [...earlier(), step].findLast(
     (each) => each.before.role === 'leader' || usesElectionTimer(each),
   )
+  if (last?.move.type === 'timeout' && usesElectionTimer(last) && last.after.role !== 'leader') {
+    const text = 'starts an election, but does not set its election timer again'
+    // A missing election is the first thing to mend, and `startsElection` names it.
+    return isElectionStart(last) ? { step: last, text, clue: { variable: 'currentTerm' } } : null
+  }
   if (last !== undefined && last.after.role !== 'leader' && !usesElectionTimer(last)) {
     const text = 'steps down without setting its election timer, so it will never start an election'
     return { step: last, text, clue: { variable: 'role' } }
@@ -253,7 +261,7 @@ const startsElection: Duty = (step) => {
   if (step.move.type !== 'timeout' || step.isBoot) return null
   return {
     step,
-    text: `has no leader when its '${step.move.timer}' timer fires, but does not start an election${step.sent.length > 0 ? ' in a new term' : ''}`,
+    text: `has no leader when its '${step.move.timer}' timer fires, but does not become a candidate in a new term`,
   }
 }
 
@@ -261,7 +269,7 @@ const startsElection: Duty = (step) => {
 const asksForVotes: Duty = (step, earlier, { missed }) => {
   if (!isElectionStart(step)) return null
   if (step.after.role === 'follower')
-    return { step, text: 'starts an election, but does not become a candidate' }
+    return { step, text: 'starts an election, but does not become a candidate', clue: ofRole }
   if (step.before.role !== 'candidate') return null
   const lastElection = stepsInTerm(earlier(), step.before.currentTerm)
   const [start] = lastElection
@@ -306,7 +314,8 @@ const becomesLeader: Duty = (step, earlier, { run }) => {
       return { step: each, text }
     }
   }
-  return null
+  const hasVote = currentMessage(step, 'RequestVoteReply')?.voteGranted === true
+  return hasVote ? { step, text: `gets a vote, but becomes a ${after.role}` } : null
 }
 
 const leaderStays: Duty = (step, _, { missed }) => {
@@ -487,43 +496,37 @@ const applies: Duty = (step, _, { missed }) => {
 }
 
 const settingTimer = { pattern: /\bsetTimer\b/ }
+const acknowledging = { pattern: /\bfalse\b|\bsuccess\b/ }
+const applying = { pattern: /\bapply\(|\.client\b|lastApplied.*commitIndex/ }
 
-/** Where to look in the code when a duty is left undone. */
-const clues = new Map<Duty, Clue>([
-  [adoptsTerm, { pattern: /term\b.*\bcurrentTerm\b/ }],
-  [becomesFollower, { pattern: /\b(role|currentTerm) ?=/ }],
-  [asksForVotes, { variable: 'currentTerm' }],
-  [grantsVote, { pattern: /\b(votedFor ?[!=]=|lastLogTerm|voteGranted =)|RequestVote\b/ }],
-  [becomesLeader, { pattern: /votes|majority|quorum|candidate/i }],
-  [leaderStays, { variable: 'role' }],
-  [followerWaits, settingTimer],
-  [startsElection, { variable: 'currentTerm', pattern: /election['"]\s*[)&]/ }],
-  [timeoutsDiffer, settingTimer],
-  [answersLeader, { variable: 'log', pattern: /\bif\b.*\b(return|prevLog)/ }],
-  [acknowledges, { pattern: /\bfalse\b|\bsuccess\b/ }],
-  [sendsEntries, { pattern: /\b(entries|prevLogIndex) ?[:=]/ }],
-  [raisesMatchIndex, { variable: 'matchIndex' }],
-  [commits, { pattern: /majority|quorum|matchIndex.*>|commitIndex/i }],
-  [announcesCommit, { pattern: /\bleaderCommit\b/ }],
-  [followsCommit, { variable: 'commitIndex', pattern: /\bleaderCommit\b/ }],
-  [applies, { pattern: /\bapply\(|\.client\b|lastApplied.*commitIndex/ }],
-])
+type DutyList = readonly (readonly [Duty, whereToLook: Clue])[]
 
 /** The duties that each goal needs. A cause is listed before its effects, because the first omission is reported. */
-const duties: Readonly<Record<Exclude<MissedGoal['goal'], 'read'>, readonly Duty[]>> = {
+const duties: Readonly<Record<Exclude<MissedGoal['goal'], 'read'>, DutyList>> = {
   leader: [
-    adoptsTerm,
-    becomesFollower,
-    asksForVotes,
-    grantsVote,
-    becomesLeader,
-    leaderStays,
-    followerWaits,
-    keepsTimer,
-    startsElection,
-    timeoutsDiffer,
+    [adoptsTerm, { variable: 'currentTerm', pattern: /term\b.*\bcurrentTerm\b/ }],
+    [becomesFollower, ofRole],
+    [asksForVotes, { variable: 'currentTerm' }],
+    [grantsVote, { pattern: /\b(votedFor ?[!=]=|lastLogTerm|voteGranted =)|RequestVote\b/ }],
+    [becomesLeader, { variable: 'role', pattern: /votes|majority|quorum|candidate|VoteReply/i }],
+    [leaderStays, { variable: 'role' }],
+    [followerWaits, settingTimer],
+    [keepsTimer, {}],
+    [startsElection, { variable: 'currentTerm', pattern: /election['"]\s*[)&]/ }],
+    [timeoutsDiffer, settingTimer],
   ],
-  replicated: [answersLeader, acknowledges, sendsEntries],
-  applied: [applies, acknowledges, raisesMatchIndex, commits, announcesCommit, followsCommit],
-  answered: [applies],
+  replicated: [
+    [answersLeader, { variable: 'log', pattern: /\bif\b.*\b(return|prevLog)/ }],
+    [acknowledges, acknowledging],
+    [sendsEntries, { pattern: /\b(entries|prevLogIndex) ?[:=]/ }],
+  ],
+  applied: [
+    [applies, applying],
+    [acknowledges, acknowledging],
+    [raisesMatchIndex, { variable: 'matchIndex' }],
+    [commits, { variable: 'commitIndex', pattern: /majority|quorum|matchIndex.*>|commitIndex/i }],
+    [announcesCommit, { variable: 'leaderCommit' }],
+    [followsCommit, { variable: 'commitIndex', pattern: /\bleaderCommit\b/ }],
+  ],
+  answered: [[applies, applying]],
 }

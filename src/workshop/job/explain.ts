@@ -7,7 +7,7 @@ import { replay, type Result } from '../search/schedule'
 import { harmIn } from '../search/seek-harm'
 import type { Step } from '../server/step'
 import { explainEndlessRun } from './endless-run'
-import { suspectLines } from './suspect-lines'
+import { causeOf, suspectLines } from './suspect-lines'
 import { writeTrace } from './write-trace'
 
 /** A run that is stuck or floods has no natural end, so it is cut off so many steps after its finding. */
@@ -25,14 +25,15 @@ export function explainFailure(
   if (traced === undefined) return null
   const shown = { from: traced - reach, to: traced + reach, traced }
   const result = replay({ ...setting, shown }, schedule)
-  const finding = findingIn(result)
-  if (finding === null) return null
+  const found = findingIn(result)
+  if (found === null) return null
+  const finding = causeOf(result.run.program, found) ?? found
   const { run } = result
   const { rule, text, step, clue, consequence } = finding
   const steps =
     result.mistake === null ? run.steps.slice(0, traced + stepsAfterOmission + 1) : run.steps
   const codeLines = suspectLines(run.program, step, clue)
-  const harm = harmIn(run) ?? consequence
+  const harm = finding === found ? (harmIn(run) ?? consequence) : found
   const explanation = {
     rule,
     text:

@@ -1,53 +1,86 @@
-import type { Clue } from '../checks/finding'
+import { accuse, type Clue, type Finding } from '../checks/finding'
 import type { Program } from '../protocol'
-import { blankState } from '../server/learner-values'
-import type { Stack, Step } from '../server/step'
+import type { Change, Stack, Step } from '../server/step'
 
 const maxLines = 6
 /** The most lines that are taken from one pattern, or from the callers of a line that throws. */
 const maxOfKind = 2
 
+/** The variables that are checked after each move. */
+const checkedNames = ['role', 'currentTerm', 'votedFor', 'log', 'commitIndex']
+/** Figure 2's indexes into the log, each with its lowest value. */
+const lowestIndexes = { nextIndex: 1, matchIndex: 0, lastApplied: 0 }
+
 /** The lines that did or decided what is wrong in a traced step, the most telling first. */
-export function suspectLines(
-  program: Program,
-  { inspection, isBoot }: Step,
-  clue: Clue,
-): readonly number[] {
-  const { variable, effect, pattern, stack = [], isOmission } = clue
-  const code = new RanCode(program, [...(inspection?.ranLines ?? [])])
-  const earlyReturn = isOmission && inspection?.earlyReturn
-  const changes = inspection?.changes.filter(({ name }) => name === variable) ?? []
+export function suspectLines(program: Program, step: Step, clue: Clue): readonly number[] {
+  const { variable = '', effect, pattern, stack = [], isOmission } = clue
+  const code = new RanCode(program, step)
+  const earlyReturn = isOmission && step.inspection?.earlyReturn
   // At a start, the first change is only the declaration.
-  if (isBoot) changes.reverse()
-  const changed = changes.flatMap((each) =>
-    variable === 'role' ? code.deciderOf(each.stack) : code.authorOf(each.stack),
-  )
-  const isUnchanged = variable !== undefined && changes.length === 0
+  const changes = changesOf(variable, step)
+    .filter((each) => each.step === step)
+    .slice(step.isBoot ? 1 : 0)
+  // A handler changes the log in parts, and any of them may be the wrong one.
+  const wrong = variable === 'log' ? changes : changes.slice(-1)
   const lines = new Set([
+    ...wrong.flatMap((each) =>
+      variable === 'role' ? code.deciderOf(each.stack) : code.authorOf(each.stack),
+    ),
     ...(earlyReturn === undefined ? [] : [earlyReturn]),
     ...(pattern === undefined ? [] : code.matching(pattern)),
-    ...changed,
     ...stack.slice(0, 1),
-    ...(isUnchanged ? code.matching(attemptToChange(variable)) : []),
+    ...(variable !== '' && wrong.length === 0 ? code.matching(attemptToChange(variable)) : []),
     ...code.authorOf(effect?.stack ?? []),
   ])
   const addAll = (more: readonly number[]) => more.forEach((line) => lines.add(line))
   addAll([...lines].flatMap((line) => code.guardOf(line)))
   // The loop also visits the lines that it adds.
   for (const line of lines) if (lines.size < maxLines) addAll(code.sourcesOf(line))
-  addAll([...lines].flatMap((line) => code.constantsIn(line)))
   addAll(stack.slice(1, 1 + maxOfKind))
   return [...lines].slice(0, maxLines)
+}
+
+/** If an error or a false field comes from an index that was set outside the log, setting it is the mistake. */
+export function causeOf(program: Program, { rule, step, clue }: Finding): Finding | null {
+  if (rule !== 'exception' && rule !== 'misstates') return null
+  const lines = suspectLines(program, step, clue)
+  for (const [variable, lowest] of Object.entries(lowestIndexes)) {
+    const changes = changesOf(variable, step)
+    if (!changes.some(({ stack }) => lines.includes(stack[0] ?? 0))) continue
+    const lastOfEachItem = new Map(changes.map((each) => [each.item, each]))
+    for (const { item, value, step: setter, stack } of lastOfEachItem.values()) {
+      const last = setter.after.log.length - 1
+      const isInLog = Number(value) >= lowest && Number(value) <= lowest + last
+      const isWholeTable = /[}\]]$/.test(value)
+      if (isInLog || isWholeTable || stack.length === 0) continue
+      const text = `sets ${item} to ${value}, but ${variable} begins at ${lowest}, and its log ends at index ${last}`
+      return accuse(setter, rule, text, { stack: [...stack.slice(0, 1), ...lines.slice(0, 1)] })
+    }
+  }
+  return null
+}
+
+/** The changes of a variable up to the end of a step, the latest last. */
+function changesOf(variable: string, { inspection }: Step): readonly Change[] {
+  return inspection?.changes.filter(({ name }) => name === variable) ?? []
+}
+
+/** The change has passed the checks of an earlier move, or only takes on the message's term. */
+function isTrusted({ name, value, step }: Change, now: Step): boolean {
+  const ofNewTerm = [String(step.received?.data.term), 'null', "'follower'"]
+  return checkedNames.includes(name) && (step !== now || ofNewTerm.includes(value))
 }
 
 /** The learner's code, with the lines that ran in one step. Its methods return lines. */
 class RanCode {
   private readonly program: Program
+  private readonly step: Step
   private readonly ran: readonly number[]
 
-  constructor(program: Program, ran: readonly number[]) {
+  constructor(program: Program, step: Step) {
     this.program = program
-    this.ran = ran
+    this.step = step
+    this.ran = [...(step.inspection?.ranLines ?? [])]
   }
 
   /** The last lines that ran and match, the latest first, but those of helpers after the others. */
@@ -79,24 +112,24 @@ class RanCode {
     return [line - 1, line - 2].filter(isGuard).slice(0, 1)
   }
 
-  /** The lines that gave the names in a line their values in this step. */
+  /** The lines that last set the variables which a line reads: in this step, and before it. */
   sourcesOf(line: number): readonly number[] {
-    return this.namesIn(line).flatMap((name) => this.matching(changeOf(name)))
-  }
-
-  /** The top-level constants that a line uses. */
-  constantsIn(line: number): readonly number[] {
-    return this.namesIn(line).flatMap((name) => {
-      const declaration = new RegExp(`^const ${name} = (?!.*=>|new )`)
-      const at = this.program.lines.findIndex((text) => declaration.test(text))
-      return at < 0 ? [] : at + 1
+    const { step, ran } = this
+    if (!ran.includes(line)) return []
+    const names = this.textOf(line).match(/(?<![.\w'"])[A-Za-z_]\w*\b(?![(:]| *=[^=])/g) ?? []
+    return names.flatMap((name) => {
+      const changes = changesOf(name, step)
+      // The probes can't see a local variable.
+      if (changes.length === 0) return this.matching(changeOf(name))
+      const before = ran.slice(0, ran.indexOf(line))
+      const now = changes.findLast(
+        (each) => each.step === step && before.includes(each.stack[0] ?? 0),
+      )
+      const earlier = changes.findLast((each) => each.step !== step)
+      return [now, earlier].flatMap((each) =>
+        each && !isTrusted(each, step) ? each.stack.slice(0, 1) : [],
+      )
     })
-  }
-
-  /** The names that a line reads, without Figure 2's state, which nearly every line touches. */
-  private namesIn(line: number): readonly string[] {
-    const names = this.textOf(line).match(/(?<![.\w'"])[A-Za-z_]\w*\b(?![(:])/g) ?? []
-    return [...new Set(names)].filter((name) => !Object.hasOwn(blankState, name))
   }
 
   /** Without its comment. Only the start of a very long line is read, so that the patterns stay quick. */

@@ -4,7 +4,7 @@ import { judgeTrace } from '../../judge/traces/judge'
 import { type Edit, edited, readIndexRaft } from '../exercise-rafts'
 import type { Stage } from '../protocol'
 import { runSeed } from '../search/schedule'
-import { correctRaft, raftUpTo } from '../stages'
+import { correctRaft, raftUpTo, stages } from '../stages'
 import { compile, runCode } from '../testing/run-code'
 import { correctRafts, mistakes } from '../testing/variations'
 import { verdictLines, verdictOf } from '../verdict'
@@ -47,6 +47,86 @@ describe('a slip is told at its move and its line', () => {
     expect(verdict.text).toMatch(text)
     expect(lineAt(code, verdict.codeLine)).toContain(to.trim())
   })
+})
+
+describe('the line that last set the wrong value', () => {
+  // prettier-ignore
+  it.each<[RegExp, Stage, after: string, wrong: string]>([
+    [/steps down, but becomes the leader again/, 1, "onAppendEntries(from, message)\n", "if (role !== 'leader' && votes.size >= majority) role = 'leader'"],
+    [/does not become a candidate/, 1, 'votes = new Set([me])\n', "role = 'follower'"],
+    [/sends AppendEntries in term 1, although it is a candidate/, 1, "role = 'leader'\n", "role = 'candidate'"],
+    [/becomes the leader of term 2 with 1 of the 2 votes/, 1, "role = 'leader'\n", 'currentTerm++'],
+    [/moves to term 2, although the message has term 1/, 1, 'currentTerm = message.term\n', 'currentTerm++'],
+    [/gets a vote, but becomes a follower/, 1, 'votes.add(from)\n', "if (votes.size < majority) role = 'follower'"],
+    [/starts again with votedFor null/, 4, '= saved)\n', 'votedFor = null'],
+    [/sets nextIndex for S\d to 0, but nextIndex begins at 1/, 2, 'matchIndex[peer] = 0\n', 'nextIndex[peer]--'],
+  ])('is marked first: %s', (text, stage, after, wrong) => {
+    const code = edited(raftUpTo(stage), [after, `${after}${wrong}\n`])
+    const verdict = failureOf(code, stage)
+    expect(verdict.text).toMatch(text)
+    expect(lineAt(code, verdict.codeLine)).toBe(wrong)
+  })
+
+  // prettier-ignore
+  it.each<[wrong: string, Stage, after: string]>([
+    ['lastApplied = 0', 3, "role = 'leader'\n"],
+    ['votes = new Set(peers)', 1, 'votes = new Set([me])\n'],
+  ])('is marked although it ran in an earlier move: %s', (wrong, stage, after) => {
+    const code = edited(raftUpTo(stage), [after, `${after}${wrong}\n`])
+    expect(failureOf(code, stage).codeLines.map((line) => lineAt(code, line))).toContain(wrong)
+  })
+
+  it('has the mistake in its move, if a later move throws because of it', () => {
+    const wrong = 'nextIndex[from]--'
+    const code = edited(
+      raftUpTo(2),
+      [
+        'nextIndex[from] = Math.max(matchIndex[from] + 1, Math.min(before, request.prevLogIndex))',
+        wrong,
+      ],
+      [
+        '  if (nextIndex[from] !== before && nextIndex[from] < log.length) sendAppendEntries(from)\n',
+        '',
+      ],
+    )
+    const { text, codeLine, moves, harm, run } = failureOf(code, 2)
+    expect(text).toMatch(/sets nextIndex for S\d to 0/)
+    expect(lineAt(code, codeLine)).toContain(wrong)
+    expect(run.moves[moves]?.text).toContain('gets AppendEntriesReply')
+    expect(harm?.text).toContain('throws: TypeError')
+    expect(harm?.move).toBeGreaterThan(moves)
+  })
+
+  it('is not blamed for an error that has nothing to do with it', () => {
+    const code = edited(
+      raftUpTo(2),
+      ['matchIndex[peer] = 0', 'matchIndex[peer] = -1'],
+      ['log.push({ term: currentTerm, command })', 'log.put(command)'],
+    )
+    expect(failureOf(code, 2).text).toContain('log.put is not a function')
+  })
+})
+
+it('says what is missing next after each step through the first starter', () => {
+  const timer = "setTimer('election', 150 + Math.random() * 150)"
+  // prettier-ignore
+  const steps: readonly (readonly [missing: RegExp, toDo: number, answer: string])[] = [
+    [/has no timer set/, 1, timer],
+    [/timer fires, but does not become a candidate/, 2, "role = 'candidate'; currentTerm++; votedFor = me; votes = new Set([me])"],
+    [/does not set its election timer again/, 2, timer],
+    [/does not ask S\d for its vote/, 2, "for (const peer of peers) send(peer, { type: 'RequestVote', term: currentTerm, lastLogIndex: 0, lastLogTerm: 0 })"],
+    [/stays in term 0/, 3, `if (message.term > currentTerm) { currentTerm = message.term; role = 'follower'; votedFor = null; ${timer} }`],
+    [/does not answer S\d/, 4, "if (message.term === currentTerm) votedFor ??= from; send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted: message.term === currentTerm && votedFor === from })"],
+    [/does not become the leader/, 5, "if (role === 'candidate' && message.term === currentTerm && message.voteGranted && votes.add(from).size > (peers.length + 1) / 2) { role = 'leader'; sendHeartbeats() }"],
+    [/sends S\d no AppendEntries/, 6, "setTimer('heartbeat', 50); for (const peer of peers) send(peer, { type: 'AppendEntries', term: currentTerm, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 })"],
+    [/does not restart its election timer/, 7, `if (message.term === currentTerm) { role = 'follower'; ${timer} }`],
+  ]
+  let code = stages[0]?.starter ?? ''
+  for (const [missing, toDo, answer] of steps) {
+    expect(failureOf(code, 1).text).toMatch(missing)
+    code = edited(code, [`// TO DO ${toDo}:`, `${answer}\n// TO DO ${toDo}:`])
+  }
+  expect(runCode(code, 1, 20).type).toBe('passed')
 })
 
 const harmless = ['commit past last new entry', 'refused vote resets timer']
@@ -268,6 +348,12 @@ describe('a pass', () => {
       notes: [],
       reached: expect.arrayContaining([rare]),
     })
+  })
+
+  it('keeps the counts of lost and repeated messages out of its sentence', () => {
+    const outcome = runCode(correctRaft, 4, 10)
+    expect(outcome.type === 'passed' && outcome.coverage.lost).toBeGreaterThan(0)
+    expect(verdictOf(outcome).text).not.toContain('message')
   })
 
   it('may use all of console', () => {

@@ -4,19 +4,21 @@ import { expect, it } from 'vitest'
 
 import type { ServerApi } from '../protocol'
 import { Inspector } from '../server/inspector'
+import type { Step } from '../server/step'
 import { compile } from '../testing/run-code'
 
 function traced(code: string) {
   const program = compile(code)
-  const inspector = new Inspector(program)
+  const inspector = new Inspector(program, [])
   const inspection = {
     ranLines: new Set<number>(),
     before: new Map(),
     after: new Map(),
     changes: [],
   }
-  inspector.begin(inspection, true)
+  inspector.begin({ inspection } as unknown as Step, true)
   const defined = program.boot({} as ServerApi, inspector)
+  inspector.end()
   return { defined, inspection, values: inspector.values() }
 }
 
@@ -51,6 +53,6 @@ it('knows the lines that ran, and the one that changed a variable', () => {
   ]
   const { inspection, values } = traced(lines.join('\n'))
   expect([...inspection.ranLines]).toEqual([4, 5, 7, 2])
-  expect(inspection.changes.at(-1)).toEqual({ name: 'a', stack: [7] })
+  expect(inspection.changes.at(-1)).toMatchObject({ name: 'a', value: '2', stack: [7] })
   expect(Object.fromEntries(values)).toEqual({ a: '2', c: '1' })
 })

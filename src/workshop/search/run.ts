@@ -23,7 +23,7 @@ export interface Setting {
   readonly stage: Stage
   /** The run goes on after its first mistake, to show what that costs. */
   readonly goesOn?: boolean
-  /** The steps that record lines of code and variables, which takes time. `traced` also records who changes what. */
+  /** The steps that record lines of code and variables, which takes time. Those up to `traced` also record which line changes what. */
   readonly shown?: { readonly from: number; readonly to: number; readonly traced: number }
   readonly onMove?: ((move: NonNullable<Progress['move']>) => void) | undefined
 }
@@ -260,7 +260,10 @@ export class Run implements Host {
     this.moveId = move.id
     this.effectsLeft = isBoot ? Infinity : (move.crashAfter ?? Infinity)
     inspector.isAfterMistake = this.mistake !== null
-    inspector.begin(step.inspection, step.index === this.setting.shown?.traced)
+    inspector.begin(
+      step,
+      step.inspection !== null && step.index <= (this.setting.shown?.traced ?? 0),
+    )
     const { errors } = inspector
     try {
       this.handle(server, step)
@@ -284,7 +287,7 @@ export class Run implements Host {
   private newStep(server: Server, move: Move, received: Envelope | null, isBoot: boolean): Step {
     const { shown } = this.setting
     const index = this.steps.length
-    const isShown = shown !== undefined && shown.from <= index && index <= shown.to
+    const isShown = shown !== undefined && (isBoot || shown.from <= index) && index <= shown.to
     const timer = move.type === 'timeout' ? server.timers.get(move.timer) : undefined
     return {
       index,

@@ -1,8 +1,8 @@
 import type { Probe, Program } from '../protocol'
 import { codeLinesOf } from './code-line'
-import { Misuse } from './learner-values'
+import { lookUp, Misuse } from './learner-values'
 import { literalOf } from './literal'
-import type { Inspection, Stack } from './step'
+import type { Change, Inspection, Stack, Step } from './step'
 
 const maxVariables = 40
 /** Tracing reads all variables at each statement, so it ends after so many. */
@@ -20,23 +20,30 @@ export class Inspector implements Probe {
   private readonly program: Program
   private variables: Readonly<Record<string, unknown>> = {}
   private inspection: Inspection | null = null
-  /** While a step is traced: the variables at the last statement, and where that was. */
-  private traced: { readonly values: ReadonlyMap<string, string>; readonly stack: Stack } | null =
-    null
+  /** While a step is traced: the last statement and its callers. */
+  private traced: { readonly step: Step; readonly stack: Stack } | null = null
+  /** Since the server's start: the changes, and the last value of each item. */
+  private changes: Change[] = []
+  private readonly known = new Map<string, string>()
+  private readonly ids: readonly string[]
   private statements = 0
 
-  constructor(program: Program) {
+  constructor(program: Program, ids: readonly string[]) {
     this.program = program
+    this.ids = ids
   }
 
-  begin(inspection: Inspection | null, isTraced: boolean): void {
-    this.inspection = inspection
+  begin(step: Step, isTraced: boolean): void {
+    this.inspection = step.inspection
     this.statements = 0
-    this.traced = isTraced ? { values: this.values(), stack: [] } : null
+    this.traced = isTraced ? { step, stack: [] } : null
+    // No line is known for what has changed in steps that were not traced.
+    this.trace([], [])
   }
 
   end(): void {
-    if (this.traced !== null) this.trace(this.traced.stack, [])
+    this.trace(this.traced?.stack ?? [], [])
+    if (this.inspection !== null) this.inspection.changes = [...this.changes]
     this.inspection = null
     this.traced = null
   }
@@ -63,6 +70,8 @@ export class Inspector implements Probe {
 
   watch(variables: Readonly<Record<string, unknown>>): void {
     this.variables = variables
+    this.changes = []
+    this.known.clear()
   }
 
   enter(firstLine: number, lastLine: number): void {
@@ -95,10 +104,20 @@ export class Inspector implements Probe {
 
   /** Ascribes the changes since the last statement to `author`. */
   private trace(author: Stack, stack: Stack): void {
-    const values = this.values()
-    for (const [name, value] of values)
-      if (value !== this.traced?.values.get(name))
-        this.inspection?.changes.push({ name, stack: author })
-    this.traced = this.statements < maxTracedStatements ? { values, stack } : null
+    if (this.traced === null) return
+    const { step } = this.traced
+    for (const [name, whole] of this.values()) {
+      if (whole === this.known.get(name)) continue
+      const table = this.variables[name]
+      const items = this.ids
+        .filter((id) => lookUp(table, id) !== undefined)
+        .map((id) => [`${name} for ${id}`, literalOf(lookUp(table, id))] as const)
+      for (const [item, value] of [[name, whole] as const, ...items]) {
+        if (value !== this.known.get(item))
+          this.changes.push({ name, item, value, step, stack: author })
+        this.known.set(item, value)
+      }
+    }
+    this.traced = this.statements < maxTracedStatements ? { step, stack } : null
   }
 }

@@ -275,7 +275,7 @@ function readRole(role: unknown): State['role'] {
 }
 
 /** The learner may keep a table in a Map or in an object. */
-function lookUp(table: unknown, key: string): unknown {
+export function lookUp(table: unknown, key: string): unknown {
   if (table instanceof Map) return table.get(key)
   return isObject(table) ? table[key] : undefined
 }

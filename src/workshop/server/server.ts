@@ -114,7 +114,7 @@ export class Server {
   constructor(id: string, host: Host) {
     this.id = id
     this.host = host
-    this.inspector = new Inspector(host.program)
+    this.inspector = new Inspector(host.program, host.ids)
     this.saved = host.stage < firstStageWith.crashes ? null : blankState
   }
 

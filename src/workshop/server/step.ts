@@ -81,6 +81,16 @@ export interface Inspection {
   /** The variables and timers as text, by name. */
   readonly before: ReadonlyMap<string, string>
   after: ReadonlyMap<string, string>
-  /** Only in the step that is traced. */
-  readonly changes: { readonly name: string; readonly stack: Stack }[]
+  /** All that the server has changed since its start, up to the end of the step. Only in a step that is traced. */
+  changes: readonly Change[]
+}
+
+/** A statement gives a top-level variable a new value. */
+export interface Change {
+  readonly name: string
+  /** The name, or one item of a table, such as `nextIndex for S2`. */
+  readonly item: string
+  readonly value: string
+  readonly step: Step
+  readonly stack: Stack
 }
