@@ -213,7 +213,7 @@ function stepOf(run: Observation, traced: ImportedEvent, event: number): Partial
 
 function addMessage(
   run: Observation,
-  { sent, request, reading }: ImportedSend,
+  { sent, request, entries }: ImportedSend,
   event: number,
 ): DraftMessage {
   const { src, dest, message } = sent
@@ -224,7 +224,7 @@ function addMessage(
     from: src,
     to: dest,
     name: name === request?.name ? `the reply to ${name}` : name,
-    content: contentOf(message, reading.entries),
+    content: contentOf(message, entries),
     request: run.messages.get(request) ?? null,
     sent: event,
     received: [],

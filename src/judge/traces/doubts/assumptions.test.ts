@@ -533,6 +533,11 @@ describe('the first line names the cause', () => {
     expect(verdictLines(t.verdict())[0]).toContain('append_entries has no prevLogIndex')
   })
 
+  it('of a leader’s own log with a damaged line, and accuses no server', () => {
+    const own = replicated().lines.filter(({ ev, src }) => ev === 'start' || src === 'a')
+    expect(judgeLines([...own, { ev: 'recv' }])).toMatchObject(refused("one server's own log"))
+  })
+
   it('of a damaged line after the first message', () => {
     const [start, request, ...rest] = replicated().text().split('\n')
     const verdict = judgeTrace([start, request, '{"ev":"send","id":}', rest[0]].join('\n'))
@@ -549,6 +554,7 @@ describe('the first line names the cause', () => {
       { type: 'Vote', denied: false },
       { field: 'denied', yes: false },
     ],
+    [{ type: 'Vote', notDenied: true }, 'notDenied'],
     [{ type: 'Vote' }, { field: 'type', yes: 'Vote' }],
     [{ type: 'request_vote', ans: true }, 'ans'],
   ])('of the reply %j, and its draft finds the mistake', (reply, voteGranted) => {

@@ -103,14 +103,14 @@ export class LineOrder {
   /** No second server sends, although the first gets messages, or leads. */
   doubtOwnLog({ hasGap, isSimulated, late, leaders }: Knowledge): Doubt[] {
     const [server, second] = this.speakers
-    const leads = leaders.size > 0 && !hasGap && (this.messages >= manyMessages || !late)
+    const leads = leaders.size > 0 && (this.messages >= manyMessages || !late)
     if (second !== undefined || isSimulated || !(leads || (hasGap && this.hasReceived))) return []
     const sign =
       server === undefined
         ? 'the messages that it gets have no send line'
         : `only ${label(server)} sends`
     const text = `It seems to be one server's own log: ${sign}. ${oneObserver}`
-    return [{ text, undermines: 'no-missing-lines' }]
+    return [{ text, undermines: 'no-missing-lines', allowsPass: hasGap && !this.hasReceived }]
   }
 
   private doubtOrder(servers: number): Doubt | null {

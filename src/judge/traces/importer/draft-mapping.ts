@@ -110,8 +110,9 @@ export function draftField(
   const name = placeholder(candidates)
   const [first] = candidates
   if (!isAnswer(field) && field !== 'preVote') return { [field]: name }
+  const meansNo = candidates.every(({ key }) => isRefusalName(key) && !key.startsWith('no'))
   if (typeof first?.value === 'boolean')
-    return { [field]: isRefusalName(first.key) ? { field: name, yes: false } : name }
+    return { [field]: meansNo ? { field: name, yes: false } : name }
   const seen = printable(values.slice(0, maxListed.alternatives).map(String).join(' or '), 200)
   const isText = values.length > 0 && values.every((value) => typeof value === 'string')
   const yes = isText ? seen : `the value that means yes, such as ${seen || 1}, without quotes`
