@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { withMistake } from '../../src/workshop/exercise-rafts'
-import { limits } from '../../src/workshop/protocol'
+import { limits } from '../../src/workshop/limits'
 import { correctRaft } from '../../src/workshop/stages'
 import { runCode } from '../../src/workshop/testing/run-code'
 import { cli, tempFolder } from './testing/cli'

@@ -11,7 +11,6 @@ export interface StageInfo {
   readonly figure2: readonly string[]
   /** Our code of the stage before, with a comment wherever something is to do. */
   readonly starter: string
-  readonly solution: string
 }
 
 /** The code of earlier stages uses these constants of a later one. Until then, they have these values. */
@@ -130,5 +129,4 @@ export const stages: readonly StageInfo[] = outlines.map(({ figure2, ...outline 
   ...outline,
   figure2: figure2.split(' '),
   starter: outline.stage === 1 ? emptyStart : raftUpTo(outline.stage - 1, { marksNext: true }),
-  solution: raftUpTo(outline.stage),
 }))

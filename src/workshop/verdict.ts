@@ -6,7 +6,7 @@ import type { TraceRun } from '../judge/trace-run/trace-run'
 import { headlineOfRule, rules } from '../judge/traces/rule-table'
 import type { RuleName } from '../judge/traces/verdict'
 import { causeInStage } from './causes'
-import type { Coverage, Explanation, Note, Outcome } from './protocol'
+import type { Coverage, Explanation, Note, Outcome } from './reports'
 
 export type WorkshopVerdict = { readonly title: string; readonly text: string } & (
   | {
@@ -66,8 +66,8 @@ function passOf({ coverage, notes }: Outcome & { type: 'passed' }): WorkshopVerd
 function failureOf({ explanation, trace, stage }: Outcome & { type: 'failed' }): WorkshopVerdict {
   const { rule, text, move, isLocated, codeLines, harm, details } = explanation
   const run = readWholeTrace(trace)
-  const { statement, section, lesson, cause } = rules[rule]
-  const why = { statement, section, lesson, cause: causeInStage(rule, stage) ?? cause }
+  const { statement, section, lesson } = rules[rule]
+  const why = { statement, section, lesson, cause: causeInStage(rule, stage) }
   return {
     result: 'failed',
     title: headlineOfRule(rule),

@@ -49,14 +49,12 @@ export class Cluster {
   readonly warnings = new Set<string>()
   isStopped = false
   problem: Problem | null = null
-  readonly #recorder: Recorder
+  readonly recorder: Recorder
   readonly #addresses: readonly string[]
   /** The nodes that have answered `init` at least once. */
   readonly #started = new Set<string>()
   /** When `init` was sent, for each node that has not answered it. */
   readonly #pendingInits = new Map<string, number>()
-  /** The nodes that were killed on purpose. */
-  readonly #down = new Set<string>()
   readonly #objections = new Set<string>()
 
   constructor(options: ClusterOptions, recorder: Recorder) {
@@ -65,7 +63,7 @@ export class Cluster {
       setTimeout(() => this.isStopped || callback(), ms).unref()
     this.options = options
     this.nodes = nodes
-    this.#recorder = recorder
+    this.recorder = recorder
     this.monitor = recorder.monitor
     this.network = new Network(nodes, createDice(seed, 'network'), {
       record: (ev, fields) => this.#record(ev, fields),
@@ -99,10 +97,7 @@ export class Cluster {
 
   /** Kills the nodes at one moment. Output that has not been read by then is lost. */
   async crash(nodes: readonly string[]): Promise<void> {
-    for (const node of nodes) {
-      this.#down.add(node)
-      this.network.crash(node)
-    }
+    for (const node of nodes) this.network.crash(node)
     await Promise.all(nodes.map(async (node) => this.processes.get(node)?.kill()))
   }
 
@@ -119,10 +114,6 @@ export class Cluster {
     const deadline = performance.now() + ms
     while (!this.isStopped && !condition() && performance.now() < deadline) await sleep(10)
     return condition()
-  }
-
-  isTrafficReadable(): boolean {
-    return this.#recorder.isReadable()
   }
 
   /** A sentence with a space before it, which quotes an exception of one of the nodes; empty if they had none. */
@@ -166,7 +157,7 @@ export class Cluster {
       RAFT_PLAYGROUND: isStrict ? undefined : '1',
     }
     mkdirSync(env.RAFT_DATA_DIR, { recursive: true })
-    const isUp = () => !this.#down.has(node)
+    const isUp = () => !this.network.down.has(node)
     const started = await startNodeProcess(command, env, join(folder, `${node}.log`), {
       onLine: (line) => isUp() && this.#receive(node, line),
       onFailure: (reason) => this.failNode(node, reason),
@@ -177,7 +168,7 @@ export class Cluster {
       },
     })
     this.processes.set(node, started)
-    if (this.#down.delete(node)) this.network.boot(node)
+    if (!isUp()) this.network.boot(node)
     this.#pendingInits.set(node, performance.now())
     this.#request(initClient, node, {
       type: 'init',
@@ -235,8 +226,8 @@ export class Cluster {
   #record(ev: string, fields: Body): Message | null {
     if (this.isStopped) return null
     try {
-      const message = this.#recorder.record(ev, fields)
-      if (this.#recorder.hasFinding()) this.stop(null)
+      const message = this.recorder.record(ev, fields)
+      if (this.recorder.hasFinding()) this.stop(null)
       return message
     } catch (error) {
       this.stop({ kind: 'trace', text: `The trace can't be continued. ${reasonOf(error)}` })

@@ -285,12 +285,18 @@ describe('the result', () => {
     warnings: [],
   }
 
+  it('a pass that needs a compaction says so first', () => {
+    const lostEntry = { node: 'n2', line: 9, text: 'n2 refuses entry 2 of term 1' }
+    const { lines, exitCode } = reportOf({ ...clean, traffic: { ...clean.traffic, lostEntry } })
+    expect(exitCode).toBe(0)
+    expect(lines[0]).toContain('Passed: Nothing forbidden only if n2 has compacted its log')
+  })
+
   it('a pass says what it covered, and which faults never happened', () => {
     const faults = { ...clean.faults, restart: 5 }
     const { lines } = reportOf({ ...clean, faults, requestedFaults: ['restart', 'pause'] })
     expect(lines).toEqual(
       expect.arrayContaining([
-        expect.stringMatching(/^Faults: partitions 0, pauses 0\. Seed /),
         'Covered: leaders 1, contested elections 2, late votes 3, repaired logs 4, restarts 5.',
         'Warning: The run had no pauses. Raise --time.',
         expect.stringContaining('never replaced'),

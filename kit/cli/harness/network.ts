@@ -61,7 +61,8 @@ export class Network {
   readonly #ports: Ports
   /** The messages that wait for each node that is paused or still starting. */
   readonly #held = new Map<string, Flight[]>()
-  readonly #down = new Set<string>()
+  /** The nodes that were killed on purpose. */
+  readonly down = new Set<string>()
   /** The last id before each node's latest crash. */
   readonly #crashedAt = new Map<string, number>()
   #isWithheld: MessageFilter | null = null
@@ -126,14 +127,14 @@ export class Network {
 
   /** Drops all messages to the node until `boot`. */
   crash(node: string): void {
-    this.#down.add(node)
+    this.down.add(node)
     this.#crashedAt.set(node, this.#lastId)
     this.#ports.record('crash', { node })
   }
 
   boot(node: string): void {
     this.counts.restart++
-    this.#down.delete(node)
+    this.down.delete(node)
     this.#ports.record('boot', { node })
   }
 
@@ -183,7 +184,7 @@ export class Network {
 
   #deliver(flight: Flight): void {
     const { packet, ids } = flight
-    if (this.#down.has(packet.dest) || this.#diedInCrash(flight))
+    if (this.down.has(packet.dest) || this.#diedInCrash(flight))
       return this.#drop(flight, 'restart')
     const held = this.#held.get(packet.dest)
     if (held !== undefined) return void held.push(flight)

@@ -45,7 +45,7 @@ export async function runPhases(
   const nemesis = new Nemesis(cluster, plan)
   // Within a second each kind of message is sent, so a draft of a mapping is complete.
   await cluster.waitFor(() => false, 1000)
-  if (!cluster.isStopped && cluster.isTrafficReadable()) await nemesis.run()
+  if (!cluster.isStopped && cluster.recorder.isReadable()) await nemesis.run()
   else {
     network.faults = []
     waitSeconds = Math.min(timeoutSeconds, firstWriteSeconds + unreadableWaitSeconds)

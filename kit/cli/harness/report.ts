@@ -122,13 +122,13 @@ function causeLines(
 }
 
 function coverageLines({ faults, coverage, traffic, seed }: Run): readonly string[] {
-  const { partition, pause, restart } = faults
+  const { partition, pause, loss, reorder, duplicate, restart } = faults
   const { contestedElections, lateVotes, repairedLogs, electionTimeoutMs } = coverage
   const timeout =
     electionTimeoutMs === null ? '' : ` Followers stood after about ${electionTimeoutMs} ms.`
   const untested = faultNames.filter((fault) => faults[fault] === 0).map((each) => faultWords[each])
   return [
-    `Faults: partitions ${partition}, pauses ${pause}. Seed ${seed}.`,
+    `Faults: partitions ${partition}, pauses ${pause}, lost messages ${loss}, delayed messages ${reorder}, duplicated messages ${duplicate}. Seed ${seed}.`,
     `Covered: leaders ${traffic.read.leaders}, contested elections ${contestedElections}, late votes ${lateVotes}, repaired logs ${repairedLogs}, restarts ${restart}.${timeout}`,
     `Not tested: ${[...untested, 'power cuts', 'changes of members'].join(', ')}.`,
   ]

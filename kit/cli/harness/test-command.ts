@@ -70,18 +70,7 @@ export const test: Command<Flags> = {
     const cluster = new Cluster(options, recorder)
     const signal = await runCluster(cluster, plan)
 
-    const { traffic, history } = recorder.finish()
-    const showProgress = startProgress()
-    const search = searchKeys(history, () => showProgress('checking linearizability'))
-    const report = reportOf({
-      seed,
-      folder,
-      requestedFaults: plan.faults,
-      traffic,
-      history,
-      search,
-      ...summaryOf(cluster),
-    })
+    const report = reportOf(endRun(cluster, plan))
     if (flags.json) printJson(report.json)
     else print(report.lines.join('\n'))
     if (signal !== null) return 128 + constants.signals[signal]
@@ -136,19 +125,18 @@ async function runCluster(cluster: Cluster, plan: Plan): Promise<NodeJS.Signals 
   return received
 }
 
-function summaryOf({
-  problem,
-  processes,
-  clients,
-  network,
-  monitor,
-  warnings,
-}: Cluster): Pick<
-  Run,
-  'problem' | 'requests' | 'acknowledged' | 'faults' | 'coverage' | 'warnings'
-> {
+function endRun(cluster: Cluster, plan: Plan): Run {
+  const { problem, processes, clients, network, monitor, warnings, recorder } = cluster
+  const { traffic, history } = recorder.finish()
+  const showProgress = startProgress()
   const output = processes.get(problem?.node ?? '')?.lastOutput() ?? []
   return {
+    seed: plan.seed,
+    folder: cluster.options.folder,
+    requestedFaults: plan.faults,
+    traffic,
+    history,
+    search: searchKeys(history, () => showProgress('checking linearizability')),
     problem: problem && { ...problem, text: [problem.text, ...output].join('\n') },
     requests: clients.requests,
     acknowledged: clients.acknowledged,

@@ -1,7 +1,8 @@
 import { formatRoute } from '../../route'
 import { grouped } from '../../core/explain/words'
 import { figure2 } from '../../course/lesson/figure-2'
-import { limits, type Stage } from '../../workshop/protocol'
+import { limits } from '../../workshop/limits'
+import type { Stage } from '../../workshop/protocol'
 import { stages } from '../../workshop/stages'
 import styles from './Workshop.module.css'
 import type { Task } from './tasks'
@@ -118,9 +119,15 @@ const toDos: Readonly<Record<Stage, readonly string[]>> = {
 }
 
 /** Text between backticks is code. */
-function Bullets({ items }: { readonly items: readonly string[] }) {
+export function Bullets({
+  items,
+  label,
+}: {
+  readonly items: readonly string[]
+  readonly label?: string
+}) {
   return (
-    <ul className={styles.bullets}>
+    <ul className={styles.bullets} aria-label={label}>
       {items.map((item) => (
         <li key={item}>
           {item.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={part}>{part}</code>))}

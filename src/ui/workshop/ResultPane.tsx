@@ -15,6 +15,7 @@ import { TraceSpaceTime } from '../judge/TraceSpaceTime'
 import { TraceTimeBar } from '../judge/TraceTimeBar'
 import { useCursorKeys } from '../judge/use-cursor'
 import { CodeLine, MoveList, type CodeLines } from './MoveList'
+import { Bullets } from './Reference'
 import styles from './Workshop.module.css'
 import type { MoveCursor } from './move-cursor'
 import type { Pass, Result, RunState } from './runs'
@@ -143,21 +144,13 @@ function PassDetails({
       {missed.length > 0 && (
         <>
           <h3>Never reached, so not tested</h3>
-          <ul className={styles.bullets} aria-label="Never reached">
-            {missed.map((situation) => (
-              <li key={situation}>{situation}</li>
-            ))}
-          </ul>
+          <Bullets items={missed} label="Never reached" />
         </>
       )}
       {reached.length > 0 && (
         <details>
           <summary>Reached {count(reached.length, 'situation')}</summary>
-          <ul className={styles.bullets}>
-            {reached.map((situation) => (
-              <li key={situation}>{situation}</li>
-            ))}
-          </ul>
+          <Bullets items={reached} />
         </details>
       )}
     </>

@@ -1,4 +1,4 @@
-import type { MoveDetail } from '../../workshop/protocol'
+import type { MoveDetail } from '../../workshop/reports'
 import styles from './Workshop.module.css'
 import type { MoveCursor } from './move-cursor'
 

@@ -6,7 +6,7 @@ import { digestText } from '../../core/lib/digest'
 import { kindOfInput } from '../../judge/input-kind'
 import { reasonOf } from '../../core/lib/reason-of'
 import { hashText } from '../../core/world/hash'
-import { limits } from '../../workshop/protocol'
+import { limits } from '../../workshop/limits'
 
 export const tooLong = `This code is too long: the limit is ${grouped(limits.codeCharacters)} characters.`
 

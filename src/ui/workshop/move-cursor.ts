@@ -1,6 +1,6 @@
 import type { Timeline } from '../../playground/debug/timeline/timeline-data'
 import { stepIndexAt } from '../../judge/trace-run/trace-run'
-import type { MoveDetail } from '../../workshop/protocol'
+import type { MoveDetail } from '../../workshop/reports'
 import type { WorkshopVerdict } from '../../workshop/verdict'
 import { targetOf, type Cursor, type Scale } from '../judge/use-cursor'
 

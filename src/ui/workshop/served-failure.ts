@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 
 import { RequestError } from '../../core/lib/request-error'
-import { readReport } from '../../workshop/sandbox/read-report'
+import { readReport } from '../../workshop/reports'
 import { loadTrace } from '../judge/trace-source'
 import { checkedCode } from './code-transfer'
 import { draftKey } from './drafts'

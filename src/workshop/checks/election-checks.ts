@@ -144,10 +144,12 @@ export function checkElection(facts: Facts, step: Step): Finding | null {
   const known = facts.leaders.get(term)
   if (after.role !== 'leader' || known?.id === server) return null
   // Of the two variables, the one that was set last has made it the leader of this term.
+  // But an election rightly raises the term.
   const last = step.inspection?.changes.findLast(
     ({ name }) => name === 'role' || name === 'currentTerm',
   )
-  const clue = { variable: last?.name }
+  const beginsElection = step.isBoot || step.move.type === 'timeout'
+  const clue = { variable: beginsElection ? 'role' : last?.name }
   if (before.role === 'leader') {
     const act =
       last?.name === 'role' ? 'steps down, but becomes the leader again' : 'but stays the leader'
@@ -193,7 +195,7 @@ function describeVoidVote({ received, after }: Step): string {
     : `. ${received.from}'s reply is a vote in term ${request.term}`
 }
 
-function lastPosition(log: Log): Position {
+export function lastPosition(log: Log): Position {
   return { index: log.length - 1, term: log.at(-1)?.term ?? 0 }
 }
 

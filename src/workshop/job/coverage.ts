@@ -1,4 +1,5 @@
-import type { Coverage, Stage } from '../protocol'
+import type { Stage } from '../protocol'
+import type { Coverage } from '../reports'
 import type { Run } from '../search/run'
 import { firstDifference } from '../server/learner-values'
 import { lastIndexOf, type MessageOf } from '../server/messages'

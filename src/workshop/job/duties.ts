@@ -1,3 +1,5 @@
+import { isMoreUpToDate } from '../../judge/traces/trace'
+import { lastPosition } from '../checks/election-checks'
 import type { Clue } from '../checks/finding'
 import type { MissedGoal } from '../search/calm'
 import type { Run } from '../search/run'
@@ -190,13 +192,6 @@ function acknowledgedIndex(step: Step): number | null {
   return Math.min(lastIndexOf(request), reply.matchIndex ?? Infinity)
 }
 
-/** Whether a candidate's log is at least as up to date as the voter's (§5.4.1). */
-function isUpToDate(request: MessageOf<'RequestVote'>, { log }: State): boolean {
-  const lastTerm = log.at(-1)?.term ?? 0
-  if (request.lastLogTerm !== lastTerm) return request.lastLogTerm > lastTerm
-  return request.lastLogIndex >= log.length - 1
-}
-
 /** Without a line that sets the role, the new term shows where that line belongs. */
 const ofRole = { variable: 'role', pattern: /\bcurrentTerm *(\+|=[^=])/ }
 
@@ -240,7 +235,8 @@ const keepsTimer: Duty = (step, earlier) => {
   if (last?.move.type === 'timeout' && usesElectionTimer(last) && last.after.role !== 'leader') {
     const text = 'starts an election, but does not set its election timer again'
     // A missing election is the first thing to mend, and `startsElection` names it.
-    return isElectionStart(last) ? { step: last, text, clue: { variable: 'currentTerm' } } : null
+    const hasBegun = isElectionStart(last) || last.sent.length > 0
+    return hasBegun ? { step: last, text, clue: { variable: 'currentTerm' } } : null
   }
   if (last !== undefined && last.after.role !== 'leader' && !usesElectionTimer(last)) {
     const text = 'steps down without setting its election timer, so it will never start an election'
@@ -287,7 +283,8 @@ const grantsVote: Duty = (step, earlier) => {
   if (saysYes(step)) return 'done'
   const isNewTerm = request.term > before.currentTerm
   const isFreeToVote = isNewTerm || before.votedFor === null
-  if (!isFreeToVote || !isUpToDate(request, before)) return null
+  const candidateEnd = { index: request.lastLogIndex, term: request.lastLogTerm }
+  if (!isFreeToVote || isMoreUpToDate(lastPosition(before.log), candidateEnd)) return null
   const entersTerm = isNewTerm && after.currentTerm >= request.term
   if (!entersTerm && hasLeader(step, earlier())) return null
   const refusal = sends(step, 'RequestVoteReply') ? 'refuses' : 'does not answer'

@@ -1,6 +1,6 @@
 import { listed } from '../../core/explain/words'
 import { accuse, type Finding } from '../checks/finding'
-import { limits } from '../protocol'
+import { limits } from '../limits'
 import type { MissedGoal } from '../search/calm'
 import type { Run } from '../search/run'
 import type { Result } from '../search/schedule'

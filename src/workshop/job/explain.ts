@@ -1,7 +1,7 @@
 import { ellipsize } from '../../core/lib/printable'
 import type { Departure } from '../checks/departures'
 import type { Finding } from '../checks/finding'
-import type { Explanation, MoveDetail, Note, Schedule } from '../protocol'
+import type { Explanation, MoveDetail, Note, Schedule } from '../reports'
 import type { Setting } from '../search/run'
 import { replay, type Result } from '../search/schedule'
 import { harmIn } from '../search/seek-harm'

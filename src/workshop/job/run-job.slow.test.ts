@@ -5,7 +5,9 @@ import { figure2Lines } from '../../course/lesson/figure-2'
 import { codeLinesOf } from '../server/code-line'
 import { edited } from '../exercise-rafts'
 import { type Exercise, exercises } from '../exercises'
-import { limits, type Progress, type Stage } from '../protocol'
+import { limits } from '../limits'
+import type { Stage } from '../protocol'
+import type { Progress } from '../reports'
 import { runSeed } from '../search/schedule'
 import { runJob } from './run-job'
 import { correctRaft, raftUpTo, stages } from '../stages'
@@ -27,8 +29,8 @@ it.each(correctRafts)('accepts a correct Raft: $name', ({ code }) => {
 
 it.each(stages)(
   'stage $stage: the solution passes, and the starter fails',
-  ({ stage, starter, solution, figure2 }) => {
-    expect(verdict(solution, stage).result).toBe('passed')
+  ({ stage, starter, figure2 }) => {
+    expect(verdict(raftUpTo(stage), stage).result).toBe('passed')
     expect(verdict(starter, stage).result).toBe('failed')
     expect(figure2Lines.map(({ id }) => id)).toEqual(expect.arrayContaining([...figure2]))
   },

@@ -1,5 +1,7 @@
 import { type Departure, departures } from '../checks/departures'
-import { limits, type Note, type Outcome, type Progress, type RunJob } from '../protocol'
+import { limits } from '../limits'
+import type { RunJob } from '../protocol'
+import type { Note, Outcome, Progress } from '../reports'
 import type { Setting } from '../search/run'
 import { replay, type Result, runSeed } from '../search/schedule'
 import { seekHarm } from '../search/seek-harm'

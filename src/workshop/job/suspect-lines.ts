@@ -8,8 +8,8 @@ const maxOfKind = 2
 
 /** The variables that are checked after each move. */
 const checkedNames = ['role', 'currentTerm', 'votedFor', 'log', 'commitIndex']
-/** Figure 2's indexes into the log, each with its lowest value. */
-const lowestIndexes = { nextIndex: 1, matchIndex: 0, lastApplied: 0 }
+/** The indexes with which Figure 2 looks up an entry, each with its lowest value. */
+const lowestIndexes = { nextIndex: 1, lastApplied: 0 }
 
 /** The lines that did or decided what is wrong in a traced step, the most telling first. */
 export function suspectLines(program: Program, step: Step, clue: Clue): readonly number[] {
@@ -51,7 +51,7 @@ export function causeOf(program: Program, { rule, step, clue }: Finding): Findin
     for (const { item, value, step: setter, stack } of lastOfEachItem.values()) {
       const last = setter.after.log.length - 1
       const isInLog = Number(value) >= lowest && Number(value) <= lowest + last
-      const isWholeTable = /[}\]]$/.test(value)
+      const isWholeTable = variable === 'nextIndex' && item === variable
       if (isInLog || isWholeTable || stack.length === 0) continue
       const text = `sets ${item} to ${value}, but ${variable} begins at ${lowest}, and its log ends at index ${last}`
       return accuse(setter, rule, text, { stack: [...stack.slice(0, 1), ...lines.slice(0, 1)] })
@@ -68,7 +68,8 @@ function changesOf(variable: string, { inspection }: Step): readonly Change[] {
 /** The change has passed the checks of an earlier move, or only takes on the message's term. */
 function isTrusted({ name, value, step }: Change, now: Step): boolean {
   const ofNewTerm = [String(step.received?.data.term), 'null', "'follower'"]
-  return checkedNames.includes(name) && (step !== now || ofNewTerm.includes(value))
+  const adoptsTerm = now.after.currentTerm > now.before.currentTerm && ofNewTerm.includes(value)
+  return checkedNames.includes(name) && (step !== now || adoptsTerm)
 }
 
 /** The learner's code, with the lines that ran in one step. Its methods return lines. */

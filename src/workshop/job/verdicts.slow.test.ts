@@ -58,6 +58,7 @@ describe('the line that last set the wrong value', () => {
     [/becomes the leader of term 2 with 1 of the 2 votes/, 1, "role = 'leader'\n", 'currentTerm++'],
     [/moves to term 2, although the message has term 1/, 1, 'currentTerm = message.term\n', 'currentTerm++'],
     [/gets a vote, but becomes a follower/, 1, 'votes.add(from)\n', "if (votes.size < majority) role = 'follower'"],
+    [/becomes the leader of term 1 with 1 of the 2 votes/, 1, "role = 'candidate'\n", "role = 'leader' // too early"],
     [/starts again with votedFor null/, 4, '= saved)\n', 'votedFor = null'],
     [/sets nextIndex for S\d to 0, but nextIndex begins at 1/, 2, 'matchIndex[peer] = 0\n', 'nextIndex[peer]--'],
   ])('is marked first: %s', (text, stage, after, wrong) => {
@@ -95,6 +96,15 @@ describe('the line that last set the wrong value', () => {
     expect(run.moves[moves]?.text).toContain('gets AppendEntriesReply')
     expect(harm?.text).toContain('throws: TypeError')
     expect(harm?.move).toBeGreaterThan(moves)
+  })
+
+  it('is not a harmless matchIndex of -1 in the line of a typing error', () => {
+    const code = edited(
+      raftUpTo(2),
+      ['matchIndex[peer] = 0', 'matchIndex[peer] = -1'],
+      ['request.entries.length', 'request.entires.length'],
+    )
+    expect(failureOf(code, 2).text).toContain('throws: TypeError')
   })
 
   it('is not blamed for an error that has nothing to do with it', () => {

@@ -1,6 +1,6 @@
 import { parse } from 'acorn'
 
-import type { Outcome } from '../protocol'
+import type { Outcome } from '../reports'
 import { withoutShebang } from './wrap-source'
 
 /** The first syntax error of a learner's file, or null. Firefox doesn't say why a worker's script fails to parse. */

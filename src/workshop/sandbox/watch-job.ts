@@ -1,7 +1,9 @@
 // oxlint-disable-next-line import/default -- The build answers with the text of the bundled script.
 import engine from '../../../workers/workshop.worker.ts?script'
-import { limits, type Job, type Outcome, type Progress } from '../protocol'
-import { readReport } from './read-report'
+import { limits } from '../limits'
+import type { Job } from '../protocol'
+import type { Outcome, Progress } from '../reports'
+import { readReport } from '../reports'
 import { syntaxErrorIn } from './syntax-error'
 import { wrapSource } from './wrap-source'
 

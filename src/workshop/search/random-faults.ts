@@ -47,18 +47,10 @@ const faults = {
   handlerCrashDivisor: 10,
 } as const
 
-/** The rates of one seed, in percent. */
-interface Rates {
-  readonly loss: number
-  readonly duplicate: number
-  readonly late: number
-  readonly partition: number
-  readonly earlyTimeout: number
-  readonly command: number
-  readonly crash: number
-}
+type Rates = ReturnType<typeof drawRates>
 
-function drawRates({ stage }: Run, dice: Dice): Rates {
+/** The rates of one seed, in percent. */
+function drawRates({ stage }: Run, dice: Dice) {
   return {
     loss: dice.pick(faults.lossPercents),
     duplicate: dice.pick(faults.duplicatePercents),

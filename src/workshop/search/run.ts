@@ -3,15 +3,9 @@ import type { JsonObject } from '../../judge/traces/trace'
 import { causeOfException, checkStep } from '../checks/check-step'
 import { Facts } from '../checks/facts'
 import type { Finding } from '../checks/finding'
-import {
-  describeMove,
-  firstStageWith,
-  limits,
-  type Move,
-  type Program,
-  type Progress,
-  type Stage,
-} from '../protocol'
+import { limits } from '../limits'
+import { describeMove, firstStageWith, type Program, type Stage } from '../protocol'
+import type { Move, Progress } from '../reports'
 import { codeLinesOf } from '../server/code-line'
 import { blankState, copyOf, Limit, Misuse, show } from '../server/learner-values'
 import type { Reading } from '../server/messages'

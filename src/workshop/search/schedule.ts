@@ -1,7 +1,7 @@
 import { createDice } from '../../core/lib/dice'
 import { findWrongRead } from '../checks/client-history'
 import type { Finding } from '../checks/finding'
-import type { Move, Schedule } from '../protocol'
+import type { Move, Schedule } from '../reports'
 import { playAimedFaults } from './aimed-faults'
 import { type MissedGoal, playCalm } from './calm'
 import { playRandomFaults } from './random-faults'

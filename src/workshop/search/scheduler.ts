@@ -1,4 +1,4 @@
-import type { Action, Move } from '../protocol'
+import type { Action, Move } from '../reports'
 import type { Run } from './run'
 import type { Envelope } from '../server/step'
 

@@ -1,5 +1,5 @@
 import { dropParts } from '../../core/lib/delta-debug'
-import type { Move, Schedule } from '../protocol'
+import type { Move, Schedule } from '../reports'
 import type { Setting } from './run'
 import { replay, type Result } from './schedule'
 

@@ -1,5 +1,5 @@
 import { ellipsize } from '../../core/lib/printable'
-import { limits } from '../protocol'
+import { limits } from '../limits'
 import { show } from './learner-values'
 
 const printing = 'log info debug warn error trace table dir dirxml group groupCollapsed'.split(' ')

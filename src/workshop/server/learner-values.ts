@@ -1,6 +1,7 @@
 import { isObject, type JsonObject } from '../../judge/traces/trace'
 import { ellipsize } from '../../core/lib/printable'
-import { type Definitions, definedNames, limits, type Stage } from '../protocol'
+import { limits } from '../limits'
+import { type Definitions, definedNames, type Stage } from '../protocol'
 import { copyPlainData } from './copy-data'
 
 const smallLength = 15_000

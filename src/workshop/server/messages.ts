@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../judge/traces/trace'
-import { limits } from '../protocol'
+import { limits } from '../limits'
 import { type Entry, entryOf, misuse, wholeNumber } from './learner-values'
 
 /** Figure 2's fields, and a reply's matchIndex. */

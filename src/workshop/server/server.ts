@@ -1,8 +1,8 @@
 import { isObject, type JsonObject } from '../../judge/traces/trace'
+import { limits } from '../limits'
 import {
   type Definitions,
   firstStageWith,
-  limits,
   type Program,
   type ServerApi,
   type Stage,

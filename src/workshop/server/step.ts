@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../judge/traces/trace'
-import type { Move } from '../protocol'
+import type { Move } from '../reports'
 import type { Command, Saved, State } from './learner-values'
 import type { Reading } from './messages'
 
@@ -81,7 +81,7 @@ export interface Inspection {
   /** The variables and timers as text, by name. */
   readonly before: ReadonlyMap<string, string>
   after: ReadonlyMap<string, string>
-  /** All that the server has changed since its start, up to the end of the step. Only in a step that is traced. */
+  /** All that the server has changed since its start, up to the end of the step. Only traced steps add to it. */
   changes: readonly Change[]
 }
 

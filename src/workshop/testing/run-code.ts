@@ -1,6 +1,7 @@
 import { runInThisContext } from 'node:vm'
 
-import type { Job, Outcome, Program, Stage } from '../protocol'
+import type { Job, Program, Stage } from '../protocol'
+import type { Outcome } from '../reports'
 import { runJob } from '../job/run-job'
 import { wrapSource } from '../sandbox/wrap-source'
 
