@@ -125,10 +125,14 @@ interface WordRule {
 const wordRules: readonly WordRule[] = [
   {
     why: 'reads a clock',
-    pattern: /\bnew Date\b|\bDate[.(]|\bperformance\b/,
+    pattern: /\bnew Date\b|\bDate(?!\.UTC\()[.(]|\bperformance\b/,
     appliesTo: isPure,
   },
-  { why: 'reads the date', pattern: /\bnew Date\b|\bDate[.(]/, appliesTo: isDeterministic },
+  {
+    why: 'reads the date',
+    pattern: /\bnew Date\b|\bDate(?!\.UTC\()[.(]/,
+    appliesTo: isDeterministic,
+  },
   { why: 'draws at random', pattern: /\bMath\.random\b|\bcrypto\b/, appliesTo: isDeterministic },
   {
     why: 'takes a timer',

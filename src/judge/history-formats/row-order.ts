@@ -299,20 +299,13 @@ function timeOf(written: unknown): Time | null {
   return match === null ? null : nanosecondsOf(match)
 }
 
-/** A date in nanoseconds from an arbitrary start, because only the order matters. `Date` would round to milliseconds. */
+/** A date in nanoseconds. `Date.parse` would round to milliseconds. */
 function nanosecondsOf(match: RegExpExecArray): bigint {
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = match
     .slice(1, 7)
     .map(Number)
   const [fraction = '', zoneSign, zoneHours = 0, zoneMinutes = 0] = match.slice(7)
-  // Years begin in March here, so that the leap day is their last.
-  const years = month < 3 ? year - 1 : year
-  const monthsSinceMarch = (month + 9) % 12
-  const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400)
-  // From March on, every five months have 153 days.
-  const daysSinceMarch = Math.floor((153 * monthsSinceMarch + 2) / 5)
-  const days = 365 * years + leapDays + daysSinceMarch + day
   const zone = (zoneSign === '-' ? -1 : 1) * (60 * Number(zoneHours) + Number(zoneMinutes))
-  const seconds = ((days * 24 + hour) * 60 + minute - zone) * 60 + second
-  return BigInt(`${seconds}${fraction.padEnd(9, '0').slice(0, 9)}`)
+  const seconds = Date.UTC(year, month - 1, day, hour, minute - zone, second) / 1000
+  return BigInt(seconds) * 1_000_000_000n + BigInt(fraction.padEnd(9, '0').slice(0, 9))
 }
