@@ -47,8 +47,6 @@ const faults = {
   handlerCrashDivisor: 10,
 } as const
 
-type Rates = ReturnType<typeof drawRates>
-
 /** The rates of one seed, in percent. */
 function drawRates({ stage }: Run, dice: Dice) {
   return {
@@ -62,42 +60,6 @@ function drawRates({ stage }: Run, dice: Dice) {
   }
 }
 
-/** Loses, repeats and delays messages, and crashes servers inside their handlers. */
-class FaultyNetwork implements Network {
-  /** These servers reach only each other. */
-  isolated: readonly string[] = []
-  private readonly dice: Dice
-  private readonly rates: Rates
-  private readonly timeScale: number
-
-  constructor(dice: Dice, rates: Rates, timeScale: number) {
-    this.dice = dice
-    this.rates = rates
-    this.timeScale = timeScale
-  }
-
-  delays(): readonly number[] {
-    if (this.dice.chance(this.rates.loss)) return []
-    if (this.dice.chance(this.rates.duplicate)) return [this.delay(), this.delay()]
-    return [this.delay()]
-  }
-
-  connects(from: string, to: string): boolean {
-    return this.isolated.includes(from) === this.isolated.includes(to)
-  }
-
-  crashAfter(): number | undefined {
-    const crashes = this.dice.chance(this.rates.crash / faults.handlerCrashDivisor)
-    return crashes ? this.dice.integer(0, maxCallsBeforeCrash) : undefined
-  }
-
-  private delay(): number {
-    const { dice } = this
-    if (!dice.chance(this.rates.late)) return dice.integer(1, faults.maxDelayMs)
-    return dice.integer(1, dice.pick(faults.maxLateDelaysMs)) * this.timeScale
-  }
-}
-
 /** A Raft with slower timers gets more time, so that it has as many elections. */
 export function timeScaleOf({ longestTimer }: Run): number {
   return Math.min(faults.maxTimeScale, Math.max(1, longestTimer / faults.usualTimeoutMs))
@@ -107,7 +69,25 @@ export function playRandomFaults(run: Run, dice: Dice): void {
   const { ids, servers } = run
   const rates = drawRates(run, dice)
   const timeScale = timeScaleOf(run)
-  const network = new FaultyNetwork(dice, rates, timeScale)
+  /** These servers reach only each other. */
+  let isolated: readonly string[] = []
+
+  function delay(): number {
+    if (!dice.chance(rates.late)) return dice.integer(1, faults.maxDelayMs)
+    return dice.integer(1, dice.pick(faults.maxLateDelaysMs)) * timeScale
+  }
+
+  const network: Network = {
+    delays() {
+      if (dice.chance(rates.loss)) return []
+      return dice.chance(rates.duplicate) ? [delay(), delay()] : [delay()]
+    },
+    connects: (from, to) => isolated.includes(from) === isolated.includes(to),
+    crashAfter() {
+      const crashes = dice.chance(rates.crash / faults.handlerCrashDivisor)
+      return crashes ? dice.integer(0, maxCallsBeforeCrash) : undefined
+    },
+  }
   const scheduler = new Scheduler(run, network)
   const anyServer = (): string => dice.oneOf(ids) ?? ''
   let leader: Server | undefined
@@ -118,7 +98,7 @@ export function playRandomFaults(run: Run, dice: Dice): void {
 
   function isolate(id: string): void {
     const takesSecond = ids.length > 3 && dice.chance(faults.isolateTwoPercent)
-    network.isolated = takesSecond ? [id, anyServer()] : [id]
+    isolated = takesSecond ? [id, anyServer()] : [id]
   }
 
   // Faults find the most mistakes right after an election.
@@ -138,7 +118,7 @@ export function playRandomFaults(run: Run, dice: Dice): void {
 
   function changePartition(): void {
     if (dice.chance(faults.healPercent)) {
-      network.isolated = []
+      isolated = []
       return
     }
     const picked = dice.chance(faults.isolateLeaderPercent) ? leader : undefined
