@@ -20,9 +20,21 @@ const list = <Item extends v.GenericSchema>(item: Item, maxLength = Infinity) =>
 /** Of a list that the page shows whole. */
 const maxShown = 100
 
-export type Action = v.InferOutput<typeof action>
-const action = v.variant('type', [
+const moveFields = {
+  /** The id stays the same when shrinking leaves other moves out. It seeds `Math.random`. */
+  id: v.number(),
+  /** Simulated milliseconds. */
+  at: v.number(),
+  server: name,
+  /** The server crashes and restarts after this many of the handler's calls of `send`, `persist` and `apply`. */
+  crashAfter: v.optional(count),
+}
+
+/** One call of the learner's code. A loss or a partition is no move: it is a message that no move delivers. */
+export type Move = v.InferOutput<typeof move>
+const move = v.variant('type', [
   v.object({
+    ...moveFields,
     type: v.literal('deliver'),
     from: name,
     message: name,
@@ -31,25 +43,13 @@ const action = v.variant('type', [
     /** Counts that move's messages of this type to this server, from 0. */
     nth: count,
   }),
-  v.object({ type: v.literal('timeout'), timer: name }),
-  v.object({ type: v.literal('command'), operation: v.picklist(['read', 'write']) }),
-  v.object({ type: v.literal('restart') }),
+  v.object({ ...moveFields, type: v.literal('timeout'), timer: name }),
+  v.object({ ...moveFields, type: v.literal('command'), operation: v.picklist(['read', 'write']) }),
+  v.object({ ...moveFields, type: v.literal('restart') }),
 ])
 
-/** One call of the learner's code. A loss or a partition is no move: it is a message that no move delivers. */
-export type Move = v.InferOutput<typeof move>
-const move = v.intersect([
-  v.object({
-    /** The id stays the same when shrinking leaves other moves out. It seeds `Math.random`. */
-    id: v.number(),
-    /** Simulated milliseconds. */
-    at: v.number(),
-    server: name,
-    /** The server crashes and restarts after this many of the handler's calls of `send`, `persist` and `apply`. */
-    crashAfter: v.optional(count),
-  }),
-  action,
-])
+/** What a move does, without where and when. */
+export type Action<Each = Move> = Each extends Move ? Omit<Each, keyof typeof moveFields> : never
 
 /** All that is needed to repeat a run. */
 export type Schedule = v.InferOutput<typeof schedule>

@@ -2,8 +2,7 @@
 import engine from '../../../workers/workshop.worker.ts?script'
 import { limits } from '../limits'
 import type { Job } from '../protocol'
-import type { Outcome, Progress } from '../reports'
-import { readReport } from '../reports'
+import { type Outcome, type Progress, readReport } from '../reports'
 import { syntaxErrorIn } from './syntax-error'
 import { wrapSource } from './wrap-source'
 
