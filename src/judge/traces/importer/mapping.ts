@@ -98,7 +98,7 @@ function parseField(key: string, value: unknown): FieldMapping {
   const { field, firstOf, yes, ...rest }: JsonObject = isObject(value) ? value : { field: value }
   const names = [field ?? firstOf].flat()
   if ([...names, yes].some(isPlaceholder))
-    throw mappingError(key, 'still has a <placeholder> to fill in')
+    throw mappingError(key, 'still has a <placeholder> to fill in, without < and >')
   const isAnswer = key === 'success' || key === 'voteGranted' || key === 'preVote'
   const isRanked = firstOf !== undefined
   const hasPaths = names.length > 0 && names.every(isPath) && !(isRanked && field !== undefined)
