@@ -116,10 +116,9 @@ export function checkAppendRequest(
     )
       return leads
     const text = `starts an election, but does not save ${unsaved}`
-    return {
-      ...accuse(candidacy, 'unsaved', text, { variable: 'currentTerm', pattern: saving }),
-      consequence: leads,
-    }
+    const variable = candidacy.after.votedFor === from ? 'currentTerm' : 'votedFor'
+    const unsavedVote = accuse(candidacy, 'unsaved', text, { variable, pattern: saving })
+    return { ...unsavedVote, consequence: leads }
   }
   leader.sentUpTo = Math.max(leader.sentUpTo, lastIndexOf(message))
   let flaw = facts.hasLogs ? flawOf(message, leader.log) : null

@@ -53,7 +53,7 @@ export function causeOf(program: Program, { rule, step, clue }: Finding): Findin
       const isInLog = Number(value) >= lowest && Number(value) <= lowest + last
       const isWholeTable = variable === 'nextIndex' && item === variable
       if (isInLog || isWholeTable || stack.length === 0) continue
-      const text = `sets ${item} to ${value}, but ${variable} begins at ${lowest}, and its log ends at index ${last}`
+      const text = `sets ${item} to ${value}, but its own log ends at index ${last}, so ${variable} must be at least ${lowest} and at most ${lowest + last}`
       return accuse(setter, rule, text, { stack: [...stack.slice(0, 1), ...lines.slice(0, 1)] })
     }
   }

@@ -60,7 +60,7 @@ describe('the line that last set the wrong value', () => {
     [/gets a vote, but becomes a follower/, 1, 'votes.add(from)\n', "if (votes.size < majority) role = 'follower'"],
     [/becomes the leader of term 1 with 1 of the 2 votes/, 1, "role = 'candidate'\n", "role = 'leader' // too early"],
     [/starts again with votedFor null/, 4, '= saved)\n', 'votedFor = null'],
-    [/sets nextIndex for S\d to 0, but nextIndex begins at 1/, 2, 'matchIndex[peer] = 0\n', 'nextIndex[peer]--'],
+    [/sets nextIndex for S\d to 0, but its own log ends at index \d, so nextIndex must be at least 1/, 2, 'matchIndex[peer] = 0\n', 'nextIndex[peer]--'],
   ])('is marked first: %s', (text, stage, after, wrong) => {
     const code = edited(raftUpTo(stage), [after, `${after}${wrong}\n`])
     const verdict = failureOf(code, stage)
@@ -75,6 +75,15 @@ describe('the line that last set the wrong value', () => {
   ])('is marked although it ran in an earlier move: %s', (wrong, stage, after) => {
     const code = edited(raftUpTo(stage), [after, `${after}${wrong}\n`])
     expect(failureOf(code, stage).codeLines.map((line) => lineAt(code, line))).toContain(wrong)
+  })
+
+  it.each<[wrong: string, Stage, right: string]>([
+    ['votes = new Set()', 1, 'votes = new Set([me])'],
+    ['votedFor = null // not me', 4, 'votedFor = me'],
+  ])('is marked although the variable had that value already: %s', (wrong, stage, right) => {
+    const code = edited(raftUpTo(stage), [right, wrong])
+    const marked = failureOf(code, stage).codeLines.map((line) => lineAt(code, line)?.trim())
+    expect(marked).toContain(wrong)
   })
 
   it('has the mistake in its move, if a later move throws because of it', () => {

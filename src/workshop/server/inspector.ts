@@ -85,6 +85,9 @@ export class Inspector implements Probe {
   leave(firstLine: number): void {
     if (this.traced === null) return
     const stack = [firstLine, ...this.stack().slice(1)]
+    // An assignment sets its variable also if that has the value already.
+    const assigned = /^\s*(\w+)\s*=[^=>]/.exec(this.program.lines[firstLine - 1] ?? '')?.[1]
+    if (assigned !== undefined) this.known.delete(assigned)
     this.trace(stack, stack)
   }
 
