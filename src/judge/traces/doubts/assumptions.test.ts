@@ -555,6 +555,10 @@ describe('the first line names the cause', () => {
       { field: 'denied', yes: false },
     ],
     [{ type: 'Vote', notDenied: true }, 'notDenied'],
+    [
+      { type: 'Vote', notGranted: false },
+      { field: 'notGranted', yes: false },
+    ],
     [{ type: 'Vote' }, { field: 'type', yes: 'Vote' }],
     [{ type: 'request_vote', ans: true }, 'ans'],
   ])('of the reply %j, and its draft finds the mistake', (reply, voteGranted) => {
@@ -573,6 +577,15 @@ describe('the first line names the cause', () => {
     const mapping = JSON.parse(JSON.stringify(verdict.draftMapping).replaceAll(/[<>]/g, ''))
     expect(mapping).toEqual({ voteGranted })
     expect(twoVotes({ mapping }).finding?.rule).toBe('two-votes')
+  })
+
+  it('of a reply with two fields that differ in which value means yes, which the draft asks for', () => {
+    const t = new TraceBuilder({})
+    t.send('a', 'b', { type: 'request_vote', term: 1, lastLogIndex: 0, lastLogTerm: 0 })
+    t.send('b', 'a', { type: 'Vote', term: 1, denied: false, busy: false })
+    expect(t.verdict().draftMapping).toEqual({
+      voteGranted: { field: '<denied or busy>', yes: expect.stringContaining('<the value') },
+    })
   })
 
   it('of a reply to AppendEntries without an answer, whose name is not drafted as a yes', () => {

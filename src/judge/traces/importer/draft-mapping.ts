@@ -110,14 +110,18 @@ export function draftField(
   const name = placeholder(candidates)
   const [first] = candidates
   if (!isAnswer(field) && field !== 'preVote') return { [field]: name }
-  const meansNo = candidates.every(({ key }) => isRefusalName(key) && !key.startsWith('no'))
-  if (typeof first?.value === 'boolean')
-    return { [field]: meansNo ? { field: name, yes: false } : name }
+  // If the candidates differ in which value means yes, the user must say it.
+  if (typeof first?.value === 'boolean' && new Set(candidates.map(meansNo)).size === 1)
+    return { [field]: meansNo(first) ? { field: name, yes: false } : name }
   const seen = printable(values.slice(0, maxListed.alternatives).map(String).join(' or '), 200)
   const isText = values.length > 0 && values.every((value) => typeof value === 'string')
   const yes = isText ? seen : `the value that means yes, such as ${seen || 1}, without quotes`
   return { [field]: { field: name, yes: `<${yes}>` } }
 }
+
+/** True of `denied` and `notGranted`, but not of `notDenied` and `noError`. */
+const meansNo = ({ key }: Leaf): boolean =>
+  isRefusalName(key) && !(key.startsWith('no') && isRefusalName(key.slice(2)))
 
 export const isRefusalName = (name: unknown): boolean =>
   /reject|refus|den(y|ied)|declin|fail|err|conflict|mismatch|nack|not/i.test(String(name))
