@@ -293,10 +293,11 @@ describe('the result', () => {
   })
 
   it('a pass says what it covered, and which faults never happened', () => {
-    const faults = { ...clean.faults, restart: 5 }
+    const faults = { ...clean.faults, restart: 5, loss: 6 }
     const { lines } = reportOf({ ...clean, faults, requestedFaults: ['restart', 'pause'] })
     expect(lines).toEqual(
       expect.arrayContaining([
+        'Faults: partitions 0, pauses 0, lost messages 6, delayed messages 0, duplicated messages 0. Seed 1.',
         'Covered: leaders 1, contested elections 2, late votes 3, repaired logs 4, restarts 5.',
         'Warning: The run had no pauses. Raise --time.',
         expect.stringContaining('never replaced'),
