@@ -148,7 +148,7 @@ export function checkElection(facts: Facts, step: Step): Finding | null {
   const last = step.inspection?.changes.findLast(
     ({ name }) => name === 'role' || name === 'currentTerm',
   )
-  const beginsElection = step.isBoot || step.move.type === 'timeout'
+  const beginsElection = step.isBoot || (step.move.type === 'timeout' && before.role !== 'leader')
   const clue = { variable: beginsElection ? 'role' : last?.name }
   if (before.role === 'leader') {
     const act =

@@ -86,6 +86,23 @@ describe('the line that last set the wrong value', () => {
     expect(marked).toContain(wrong)
   })
 
+  // prettier-ignore
+  it.each<[right: string, wrong: string]>([
+    ["    role = 'follower'\n", "role = role === 'candidate' ? 'follower' : role\n"],
+    ["=== 'leader') sendHeartbeats()", "=== 'leader') { currentTerm += 1; sendHeartbeats() }"],
+  ])('does not say that a leader which never left has stepped down: %s', (right, wrong) => {
+    const verdict = failureOf(edited(raftUpTo(1), [right, wrong]), 1)
+    expect(verdict.text).toContain('but stays the leader')
+    expect(verdict.codeLine).not.toBeNull()
+  })
+
+  it('is not a later assignment that changes nothing', () => {
+    const wrong = 'currentTerm = message.term + 1'
+    const harmless = 'currentTerm = Math.max(currentTerm, message.term)'
+    const code = edited(raftUpTo(1), ['currentTerm = message.term\n', `${wrong}\n${harmless}\n`])
+    expect(lineAt(code, failureOf(code, 1).codeLine)).toContain(wrong)
+  })
+
   it('has the mistake in its move, if a later move throws because of it', () => {
     const wrong = 'nextIndex[from]--'
     const code = edited(

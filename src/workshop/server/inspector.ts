@@ -85,10 +85,12 @@ export class Inspector implements Probe {
   leave(firstLine: number): void {
     if (this.traced === null) return
     const stack = [firstLine, ...this.stack().slice(1)]
-    // An assignment sets its variable also if that has the value already.
-    const assigned = /^\s*(\w+)\s*=[^=>]/.exec(this.program.lines[firstLine - 1] ?? '')?.[1]
-    if (assigned !== undefined) this.known.delete(assigned)
     this.trace(stack, stack)
+    // An assignment that repeats the declared value takes the blame from the declaration.
+    const [, assigned] = /^\s*(\w+)\s*=[^=>]/.exec(this.program.lines[firstLine - 1] ?? '') ?? []
+    const [declaration, later] = this.changes.filter(({ name }) => name === assigned)
+    if (declaration !== undefined && later === undefined)
+      this.changes[this.changes.indexOf(declaration)] = { ...declaration, stack }
   }
 
   returnsEarly(line: number): void {
