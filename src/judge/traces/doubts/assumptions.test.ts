@@ -584,7 +584,7 @@ describe('the first line names the cause', () => {
     t.send('a', 'b', { type: 'request_vote', term: 1, lastLogIndex: 0, lastLogTerm: 0 })
     t.send('b', 'a', { type: 'Vote', term: 1, denied: false, busy: false })
     expect(t.verdict().draftMapping).toEqual({
-      voteGranted: { field: '<denied or busy>', yes: expect.stringContaining('<the value') },
+      voteGranted: { field: '<denied or busy>', yes: expect.stringContaining('<true or false') },
     })
   })
 

@@ -110,9 +110,11 @@ export function draftField(
   const name = placeholder(candidates)
   const [first] = candidates
   if (!isAnswer(field) && field !== 'preVote') return { [field]: name }
-  // If the candidates differ in which value means yes, the user must say it.
-  if (typeof first?.value === 'boolean' && new Set(candidates.map(meansNo)).size === 1)
-    return { [field]: meansNo(first) ? { field: name, yes: false } : name }
+  if (typeof first?.value === 'boolean') {
+    if (!candidates.some(meansNo)) return { [field]: name }
+    const question = '<true or false, whichever means yes, without quotes>'
+    return { [field]: { field: name, yes: candidates.every(meansNo) ? false : question } }
+  }
   const seen = printable(values.slice(0, maxListed.alternatives).map(String).join(' or '), 200)
   const isText = values.length > 0 && values.every((value) => typeof value === 'string')
   const yes = isText ? seen : `the value that means yes, such as ${seen || 1}, without quotes`
