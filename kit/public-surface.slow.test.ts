@@ -68,14 +68,20 @@ describe('the command line', () => {
   const { file } = tempFolder()
 
   it.each([
-    ['serve', '--port', '--host'],
-    ['run', '--json'],
-    ['fuzz', '--seeds', '--jobs', '--rule', '--mutants'],
-    ['check', '--json'],
-    ['replay', '--events', '--json'],
-    ['svg', '--out'],
-    ['lin-kv'],
-  ])('%s has its flags', async (command, ...flags) => {
+    ['serve', '--port --host'],
+    ['open', ''],
+    ['run', '--verbose'],
+    ['fuzz', '--seeds --fuzzer --jobs --rule --mutants --shard --out'],
+    ['check', '--initial'],
+    ['replay', '--events'],
+    ['svg', '--out --history --initial'],
+    ['judge', '--mapping --open'],
+    ['test', '--nodes --time --faults --seed --timeout --no-snapshots --maelstrom'],
+    ['test', '--mapping --out --open'],
+    ['simulate', '--stage --seeds --open'],
+    ['lin-kv', '--election-timeout --heartbeat-interval --request-timeout'],
+  ])('%s has the flags --json %s', async (command, named) => {
+    const flags = `--json ${named}`.trim().split(' ')
     const { stdout } = await cli(command, '--help')
     expect(stdout).toContain(`raft-playground ${command}`)
     expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(flags))
@@ -89,9 +95,8 @@ describe('the command line', () => {
 
   it('keeps the entry points and scripts of the package', () => {
     const { bin, exports, scripts } = JSON.parse(readFileSync('package.json', 'utf8'))
-    const names =
-      'start dev build test check fuzz scenario e2e bench bench:core bench:seek raft-playground ./playwright'
-    expect(missing(names.split(' '), { ...bin, ...exports, ...scripts })).toEqual([])
+    const names = [...released.scripts, 'raft-playground', './playwright']
+    expect(missing(names, { ...bin, ...exports, ...scripts })).toEqual([])
   })
 })
 
@@ -146,12 +151,19 @@ describe('addresses and frames', () => {
     expect(embedOptions(address)).toMatchObject({ view, hasControls: false, theme: 'dark' })
   })
 
-  it.each(['goTo', 'next', 'previous', 'play', 'pause', 'ping', 'state'])(
-    'a frame takes the message %s',
-    (raft) => {
-      expect(readCommand({ raft, step: 1 })).toMatchObject({ raft })
-    },
-  )
+  it.each([
+    'goTo',
+    'next',
+    'previous',
+    'play',
+    'pause',
+    'ping',
+    'state',
+    'nextStep',
+    'previousStep',
+  ])('a frame takes the message %s', (raft) => {
+    expect(readCommand({ raft, step: 1 })).toMatchObject({ raft })
+  })
 })
 
 describe('HTTP', () => {

@@ -8,11 +8,12 @@ export const released = {
     setConfiguration snapshot disk skewClock setOptions setRule drop deliver hold release duplicate
     step wake advance setDisk complete newCluster version ask ready state request until verify where
     goTo move stepUntil settled backToPresent backToOwn fork replayWithout told debug address file
-    asTest open scenario history event clusters deleteCluster`),
+    asTest open scenario history event clusters deleteCluster chaos`),
   debug: words(`
     state watch goTo move settled backToPresent fork runUntil stopRunning replayWithout events
     recording open rename setBreakpoints foresee request subscribe load backToOwn readRecords
-    worldNow readDisk caughtUp verify close`),
+    worldNow readDisk caughtUp verify close requestLive diskChanges playNextStep forkAsOwn pauseAt
+    resume addFork worldAt byLesson`),
   state: words(`
     mode worldTime speed events servers committed links options rules messages notices storage
     divergence violations`),
@@ -25,7 +26,8 @@ export const released = {
   options: words(`
     electionTimeoutMin electionTimeoutMax heartbeatInterval noop preVote checkQuorum sticky reads
     forward backtrack flow maxInflight maxInflightBytes maxEntries maxAppendBytes
-    maxUncommittedBytes snapshotThreshold snapshotThresholdBytes snapshotTail maxSnapshotPiece`),
+    maxUncommittedBytes snapshotThreshold snapshotThresholdBytes snapshotTail maxSnapshotPiece
+    safeLeases`),
   rules: words(`
     oneVotePerTerm voteOnlyForUpToDateLog compareLastTermFirst stepDownOnHigherTerm refuseOlderTerms
     keepVoteWithinTerm countOwnTermsVotesOnly majorityElects checkPreviousEntry
@@ -36,7 +38,7 @@ export const released = {
     snapshotCarriesSessions snapshotCarriesConfiguration confirmReads readAfterOwnTermCommit
     confirmByNewRounds readWhenApplied leaseEndsWithTransfer changeAfterOwnTermCommit
     oneChangeAtATime changeOneVoter bothHalvesDecide rollBackConfiguration stepDownWhenRemoved
-    executeOnce answerOwnEntry`),
+    executeOnce answerOwnEntry sendNextBatch echoOnlyWithinTerm`),
   metrics: words(`
     up is_leader has_leader term commit_index applied_index last_index snapshot_index crashes_total
     elections_total elections_won_total leader_changes_total entries_committed_total
@@ -58,7 +60,11 @@ export const released = {
     conflict-repair figure-7 figure-8 lost-vote torn-write snapshot sessions readindex lease cap
     pre-vote check-quorum transfer members flow-control elect-s2 depose two-leaders no-winner
     stored-everywhere lost-write shorter-log two-crashed stale-leader three-histories
-    majority-undone same-term`),
+    majority-undone same-term one-server copies one-order majority reply-first terms old-votes
+    vote-back timing many-votes consistency-check next-index reordered whole-log fewer-copies
+    no-check always-delete trust-commit better-log any-log jump-back one-by-one count-old-copies
+    no-noop five-properties safety-argument possible-logs forget-vote two-saves forget-term
+    answer-by-index one-at-a-time remove-server no-refusal late-snapshot no-serials two-at-once`),
   scenarioOptions: words(`
     noop=false prevote=false sticky=false backtrack=naive commitRule=paper sessions=true
     singleFix=true truncateAlways=false flow=false maxInflight=2 maxEntries=none forward=false
@@ -79,6 +85,10 @@ export const released = {
     S1.rejects=0 S1.si=3 S1.st=2 S1.voters=S1S2S3 S1.learners=S2S3 S1.kv.x=3 S1.lease=150
     S1.next.S2=4 S1.match.S2=3 S1.pr.S2=replicate S1.infl.S2=0 leader=S1 inflight=0 op.A=ok:3
     conf=ok violation=none broken=none lin=true S1.leader!=S2 S1.term>=2`),
+  scripts: words(`
+    start dev build prepare test check check:long conformance format lint types unit simulation
+    screen browser fuzz example e2e tour pictures size structure bench bench:seek bench:check
+    bench:history bench:judge bench:workshop bench:test bench:core scenario`),
   messages: words(`
     PV PVR RV RVR AE AER IS ISR TN RI RIR`),
 }

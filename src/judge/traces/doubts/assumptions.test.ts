@@ -544,39 +544,44 @@ describe('the first line names the cause', () => {
     expect(verdictLines(verdict)[0]).toContain('not valid JSON')
   })
 
+  function twoVotes(reply: object, start = {}) {
+    const t = new TraceBuilder(start)
+    for (const candidate of ['a', 'c']) {
+      t.send(candidate, 'b', { type: 'request_vote', term: 1, lastLogIndex: 0, lastLogTerm: 0 })
+      t.send('b', candidate, { term: 1, ...reply })
+    }
+    return t.verdict()
+  }
+
   it.each([
     [{ type: 'response_vote' }, { field: 'type', yes: 'response_vote' }],
     [
       { type: 'response_vote', lastLogIndex: 0 },
       { field: 'type', yes: 'response_vote' },
     ],
-    [
-      { type: 'Vote', denied: false },
-      { field: 'denied', yes: false },
-    ],
-    [{ type: 'Vote', notDenied: true }, 'notDenied'],
-    [
-      { type: 'Vote', notGranted: false },
-      { field: 'notGranted', yes: false },
-    ],
     [{ type: 'Vote' }, { field: 'type', yes: 'Vote' }],
     [{ type: 'request_vote', ans: true }, 'ans'],
   ])('of the reply %j, and its draft finds the mistake', (reply, voteGranted) => {
-    function twoVotes(start: object) {
-      const t = new TraceBuilder(start)
-      for (const candidate of ['a', 'c']) {
-        t.send(candidate, 'b', { type: 'request_vote', term: 1, lastLogIndex: 0, lastLogTerm: 0 })
-        t.send('b', candidate, { term: 1, ...reply })
-      }
-      return t.verdict()
-    }
-    const verdict = twoVotes({})
+    const verdict = twoVotes(reply)
     expect(verdictLines(verdict)[0]).toContain(
       `${reply.type} seems to be a reply, but has no voteGranted`,
     )
     const mapping = JSON.parse(JSON.stringify(verdict.draftMapping).replaceAll(/[<>]/g, ''))
     expect(mapping).toEqual({ voteGranted })
-    expect(twoVotes({ mapping }).finding?.rule).toBe('two-votes')
+    expect(twoVotes(reply, { mapping }).finding?.rule).toBe('two-votes')
+  })
+
+  it.each([
+    ['denied', false],
+    ['notDenied', true],
+    ['notGranted', false],
+  ])('of a reply with the field %s, whose draft asks which value means yes', (field, yes) => {
+    const reply = { type: 'Vote', [field]: yes }
+    expect(twoVotes(reply).draftMapping).toEqual({
+      voteGranted: { field: `<${field}>`, yes: expect.stringContaining('<true or false') },
+    })
+    const mapping = { voteGranted: { field, yes } }
+    expect(twoVotes(reply, { mapping }).finding?.rule).toBe('two-votes')
   })
 
   it('of a reply with two fields that differ in which value means yes, which the draft asks for', () => {

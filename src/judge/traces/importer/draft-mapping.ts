@@ -108,22 +108,16 @@ export function draftField(
   values: readonly unknown[],
 ): JsonObject {
   const name = placeholder(candidates)
-  const [first] = candidates
   if (!isAnswer(field) && field !== 'preVote') return { [field]: name }
-  if (typeof first?.value === 'boolean') {
-    if (!candidates.some(meansNo)) return { [field]: name }
-    const question = '<true or false, whichever means yes, without quotes>'
-    return { [field]: { field: name, yes: candidates.every(meansNo) ? false : question } }
+  if (typeof candidates[0]?.value === 'boolean') {
+    if (!candidates.some(({ key }) => isRefusalName(key))) return { [field]: name }
+    return { [field]: { field: name, yes: '<true or false, whichever means yes, without quotes>' } }
   }
   const seen = printable(values.slice(0, maxListed.alternatives).map(String).join(' or '), 200)
   const isText = values.length > 0 && values.every((value) => typeof value === 'string')
   const yes = isText ? seen : `the value that means yes, such as ${seen || 1}, without quotes`
   return { [field]: { field: name, yes: `<${yes}>` } }
 }
-
-/** True of `denied` and `notGranted`, but not of `notDenied` and `noError`. */
-const meansNo = ({ key }: Leaf): boolean =>
-  isRefusalName(key) && !(key.startsWith('no') && isRefusalName(key.slice(2)))
 
 export const isRefusalName = (name: unknown): boolean =>
   /reject|refus|den(y|ied)|declin|fail|err|conflict|mismatch|nack|not/i.test(String(name))

@@ -1,6 +1,6 @@
 import { CannotJudge, meantField } from '../../../core/lib/cannot-judge'
 import { printable } from '../../../core/lib/printable'
-import { type Field, kindOfName, normalize, spellings } from './spellings'
+import { type Field, isAnswer, kindOfName, normalize, spellings } from './spellings'
 import { isObject, type JsonObject } from '../trace'
 
 /** Says how to read what the usual spellings don't cover. */
@@ -99,10 +99,10 @@ function parseField(key: string, value: unknown): FieldMapping {
   const names = [field ?? firstOf].flat()
   if ([...names, yes].some(isPlaceholder))
     throw mappingError(key, 'still has a <placeholder> to fill in, without < and >')
-  const isAnswer = key === 'success' || key === 'voteGranted' || key === 'preVote'
+  const isFlag = isAnswer(key) || key === 'preVote'
   const isRanked = firstOf !== undefined
   const hasPaths = names.length > 0 && names.every(isPath) && !(isRanked && field !== undefined)
-  const isYesValid = yes === undefined || (isAnswer && (yes === null || typeof yes !== 'object'))
+  const isYesValid = yes === undefined || (isFlag && (yes === null || typeof yes !== 'object'))
   if (hasPaths && isYesValid && Object.keys(rest).length === 0)
     return {
       paths: [...new Set(names.map(String))].map((name) => (name === '.' ? [] : name.split('.'))),
@@ -111,7 +111,7 @@ function parseField(key: string, value: unknown): FieldMapping {
     }
   throw mappingError(
     key,
-    `must be a field's name or a list of names${isAnswer ? ', or like {"field": "Err", "yes": 1}' : ''}`,
+    `must be a field's name or a list of names${isFlag ? ', or like {"field": "Err", "yes": 1}' : ''}`,
   )
 }
 
