@@ -99,7 +99,7 @@ test('a reload shows the fork of a linked run, and Back leads to the link', asyn
   debug,
   view,
 }) => {
-  const link = readFileSync('src/playground/debug/testing/stale-read.link.txt', 'utf8').trim()
+  const link = readFileSync('src/playground/testing/stale-read.link.txt', 'utf8').trim()
   await raft.visit(`./${link.slice(link.indexOf('#'))}`)
   await debug.pressInDetails('Branch here')
   await expect(raft.page).toHaveURL(/#\/sandbox$/)

@@ -41,7 +41,7 @@ test('a link to three servers never shows the five of the own cluster', async ({
 }) => {
   const drawnServers = await view.watchServers()
   const { hash } = new URL(
-    readFileSync('src/playground/debug/testing/stale-read.link.txt', 'utf8').trim(),
+    readFileSync('src/playground/testing/stale-read.link.txt', 'utf8').trim(),
     'http://localhost',
   )
   await raft.page.goto(`./${hash}`)

@@ -5,10 +5,7 @@ import { expect, test } from './pages/test'
 import { SafetyVerdict } from './pages/verdict'
 
 const released = (ending: string) =>
-  readFileSync(
-    new URL(`../src/playground/debug/testing/stale-read.${ending}`, import.meta.url),
-    'utf8',
-  )
+  readFileSync(new URL(`../src/playground/testing/stale-read.${ending}`, import.meta.url), 'utf8')
 
 test('values from before a reload are judged, and a stale read turns the header red', async ({
   raft,

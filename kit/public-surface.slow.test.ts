@@ -142,7 +142,7 @@ describe('addresses and frames', () => {
     const { raft } = open(openSimulatedCluster(plainHeader))
     await raft.open('#/scenario?text=cluster+S1+S2%0Aready&title=Two')
     expect(raft.state().servers).toHaveLength(2)
-    await raft.open(readFileSync('src/playground/debug/testing/format-3.link.txt', 'utf8'))
+    await raft.open(readFileSync('src/playground/testing/format-3.link.txt', 'utf8'))
     expect(raft.state().mode).toBe('review')
   })
 

@@ -19,7 +19,7 @@ const bundles = {
     // These are small. Without them here, their other importers would load a lesson or the editor to get them.
     'core/lib/xml-text.ts',
     'playground/debug/branches/free-names.ts',
-    'playground/debug/sharing/scenario-link.ts',
+    'playground/sharing/scenario-link.ts',
     'runtime/scenario/language/words.ts',
     'ui/controls/header/PageBar.tsx',
     'ui/course/pages/ReadingPage.tsx',
@@ -58,7 +58,7 @@ const bundles = {
   ],
   offer: ['ui/app/ReloadOffer.tsx'],
   // Links and the workshop read runs, and need none of the services.
-  recordings: ['playground/debug/recording/run-file.ts'],
+  recordings: ['runtime/recording/run-file.ts'],
   window: ['ui/playground/window/open-server-window.tsx'],
   // The editor and frames need these, and little else of the later bundles.
   scenario: [
@@ -88,8 +88,8 @@ const bundles = {
     'playground/debug/moves/foresee.ts',
     'playground/debug/moves/moves.ts',
     'playground/debug/moves/replay-without.ts',
-    'playground/debug/sharing/open-branches.ts',
-    'playground/debug/sharing/share-run.ts',
+    'playground/debug/branches/open-branches.ts',
+    'playground/sharing/share-run.ts',
     'ui/playground/debugger/NextSection.tsx',
     'ui/playground/debugger/StopWhen.tsx',
   ],

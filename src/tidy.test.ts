@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest'
 const model = ['core/lib', 'core/raft', 'core/kv', 'core/server', 'core/client', 'core/world']
 const engine = ['core', 'judge', 'runtime']
 const products = [...engine, 'course', 'playground', 'workshop']
+const debugging = ['playground/story', 'playground/debug', 'playground/sharing', 'playground/chaos']
 const sharedUi = [...products, 'ui/parts', 'ui/actions', 'ui/picture', 'ui/controls']
 
 /** The folders of `src` that each folder may import. The longest name that matches a file is its layer. */
@@ -26,13 +27,18 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'runtime/storage': [...model, 'runtime/adapters'],
   'runtime/sim': ['core', 'judge', 'runtime/adapters'],
   'runtime/cluster': ['core', 'judge', 'runtime/adapters', 'runtime/sim', 'runtime/storage'],
+  'runtime/recording': ['core', 'runtime/adapters'],
   'runtime/scenario': engine,
   course: engine,
   workshop: ['core', 'judge'],
   // Only tests: they play the course's scenarios on the workshop's Raft.
   'workshop/figure-2': [...engine, 'workshop'],
-  'playground/debug': engine,
-  'playground/store': [...engine, 'playground/debug'],
+  'playground/story': engine,
+  'playground/debug': [...engine, 'playground/story'],
+  'playground/sharing': [...engine, 'playground/story', 'playground/debug'],
+  'playground/chaos': [...engine, 'playground/debug', 'playground/sharing'],
+  'playground/testing': [...engine, 'playground'],
+  'playground/store': [...engine, ...debugging],
   'playground/api': [...engine, 'playground'],
   'ui/parts': products,
   'ui/actions': [...products, 'ui/parts'],
@@ -519,6 +525,8 @@ function judgeLayer(path: string, target: string): readonly string[] {
   // Any test may use the lessons as data, and a test of the screen may draw the whole app.
   if (isTest(path)) allowed.push('course')
   if (isTest(path) && own.startsWith('ui/')) allowed.push('ui')
+  // A test of the story or of sharing needs a debugger, which makes its runs.
+  if (isTest(path) && own.startsWith('playground/')) allowed.push('playground')
   if (isInFolders(target, allowed)) return []
   return [`${own} may not import ${layerOf(target) ?? target.replace(/^src\//, '')}`]
 }

@@ -12,7 +12,7 @@ import {
   sentenceWithAdvice,
 } from '../../src/judge/linearizability/explain-history'
 import type { History } from '../../src/judge/linearizability/history'
-import { historyOfRun } from '../../src/playground/debug/sharing/run-history'
+import { historyOfRun } from '../../src/playground/sharing/run-history'
 import { CannotJudge } from '../../src/core/lib/cannot-judge'
 import { emptyMap } from '../../src/core/lib/persistent-map'
 import { printable } from '../../src/core/lib/printable'

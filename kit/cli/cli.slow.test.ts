@@ -4,15 +4,15 @@ import { Readable } from 'node:stream'
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 
-import { decodeRunFile, encodeRunFile } from '../../src/playground/debug/recording/run-file'
-import { scenarioLink } from '../../src/playground/debug/sharing/scenario-link'
-import { shareAsLink } from '../../src/playground/debug/sharing/share-run'
-import { scenarioRun } from '../../src/playground/debug/testing/shared-runs'
+import { decodeRunFile, encodeRunFile } from '../../src/runtime/recording/run-file'
+import { scenarioLink } from '../../src/playground/sharing/scenario-link'
+import { shareAsLink } from '../../src/playground/sharing/share-run'
+import { scenarioRun } from '../../src/playground/testing/shared-runs'
 import { startProgress } from './output'
 import { cli, tempFolder } from './testing/cli'
 
 const { folder, file } = tempFolder()
-const recorded = 'src/playground/debug/testing/format-2.raftrun.json'
+const recorded = 'src/playground/testing/format-2.raftrun.json'
 const election = 'cluster S1 S2 S3\ntimeout S1\nsettle\nexpect leader=S1\n'
 const scenario = file('election.raft', election)
 const wrote = (client: string, value: string, invokedAt: number) => ({

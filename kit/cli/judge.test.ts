@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 
 import { decodeStream } from '../../src/runtime/adapters/decode-text'
 import { explainHistory } from '../../src/judge/linearizability/explain-history'
-import { inSlices } from '../../src/playground/debug/recording/in-slices'
+import { inSlices } from '../../src/runtime/recording/in-slices'
 import { readTrace } from '../../src/judge/trace-run/read-trace'
 import { rules } from '../../src/judge/traces/rule-table'
 import { spellings } from '../../src/judge/traces/importer/spellings'

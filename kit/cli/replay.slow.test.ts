@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { cli } from './testing/cli'
 
 it('prints events in the wording that programs know, not in that of the screen', async () => {
-  const path = 'src/playground/debug/testing/partition-demo.link.txt'
+  const path = 'src/playground/testing/partition-demo.link.txt'
   const { stdout } = await cli('replay', '--events', path)
   expect(stdout).toContain('S1 applies index 3: put x = 1')
   expect(stdout).toContain('asks S1: put x = 2')

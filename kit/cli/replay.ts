@@ -8,14 +8,14 @@ import {
 } from '../../src/judge/linearizability/client-history'
 import { flatHistory } from '../../src/judge/linearizability/history'
 import { findWrongAnswers } from '../../src/judge/linearizability/wrong-answers'
-import type { Recorded } from '../../src/playground/debug/debugger'
-import { firstEventOf, type SharedRun } from '../../src/playground/debug/recording/shared-run'
+import { firstEventOf, type SharedRun } from '../../src/runtime/recording/shared-run'
 import { describeStep } from '../../src/core/explain/sentences'
 import { shownName } from '../../src/core/invariants/shown-name'
 import { printable } from '../../src/core/lib/printable'
 import { checkLocalInvariants, createReadIndexCheck } from '../../src/runtime/sim/oracles'
 import { newWorld } from '../../src/core/world/new-world'
-import { recordedStep, pausedIfForked, type RecordedStep } from '../../src/core/world/recorded-step'
+import { type RecordedStep } from '../../src/core/world/recorded-step'
+import { replay as replayRun, type Recorded } from '../../src/core/world/replay'
 import type { Command } from './command'
 import { missingHash, openRun, reportEach, type Input, type Report } from './input'
 
@@ -99,15 +99,9 @@ export function otherBranchOf({ header, records, stood, beside }: SharedRun): Re
   }
 }
 
-export function stepsOf(
-  { header, records, stood }: SharedRun,
-  { progress }: Input,
-): readonly RecordedStep[] {
-  let world = newWorld(header)
-  return records.map((record, i) => {
-    progress('replaying', i / records.length)
-    const step = recordedStep(pausedIfForked(world, stood), record)
-    ;({ world } = step.applied)
+export function stepsOf(run: SharedRun, { progress }: Input): readonly RecordedStep[] {
+  return Array.from(replayRun(run), (step, i) => {
+    progress('replaying', i / run.records.length)
     return step
   })
 }

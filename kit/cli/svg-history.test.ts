@@ -23,10 +23,6 @@ it('draws nothing of a malformed history', async () => {
 })
 
 it('draws the history of a run', async () => {
-  const { stdout } = await cli(
-    'svg',
-    '--history',
-    'src/playground/debug/testing/stale-read.raftrun.json',
-  )
+  const { stdout } = await cli('svg', '--history', 'src/playground/testing/stale-read.raftrun.json')
   expect(stdout.match(/data-contradicting="true"/g)).toHaveLength(2)
 })

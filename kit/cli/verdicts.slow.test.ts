@@ -2,8 +2,8 @@ import { readFileSync, readdirSync } from 'node:fs'
 
 import { describe, expect, it } from 'vitest'
 
-import { encodeRunFile } from '../../src/playground/debug/recording/run-file'
-import { scenarioRun, sharedRun } from '../../src/playground/debug/testing/shared-runs'
+import { encodeRunFile } from '../../src/runtime/recording/run-file'
+import { scenarioRun, sharedRun } from '../../src/playground/testing/shared-runs'
 import { cli, tempFolder } from './testing/cli'
 
 const { file } = tempFolder()
@@ -45,7 +45,7 @@ describe('the sample files', () => {
   it.each(['raftrun.json', 'link.txt'])(
     'the released stale-read.%s opens whole and is judged',
     async (ending) => {
-      const path = `src/playground/debug/testing/stale-read.${ending}`
+      const path = `src/playground/testing/stale-read.${ending}`
       expect(await cli('check', path)).toMatchObject(result(1, 'C read x=1 after'))
       const { exitCode, stdout } = await cli('replay', path, '--json')
       expect(JSON.parse(stdout)).toMatchObject({

@@ -1,5 +1,5 @@
-import type { ChaosResult } from '../../src/playground/debug/chaos/report'
-import type { ChaosOptions } from '../../src/playground/debug/chaos/settings'
+import type { ChaosResult } from '../../src/playground/chaos/report'
+import type { ChaosOptions } from '../../src/playground/chaos/settings'
 import { call } from './in-page'
 import type { Watched } from './watched'
 

@@ -29,8 +29,8 @@ export type { Cluster, Ends, Messages, MessageType } from './cluster'
 export type { Fault, Faults } from './faults'
 export type { Load, LoadOptions } from './load'
 export type { LeaderWanted, Servers, Who } from './servers'
-export type { ChaosResult } from '../../src/playground/debug/chaos/report'
-export type { ChaosOptions } from '../../src/playground/debug/chaos/settings'
+export type { ChaosResult } from '../../src/playground/chaos/report'
+export type { ChaosOptions } from '../../src/playground/chaos/settings'
 export type { RaftState, ServerState } from '../../src/playground/api/snapshot'
 
 /** How a test's cluster begins. All are optional. */

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path'
 import type { TestInfo } from '@playwright/test'
 import { expect, it, onTestFinished, vi } from 'vitest'
 
-import { openRunText } from '../../src/playground/debug/sharing/share-run'
+import { openRunText } from '../../src/playground/sharing/share-run'
 import { tempFolder } from '../cli/testing/cli'
 import { keepRun } from './keep-run'
 import type { Watched } from './watched'
@@ -13,7 +13,7 @@ const output = join(tempFolder().folder, 'test results')
 
 async function keep(folder: string) {
   const opened = await openRunText(
-    readFileSync('src/playground/debug/testing/stale-read.raftrun.json', 'utf8'),
+    readFileSync('src/playground/testing/stale-read.raftrun.json', 'utf8'),
   )
   if (opened.type === 'refused') throw new Error(opened.refusal)
   const branch = { recording: opened.run, base: 0, findings: [], isVerified: true }

@@ -3,14 +3,13 @@ import { dirname, relative } from 'node:path'
 
 import type { TestInfo } from '@playwright/test'
 
-import type { Recorded } from '../../src/playground/debug/debugger'
-import { encodeRunFile } from '../../src/playground/debug/recording/run-file'
-import type { SharedRun } from '../../src/playground/debug/recording/shared-run'
-import { shareAsLink } from '../../src/playground/debug/sharing/share-run'
+import { encodeRunFile } from '../../src/runtime/recording/run-file'
+import type { SharedRun } from '../../src/runtime/recording/shared-run'
+import { shareAsLink } from '../../src/playground/sharing/share-run'
 import { sentenceText, sentencesOf } from '../../src/core/explain/sentences'
 import { worldHash } from '../../src/core/world/hash'
 import { newWorld } from '../../src/core/world/new-world'
-import { recordedStep, pausedIfForked } from '../../src/core/world/recorded-step'
+import { replay, type Recorded } from '../../src/core/world/replay'
 import { historyPicture } from './verdicts'
 import type { Watched } from './watched'
 
@@ -44,7 +43,7 @@ export async function keepRun(
   if (branch === undefined) return
   if (typeof branch.recording === 'string')
     return annotate(`The run is not kept: ${branch.recording}`)
-  const { run, story } = replay(branch.recording)
+  const { run, story } = tell(branch.recording)
   await attach('what-happened.txt', 'text/plain', story.join('\n'))
   const file = await attach('run.raftrun.json', 'application/json', encodeRunFile(run))
   annotate(`To see the run: npx raft-playground open ${shellWord(relative(userFolder, file))}`)
@@ -64,18 +63,17 @@ function shellWord(path: string): string {
 
 const storyEvents = 200
 
-function replay(recording: Recorded): {
+function tell(recording: Recorded): {
   readonly run: SharedRun
   readonly story: readonly string[]
 } {
-  const { header, records, stood } = recording
+  const { header, records } = recording
   const story: string[] = []
   let world = newWorld(header)
-  for (const [i, record] of records.entries()) {
-    const step = recordedStep(pausedIfForked(world, stood), record)
-    ;({ world } = step.applied)
-    const sentences =
-      i < records.length - storyEvents ? [] : sentencesOf({ ...step, isTranscript: true })
+  const firstTold = world.count + records.length - storyEvents + 1
+  for (const step of replay(recording)) {
+    world = step.applied.world
+    const sentences = step.event < firstTold ? [] : sentencesOf({ ...step, isTranscript: true })
     if (sentences.length > 0) story.push(`${step.event} ${sentences.map(sentenceText).join(' ')}`)
   }
   const view = {

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import type { Audit } from '../../src/runtime/cluster/cluster'
-import type { Recorded } from '../../src/playground/debug/debugger'
+import type { Recorded } from '../../src/core/world/replay'
 import { reasonOf } from '../../src/core/lib/reason-of'
 
 /** A cluster from a page load or `newCluster` to the next one. The page forgets its runs after that. */

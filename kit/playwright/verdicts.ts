@@ -7,7 +7,7 @@ import {
 } from '../../src/judge/linearizability/history'
 import { checkLinearizability } from '../../src/judge/linearizability/linearizability'
 import { describeVerdict } from '../../src/judge/linearizability/linearizability-words'
-import { historyOfRun } from '../../src/playground/debug/sharing/run-history'
+import { historyOfRun } from '../../src/playground/sharing/run-history'
 import { emptyMap } from '../../src/core/lib/persistent-map'
 import { historySvg, runHistorySvg } from '../../src/ui/picture/history/history-svg'
 import { newWorld } from '../../src/core/world/new-world'

@@ -2,7 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 
 import { createCheckedFold } from '../../../src/core/invariants/checked-fold'
-import { encodeRunFile } from '../../../src/playground/debug/recording/run-file'
+import { encodeRunFile } from '../../../src/runtime/recording/run-file'
 import { ellipsize } from '../../../src/core/lib/printable'
 import type { Rules } from '../../../src/core/raft/index'
 import { scenarioOf } from '../../../src/runtime/scenario/from-run/run-from'

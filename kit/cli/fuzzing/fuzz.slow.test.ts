@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { encodeRunFile } from '../../../src/playground/debug/recording/run-file'
-import { sharedRun } from '../../../src/playground/debug/testing/shared-runs'
+import { encodeRunFile } from '../../../src/runtime/recording/run-file'
+import { sharedRun } from '../../../src/playground/testing/shared-runs'
 import { drawWorld } from '../../../src/runtime/sim/clockless/draw-world'
 import { recordingOf } from '../../../src/runtime/sim/clockless/recording'
 import { runClockless } from '../../../src/runtime/sim/clockless/run'

@@ -3,12 +3,12 @@ import { deleteCluster, keptClusters, type KeptCluster } from '../../runtime/sto
 import { nameSite } from '../../runtime/adapters/site-indexeddb'
 import type { HistoryOperation } from '../../judge/linearizability/history'
 import { RequestError } from '../../core/lib/request-error'
-import type { ChaosResult } from '../debug/chaos/report'
-import type { ChaosOptions } from '../debug/chaos/settings'
+import type { ChaosResult } from '../chaos/report'
+import type { ChaosOptions } from '../chaos/settings'
 import type { Debugger } from '../debug/debugger'
-import { marksBetween } from '../debug/timeline/milestones'
-import type { TimelineMark } from '../debug/timeline/mark'
-import type { SharedRun } from '../debug/recording/shared-run'
+import { marksBetween } from '../story/timeline/milestones'
+import type { TimelineMark } from '../story/timeline/mark'
+import type { SharedRun } from '../../runtime/recording/shared-run'
 import { brief, unknownName } from '../../core/lib/near-word'
 import { chaosStoreOf } from '../store/chaos-store'
 import { worldHash } from '../../core/world/hash'
@@ -72,31 +72,31 @@ export function runsByName(cluster: Debugger, shown: () => World): RunsByName {
   const { scenario, open } = openers(cluster)
   return {
     async address() {
-      const { shareAsLink } = await import('../debug/sharing/share-run')
+      const { shareAsLink } = await import('../sharing/share-run')
       const fragment = await shareAsLink(await runShown(cluster, shown()))
       if (fragment === null)
         throw new RequestError('This run is too long for a link: use raft.file().')
       return `${location.origin}${location.pathname}${fragment}`
     },
     async file() {
-      const { encodeRunFile } = await import('../debug/recording/run-file')
+      const { encodeRunFile } = await import('../../runtime/recording/run-file')
       return encodeRunFile(await runShown(cluster, shown()))
     },
     async asTest() {
-      const { testOfRun } = await import('../debug/sharing/recorded-test')
+      const { testOfRun } = await import('../sharing/recorded-test')
       return testOfRun(await runShown(cluster, shown()), cluster.diskChanges(cluster.state().shown))
     },
     open,
     scenario,
     async chaos(options) {
       const [{ runChaos }, { chaosSettings }] = await Promise.all([
-        import('../debug/chaos/run-chaos'),
-        import('../debug/chaos/settings'),
+        import('../chaos/run-chaos'),
+        import('../chaos/settings'),
       ])
       return runChaos(cluster, chaosSettings(shown(), options), chaosStoreOf(cluster))
     },
     async history() {
-      const { historyOfRun } = await import('../debug/sharing/run-history')
+      const { historyOfRun } = await import('../sharing/run-history')
       return historyOfRun(await runShown(cluster, shown()))
     },
     event(kind) {
@@ -140,11 +140,11 @@ function openers(cluster: Debugger): Pick<RunsByName, 'open' | 'scenario'> {
     async open(source) {
       const text = String(source).trim()
       const fragment = fragmentOf(text)
-      const { parseScenarioLink } = await import('../debug/sharing/scenario-link')
+      const { parseScenarioLink } = await import('../sharing/scenario-link')
       const link = fragment === null ? null : parseScenarioLink(fragment)
       if (link !== null) return scenario(link.text)
       if (fragment === null && !/^[{<]/.test(text)) return scenario(text)
-      const { openLink, openRunText } = await import('../debug/sharing/share-run')
+      const { openLink, openRunText } = await import('../sharing/share-run')
       const opened = await (fragment === null ? openRunText(text) : openLink(fragment))
       if (opened === null) throw new RequestError(`${brief(text)} is no link to a run or scenario.`)
       if (opened.type === 'refused') throw new RequestError(opened.refusal)

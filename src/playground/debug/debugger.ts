@@ -1,10 +1,11 @@
 import type { Audit, Cluster, RecordedStep } from '../../runtime/cluster/cluster'
 import type { RunHeader, WorldRecord } from '../../core/world/record'
+import type { Recorded } from '../../core/world/replay'
 import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
-import type { Breakpoint, SetBreakpoint } from './breakpoints/breakpoint'
-import type { SharedRun } from './recording/shared-run'
-import type { Timeline } from './timeline/timeline-data'
+import type { Breakpoint, SetBreakpoint } from '../../runtime/recording/breakpoint'
+import type { SharedRun } from '../../runtime/recording/shared-run'
+import type { Timeline } from '../story/timeline/timeline-data'
 
 /**
  * One course of events: a run as it was recorded, or its continuation from a moment of another
@@ -124,9 +125,6 @@ export interface DebugState {
   readonly work: Work | null
   readonly report: ReplayReport | null
 }
-
-/** The recording of a branch from its first input on, and the events at which time was paused. */
-export type Recorded = Pick<SharedRun, 'header' | 'records' | 'stood'>
 
 /** A disk was made slow, full or normal after an event. Recordings only have the consequences. */
 export interface DiskChange {

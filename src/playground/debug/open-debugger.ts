@@ -10,12 +10,13 @@ import type { Request } from '../../core/world/request'
 import { givenName, nextName } from './branches/branch-names'
 import type { BranchTree } from './branches/branch-tree'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
-import type { Breakpoint } from './breakpoints/breakpoint'
+import type { Breakpoint } from '../../runtime/recording/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
-import type { Debugger, DiskChange, Moment, OpenedBranches, Recorded } from './debugger'
+import type { Recorded } from '../../core/world/replay'
+import type { Debugger, DiskChange, Moment, OpenedBranches } from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
 import type { Moves } from './moves/moves'
-import { firstEventOf, type SharedRun } from './recording/shared-run'
+import { firstEventOf, type SharedRun } from '../../runtime/recording/shared-run'
 
 /**
  * Gives a cluster a past. It remembers the cluster's runs as branches, shows any moment of them,
@@ -64,7 +65,7 @@ export function openDebugger(cluster: Cluster): Debugger {
       recordingOf(tree, branch, until, most),
     open: (run) => open(parts, run),
     async addFork(...fork) {
-      const id = await (await import('./sharing/open-branches')).addFork(tree, ...fork)
+      const id = await (await import('./branches/open-branches')).addFork(tree, ...fork)
       context.change({})
       return id
     },
@@ -303,7 +304,7 @@ async function recordingOf(
 async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
   const { context, runs, stopper, loadMoves } = parts
   const { cluster, tree } = context
-  const { openRun } = await import('./sharing/open-branches')
+  const { openRun } = await import('./branches/open-branches')
   return context.work('Opening', async (report) => {
     const opened = await openRun(tree, run, () => nextName(tree, 'opened'), report)
     if (context.isRunning()) {

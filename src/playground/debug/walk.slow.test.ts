@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
-import { anyActs, type Act } from './testing/any-act'
-import { startWalk } from './testing/walk'
-import { startWalkCheck, twinOf } from './testing/walk-check'
+import { anyActs, type Act } from '../testing/any-act'
+import { startWalk } from '../testing/walk'
+import { startWalkCheck, twinOf } from '../testing/walk-check'
 
 async function walk(acts: readonly Act[]): Promise<void> {
   const going = startWalk()

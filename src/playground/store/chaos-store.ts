@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import type { ChaosResult, ChaosState } from '../debug/chaos/report'
+import type { ChaosResult, ChaosState } from '../chaos/report'
 import type { Debugger } from '../debug/debugger'
 
 const stores = new WeakMap<Debugger, StoreApi<ChaosState>>()

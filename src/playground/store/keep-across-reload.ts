@@ -1,7 +1,7 @@
 import { sectionOf } from '../../route'
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
-import { recordForReload, type LeftRun } from '../debug/sharing/before-reload'
+import { recordForReload, type LeftRun } from '../sharing/before-reload'
 import type { Debugger } from '../debug/debugger'
 import { bringsItsRun } from './navigate'
 import type { ViewStore } from './selection-store'

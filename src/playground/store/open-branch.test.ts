@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import { openDebugger } from '../debug/open-debugger'
-import { scenarioRun } from '../debug/testing/shared-runs'
+import { scenarioRun } from '../testing/shared-runs'
 import { plainHeader } from '../../core/world/testing/header'
 import { savedInEntry } from './address'
 import { createClusterStore } from './cluster-store'

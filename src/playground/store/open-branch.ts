@@ -1,5 +1,5 @@
 import type { Branch, DebugState, Debugger } from '../debug/debugger'
-import { firstEventOf } from '../debug/recording/shared-run'
+import { firstEventOf } from '../../runtime/recording/shared-run'
 import { reasonOf } from '../../core/lib/reason-of'
 import { saveInEntry, savedInEntry } from './address'
 import { addNotice, type ClusterStore } from './cluster-store'
@@ -100,7 +100,7 @@ function isUserFork({ id, parent }: Branch): boolean {
 async function reopen(cluster: Debugger, { id, event }: SavedBranch): Promise<void> {
   const text = await keptBranchesStore.getState().read(id)
   if (text === null) return
-  const { openFile } = await import('../debug/sharing/share-run')
+  const { openFile } = await import('../sharing/share-run')
   const opened = await openFile(new File([text], id), () => {})
   if (opened.type === 'refused') return
   // The user may have continued the branch while it was read.

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
-import type { LeftRun } from '../debug/sharing/before-reload'
+import type { LeftRun } from '../sharing/before-reload'
 
 interface ReloadState {
   /** The run that the page offers to continue after a reload. Null once the offer is taken or dismissed. */

@@ -1,9 +1,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import type { StageView, Selection } from '../debug/recording/shared-run'
+import type { StageView, Selection } from '../../runtime/recording/shared-run'
 import { debugPage, type Mode, type Page, type Route } from '../../route'
 
-export type { Selection } from '../debug/recording/shared-run'
+export type { Selection } from '../../runtime/recording/shared-run'
 
 export type DialogName =
   | 'clusters'

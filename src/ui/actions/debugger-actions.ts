@@ -1,6 +1,6 @@
 import { grouped } from '../../core/explain/words'
 import { nearestTo } from '../../playground/debug/branches/branch-list'
-import { breakpointText, type Breakpoint } from '../../playground/debug/breakpoints/breakpoint'
+import { breakpointText, type Breakpoint } from '../../runtime/recording/breakpoint'
 import type { DebugState } from '../../playground/debug/debugger'
 import { shownBranch } from '../../playground/store/debug-store'
 import { showPanel } from '../../playground/store/navigate'

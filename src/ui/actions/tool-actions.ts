@@ -57,8 +57,8 @@ async function runOrStopChaos({ cluster, clusterStore, viewStore }: ActionPage):
   const { report } = store.getState()
   if (report !== null && 'stop' in report) return report.stop()
   const [{ runChaos }, { chaosSettings }] = await Promise.all([
-    import('../../playground/debug/chaos/run-chaos'),
-    import('../../playground/debug/chaos/settings'),
+    import('../../playground/chaos/run-chaos'),
+    import('../../playground/chaos/settings'),
   ])
   const { world } = clusterStore.getState()
   if (world === null) return

@@ -6,7 +6,7 @@ import { emptyClusterState } from '../../playground/store/cluster-store'
 import { quietly } from '../../core/world/applied'
 import type { WorldRecord } from '../../core/world/record'
 import { sampleWorld } from '../../core/world/testing/sample-world'
-import type { StoryStep } from '../../playground/debug/story/story-step'
+import type { StoryStep } from '../../playground/story/story-step'
 import { sentencesSince, storyNews, tellOf } from './Announcer'
 
 function happened(event: number, record: WorldRecord): RecordedStep {

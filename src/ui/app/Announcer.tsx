@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 
 import type { Stop } from '../../playground/debug/debugger'
 import { sentenceText, sentencesOf } from '../../core/explain/sentences'
-import type { StoryStep } from '../../playground/debug/story/story-step'
+import type { StoryStep } from '../../playground/story/story-step'
 import type { ClusterState } from '../../playground/store/cluster-store'
 import { spokenStore } from '../../playground/store/spoken-store'
 import type { Page } from '../../route'

@@ -1,6 +1,6 @@
 import { grouped } from '../../core/explain/words'
 import { beforeReload } from '../../playground/debug/branches/branch-names'
-import { continueRun } from '../../playground/debug/sharing/continue-run'
+import { continueRun } from '../../playground/sharing/continue-run'
 import { addNotice } from '../../playground/store/cluster-store'
 import { shownBranch } from '../../playground/store/debug-store'
 import { reloadStore } from '../../playground/store/reload-store'

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 
-import { inSlices } from '../../playground/debug/recording/in-slices'
+import { inSlices } from '../../runtime/recording/in-slices'
 import { readMapping, readTrace } from '../../judge/trace-run/read-trace'
 import type { TraceRun } from '../../judge/trace-run/trace-run'
 import { reasonOf } from '../../core/lib/reason-of'

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { replicated } from '../../judge/traces/testing/trace-builder'
 import { slice } from '../../core/lib/persistent-list'
-import { inSlices } from '../../playground/debug/recording/in-slices'
+import { inSlices } from '../../runtime/recording/in-slices'
 import { checkTraceSize, readMapping, readTrace } from '../../judge/trace-run/read-trace'
 import sample from '../../judge/trace-run/sample.jsonl?raw'
 import {

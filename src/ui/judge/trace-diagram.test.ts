@@ -1,6 +1,6 @@
 import { assert, expect, it } from 'vitest'
 
-import { inSlices } from '../../playground/debug/recording/in-slices'
+import { inSlices } from '../../runtime/recording/in-slices'
 import { readTrace } from '../../judge/trace-run/read-trace'
 import sample from '../../judge/trace-run/sample.jsonl?raw'
 import { traceTimeline } from './trace-timeline'

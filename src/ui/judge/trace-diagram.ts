@@ -1,4 +1,4 @@
-import { countThrough } from '../../playground/debug/timeline/event-list'
+import { countThrough } from '../../playground/story/timeline/event-list'
 import {
   stepIndexAt,
   type TraceMessage,

@@ -1,7 +1,7 @@
 import { append, emptyList } from '../../core/lib/persistent-list'
-import type { Stretch, TimelineMark } from '../../playground/debug/timeline/mark'
-import { noPlot } from '../../playground/debug/timeline/lazy-plot'
-import type { Timeline } from '../../playground/debug/timeline/timeline-data'
+import type { Stretch, TimelineMark } from '../../playground/story/timeline/mark'
+import { noPlot } from '../../playground/story/timeline/lazy-plot'
+import type { Timeline } from '../../playground/story/timeline/timeline-data'
 import { unobserved, type TraceRun } from '../../judge/trace-run/trace-run'
 
 const listOf = <T>(items: readonly T[]) => append(emptyList<T>(), items)

@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 
 import type { EventMove } from '../../playground/debug/debugger'
-import { milestoneAfter, milestoneBefore } from '../../playground/debug/timeline/milestones'
-import type { Timeline } from '../../playground/debug/timeline/timeline-data'
+import { milestoneAfter, milestoneBefore } from '../../playground/story/timeline/milestones'
+import type { Timeline } from '../../playground/story/timeline/timeline-data'
 import { lineOf, stepIndexAt, type TraceRun, type TraceStep } from '../../judge/trace-run/trace-run'
 import { traceTimeline } from './trace-timeline'
 import { saveTraceView, savedTraceView } from './trace-source'

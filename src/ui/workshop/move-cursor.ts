@@ -1,4 +1,4 @@
-import type { Timeline } from '../../playground/debug/timeline/timeline-data'
+import type { Timeline } from '../../playground/story/timeline/timeline-data'
 import { stepIndexAt } from '../../judge/trace-run/trace-run'
 import type { MoveDetail } from '../../workshop/reports'
 import type { WorkshopVerdict } from '../../workshop/verdict'

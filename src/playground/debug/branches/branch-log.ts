@@ -1,6 +1,6 @@
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import type { WorldRecord } from '../../../core/world/record'
-import { recordedStep, pausedIfForked } from '../../../core/world/recorded-step'
+import { replayFrom } from '../../../core/world/replay'
 import type { World } from '../../../core/world/world'
 import { createCheckpoints, type Checkpoints } from './checkpoints'
 
@@ -67,7 +67,8 @@ export function createBranchLog(
     for (;;) {
       const before = world
       const count = Math.min(segmentLength, until - before.count)
-      const steps = foldOn(before, await read(before.count + 1, count), stood)
+      const records = await read(before.count + 1, count)
+      const steps = [...replayFrom(before, { records, stood })]
       world = steps.at(-1)?.applied.world ?? before
       if (steps.length > 0 && world.count < until) passed = withPassed(passed, world)
       if (steps.length === 0 || world.count > event) return { before, steps }
@@ -108,20 +109,6 @@ export function createBranchLog(
     },
     checkpoints,
   }
-}
-
-/** Folds the records that follow a world. */
-function foldOn(
-  before: World,
-  records: readonly WorldRecord[],
-  stood: readonly number[],
-): readonly RecordedStep[] {
-  let world = before
-  return records.map((record) => {
-    const step = recordedStep(pausedIfForked(world, stood), record)
-    world = step.applied.world
-    return step
-  })
 }
 
 function withPassed(passed: readonly World[], world: World): readonly World[] {

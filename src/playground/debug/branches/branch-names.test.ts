@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { openDebugger } from '../open-debugger'
-import { branchCalled, figure8 } from '../testing/shared-pairs'
+import { branchCalled, figure8 } from '../../testing/shared-pairs'
 import { givenName, nextName } from './branch-names'
 import { freeName, withFreeNames } from './free-names'
 

@@ -1,6 +1,6 @@
 import { RequestError } from '../../../core/lib/request-error'
 import type { Branch } from '../debugger'
-import { readName } from '../recording/shared-run'
+import { readName } from '../../../runtime/recording/shared-run'
 
 /** The part of a branch tree that names depend on. */
 export interface Named {

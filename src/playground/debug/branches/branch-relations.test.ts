@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { branch, branches } from '../testing/branches'
+import { branch, branches } from '../../testing/branches'
 import { lineOf, partingOf } from './branch-relations'
 import { nearestTo, treeOf, type BranchNode } from './branch-list'
 

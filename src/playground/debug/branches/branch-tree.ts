@@ -6,7 +6,7 @@ import type { RunHeader, WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import type { Branch, DiskChange } from '../debugger'
 import { loadOnce } from '../../../runtime/cluster/task-queue'
-import { plotWithDisk, type LazyPlot } from '../timeline/lazy-plot'
+import { plotWithDisk, type LazyPlot } from '../../story/timeline/lazy-plot'
 import {
   extendTimeline,
   jumpTo,
@@ -14,7 +14,7 @@ import {
   eventTimeOf,
   timelineUntil,
   withViolation,
-} from '../timeline/timeline'
+} from '../../story/timeline/timeline'
 import {
   createBranchLog,
   worldAfter,
@@ -241,7 +241,7 @@ function setWatched(target: StoredBranch, isWatched: boolean): void {
 const patientEvents = 256
 let foldPlot: ((plot: LazyPlot) => unknown) | null = null
 const loadFold = loadOnce(async () => {
-  foldPlot = (await import('../timeline/fold-plot')).foldPlot
+  foldPlot = (await import('../../story/timeline/fold-plot')).foldPlot
 })
 
 /** An event that waits keeps its whole world in memory. */

@@ -8,8 +8,8 @@ import { hashText, worldHash } from '../../../core/world/hash'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
-import { continueRun } from '../sharing/continue-run'
-import { openFile } from '../sharing/share-run'
+import { continueRun } from '../../sharing/continue-run'
+import { openFile } from '../../sharing/share-run'
 import { keepBranches, keepOwnName, maxBranches, maxEvents } from './kept-branches'
 
 const s1 = serverId('S1')

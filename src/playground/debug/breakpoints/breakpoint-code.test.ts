@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
-import { breakpointText, type Breakpoint } from './breakpoint'
-import { breakpointCode, parseBreakpointCode } from './breakpoint-code'
+import { breakpointText, type Breakpoint } from '../../../runtime/recording/breakpoint'
+import { breakpointCode, parseBreakpointCode } from '../../../runtime/recording/breakpoint-code'
 import { anyBreakpoint } from './testing/any-breakpoint'
 
 describe('a breakpoint in few signs and in words', () => {

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { s1, s2 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
-import type { Breakpoint } from './breakpoint'
+import type { Breakpoint } from '../../../runtime/recording/breakpoint'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 

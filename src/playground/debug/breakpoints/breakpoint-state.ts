@@ -1,7 +1,7 @@
 import { shownName } from '../../../core/invariants/shown-name'
 import type { Audit, RecordedStep } from '../../../runtime/cluster/cluster'
 import type { World } from '../../../core/world/world'
-import type { Breakpoint, SetBreakpoint } from './breakpoint'
+import type { Breakpoint, SetBreakpoint } from '../../../runtime/recording/breakpoint'
 
 /** The breakpoints, and what they have seen of the run. */
 export interface BreakpointState {

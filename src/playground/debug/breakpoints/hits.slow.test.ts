@@ -8,8 +8,8 @@ import { s1, s2, s3 } from '../../../core/server/testing/servers'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
-import { drawnRun } from '../testing/drawn-run'
-import type { Breakpoint } from './breakpoint'
+import { drawnRun } from '../../testing/drawn-run'
+import type { Breakpoint } from '../../../runtime/recording/breakpoint'
 import { hitBy } from './hits'
 
 /** Every event that hits a breakpoint while three servers elect a leader. Each event is triggered by hand. */

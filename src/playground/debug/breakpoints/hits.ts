@@ -2,7 +2,11 @@ import { serverId, type Role, type ServerId } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { ServerSlot, World } from '../../../core/world/world'
-import type { Breakpoint, BreakpointOf, BreakpointType } from './breakpoint'
+import type {
+  Breakpoint,
+  BreakpointOf,
+  BreakpointType,
+} from '../../../runtime/recording/breakpoint'
 import type { Predicate } from '../../../core/world/predicate/predicate'
 import { evaluatePredicate } from '../../../core/world/predicate/predicate-holds'
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'

@@ -12,8 +12,8 @@ import { plainOptions } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
 import type { DebugState, Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
-import { jumpingCluster, type JumpingCluster } from '../testing/jumping-cluster'
-import type { Breakpoint } from './breakpoint'
+import { jumpingCluster, type JumpingCluster } from '../../testing/jumping-cluster'
+import type { Breakpoint } from '../../../runtime/recording/breakpoint'
 
 let cluster: JumpingCluster
 let debug: Debugger

@@ -7,7 +7,7 @@ import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
-import { handedOn } from '../testing/handed-on'
+import { handedOn } from '../../testing/handed-on'
 
 const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 const put = { type: 'put', key: 'x', value: '1', server: null, mode: null, as: null } as const

@@ -7,7 +7,7 @@ import type { World } from '../../../core/world/world'
 import type { BranchTree } from '../branches/branch-tree'
 import type { EventMove, Moment } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
-import { milestoneAfter, milestoneBefore } from '../timeline/milestones'
+import { milestoneAfter, milestoneBefore } from '../../story/timeline/milestones'
 import type { Travel } from './go-to'
 import { stoppingPlaceAfter, stoppingPlaceBefore } from './stopping-places'
 

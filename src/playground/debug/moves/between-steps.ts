@@ -1,6 +1,6 @@
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import type { DebugState } from '../debugger'
-import type { StoryStep } from '../story/story-step'
+import type { StoryStep } from '../../story/story-step'
 import { mainOf } from './stopping-places'
 
 /**

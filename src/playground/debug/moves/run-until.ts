@@ -1,5 +1,5 @@
 import { RequestError } from '../../../core/lib/request-error'
-import type { Breakpoint } from '../breakpoints/breakpoint'
+import type { Breakpoint } from '../../../runtime/recording/breakpoint'
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
 import type { DebuggerContext, ReportProgress } from '../debugger-context'
 import type { Travel } from './go-to'

@@ -1,4 +1,4 @@
-import type { EventTime } from '../timeline/timeline-data'
+import type { EventTime } from '../../story/timeline/timeline-data'
 
 /** How long the events before a step are played at most, in real milliseconds. */
 const playMs = 1000

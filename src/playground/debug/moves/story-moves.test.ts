@@ -5,7 +5,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import type { Branch, Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
-import { storyOf } from '../story/story'
+import { storyOf } from '../../story/story'
 import { paceOf } from './step-pace'
 
 let debug: Debugger

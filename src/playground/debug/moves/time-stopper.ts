@@ -3,7 +3,7 @@ import type { World } from '../../../core/world/world'
 import type { Stop } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import type { Moves } from './moves'
-import type { SetBreakpoint } from '../breakpoints/breakpoint'
+import type { SetBreakpoint } from '../../../runtime/recording/breakpoint'
 import type { Hit } from '../breakpoints/breakpoint-state'
 import { createBreakpointWatcher } from '../breakpoints/breakpoint-watcher'
 

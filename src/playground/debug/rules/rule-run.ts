@@ -9,7 +9,7 @@ import { complaintAbout } from '../../../runtime/scenario/run/observe'
 import { startScenario } from '../../../runtime/scenario/run/run'
 import { worldHash } from '../../../core/world/hash'
 import type { RunHeader } from '../../../core/world/record'
-import type { SharedRun } from '../recording/shared-run'
+import type { SharedRun } from '../../../runtime/recording/shared-run'
 
 /** What came of a rule's scenario, and the event that shows it. */
 export interface RuleOutcome {

@@ -7,8 +7,8 @@ import { afterMs } from '../../../runtime/cluster/task-queue'
 import { at } from '../../../core/lib/persistent-list'
 import { newWorld } from '../../../core/world/new-world'
 import type { Branch, Debugger } from '../debugger'
-import { firstEventOf } from '../recording/shared-run'
-import { countThrough } from '../timeline/event-list'
+import { firstEventOf } from '../../../runtime/recording/shared-run'
+import { countThrough } from '../../story/timeline/event-list'
 
 /** The client history around one event of a branch. */
 export interface RecentHistory {

@@ -9,7 +9,7 @@ import { runScenario } from '../../../runtime/scenario/run/run'
 import type { Request } from '../../../core/world/request'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
-import { firstCommits } from '../testing/shared-runs'
+import { firstCommits } from '../../testing/shared-runs'
 import { watchClients, type ClientVerdict } from './watch-clients'
 
 type Ports = Parameters<typeof watchClients>[0]

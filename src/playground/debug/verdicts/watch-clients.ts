@@ -6,7 +6,7 @@ import { reasonOf } from '../../../core/lib/reason-of'
 import { newWorld } from '../../../core/world/new-world'
 import type { World } from '../../../core/world/world'
 import type { Branch, Debugger } from '../debugger'
-import { firstEventOf } from '../recording/shared-run'
+import { firstEventOf } from '../../../runtime/recording/shared-run'
 import {
   addStep,
   newWindow,

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import type { Branch } from '../../../playground/debug/debugger'
 import { openDebugger } from '../../../playground/debug/open-debugger'
-import { withViolation } from '../../../playground/debug/timeline/timeline'
+import { withViolation } from '../../../playground/story/timeline/timeline'
 import { plainHeader } from '../../../core/world/testing/header'
 import { shownOf } from './use-shown'
 

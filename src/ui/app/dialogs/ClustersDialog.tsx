@@ -6,7 +6,7 @@ import {
   type KeptCluster,
 } from '../../../runtime/storage/kept-clusters'
 import { nameSite } from '../../../runtime/adapters/site-indexeddb'
-import { sizeText } from '../../../playground/debug/recording/size-text'
+import { sizeText } from '../../../runtime/recording/size-text'
 import { reasonOf } from '../../../core/lib/reason-of'
 import { Dialog } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import type { SetBreakpoint } from '../../../playground/debug/breakpoints/breakpoint'
+import type { SetBreakpoint } from '../../../runtime/recording/breakpoint'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { keyBindings } from '../../actions/key-bindings'
 import type { ActionState } from '../../actions/subjects'

@@ -1,7 +1,7 @@
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { lessonFiles, readLesson } from '../../../course/lesson/course'
-import type { SetBreakpoint } from '../../../playground/debug/breakpoints/breakpoint'
+import type { SetBreakpoint } from '../../../runtime/recording/breakpoint'
 import { navigate } from '../../../playground/store/navigate'
 import type { ViewState } from '../../../playground/store/selection-store'
 import { lessonPage, tracePage, workshopPage, type Page, type PageName } from '../../../route'

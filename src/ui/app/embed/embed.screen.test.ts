@@ -1,9 +1,9 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { describeStep } from '../../../core/explain/sentences'
-import { storyOf } from '../../../playground/debug/story/story'
+import { storyOf } from '../../../playground/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { replaceGlobal, controlScrolling } from '../testing/browser-outputs'
 import { sees, textOf, waitFor, type openApp } from '../testing/open-app'

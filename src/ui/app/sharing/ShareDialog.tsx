@@ -1,6 +1,6 @@
 import { useState } from 'react'
 
-import { storyOf } from '../../../playground/debug/story/story'
+import { storyOf } from '../../../playground/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { formatRoute } from '../../../route'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'

@@ -1,11 +1,11 @@
 import { useState } from 'react'
 
 import type { DiskChange } from '../../../playground/debug/debugger'
-import { fileNameOf, maxFileSize, writeRunFile } from '../../../playground/debug/recording/run-file'
-import { putInPicture } from '../../../playground/debug/recording/run-picture'
-import type { SharedRun } from '../../../playground/debug/recording/shared-run'
-import { sizeText } from '../../../playground/debug/recording/size-text'
-import { inSlices } from '../../../playground/debug/recording/in-slices'
+import { fileNameOf, maxFileSize, writeRunFile } from '../../../runtime/recording/run-file'
+import { putInPicture } from '../../../runtime/recording/run-picture'
+import type { SharedRun } from '../../../runtime/recording/shared-run'
+import { sizeText } from '../../../runtime/recording/size-text'
+import { inSlices } from '../../../runtime/recording/in-slices'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { Problem } from '../../parts/Section'
 import { saveFile } from '../../parts/save-file'
@@ -76,7 +76,7 @@ const exportFormats: readonly ExportFormat[] = [
     ending: 'spec.ts',
     isRare: true,
     write: async ({ run, diskChanges }) => {
-      const { testOfRun } = await import('../../../playground/debug/sharing/recorded-test')
+      const { testOfRun } = await import('../../../playground/sharing/recorded-test')
       const file = new Blob([await testOfRun(await run(), diskChanges())], { type: 'text/plain' })
       return [file, 'A test that does the same. It needs the package raft-playground.']
     },

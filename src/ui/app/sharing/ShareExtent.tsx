@@ -1,4 +1,4 @@
-import { firstEventOf } from '../../../playground/debug/recording/shared-run'
+import { firstEventOf } from '../../../runtime/recording/shared-run'
 import { count } from '../../../core/explain/words'
 import styles from '../../parts/Dialog.module.css'
 import { lastPart, momentOf, type Extent, type Shown } from '../../playground/sharing/shared-from'

@@ -2,7 +2,7 @@ import { fireEvent } from '@testing-library/dom'
 import { createElement, useState } from 'react'
 import { it } from 'vitest'
 
-import { maxLinkLength } from '../../../playground/debug/recording/run-link'
+import { maxLinkLength } from '../../../runtime/recording/run-link'
 import { useStores } from '../../parts/stores'
 import { openPicture, threeInStep } from '../../picture/testing/pictures'
 import { shownNow } from '../../playground/sharing/shared-from'

@@ -1,9 +1,9 @@
 import { useId, useState, useEffect } from 'react'
 
-import { maxLinkLength } from '../../../playground/debug/recording/run-link'
-import { sizeText } from '../../../playground/debug/recording/size-text'
-import { shareAsLink, withWords } from '../../../playground/debug/sharing/share-run'
-import { longest } from '../../../playground/debug/sharing/scenario-link'
+import { maxLinkLength } from '../../../runtime/recording/run-link'
+import { sizeText } from '../../../runtime/recording/size-text'
+import { shareAsLink, withWords } from '../../../playground/sharing/share-run'
+import { longest } from '../../../playground/sharing/scenario-link'
 import { panelOf } from '../../../playground/store/navigate'
 import type { Route } from '../../../route'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'

@@ -5,12 +5,8 @@ import { describe, expect, it, vi } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { openDebugger } from '../../../playground/debug/open-debugger'
-import {
-  refused,
-  type SharedRun,
-  type Opened,
-} from '../../../playground/debug/recording/shared-run'
-import { openFile, openLink, shareAsLink } from '../../../playground/debug/sharing/share-run'
+import { refused, type SharedRun, type Opened } from '../../../runtime/recording/shared-run'
+import { openFile, openLink, shareAsLink } from '../../../playground/sharing/share-run'
 import { scenarioOf } from '../../../runtime/scenario/from-run/run-from'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import type { World } from '../../../core/world/world'
@@ -32,7 +28,7 @@ vi.mock(import('../../../core/lib/persistent-list'), async (load) => {
 
 const names = ['format-1-image', 'format-2']
 const files = names.map((name) =>
-  readFileSync(`src/playground/debug/testing/${name}.raftrun.json`, 'utf8'),
+  readFileSync(`src/playground/testing/${name}.raftrun.json`, 'utf8'),
 )
 const extremes = [2 ** 53 - 1, 2 ** 53 - 2, 2 ** 50, 1e14, 2 ** 32, 2 ** 31, 2 ** 30, 1e6, -1, 0.5]
 const extreme = fc.constantFrom(...extremes)

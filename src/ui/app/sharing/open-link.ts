@@ -1,5 +1,5 @@
 import { RequestError } from '../../../core/lib/request-error'
-import { wordsIn } from '../../../playground/debug/sharing/scenario-link'
+import { wordsIn } from '../../../playground/sharing/scenario-link'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
 import { debugPage, fieldOf, pageOfRun, type LinkPage, type Page } from '../../../route'
@@ -55,7 +55,7 @@ async function load(
       // Without the link, because a reload or the Back button must not start it again.
       return debugPage('chaos')
     case 'run': {
-      const { openLink: readLink } = await import('../../../playground/debug/sharing/share-run')
+      const { openLink: readLink } = await import('../../../playground/sharing/share-run')
       // The run is read, then folded. Each takes about half of the time.
       const opened = await readLink(link, (done) => onProgress(done / 2))
       if (opened === null) throw new RequestError('This link contains no run.')

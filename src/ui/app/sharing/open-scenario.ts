@@ -1,5 +1,5 @@
 import { RequestError } from '../../../core/lib/request-error'
-import { parseScenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { parseScenarioLink } from '../../../playground/sharing/scenario-link'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { isTooLong } from '../../../runtime/scenario/language/words'
 import { isLesson } from '../../../course/lesson/lesson'

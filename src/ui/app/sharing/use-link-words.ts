@@ -1,7 +1,7 @@
 import { useState } from 'react'
 
 import { digestText } from '../../../core/lib/digest'
-import { wordsIn, type LinkWords } from '../../../playground/debug/sharing/scenario-link'
+import { wordsIn, type LinkWords } from '../../../playground/sharing/scenario-link'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { useStores } from '../../parts/stores'

@@ -1,4 +1,4 @@
-import type { Thinned } from '../../../playground/debug/timeline/timeline-data'
+import type { Thinned } from '../../../playground/story/timeline/timeline-data'
 import { count, grouped } from '../../../core/explain/words'
 import { shownBranch } from '../../../playground/store/debug-store'
 import styles from '../../parts/Controls.module.css'

@@ -1,8 +1,8 @@
 import { useRef, useState, type PointerEvent } from 'react'
 
 import type { DebugState } from '../../../playground/debug/debugger'
-import { stepAt, storyOf } from '../../../playground/debug/story/story'
-import type { StoryStep } from '../../../playground/debug/story/story-step'
+import { stepAt, storyOf } from '../../../playground/story/story'
+import type { StoryStep } from '../../../playground/story/story-step'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { backToPresent, useMove } from '../../actions/playback/use-move'
 import { useStory } from '../../actions/playback/use-story'

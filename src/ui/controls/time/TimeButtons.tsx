@@ -1,6 +1,6 @@
 import { speed } from '../../../core/explain/words'
 import type { DebugState } from '../../../playground/debug/debugger'
-import { storyOf } from '../../../playground/debug/story/story'
+import { storyOf } from '../../../playground/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { speeds } from '../../../runtime/cluster/speeds'
 import type { Action } from '../../actions/action'

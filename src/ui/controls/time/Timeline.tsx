@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 
-import type { Timeline as TimelineOfRun } from '../../../playground/debug/timeline/timeline-data'
+import type { Timeline as TimelineOfRun } from '../../../playground/story/timeline/timeline-data'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { serversOf } from '../../../core/world/queries'
 import { Icon } from '../../parts/Icon'

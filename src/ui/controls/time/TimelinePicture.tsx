@@ -1,9 +1,9 @@
 import { memo, type ComponentType } from 'react'
 
-import { markWords } from '../../../playground/debug/timeline/mark'
-import { atOf } from '../../../playground/debug/timeline/milestones'
-import { quietAt } from '../../../playground/debug/timeline/quiet-lookup'
-import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import { markWords } from '../../../playground/story/timeline/mark'
+import { atOf } from '../../../playground/story/timeline/milestones'
+import { quietAt } from '../../../playground/story/timeline/quiet-lookup'
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import styles from './Timeline.module.css'
 import { drawTimeline, timeText, chipWidth, type Row, type Bar } from './timeline-picture'

@@ -1,7 +1,7 @@
 import { describeStep } from '../../../core/explain/sentences'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { eventBetweenSteps } from '../../../playground/debug/moves/between-steps'
-import { stepAt, storyOf } from '../../../playground/debug/story/story'
+import { stepAt, storyOf } from '../../../playground/story/story'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { usePlayback } from '../../actions/playback/use-playback'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import type { StoryStep } from '../../../playground/debug/story/story-step'
+import type { StoryStep } from '../../../playground/story/story-step'
 import { axisOf, partOf, placeAt, viewOfAxis } from './story-axis'
 import { xOf } from './timeline-view'
 

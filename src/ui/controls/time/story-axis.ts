@@ -1,7 +1,7 @@
-import type { StoryStep } from '../../../playground/debug/story/story-step'
-import { countThrough } from '../../../playground/debug/timeline/event-list'
-import { minQuietEvents } from '../../../playground/debug/timeline/quiet'
-import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import type { StoryStep } from '../../../playground/story/story-step'
+import { countThrough } from '../../../playground/story/timeline/event-list'
+import { minQuietEvents } from '../../../playground/story/timeline/quiet'
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { at } from '../../../core/lib/persistent-list'
 import type { View } from './timeline-view'
 

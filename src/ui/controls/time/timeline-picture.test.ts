@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
-import type { TimelineMark, Stretch } from '../../../playground/debug/timeline/mark'
-import { noPlot } from '../../../playground/debug/timeline/lazy-plot'
-import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import type { TimelineMark, Stretch } from '../../../playground/story/timeline/mark'
+import { noPlot } from '../../../playground/story/timeline/lazy-plot'
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { append, emptyList, type List } from '../../../core/lib/persistent-list'
 import { drawTimeline, timeText } from './timeline-picture'
 

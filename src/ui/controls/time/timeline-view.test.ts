@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { newTimeline } from '../../../playground/debug/timeline/timeline'
+import { newTimeline } from '../../../playground/story/timeline/timeline'
 import { append } from '../../../core/lib/persistent-list'
 import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'

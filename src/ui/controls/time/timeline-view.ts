@@ -1,5 +1,5 @@
-import { lastMarkedEvent, minQuietEvents } from '../../../playground/debug/timeline/quiet'
-import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import { lastMarkedEvent, minQuietEvents } from '../../../playground/story/timeline/quiet'
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { slice } from '../../../core/lib/persistent-list'
 
 /**

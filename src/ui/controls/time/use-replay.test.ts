@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { newTimeline } from '../../../playground/debug/timeline/timeline'
-import type { Timeline, EventTime } from '../../../playground/debug/timeline/timeline-data'
+import { newTimeline } from '../../../playground/story/timeline/timeline'
+import type { Timeline, EventTime } from '../../../playground/story/timeline/timeline-data'
 import { append, emptyList } from '../../../core/lib/persistent-list'
 import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'

@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent } from 'react'
 
-import { countThrough } from '../../../playground/debug/timeline/event-list'
-import { atOf, eventAt } from '../../../playground/debug/timeline/milestones'
-import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import { countThrough } from '../../../playground/story/timeline/event-list'
+import { atOf, eventAt } from '../../../playground/story/timeline/milestones'
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { at } from '../../../core/lib/persistent-list'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { shownBranch } from '../../../playground/store/debug-store'

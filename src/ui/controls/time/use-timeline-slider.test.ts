@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
-import type { TimelineMark } from '../../../playground/debug/timeline/mark'
-import { newTimeline, withViolation } from '../../../playground/debug/timeline/timeline'
-import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import type { TimelineMark } from '../../../playground/story/timeline/mark'
+import { newTimeline, withViolation } from '../../../playground/story/timeline/timeline'
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { append } from '../../../core/lib/persistent-list'
 import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'

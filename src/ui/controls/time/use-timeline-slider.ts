@@ -1,8 +1,8 @@
 import { useRef, useState, useCallback, type HTMLAttributes, type PointerEvent } from 'react'
 
-import { countThrough } from '../../../playground/debug/timeline/event-list'
-import type { TimelineMark } from '../../../playground/debug/timeline/mark'
-import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import { countThrough } from '../../../playground/story/timeline/event-list'
+import type { TimelineMark } from '../../../playground/story/timeline/mark'
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import { slice } from '../../../core/lib/persistent-list'
 import { addNotice } from '../../../playground/store/cluster-store'

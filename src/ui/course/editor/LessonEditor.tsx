@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalS
 import { createStore } from 'zustand/vanilla'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { count } from '../../../core/explain/words'
 import { digest } from '../../../core/lib/digest'
 import type { ScenarioError } from '../../../runtime/scenario/language/reading'

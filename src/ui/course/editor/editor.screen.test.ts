@@ -2,7 +2,7 @@ import { EditorView } from '@codemirror/view'
 import { describe, expect, it } from 'vitest'
 
 import { courseText } from '../../../course/lesson/course-text'
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { controls, sees, textOf, waitFor } from '../../app/testing/open-app'
 import { all, arrivesAt, find } from '../../app/testing/read-page'
 import { openSlides, says, shortLesson, stepRow } from '../../app/testing/slides'

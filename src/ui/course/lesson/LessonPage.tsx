@@ -10,7 +10,7 @@ import {
 import type { Lesson } from '../../../course/lesson/lesson'
 import { publishedPuzzle } from '../../../course/lesson/published-goals'
 import { practiceOf } from '../../../course/practice/practice'
-import { parseScenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { parseScenarioLink } from '../../../playground/sharing/scenario-link'
 import { saveInEntry, savedInEntry } from '../../../playground/store/address'
 import { navigate } from '../../../playground/store/navigate'
 import { ending, formatRoute, isLinked, parseRoute, sections, type Page } from '../../../route'

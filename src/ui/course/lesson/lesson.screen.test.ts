@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
 import { lessonPage, type StepLabel } from '../../../route'
 import { printedBy } from '../../app/testing/browser-outputs'

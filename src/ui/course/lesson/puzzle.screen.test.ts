@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { serverId } from '../../../core/raft/index'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { spokenStore } from '../../../playground/store/spoken-store'
 import { solutionLink } from '../../../course/lesson/solution-link'
 import {

@@ -1,5 +1,5 @@
-import { countThrough, between } from '../../../playground/debug/timeline/event-list'
-import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import { countThrough, between } from '../../../playground/story/timeline/event-list'
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { slice, type List } from '../../../core/lib/persistent-list'
 
 /** A leadership or a fault, from one event to another. Either may be infinite. */

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { append, emptyList } from '../../../core/lib/persistent-list'
 import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
 import type { HistoryOperation } from '../../../judge/linearizability/history'
-import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { bandsOf, type Band } from './history-bands'
 import { chartOf, defaultFilter, defaultZoom, firstColumn, type Chart } from './history-chart'
 

@@ -6,7 +6,7 @@ import {
   explainHistory,
   type ExplainedHistory,
 } from '../../../judge/linearizability/explain-history'
-import type { Recorded } from '../../../playground/debug/debugger'
+import type { Recorded } from '../../../core/world/replay'
 import { fileColours } from '../../parts/svg-file'
 import { diverged, historySvg, runHistorySvg } from './history-svg'
 

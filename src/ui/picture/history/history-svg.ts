@@ -11,13 +11,12 @@ import {
   type ExplainedHistory,
 } from '../../../judge/linearizability/explain-history'
 import { flatHistory } from '../../../judge/linearizability/history'
-import type { Recorded } from '../../../playground/debug/debugger'
-import { noPlot } from '../../../playground/debug/timeline/lazy-plot'
-import { extendTimeline, newTimeline } from '../../../playground/debug/timeline/timeline'
+import { noPlot } from '../../../playground/story/timeline/lazy-plot'
+import { extendTimeline, newTimeline } from '../../../playground/story/timeline/timeline'
 import { count } from '../../../core/explain/words'
 import { emptyMap } from '../../../core/lib/persistent-map'
 import { newWorld } from '../../../core/world/new-world'
-import { recordedStep, pausedIfForked } from '../../../core/world/recorded-step'
+import { replay, type Recorded } from '../../../core/world/replay'
 import { shape, xmlOf } from '../../parts/svg-file'
 import { bandsOf, type Band } from './history-bands'
 import { chartOf, defaultFilter, firstColumn } from './history-chart'
@@ -70,13 +69,12 @@ function wrap(text: string, length: number): readonly string[] {
 }
 
 /** The history of a run, with its leaders and faults. Local reads count. */
-export function runHistorySvg({ header, records, stood }: Recorded, isReplayExact = true): string {
-  let world = newWorld(header)
+export function runHistorySvg(run: Recorded, isReplayExact = true): string {
+  let world = newWorld(run.header)
   let clients = clientHistoryFrom(world)
   let timeline = { ...newTimeline(world), plot: noPlot }
-  for (const record of records) {
-    const step = recordedStep(pausedIfForked(world, stood), record)
-    ;({ world } = step.applied)
+  for (const step of replay(run)) {
+    world = step.applied.world
     clients = foldClients(clients, step)
     timeline = extendTimeline(timeline, step)
   }

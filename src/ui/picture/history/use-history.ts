@@ -11,7 +11,7 @@ import { kindOf } from '../../../judge/linearizability/kv-model'
 import { explainInWorker } from '../../../runtime/cluster/live/checker-thread'
 import { afterMs } from '../../../runtime/cluster/task-queue'
 import type { Debugger } from '../../../playground/debug/debugger'
-import { firstEventOf } from '../../../playground/debug/recording/shared-run'
+import { firstEventOf } from '../../../runtime/recording/shared-run'
 import {
   readRecentHistory,
   startOf,

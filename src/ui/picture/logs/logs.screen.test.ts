@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 
 import { logIndex } from '../../../core/raft/index'
 import { s1, s2 } from '../../../core/server/testing/servers'
-import { storyOf } from '../../../playground/debug/story/story'
+import { storyOf } from '../../../playground/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { openApp, textOf } from '../../app/testing/open-app'
 import {

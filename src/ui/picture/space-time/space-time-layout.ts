@@ -1,4 +1,4 @@
-import { minGapEvents } from '../../../playground/debug/timeline/quiet-lookup'
+import { minGapEvents } from '../../../playground/story/timeline/quiet-lookup'
 import type { Diagram, DrawnLine, Lane, LaneStretch, Point, Standing } from './space-time'
 import { standing, type Lit } from './space-time-cone'
 

@@ -1,5 +1,5 @@
-import type { ChaosSample } from '../../../playground/debug/chaos/report'
-import { atOf, eventAt } from '../../../playground/debug/timeline/milestones'
+import type { ChaosSample } from '../../../playground/chaos/report'
+import { atOf, eventAt } from '../../../playground/story/timeline/milestones'
 import { grouped } from '../../../core/explain/words'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { shownBranch } from '../../../playground/store/debug-store'

@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react'
 
-import type { ChaosProgress, ChaosResult } from '../../../playground/debug/chaos/report'
-import { fileNameOf, writeRunFile } from '../../../playground/debug/recording/run-file'
-import { inSlices } from '../../../playground/debug/recording/in-slices'
-import { eventAt } from '../../../playground/debug/timeline/milestones'
+import type { ChaosProgress, ChaosResult } from '../../../playground/chaos/report'
+import { fileNameOf, writeRunFile } from '../../../runtime/recording/run-file'
+import { inSlices } from '../../../runtime/recording/in-slices'
+import { eventAt } from '../../../playground/story/timeline/milestones'
 import { count, grouped } from '../../../core/explain/words'
 import { chaosStoreOf, showFailure } from '../../../playground/store/chaos-store'
 import { shownBranch } from '../../../playground/store/debug-store'

@@ -1,5 +1,5 @@
-import { runChaos } from '../../../playground/debug/chaos/run-chaos'
-import { parseChaosLink } from '../../../playground/debug/chaos/settings'
+import { runChaos } from '../../../playground/chaos/run-chaos'
+import { parseChaosLink } from '../../../playground/chaos/settings'
 import { chaosStoreOf, showFailure } from '../../../playground/store/chaos-store'
 import { until } from '../../../playground/store/until'
 import type { Stores } from '../../parts/stores'

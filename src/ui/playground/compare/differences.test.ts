@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 
 import { describeStep } from '../../../core/explain/sentences'
 import { toldCluster } from '../../../runtime/cluster/testing/told-cluster'
-import { drawnRun } from '../../../playground/debug/testing/drawn-run'
+import { drawnRun } from '../../../playground/testing/drawn-run'
 import { s1 } from '../../../core/server/testing/servers'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { plainHeader } from '../../../core/world/testing/header'

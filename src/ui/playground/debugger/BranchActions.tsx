@@ -1,6 +1,6 @@
 import { useCallback, useRef, type KeyboardEvent } from 'react'
 
-import { maxNameLength } from '../../../playground/debug/recording/shared-run'
+import { maxNameLength } from '../../../runtime/recording/shared-run'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'

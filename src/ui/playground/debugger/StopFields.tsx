@@ -6,8 +6,8 @@ import {
   titleOf,
   type Field,
   type FieldName,
-} from '../../../playground/debug/breakpoints/breakpoint'
-import { messageTypes, roles } from '../../../playground/debug/breakpoints/breakpoint-code'
+} from '../../../runtime/recording/breakpoint'
+import { messageTypes, roles } from '../../../runtime/recording/breakpoint-code'
 import { serversOf } from '../../../core/world/queries'
 import controls from '../../parts/Controls.module.css'
 import { useStores } from '../../parts/stores'

@@ -1,6 +1,6 @@
 import { useRef, useState, type SubmitEvent } from 'react'
 
-import { breakpointText, type Breakpoint } from '../../../playground/debug/breakpoints/breakpoint'
+import { breakpointText, type Breakpoint } from '../../../runtime/recording/breakpoint'
 import { speak } from '../../../playground/store/spoken-store'
 import { breakpointActions } from '../../actions/debugger-actions'
 import controls from '../../parts/Controls.module.css'

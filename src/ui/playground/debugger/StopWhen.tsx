@@ -4,8 +4,8 @@ import {
   breakpointText,
   type Breakpoint,
   type SetBreakpoint,
-} from '../../../playground/debug/breakpoints/breakpoint'
-import { breakpointCode } from '../../../playground/debug/breakpoints/breakpoint-code'
+} from '../../../runtime/recording/breakpoint'
+import { breakpointCode } from '../../../runtime/recording/breakpoint-code'
 import { grouped } from '../../../core/explain/words'
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
 import { offerOf, type ActionPage } from '../../actions/action'

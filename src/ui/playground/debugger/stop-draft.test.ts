@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import type { SetBreakpoint } from '../../../playground/debug/breakpoints/breakpoint'
-import { breakpointCode } from '../../../playground/debug/breakpoints/breakpoint-code'
+import type { SetBreakpoint } from '../../../runtime/recording/breakpoint'
+import { breakpointCode } from '../../../runtime/recording/breakpoint-code'
 import { serverId } from '../../../core/raft/index'
 import { breakpointOf, firstDraft, switched, withBreakpoint, type StopDraft } from './stop-draft'
 

@@ -4,8 +4,8 @@ import {
   type BreakpointType,
   type FieldName,
   type SetBreakpoint,
-} from '../../../playground/debug/breakpoints/breakpoint'
-import { breakpointCode } from '../../../playground/debug/breakpoints/breakpoint-code'
+} from '../../../runtime/recording/breakpoint'
+import { breakpointCode } from '../../../runtime/recording/breakpoint-code'
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
 
 /**

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { setPresenting } from '../../../playground/store/navigate'
 import { openApp } from '../../app/testing/open-app'
 import { becomes, one, seesTexts } from '../../app/testing/read-page'

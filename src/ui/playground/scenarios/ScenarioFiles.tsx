@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react'
 
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { count } from '../../../core/explain/words'
 import { linesOf } from '../../../runtime/scenario/language/words'
 import { chapters, lessonFiles, readLesson } from '../../../course/lesson/course'
@@ -138,7 +138,7 @@ function WriteRun({ attempt }: Attempting) {
   async function write(): Promise<void> {
     setDone(0)
     try {
-      const { writtenRun } = await import('../../../playground/debug/sharing/written-run')
+      const { writtenRun } = await import('../../../playground/sharing/written-run')
       const { text } = await writtenRun(cluster, async (part) => {
         setDone(part)
         await new Promise((resolve) => requestAnimationFrame(resolve))

@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view'
 import { useDeferredValue, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react'
 
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import type { ScenarioError } from '../../../runtime/scenario/language/reading'
 import type { Scenario } from '../../../runtime/scenario/language/syntax'
@@ -136,7 +136,7 @@ function LessonButton({ scenario, text, name }: LessonButtonProps) {
   const hasSentences = isLesson(scenario)
   const { run } = useRequest('notice')
   async function addSentences(): Promise<void> {
-    const { narrate } = await import('../../../playground/debug/lesson/narrate')
+    const { narrate } = await import('../../../playground/sharing/lesson/narrate')
     const lines = await narrate(scenario)
     openScenario(`${lines.join('\n')}\n`, name)
   }

@@ -1,7 +1,7 @@
 import { useEffect, useRef, type ComponentType } from 'react'
 
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
-import type { StageView } from '../../../playground/debug/recording/shared-run'
+import type { StageView } from '../../../runtime/recording/shared-run'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { panelOf, showPanel } from '../../../playground/store/navigate'
 import type { Selection } from '../../../playground/store/selection-store'

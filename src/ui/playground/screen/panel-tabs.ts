@@ -2,7 +2,7 @@ import { peerName } from '../../../core/explain/words'
 import { get } from '../../../core/lib/persistent-map'
 import type { MessageId } from '../../../core/server/messages'
 import type { World } from '../../../core/world/world'
-import type { StageView } from '../../../playground/debug/recording/shared-run'
+import type { StageView } from '../../../runtime/recording/shared-run'
 import type { Selection } from '../../../playground/store/selection-store'
 import type { DebugTab } from '../../../route'
 

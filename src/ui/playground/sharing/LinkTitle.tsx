@@ -1,4 +1,4 @@
-import { wordsIn } from '../../../playground/debug/sharing/scenario-link'
+import { wordsIn } from '../../../playground/sharing/scenario-link'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LinkTitle.module.css'

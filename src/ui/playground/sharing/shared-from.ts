@@ -1,10 +1,6 @@
-import {
-  firstEventOf,
-  isGiven,
-  type SharedRun,
-} from '../../../playground/debug/recording/shared-run'
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
-import { rolesOf, sharedPair, type Roles } from '../../../playground/debug/sharing/shared-pair'
+import { firstEventOf, isGiven, type SharedRun } from '../../../runtime/recording/shared-run'
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
+import { rolesOf, sharedPair, type Roles } from '../../../playground/sharing/shared-pair'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { formatRoute } from '../../../route'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'

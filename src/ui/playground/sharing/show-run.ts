@@ -1,5 +1,5 @@
 import { RequestError } from '../../../core/lib/request-error'
-import type { Opened } from '../../../playground/debug/recording/shared-run'
+import type { Opened } from '../../../runtime/recording/shared-run'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
 import type { Stores } from '../../parts/stores'
@@ -32,7 +32,7 @@ export async function openRunFile(
   onProgress: (done: number) => void,
 ): Promise<void> {
   const { viewStore } = stores
-  const { openFile } = await import('../../../playground/debug/sharing/share-run')
+  const { openFile } = await import('../../../playground/sharing/share-run')
   const opened = await openFile(file, onProgress)
   const { route } = viewStore.getState()
   // The history entry that is left must keep the cluster that it showed. A link shows only progress meanwhile.

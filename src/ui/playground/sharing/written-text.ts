@@ -1,5 +1,5 @@
 import { fileText } from '../../../course/lesson/course'
-import { parseScenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { parseScenarioLink } from '../../../playground/sharing/scenario-link'
 import { replacedLessons } from '../../../route'
 
 /** The text of a lesson of the page, or of the one in a link. A practice question has none: it is generated. */

@@ -1,7 +1,7 @@
 import { memo, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
 
 import { grouped } from '../../../core/explain/words'
-import type { StoryStep } from '../../../playground/debug/story/story-step'
+import type { StoryStep } from '../../../playground/story/story-step'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { lookAtEvent } from '../../../playground/store/selection-store'
 import { useStory } from '../../actions/playback/use-story'

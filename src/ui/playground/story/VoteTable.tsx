@@ -1,4 +1,4 @@
-import type { TermVotes } from '../../../playground/debug/story/story-step'
+import type { TermVotes } from '../../../playground/story/story-step'
 import styles from './Story.module.css'
 
 const signs = { yes: '✓', no: '✕', missing: '–' }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import type { Sentence } from '../../../core/world/recorded-step'
-import type { Selection } from '../../../playground/debug/recording/shared-run'
+import type { Selection } from '../../../runtime/recording/shared-run'
 import { isAbout, isSelected } from './event-rows'
 
 const things = {

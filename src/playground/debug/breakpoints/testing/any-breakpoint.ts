@@ -1,8 +1,13 @@
 import fc from 'fast-check'
 
 import { serverId } from '../../../../core/raft/index'
-import { breakpointTypes, fieldsOf, type Breakpoint, type Field } from '../breakpoint'
-import { messageTypes, roles } from '../breakpoint-code'
+import {
+  breakpointTypes,
+  fieldsOf,
+  type Breakpoint,
+  type Field,
+} from '../../../../runtime/recording/breakpoint'
+import { messageTypes, roles } from '../../../../runtime/recording/breakpoint-code'
 
 const values: Readonly<Record<Field['kind'], fc.Arbitrary<unknown>>> = {
   server: fc.constantFrom(null, ...['S1', 'S2', 'S9'].map(serverId)),

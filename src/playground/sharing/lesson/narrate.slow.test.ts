@@ -1,0 +1,80 @@
+import { describe, expect, it } from 'vitest'
+
+import { queueOf } from '../../../runtime/cluster/paused'
+import { toldCluster } from '../../../runtime/cluster/testing/told-cluster'
+import { s1 } from '../../../core/server/testing/servers'
+import { plainHeader } from '../../../core/world/testing/header'
+import { scenarioOf } from '../../../runtime/scenario/from-run/run-from'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { disk, leader, link, put, runOf } from '../../testing/acted-run'
+import { linkedRun } from '../../testing/linked-run'
+import { narrate } from './narrate'
+import type { ToldRun } from './told-run'
+
+async function narrated(text: string): Promise<readonly string[]> {
+  const parsed = parseScenario(text)
+  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+  return narrate(parsed.scenario)
+}
+
+it('a label before the first action belongs to the opening picture, and a later one stays in place', async () => {
+  const lines = await narrated(
+    'cluster S1 S2 S3\nlabel servers loss=25\ntimeout S1\nsettle\nlabel servers',
+  )
+  expect(lines.slice(lines.indexOf('cluster S1 S2 S3') + 1)).toEqual([
+    'label servers loss=25',
+    'say "The run begins with 3 servers."',
+    'timeout S1',
+    'settle',
+    expect.stringMatching(/^say "S1 times out/u),
+    'label servers',
+  ])
+})
+
+describe('a run that is written as a scenario, and then narrated,', () => {
+  async function retold({ first, steps }: Pick<ToldRun, 'first' | 'steps'>) {
+    const { text } = await scenarioOf(first, steps)
+    return { text, said: (await narrated(text)).filter((line) => line.startsWith('say ')) }
+  }
+  const matching = (lines: readonly string[], words: RegExp) =>
+    lines.filter((line) => words.test(line))
+
+  it('tells of a full disk, and not of held writes', async () => {
+    const { text, said } = await retold(await runOf([disk(leader, 0, true), put('1')]))
+    expect(text).toMatch(/^opt disk=hand/mu)
+    expect(matching(said, /held/u)).toEqual([])
+    expect(matching(said, /crashes.*full/u)).toHaveLength(1)
+  })
+
+  it('does not blame the user for what a link lost or copied', async () => {
+    const { text, said } = await retold(await runOf([link(20, 20)]))
+    expect(text).toMatch(/^drop [^]*^dup /mu)
+    expect(matching(said, /by hand|fault/u)).toEqual([])
+  })
+
+  it('tells of no repair where a message arrived just as its link was cut', async () => {
+    const run = await linkedRun('vote-across-cut')
+    const { text } = await scenarioOf(run.first, run.steps)
+    const [around = ''] = /^heal S.*\ndeliver .*\ncut .*/mu.exec(text) ?? []
+    expect(around).not.toBe('')
+    const lesson = (await narrated(text)).join('\n')
+    expect(lesson).not.toContain(`${around.split('\n')[0]}\nsay `)
+  })
+
+  it('tells what the user did to writes and messages, and no more', async () => {
+    const told = toldCluster(plainHeader)
+    await told.ask({ type: 'timeout', server: s1, timer: 'election' })
+    const message = queueOf(told.world())[0]?.id ?? expect.unreachable()
+    await told.ask(
+      { type: 'hold', message },
+      { type: 'drop', message },
+      { type: 'setDisk', disk: 'hand' },
+    )
+    const { said } = await retold({ first: told.first, steps: told.steps.map(({ step }) => step) })
+    expect(said.slice(2)).toEqual([
+      expect.stringContaining('is held back by hand'),
+      expect.stringContaining('is dropped by hand'),
+      expect.stringContaining('Disk writes are held'),
+    ])
+  })
+})

@@ -1,0 +1,104 @@
+import { pack, unpack } from '../../runtime/adapters/compress'
+import { readText, withoutFence } from '../../runtime/adapters/decode-text'
+import { reasonOf } from '../../core/lib/reason-of'
+import {
+  formatOf,
+  formatOfLong,
+  isKnown,
+  readRun,
+  writeRun,
+} from '../../runtime/recording/run-codec'
+import { maxFileSize, readRunFile, tooLarge } from '../../runtime/recording/run-file'
+import {
+  damagedLink,
+  linkText,
+  maxLinkBytes,
+  maxLinkLength,
+  newerLink,
+  openedLink,
+  parseLink,
+  linkTooLong,
+} from '../../runtime/recording/run-link'
+import { takeFromPicture } from '../../runtime/recording/run-picture'
+import { refused, type SharedRun, type Opened } from '../../runtime/recording/shared-run'
+import { verifyRun } from '../../runtime/recording/verify-run'
+import { inSlices } from '../../runtime/recording/in-slices'
+import { parseScenarioLink, type LinkWords } from './scenario-link'
+
+type OnProgress = (done: number) => void
+
+/**
+ * The fragment of a link to a run, however long it is; null if the run is longer than any link can
+ * be.
+ */
+export async function shareAsLink(run: SharedRun, onProgress?: OnProgress): Promise<string | null> {
+  const link = await linkIn(run, formatOf(run), onProgress)
+  if (link !== null && link.length <= maxLinkLength) return link
+  const brief = await linkIn(run, formatOfLong, onProgress)
+  // Older pages can't read this format, so it has to be worth it.
+  return link !== null && brief !== null && brief.length > 0.9 * link.length ? link : brief
+}
+
+async function linkIn(
+  run: SharedRun,
+  format: number,
+  onProgress?: OnProgress,
+): Promise<string | null> {
+  const bytes = await inSlices(writeRun(run, maxLinkBytes, format), onProgress)
+  return bytes === null ? null : linkText(await pack(bytes), run, format)
+}
+
+/** Opens the run in the fragment of an address; null if there is none. */
+export async function openLink(fragment: string, onProgress?: OnProgress): Promise<Opened | null> {
+  const link = parseLink(fragment)
+  if (link === null) return null
+  if (!isKnown(link.version)) return refused(link.data === '' ? damagedLink : newerLink)
+  const unpacked = await unpack(link.data, maxLinkBytes)
+  if (unpacked.type === 'tooMuch') return refused(linkTooLong)
+  if (unpacked.type === 'foreign' || unpacked.bytes.length === 0) return refused(damagedLink)
+  const found = await inSlices(readRun(unpacked.bytes), onProgress)
+  return verified(openedLink(link, found), onProgress)
+}
+
+/** Opens a `.raftrun.json`, or a picture that contains one. A file that is too large is not read at all. */
+export async function openFile(
+  file: Pick<File, 'size' | 'arrayBuffer'>,
+  onProgress?: OnProgress,
+): Promise<Opened> {
+  if (file.size > maxFileSize) return refused(tooLarge(file.size))
+  return readText(file).then(
+    (text) => openRunText(withoutFence(text), onProgress),
+    (error: unknown) => refused(reasonOf(error)),
+  )
+}
+
+/** The same for the text of such a file. */
+export async function openRunText(text: string, onProgress?: OnProgress): Promise<Opened> {
+  return verified(await inSlices(readRunFile(takeFromPicture(text)), onProgress), onProgress)
+}
+
+/** The link to a scenario that a picture contains; null if the file is something else. */
+export async function linkInPicture(
+  file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,
+): Promise<string | null> {
+  if (!/\.svg$/i.test(file.name) || file.size > maxFileSize) return null
+  const text = takeFromPicture(await readText(file))
+  return parseScenarioLink(text) === null ? null : text
+}
+
+/** Folds the run again before it is shown. Each branch with a different result adds a complaint. */
+async function verified(opened: Opened, onProgress?: OnProgress): Promise<Opened> {
+  if (opened.type === 'refused') return opened
+  const { run, divergences } = await inSlices(verifyRun(opened.run), onProgress)
+  const sentences = divergences.map(({ sentence }) => sentence)
+  const complaints = [...opened.complaints, ...sentences]
+  const lacksHash =
+    complaints.length === 0 && [opened.run.hash, opened.run.beside?.hash].includes(NaN)
+  return { ...opened, run, complaints, ...(lacksHash && { lacksHash }) }
+}
+
+/** Adds a title and a note to a link. Empty ones are left out. */
+export function withWords(link: string, words: Readonly<Record<keyof LinkWords, string>>): string {
+  const fields = Object.entries(words).filter(([, text]) => text.trim() !== '')
+  return fields.length === 0 ? link : `${link}&${new URLSearchParams(fields).toString()}`
+}

@@ -1,0 +1,276 @@
+import type { ClientResult } from '../../core/client/client'
+import { describeOperation, describeResult } from '../../core/explain/operation-words'
+import { capital, count, listed, quoted, shortened, shortOperation } from '../../core/explain/words'
+import { definitionOf, withTexts, type Operation, type Reply } from '../../core/kv/operation'
+import { spellingOf } from '../../core/kv/spelling'
+import type { Command, Copies, Counted, Counts, EpisodeOf, ReadBasis } from './plot/episode'
+import { doing, noMajority, reachText } from './reach-words'
+import type { StepWords } from './story-step'
+
+type Words = Pick<StepWords, 'title' | 'sentence'>
+type Done = Extract<ClientResult, { readonly type: 'done' }>
+
+/** A command on its way, waiting, or with its outcome. */
+export function commandWords(episode: EpisodeOf<'command'>): StepWords {
+  const { command, isOutcome } = episode
+  const kind = isOutcome ? 'outcome' : 'command'
+  const { operation, committedAt, copies, result } = command
+  if (result?.type === 'done' && operation.type === 'get')
+    return { kind, ...readWords(command, result) }
+  const isCommitTold = committedAt !== null && committedAt < episode.from
+  if (isCommitTold && result !== null && result.type !== 'done')
+    return { kind, ...giveUpWords(command) }
+  if (committedAt !== null && copies !== null)
+    return { kind, ...commitWords(episode, copies), whyEvent: committedAt }
+  return { kind, ...(result === null ? openWords(command) : endWords(command, result)) }
+}
+
+/** A command with its verb. Those of several words are quoted, or their words would mix with the sentence's. */
+function fullName({ operation, mode }: Pick<Command, 'operation' | 'mode'>): string {
+  if (mode === 'local') return `${describeOperation(operation)} (local)`
+  const isShort = ['put', 'get', 'delete'].includes(operation.type)
+  return isShort ? describeOperation(operation) : inQuotes(operation)
+}
+
+/** A command as the subject or object of a sentence: `x=2`, `“append 1 to x”`. */
+export function commandName(operation: Operation): string {
+  return operation.type === 'put' ? shortOperation(operation) : inQuotes(operation)
+}
+
+/** `“append ‘a b’ to log”` */
+function inQuotes(operation: Operation): string {
+  const inner = (text: string) =>
+    quoted(text) === shortened(text) ? shortened(text) : `‘${shortened(text)}’`
+  return `“${spellingOf(operation).describe(withTexts(operation, inner), '=')}”`
+}
+
+/** Whether a write has left the store as it was. */
+function changesNothing({ type }: Operation, reply: Reply): boolean {
+  if (reply.type === 'ok') return type === 'delete' && reply.value === null
+  return reply.type === 'mismatch' || reply.type === 'notANumber' || reply.type === 'tooLong'
+}
+
+function openWords(command: Command): Words {
+  const { operation, server, asked, copies, obstacle, isCommitWeak } = command
+  const [full, name] = [fullName(command), commandName(operation)]
+  const to = server ?? asked
+  const goes = `${full} goes to ${to}`
+  if (copies?.inDoubt.length === 0) {
+    // A log in memory is ahead of its disk, so the entry is not called stored.
+    const logs = `${name} is in the logs of ${reachText(copies)}`
+    const why = copies.isQuorum
+      ? `, but too few replies reach ${to}, so the client waits.`
+      : `. That is ${isCommitWeak ? 'too few' : noMajority(copies)}, so the client waits.`
+    const enough = isCommitWeak ? 'enough servers have it' : 'a majority has it on disk'
+    return obstacle === null
+      ? {
+          title: goes,
+          sentence: `${logs}. It is committed once ${to} knows that ${enough}.`,
+        }
+      : { title: `${goes}, and waits`, sentence: `${logs}${why}` }
+  }
+  const sends = `A client sends ${full}`
+  switch (obstacle) {
+    case null:
+      return to === null
+        ? {
+            title: `${full} waits for a session`,
+            sentence: `${full} waits for a session.`,
+          }
+        : { title: goes, sentence: `${sends} to ${to}.` }
+    case 'noLeader':
+      return {
+        title: `${full} waits for a leader`,
+        sentence: `${sends}. No server leads, so the client waits.`,
+      }
+    case 'noMajority':
+      return {
+        title: `${goes}, and waits`,
+        sentence: `${sends} to ${to}, which cannot exchange messages with a majority.`,
+      }
+    case 'down':
+    case 'frozen': {
+      const next =
+        server === null ? '. If no reply comes, it tries another server' : ', so the client waits'
+      return {
+        title: `${goes}, which is ${obstacle}`,
+        sentence: `${sends} to ${to}, which is ${obstacle}${next}.`,
+      }
+    }
+  }
+}
+
+function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copies: Copies): Words {
+  const { operation, server, result, reply, isRepeat } = command
+  const [full, name] = [fullName(command), commandName(operation)]
+  if (isRepeat) {
+    const sentence = `${server} knows ${name} from the client’s session, so it repeats the reply and does not execute it again.`
+    return { title: `${full} is a retry`, sentence }
+  }
+  if (reply !== null && changesNothing(operation, reply)) {
+    const why = describeResult(operation, { type: 'done', reply, mode: 'log' })
+    const title = `${full} is committed, but changes nothing`
+    return { title, sentence: `${server} commits ${name}, but ${why}.` }
+  }
+  const done = isOutcome ? `${full} is committed` : `${full} goes to ${server}, and is committed`
+  const title = reply?.type === 'expired' ? `${full} is committed, but not executed` : done
+  const committed = commitText(command, copies)
+  // An inherited entry needs the room for its own reason.
+  const again =
+    command.isSentAgain && !command.isInherited ? `The client has sent ${name} again. ` : ''
+  return { title, sentence: `${again}${committed}${afterCommitText(operation, result, waiting)}` }
+}
+
+/** The client ends a command whose commit an earlier step has told. */
+function giveUpWords(command: Command): Words {
+  const ends = command.result?.type === 'unknown' ? 'gives up on' : 'gets a refusal for'
+  const title = `The client ${ends} ${fullName(command)}`
+  return { title, sentence: `${title}. It does not know that the command was committed.` }
+}
+
+/** Why an entry is committed. A server "stores" only what is on its disk. */
+function commitText(command: Command, copies: Copies): string {
+  const { operation, server, tooFew, isInherited, isWritten } = command
+  const name = commandName(operation)
+  if (copies.inDoubt.length > 0)
+    return `${server} commits ${name}. ${doing(copies.inDoubt, 'has a damaged disk', 'have damaged disks')}, so the number of copies is not known.`
+  if (tooFew !== null)
+    return `${server} commits ${name} with confirmed copies on the disks of ${reachText(tooFew)}, although that is no majority.`
+  const logs = `${name} is in the logs of ${reachText(copies)}`
+  if (isInherited)
+    return `${logs}. It is from an earlier term, so ${server} commits it only together with a newer entry.`
+  if (!isWritten) return `${logs}. A majority has it on disk, so it is committed.`
+  const stores = `${server} stores ${name} on ${reachText(copies)}`
+  const isMore = copies.voters.length > Math.floor(copies.configuration.voters.length / 2) + 1
+  return isMore
+    ? `${stores}. A majority is enough, so it is committed.`
+    : `${stores}, so it is committed.`
+}
+
+function afterCommitText(
+  operation: Operation,
+  result: ClientResult | null,
+  waiting: Operation | null,
+): string {
+  if (result?.type === 'unknown') return ' Its client has given up.'
+  if (result !== null && result.type !== 'done') return ' Its client does not know.'
+  if (result?.reply.type === 'expired') return ' Its session has ended, so nothing changes.'
+  if (result !== null && (operation.type !== 'put' || result.reply.type !== 'ok'))
+    return ` The reply: ${describeResult(operation, result)}.`
+  return waiting === null ? '' : ` ${commandName(waiting)} still waits.`
+}
+
+const readReasons: Readonly<Record<ReadBasis, string>> = {
+  unconfirmed: 'without checking that it still leads, because a rule is off',
+  readIndex: 'after a majority has confirmed the leader',
+  lease: 'at once, because it trusts its lease',
+  local: 'from its own memory, which may be out of date',
+  log: 'after the read has gone through the log',
+}
+
+function readWords(command: Command, result: Done): Words {
+  const { operation, answeredBy, readBy, overlapping } = command
+  const { reply, mode } = result
+  if (reply.type !== 'ok') return endWords(command, result)
+  const key = quoted(operation.key)
+  const value = reply.value === null ? null : quoted(reply.value)
+  const answer = value === null ? `that ${key} is absent` : `with ${key}=${value}`
+  const known = answeredBy === null ? null : (readBy[answeredBy] ?? null)
+  const basis = mode === 'log' ? mode : known
+  const reason = basis === null ? '' : `, ${readReasons[basis]}`
+  // Without this, the answer would look stale after the step of the write.
+  const overlap =
+    overlapping === null
+      ? ''
+      : ` The read was sent before ${commandName(overlapping)} was committed.`
+  return {
+    title: `${fullName({ operation, mode })} returns ${value ?? 'nothing'}`,
+    sentence: `${answeredBy ?? 'A server'} replies ${answer}${reason}.${overlap}`,
+  }
+}
+
+/** A command that has ended without a commit that the story has seen. */
+function endWords(command: Command, result: ClientResult): Words {
+  const { operation } = command
+  const server = command.answeredBy ?? command.server
+  const full = fullName(command)
+  const asked = server ?? 'The server'
+  const refused = (why: string) => ({
+    title: `${server ?? 'The cluster'} refuses ${full}`,
+    sentence: `${asked} refuses ${full}, because ${why}.`,
+  })
+  switch (result.type) {
+    case 'done':
+      return {
+        title: `${full} ${changesNothing(operation, result.reply) ? 'changes nothing' : 'is done'}`,
+        sentence: `The client gets the reply to ${full}: ${describeResult(operation, result)}.`,
+      }
+    case 'unknown': {
+      const doubt = definitionOf(operation).isRead
+        ? ''
+        : ' It cannot know whether the write happened.'
+      return {
+        title: `${full} gets no result`,
+        sentence: `The client gives up on ${full} without a result.${doubt}`,
+      }
+    }
+    case 'noSession':
+      return {
+        title: `${full} is never sent`,
+        sentence: `The client gives up on ${full}, because no leader opened its session in time.`,
+      }
+    case 'expired':
+      return refused('the client’s session has ended')
+    case 'overloaded':
+      return refused('too many commands wait')
+    case 'redirected':
+      return refused(
+        result.leaderId === null
+          ? 'it does not lead and knows no leader'
+          : `it does not lead. It names ${result.leaderId} as the leader`,
+      )
+    case 'failed':
+      return refused(
+        result.because === 'transferring'
+          ? 'it is handing over its leadership'
+          : 'it has lost its leadership',
+      )
+  }
+}
+
+/** For each thing that is counted: its name, and what happened to it. */
+const countedWords = {
+  writes: ['write', 'committed'],
+  reads: ['read', 'answered'],
+  failed: ['command', 'unconfirmed'],
+  elections: ['election', ''],
+  faults: ['fault', ''],
+  replacements: ['replacement', ''],
+  snapshots: ['snapshot', ''],
+  changes: ['change', 'of members or options'],
+} as const satisfies Record<Exclude<Counted, 'skipped'>, readonly [string, string]>
+
+/** A load, endless elections or the early part of a long run, in numbers. */
+export function sumWords(counts: Counts): StepWords {
+  const { skipped = 0, writes = 0 } = counts
+  const parts = Object.entries(countedWords).flatMap(([what, [name, how]]) => {
+    const n = counts[what as Counted] ?? 0
+    return n === 0 ? [] : [`${count(n, name)} ${how}`.trim()]
+  })
+  const gap = `${count(skipped, 'event')} came too fast for the page to tell.`
+  const kind = 'load'
+  if (parts.length === 0 && skipped > 0)
+    return { kind, title: 'Some events are not told', sentence: gap }
+  if (parts.length === 0)
+    return {
+      kind,
+      title: 'Many commands are sent',
+      sentence: 'Many commands are sent at once, so the story only counts them.',
+    }
+  const title = `${skipped > 0 ? 'At least ' : ''}${parts.slice(0, 3).join(', ')}`
+  const isOnlyWrites = parts.length === 1 && writes > 0 && skipped === 0
+  const sentence = isOnlyWrites
+    ? `Under load, ${count(writes, 'write is', 'writes are')} committed.`
+    : `In short: ${listed(parts, 8)}.${skipped > 0 ? ` ${gap}` : ''}`
+  return { kind, title: capital(title), sentence }
+}

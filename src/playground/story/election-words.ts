@@ -1,0 +1,460 @@
+import { capital, listed } from '../../core/explain/words'
+import { failedVoteOf } from './plot/elections'
+import type { Ballot, Candidacy, EpisodeOf, HandOver, Resignation } from './plot/episode'
+import { doing, noMajority, reachText } from './reach-words'
+import type { StepWords, TermVotes, VoteAnswer } from './story-step'
+
+type Election = EpisodeOf<'election'>
+type Won = Extract<Election['end'], { readonly type: 'won' }>
+type Words = Pick<StepWords, 'title' | 'sentence'>
+
+/** The sentence tells what is true at the step's moment. The table of votes also has the answers that came later. */
+export function electionWords(election: Election): StepWords {
+  const votes = election.candidacies.length === 0 ? {} : { votes: votesOf(election) }
+  const { title, sentence } = momentWords({ ...election, candidacies: election.shown })
+  return { kind: 'election', title, sentence: `${outsidersText(election)}${sentence}`, ...votes }
+}
+
+/** The candidates of the latest term that are not members, as a sentence before a space. A win is about the winner. */
+function outsidersText({ shown, end }: Election): string {
+  const term = Math.max(...shown.map((each) => each.term))
+  const outsiders = shown.filter((each) => each.term === term && each.isOutside)
+  if (outsiders.length === 0 || end?.type === 'won') return ''
+  const servers = outsiders.map(({ server }) => server)
+  return `${doing(servers, 'is not a member', 'are not members')}. `
+}
+
+function momentWords(election: Election): Words {
+  const { end, candidacies } = election
+  const term = Math.max(election.firstTerm, ...candidacies.map((each) => each.term))
+  const latest = candidacies.filter((each) => each.term === term)
+  const isPreVote = latest.every((each) => each.isPreVote)
+  const askers = latest.filter((each) => each.isPreVote === isPreVote)
+  const servers = askers.map(({ server }) => server)
+  const terms = termsText(term - (askers[0]?.tries ?? 1) + 1, term)
+  const wanted = `for ${isPreVote ? 'pre-votes for' : 'votes in'} ${terms}`
+  const title = `${doing(servers, 'asks', 'ask')} ${wanted}`
+  if (end?.type === 'won') {
+    const won = `${end.server} wins term ${end.term} with ${votesText(end)}`
+    const handOver = handOverTo(election, [end.server], end.term)
+    return { title: withHandOver(won, handOver), sentence: winSentence(election, end) }
+  }
+  if (end?.type === 'needless') {
+    const refusal = refusalOf(askers)
+    const sentence = `${title}, but ${end.leader} stays the leader.${refusal === null ? '' : ` ${refusal.text}.`}`
+    return { title: `${title}, in vain`, sentence }
+  }
+  const deposed = election.deposed?.term === term ? election.deposed.server : null
+  const [loser, ...rivals] = failedVoteOf(election)
+  if (loser !== undefined) {
+    const words =
+      rivals.length > 0 ? splitWords([loser, ...rivals], term, deposed) : lossWords(loser, deposed)
+    return withStepDown(words, deposed)
+  }
+  const handOver = handOverTo(election, servers, term)
+  const cause =
+    handOver === undefined ? failedTermsText(election, term) : `${handOverText(handOver)}.`
+  const asking =
+    cause === null
+      ? `${doing(servers, 'times out and asks', 'time out and ask')} ${wanted}.`
+      : `${cause} ${title}.`
+  const effect = deposed === null ? '' : ` ${deposed} steps down.`
+  return { title: withHandOver(title, handOver), sentence: `${asking}${effect}` }
+}
+
+/** A sole candidate that has every answer, with the main reasons. A deposed leader has a sentence of its own. */
+function lossWords(
+  { server, term, isOutside, ballots, tries }: Candidacy,
+  deposed: string | null,
+): Words {
+  const score = `${tallyOf({ ballots })} of ${Object.keys(ballots).length}`
+  const others = Object.entries(ballots).filter(
+    ([voter, { type }]) => voter !== deposed || type === 'logBehind',
+  )
+  const named = mainReasons(others, deposed === null && !isOutside ? 2 : 1)
+  const reasons = textOf(named)
+  const isComplete = named.length === reasonsOf(others, true).length
+  const because = isComplete || isDecisive({ ballots }, named) ? ': ' : ', partly because '
+  const terms = termsText(term - tries + 1, term)
+  return {
+    title: `${server} gets too few votes in ${terms}`,
+    sentence: `${server} gets only ${score} votes in ${tries > 1 ? 'each of ' : ''}${terms}${reasons === '' ? '' : `${because}${reasons}`}.`,
+  }
+}
+
+/** `term 2`, `terms 2 and 3`, `terms 2 to 7` */
+function termsText(first: number, last: number): string {
+  if (first === last) return `term ${last}`
+  return `terms ${first} ${first === last - 1 ? 'and' : 'to'} ${last}`
+}
+
+/** A term ends a leadership, even if its candidates lose. */
+function withStepDown(words: Words, deposed: string | null): Words {
+  if (deposed === null) return words
+  return {
+    title: `${words.title}; ${deposed} steps down`,
+    sentence: `${words.sentence} The leader ${deposed} learns of that term, and steps down.`,
+  }
+}
+
+/** Why other followers have refused a sole candidate, if it is for its log or because they hear a leader. */
+function refusalOf([candidacy, ...rivals]: readonly Candidacy[]): VotersReason | null {
+  if (candidacy === undefined || rivals.length > 0) return null
+  const refusals = Object.entries(candidacy.ballots).filter(
+    ([voter, ballot]) =>
+      ballot.type === 'logBehind' || (ballot.type === 'leaderHeard' && ballot.leaderId !== voter),
+  )
+  return mainReasons(refusals, 1)[0] ?? null
+}
+
+/** The commonest reasons. A refusal for the log is always among them, because waiting does not end it. */
+function mainReasons(ballots: readonly [string, Ballot][], most: number): readonly VotersReason[] {
+  const all = reasonsOf(ballots, true)
+  const chosen = [...new Set([...logReasons(ballots), ...all].map(({ text }) => text))].slice(
+    0,
+    most,
+  )
+  return all.filter(({ text }) => chosen.includes(text))
+}
+
+/** Whether the votes that these reasons cost would have made a majority. Only then are they the cause of a loss. */
+function isDecisive(
+  candidacy: Pick<Candidacy, 'ballots'>,
+  reasons: readonly VotersReason[],
+): boolean {
+  const missed = reasons.flatMap(({ voters }) => voters).length
+  return tallyOf(candidacy) + missed > Object.keys(candidacy.ballots).length / 2
+}
+
+function hasLostDecidingVote(candidacy: Candidacy): boolean {
+  const uncounted = Object.entries(candidacy.ballots).filter(
+    ([, { type }]) => type === 'voteLost' || type === 'granted',
+  )
+  const hasLost = uncounted.some(([, { type }]) => type === 'voteLost')
+  return hasLost && isDecisive(candidacy, reasonsOf(uncounted, true))
+}
+
+function textOf(reasons: readonly VotersReason[]): string {
+  return reasons.map(({ text }) => text).join('; ')
+}
+
+function logReasons(ballots: readonly [string, Ballot][]): readonly VotersReason[] {
+  const refusals = ballots.filter(([, { type }]) => type === 'logBehind')
+  return reasonsOf(refusals, true)
+}
+
+function splitWords(rivals: readonly Candidacy[], term: number, deposed: string | null): Words {
+  const tallies = listed(rivals.map((each) => `${each.server} has ${tallyOf(each)}`).toSorted(), 9)
+  // A deposed leader needs the room in the sentence.
+  const losses = deposed === null ? lossText(rivals) : ''
+  if (haveMostVoted(rivals)) {
+    const title = `The votes split in term ${term}`
+    return { title, sentence: `${title}: ${tallies}.${losses} None has enough to win.` }
+  }
+  const title = `No candidate has enough votes in term ${term}`
+  const sticky = Object.keys(rivals[0]?.ballots ?? {}).filter((voter) =>
+    rivals.every(({ ballots }) => hasHeardLeader(voter, ballots[voter])),
+  )
+  const cause =
+    sticky.length === 0
+      ? ''
+      : ` ${doing(sticky, 'has', 'have')} heard from a leader too recently to vote.`
+  return { title, sentence: `${title}: ${tallies}.${cause}${losses}` }
+}
+
+/** The votes that the network has cost these candidates, as sentences after a space. */
+function lossText(rivals: readonly Candidacy[]): string {
+  const voters = Object.keys(rivals[0]?.ballots ?? {})
+  const answers = (voter: string) => rivals.map(({ ballots }) => ballots[voter]?.type)
+  const lost = voters.filter((voter) => answers(voter).includes('voteLost'))
+  const unasked = voters.filter((voter) => answers(voter).every((type) => type === 'requestLost'))
+  const votes = lost.length === 1 ? `${lost[0]}’s vote is` : `The votes of ${listed(lost, 5)} are`
+  return [
+    lost.length === 0 ? '' : ` ${votes} lost.`,
+    unasked.length === 0 ? '' : ` No request reaches ${listed(unasked, 5)}.`,
+  ].join('')
+}
+
+/** Whether a majority has voted in the term of these candidacies. Otherwise a sole candidate would have failed too. */
+function haveMostVoted(rivals: readonly Candidacy[]): boolean {
+  const ballots = rivals.flatMap((each) => Object.entries(each.ballots))
+  const all = new Set(ballots.map(([voter]) => voter))
+  const cast = ballots.filter(([, { type }]) =>
+    ['counted', 'granted', 'voteLost', 'voted'].includes(type),
+  )
+  return new Set(cast.map(([voter]) => voter)).size > all.size / 2
+}
+
+function hasHeardLeader(voter: string, ballot: Ballot | undefined): boolean {
+  return ballot?.type === 'leaderHeard' && ballot.leaderId !== null && ballot.leaderId !== voter
+}
+
+/** The votes that a candidate has counted, with its own. */
+function tallyOf({ ballots }: Pick<Candidacy, 'ballots'>): number {
+  return Object.values(ballots).filter(({ type }) => type === 'counted').length
+}
+
+function votesText({ votes, voters }: Won): string {
+  return voters === 1 && votes === 1 ? 'the only vote' : `${votes} of ${voters} votes`
+}
+
+/** The handover that asked one of these servers to campaign for this term. A later try follows from a timeout. */
+function handOverTo({ handOvers }: Election, servers: readonly string[], term: number) {
+  return handOvers.findLast((each) => each.term === term && servers.includes(each.to))
+}
+
+function handOverText({ from, to, isLate }: HandOver): string {
+  return isLate
+    ? `${from}’s earlier request to take over still counts for ${to}`
+    : `${from} hands over its leadership`
+}
+
+function withHandOver(title: string, handOver: HandOver | undefined): string {
+  if (handOver === undefined) return title
+  return `${handOver.isLate ? 'Late handover' : 'Handover'}: ${title}`
+}
+
+function winSentence(election: Election, won: Won): string {
+  const { server, term, isMajority, oldLeader } = won
+  const { candidacies } = election
+  const deposed = election.deposed?.server ?? null
+  const handOver = handOverTo(election, [server], term)
+  const although = isMajority ? '' : ', although that is no majority'
+  const wins = `wins term ${term} with ${votesText(won)}${although}`
+  const rivals = candidacies.filter((each) => each.term === term && each.server !== server)
+  const effect =
+    oldLeader !== null
+      ? ` ${oldLeader.server} ${oldLeader.isFrozen ? 'is frozen, and does not know' : 'does not know, and still acts as leader'}.`
+      : deposed !== null && deposed !== server
+        ? ` ${deposed} has stepped down.`
+        : rivalsText(rivals)
+  if (handOver !== undefined)
+    return `${handOverText(handOver)}${handOver.isLate ? '.' : ', and'} ${server} ${wins}.`
+  const failed = failedTermsText(election, term)
+  if (failed !== null) return `${failed} ${server} ${wins}.${effect}`
+  return !candidacies.some((each) => each.server === server && each.term === term)
+    ? `${server} ${wins}.${effect}`
+    : `${server} times out, asks for votes and ${wins}.${effect}`
+}
+
+/** The winner's rivals, as a sentence after a space. It says so if an old log has cost one of them the election. */
+function rivalsText(rivals: readonly Candidacy[]): string {
+  if (rivals.length === 0) return ''
+  const tried = ` ${listed(rivals.map((each) => each.server).toSorted(), 4)} also tried`
+  for (const { server, ballots } of rivals) {
+    const reasons = logReasons(Object.entries(ballots))
+    const [reason] = reasons
+    if (reason === undefined || !isDecisive({ ballots }, reasons)) continue
+    return `${tried}${rivals.length === 1 ? ', but' : `. ${server} was refused:`} ${reason.text}.`
+  }
+  return `${tried}.`
+}
+
+/** What became of the election's terms before this one; null if there were none. */
+function failedTermsText(election: Election, term: number): string | null {
+  const { candidacies, ledTerm } = election
+  const firstTerm = Math.max(election.firstTerm, ledTerm + 1)
+  if (firstTerm >= term) return null
+  if (firstTerm < term - 1) return `${capital(termsText(firstTerm, term - 1))} have no winner.`
+  const earlier = candidacies.filter((each) => each.term === firstTerm)
+  const ballots = earlier.flatMap((each) => Object.values(each.ballots))
+  if (earlier.some(hasLostDecidingVote))
+    return `A vote is lost, and term ${firstTerm} has no winner.`
+  if (ballots.some(({ type }) => type === 'voted') && haveMostVoted(earlier))
+    return `The votes split, so term ${firstTerm} has no winner.`
+  const refusal = refusalOf(earlier)
+  const [loser] = earlier
+  return loser !== undefined && refusal !== null && isDecisive(loser, [refusal])
+    ? `${loser.server} does not win term ${firstTerm}: ${refusal.text}.`
+    : `Term ${firstTerm} has no winner.`
+}
+
+export function stuckWords({ servers, isPreVote, reach }: EpisodeOf<'stuck'>): StepWords {
+  const ask = `${doing(servers, 'asks', 'ask')} for ${isPreVote ? 'pre-votes' : 'votes'}`
+  const keepsTerm =
+    servers.length === 1 ? 'it does not raise its term' : 'they do not raise their terms'
+  const reaches = servers.length === 1 ? reach.contact : `each ${reach.contact}`
+  return {
+    kind: 'election',
+    title: `${ask}, but cannot win`,
+    sentence: `${ask}, but ${reaches} only ${reachText(reach)}. That is ${noMajority(reach)}, so ${isPreVote ? keepsTerm : 'every try fails'}.`,
+  }
+}
+
+export function handOverWords({ server, to }: EpisodeOf<'handOver'>): StepWords {
+  return {
+    kind: 'election',
+    title: `${server} begins a handover to ${to}`,
+    sentence: `${server} begins to hand over its leadership to ${to}. It accepts no new writes meanwhile.`,
+  }
+}
+
+export function handOverGivenUpWords(episode: EpisodeOf<'handOverGivenUp'>): StepWords {
+  const { server, to, isTimeout, acceptsWrites } = episode
+  const title = `${server} gives up the handover to ${to}`
+  const why = isTimeout ? 'its time has run out' : `it no longer counts ${to} as a voter`
+  const effect = acceptsWrites ? ` ${server} accepts writes again.` : ''
+  return { kind: 'election', title, sentence: `${title}, because ${why}.${effect}` }
+}
+
+export function stepDownWords(resignation: Resignation): StepWords {
+  const title = `${resignation.server} steps down`
+  return { kind: 'stepDown', title, sentence: resignationSentence(resignation) }
+}
+
+export function resignationSentence({ server, term, because, sender }: Resignation): string {
+  switch (because) {
+    case 'higherTerm':
+      return `${server} hears of term ${term} from ${sender}, and steps down.`
+    case 'leaderOfTerm':
+      return `${server} steps down, because ${sender} leads term ${term}.`
+    case 'quorumLost':
+      return `${server} steps down, because no majority has replied for an election timeout.`
+    case 'removed':
+      return `${server} steps down, because it is no longer a voter.`
+  }
+}
+
+function votesOf({ candidacies, end }: Election): readonly TermVotes[] {
+  const terms = [...new Set(candidacies.map(({ term }) => term))].toSorted((a, b) => a - b)
+  return terms.map((term) => {
+    const own = candidacies
+      .filter((each) => each.term === term)
+      .toSorted((a, b) => a.server.localeCompare(b.server))
+    const voters = [...new Set(own.flatMap(({ ballots }) => Object.keys(ballots)))].toSorted()
+    const isOver = end !== null || term !== terms.at(-1)
+    const isWinner = ({ server }: Candidacy) =>
+      end?.type === 'won' && end.server === server && end.term === term
+    return {
+      term,
+      candidates: own.map(({ server, isPreVote }) => (isPreVote ? `${server} (pre-vote)` : server)),
+      rows: voters.map((voter) => ({
+        voter,
+        answers: own.map(({ ballots }) => answerOf(ballots[voter], voter, isOver)),
+      })),
+      losers: own.filter((each) => !isWinner(each)).map((each) => loserSentence(each, isOver)),
+    }
+  })
+}
+
+function answerOf(ballot: Ballot | undefined, voter: string, isOver: boolean): VoteAnswer {
+  const no = (text: string) => ({ type: 'no', text }) as const
+  const missing = (text: string) => ({ type: 'missing', text }) as const
+  switch (ballot?.type) {
+    case 'counted':
+      return { type: 'yes', text: 'yes' }
+    case 'granted':
+      return { type: 'yes', text: isOver ? 'yes, not counted' : 'yes, on its way' }
+    case 'voted':
+      return no(`voted for ${ballot.votedFor === voter ? 'itself' : ballot.votedFor}`)
+    case 'logBehind':
+      return no(`has ${logWords[comparedLog(ballot)][0]}`)
+    case 'olderTerm':
+      return no(`is in term ${ballot.currentTerm}`)
+    case 'leaderHeard':
+      return no(
+        ballot.leaderId === null
+          ? 'had just restarted or heard a leader'
+          : ballot.leaderId === voter
+            ? 'leads'
+            : `had heard from ${ballot.leaderId}`,
+      )
+    case 'voteLost':
+      return missing('yes, but lost')
+    case 'requestLost':
+      return missing('request lost')
+    case 'down':
+      return missing('down')
+    case 'unanswered':
+      return missing('no reply')
+    case undefined:
+      return missing('not asked')
+  }
+}
+
+const logWords = {
+  newer: ['a newer log', 'newer logs'],
+  longer: ['a longer log', 'longer logs'],
+  equal: ['an equal log', 'equal logs'],
+} as const
+
+/** The log of a voter that refused. Without some rules, it refuses although its log is not newer. */
+function comparedLog({
+  mine,
+  theirs,
+}: Extract<Ballot, { type: 'logBehind' }>): keyof typeof logWords {
+  if (mine.term < theirs.term) return 'longer'
+  return mine.term === theirs.term && mine.index === theirs.index ? 'equal' : 'newer'
+}
+
+/** `In term 1, S4 got 1 of 5: S2 and S3 had already voted for S1.` */
+function loserSentence({ server, term, isPreVote, ballots }: Candidacy, isOver: boolean): string {
+  const all = Object.entries(ballots)
+  const got = tallyOf({ ballots })
+  const reasons = reasonsOf(all, isOver)
+  const score = `In term ${term}, ${server} ${isOver ? 'got' : 'has'} ${got} of ${all.length}${isPreVote ? ' pre-votes' : ''}`
+  return reasons.length === 0 ? `${score}.` : `${score}: ${textOf(reasons)}.`
+}
+
+/** Voters that had the same reason. Its text is, for example, `S2 and S3 had already voted for S1`. */
+interface VotersReason {
+  readonly voters: readonly string[]
+  readonly text: string
+}
+
+/** The reason of the most voters comes first. */
+function reasonsOf(ballots: readonly [string, Ballot][], isOver: boolean): readonly VotersReason[] {
+  const byReason = new Map<string, { reason: Reason; voters: string[] }>()
+  for (const [voter, ballot] of ballots) {
+    const reason = reasonOf(ballot, voter, isOver)
+    if (reason === null) continue
+    const voters = [...(byReason.get(reason[0])?.voters ?? []), voter]
+    byReason.set(reason[0], { reason, voters })
+  }
+  return [...byReason.values()]
+    .toSorted((a, b) => b.voters.length - a.voters.length)
+    .map(({ reason: [one, many = one], voters }) => ({ voters, text: doing(voters, one, many) }))
+}
+
+/** What a voter did instead of adding its vote, said of one voter and of several. */
+type Reason = readonly [one: string, many?: string]
+
+function reasonOf(ballot: Ballot, voter: string, isOver: boolean): Reason | null {
+  switch (ballot.type) {
+    case 'counted':
+      return null
+    case 'voted':
+      return ballot.votedFor === voter
+        ? ['had voted for itself', 'had voted for themselves']
+        : [`had already voted for ${ballot.votedFor}`]
+    case 'logBehind': {
+      const [one, many] = logWords[comparedLog(ballot)]
+      return [`had ${one}`, `had ${many}`]
+    }
+    case 'olderTerm':
+      return ['was in a later term', 'were in a later term']
+    case 'leaderHeard':
+      if (ballot.leaderId === null)
+        return ['had restarted or heard from a leader too recently to vote']
+      return [
+        ballot.leaderId === voter
+          ? 'still led'
+          : `had heard from ${ballot.leaderId} too recently to vote`,
+      ]
+    case 'voteLost':
+      return ['said yes, but its vote was lost', 'said yes, but their votes were lost']
+    case 'requestLost':
+      return ['never got the request']
+    case 'down':
+      return ['was down', 'were down']
+    case 'granted':
+      return isOver
+        ? [
+            'said yes, but its vote did not arrive in time',
+            'said yes, but their votes did not arrive in time',
+          ]
+        : null
+    case 'unanswered':
+      return isOver ? ['did not reply'] : null
+  }
+}

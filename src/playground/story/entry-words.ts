@@ -1,0 +1,190 @@
+import { capital, count, grouped, listed } from '../../core/explain/words'
+import { isJoint, members, stagingOf, type Configuration } from '../../core/raft/index'
+import { quorumText } from '../../core/world/quorum-texts'
+import type { EpisodeOf, MembersChange, Writes } from './plot/episode'
+import { commandName } from './command-words'
+import { doing, reachText } from './reach-words'
+import type { StepWords } from './story-step'
+
+export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
+  const { servers, writes, fromIndex, isDeleted, hasRetry, wasCommitted, hasAllRules } = episode
+  const { committedAt, undone } = episode
+  const copies = servers.length === 1 && writes.count === 1 ? 'copy' : 'copies'
+  const whose = `${servers.length === 1 ? 'its' : 'their'}${committedAt === null ? '' : ' old'}`
+  const lost =
+    hasRetry && !wasCommitted ? `${whose} ${copies} of ${writesText(writes)}` : writesText(writes)
+  const what = writes.count === 0 ? `index ${fromIndex}` : lost
+  const does = isDeleted
+    ? doing(servers, 'deletes', 'delete')
+    : doing(servers, 'replaces', 'replace')
+  const title = `${does} ${what}`
+  if (episode.justAppended > 0 && servers.length === 1 && !wasCommitted && !isDeleted)
+    return { kind: 'replacement', title, sentence: justAppendedSentence(episode) }
+  const how = isDeleted
+    ? ', although the leader’s entries don’t conflict'
+    : ' with the leader’s entries'
+  const ofCopies = copies === 'copy' ? 'This copy was' : 'These copies were'
+  const ofCommands = writes.count > 1 ? 'They were' : 'It was'
+  // The index itself may be committed by now, with the leader's entry.
+  const was = writes.count === 0 ? 'What stood there was' : hasRetry ? ofCopies : ofCommands
+  const verdict = wasCommitted
+    ? `Index ${fromIndex} was committed, so a promise is broken.`
+    : committedAt !== null
+      ? retriedText(committedAt)
+      : `${was} never committed${hasAllRules ? ', so no promise is broken' : ''}.`
+  const told = { kind: 'replacement', title, sentence: `${title}${how}. ${verdict}` } as const
+  if (undone === null) return told
+  const change = changeName(undone)
+  return {
+    ...told,
+    title: writes.count === 0 ? `${doing(servers, 'undoes', 'undo')} ${change}` : title,
+    sentence: `${told.sentence} ${capital(change)} is undone.`,
+  }
+}
+
+function justAppendedSentence(episode: EpisodeOf<'replacement'>): string {
+  const { servers, fromIndex, justAppended } = episode
+  const [entries, lost] =
+    justAppended === 1
+      ? [`an entry at index ${fromIndex}`, 'that entry, which was']
+      : [`${justAppended} entries from index ${fromIndex}`, 'those entries, which were']
+  const appends = `${servers[0]} still acts as leader and appends ${entries}.`
+  return `${appends} It then reads the new leader’s messages, and replaces ${lost} never committed.`
+}
+
+function retriedText(indexes: readonly number[]): string {
+  return indexes.length === 1
+    ? `The command was sent more than once, and is committed at index ${indexes[0]}.`
+    : 'Each command was sent more than once, and is committed.'
+}
+
+export function catchUpWords({ servers, leader, term, writes }: EpisodeOf<'catchUp'>): StepWords {
+  const title = doing(servers, 'catches up', 'catch up')
+  if (writes.count === 0) {
+    const follow = servers.length === 1 ? 'it now follows' : 'they now follow'
+    return { kind: 'repair', title, sentence: `${title}: ${follow} ${leader} in term ${term}.` }
+  }
+  const what =
+    servers.length === 1 ? `${writesText(writes)}, which it lacked` : 'the entries that they lacked'
+  const whom = servers.length === 1 ? 'it' : 'them'
+  return { kind: 'repair', title, sentence: `${title}: ${leader} sends ${whom} ${what}.` }
+}
+
+function writesText({ count: n, first }: Writes): string {
+  const names = [...new Set(first.map(commandName))]
+  return n <= names.length ? listed(names) : count(n, 'command')
+}
+
+export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
+  const { servers, sender, isByHand, isNeeded, index, kept, discarded } = episode
+  const kind = 'snapshot'
+  const isOne = servers.length === 1
+  if (sender !== null) {
+    const title = `${doing(servers, 'installs', 'install')} ${sender}’s snapshot`
+    const why = isNeeded
+      ? `because ${sender} no longer has the entries that ${isOne ? 'it lacks' : 'they lack'}`
+      : `although ${isOne ? 'it has' : 'they have'} those entries already`
+    if (discarded === null)
+      return { kind, title, sentence: `${title} up to index ${index}, ${why}.` }
+    const lost = listed([
+      ...(discarded.writes.count > 0 ? [writesText(discarded.writes)] : []),
+      ...(discarded.hasMembers ? ['a change of members'] : []),
+    ])
+    const discards = isOne ? 'discards' : 'discard'
+    return {
+      kind,
+      title: `${title}, and ${discards} ${lost}`,
+      sentence: `${title} up to index ${index}. ${isOne ? 'It' : 'Each'} discards its old log, with ${lost}.`,
+    }
+  }
+  const title = `${doing(servers, 'takes', 'take')} a snapshot`
+  const cause = isByHand
+    ? index === null
+      ? ' of what each has applied'
+      : ` up to index ${index}`
+    : isOne
+      ? ', because its log has grown'
+      : ', because their logs have grown'
+  const [keeps, drops] = isOne ? ['It keeps', 'It drops'] : ['Each keeps', 'Each drops']
+  const several =
+    isByHand && index !== null
+      ? `${kept === index ? 'all' : 'the last'} ${grouped(kept)} entries`
+      : 'the last entries'
+  const tail = kept === 1 ? 'the last entry' : several
+  const effect =
+    kept === 0
+      ? `${drops} the entries that the snapshot holds.`
+      : `${keeps} ${tail} too, for followers that are only a little behind.`
+  return { kind, title, sentence: `${title}${cause}. ${effect}` }
+}
+
+export function membersWords(episode: EpisodeOf<'members'>): StepWords {
+  const { server, index, before, after, obstacle, isQuorumWeak } = episode
+  const kind = 'members'
+  const voters = listed(after.voters, 9)
+  if (index === null) {
+    const sentence = `${server} is set by hand to count ${voters} as the voters. No other server agreed to that.`
+    return { kind, title: `${server} gets other voters by hand`, sentence }
+  }
+  if (obstacle !== null) {
+    const change = changeName(episode)
+    const why = `It ${obstacle.contact} only ${reachText(obstacle)}, so it cannot commit that.`
+    const sentence = `${server} has ${change} in its log. ${why}`
+    return { kind, title: `${capital(change)} waits`, sentence }
+  }
+  const { title, detail } = changeWords(before, after, isQuorumWeak)
+  return { kind, title, sentence: `${title}${detail}` }
+}
+
+/** A change of members as the subject or object of a sentence: `the removal of S4`. */
+function changeName({ before, after }: MembersChange): string {
+  const added = members(after).filter((id) => !members(before).includes(id))
+  const removed = members(before).filter((id) => !members(after).includes(id))
+  const isSimple = !isJoint(before) && !isJoint(after) && added.length + removed.length === 1
+  if (!isSimple) return 'a change of members'
+  return added.length > 0 ? `the addition of ${listed(added)}` : `the removal of ${listed(removed)}`
+}
+
+function changeWords(
+  before: Configuration,
+  after: Configuration,
+  isQuorumWeak: boolean,
+): { title: string; detail: string } {
+  const majority = `A majority is now ${quorumText(after)}.`
+  if (isJoint(after)) {
+    const needs = isQuorumWeak ? '' : ` A decision needs ${quorumText(after)}.`
+    const detail = `, on the way to ${listed(after.voters, 9)}.${needs}`
+    return { title: 'Joint consensus begins', detail }
+  }
+  if (isJoint(before))
+    return {
+      title: 'Joint consensus ends',
+      detail: `. The voters are ${listed(after.voters, 9)}. ${majority}`,
+    }
+  const promoted = after.voters.filter((id) => !before.voters.includes(id))
+  const removed = members(before).filter((id) => !members(after).includes(id))
+  const learners = after.learners.filter((id) => !before.learners.includes(id))
+  if (promoted.length > 0) {
+    const why = promoted.every((id) => stagingOf(before).includes(id))
+      ? ', because it has caught up'
+      : ''
+    return {
+      title: doing(promoted, 'becomes a voter', 'become voters'),
+      detail: `${why}. ${majority}`,
+    }
+  }
+  if (removed.length > 0)
+    return {
+      title: doing(removed, 'is removed', 'are removed'),
+      detail: ` from the cluster. ${majority}`,
+    }
+  return learners.some((id) => before.voters.includes(id))
+    ? {
+        title: doing(learners, 'becomes a learner', 'become learners'),
+        detail: `. It still gets the log. ${majority}`,
+      }
+    : {
+        title: doing(learners, 'joins as a learner', 'join as learners'),
+        detail: '. It gets the log, but does not count for a majority.',
+      }
+}

@@ -1,0 +1,53 @@
+import { listed } from '../../core/explain/words'
+import { withoutRunIds } from '../../core/explain/phrase'
+import type { Episode, ViolationCause } from './plot/episode'
+import type { Violation } from './timeline/mark'
+import { commandName } from './command-words'
+import type { StepWords } from './story-step'
+
+/**
+ * Names all rules that are broken at one event. If their reasons make the sentence longer than `maxLength`, only the
+ * first is given, which is also that of the alarm. A cause is always given, if need be without any reason.
+ */
+export function violationWords(
+  violations: readonly Violation[],
+  episodes: readonly Episode[],
+  cause: ViolationCause | undefined,
+  maxLength: number,
+): StepWords {
+  const names = violations.map(({ invariant }) => invariant)
+  const title = `${listed(names)} ${names.length === 1 ? 'is' : 'are'} broken`
+  const reasons = violations.flatMap(({ invariant, detail }) =>
+    detail === undefined ? [] : [withCommandName(withIndexWord(invariant, detail), episodes)],
+  )
+  const why =
+    cause === undefined
+      ? []
+      : [`With a rule off, ${cause.server} committed without a majority in term ${cause.term}.`]
+  const withReasons = (most: number) => [`${title}.`, ...reasons.slice(0, most), ...why].join(' ')
+  const fitting = [reasons.length, 1].map(withReasons).find(({ length }) => length <= maxLength)
+  const sentence = fitting ?? withReasons(cause === undefined ? 1 : 0)
+  return { kind: 'violation', title, sentence }
+}
+
+/**
+ * A detail keeps the text that programs read: `C1.3xzz4x/4 was executed at 6 and at 7.` The story says which command
+ * that is, unless it has only counted the command.
+ */
+function withCommandName(detail: string, episodes: readonly Episode[]): string {
+  return detail.replace(
+    /(\S+)\/(\d+)/u,
+    (id: string, client: string, serial: string, at: number) => {
+      const told = episodes.find(
+        (each) => each.type === 'command' && each.command.id === `${client} ${serial}`,
+      )
+      if (told?.type !== 'command') return withoutRunIds(id)
+      return `${at === 0 ? 'The' : 'the'} command ${commandName(told.command.operation)}`
+    },
+  )
+}
+
+/** The details of Exactly Once have bare indexes. */
+function withIndexWord(invariant: string, detail: string): string {
+  return invariant === 'Exactly Once' ? detail.replaceAll(/ at (?=\d)/gu, ' at index ') : detail
+}

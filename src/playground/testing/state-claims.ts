@@ -1,0 +1,194 @@
+import {
+  hasQuorum,
+  lastIndex,
+  serverId,
+  termAt,
+  votersOf,
+  type RaftNode,
+} from '../../core/raft/index'
+import { isLeftToRecovery } from '../../core/server/disk-fault'
+import { diskOf } from '../../core/world/disk-of'
+import { configurationIn, placedOf, standingOf, type Standing } from '../../core/world/queries'
+import type { RecordedStep } from '../../core/world/recorded-step'
+import type { World } from '../../core/world/world'
+import { about, decisionsOf, listOf, raftOf, type Claim, type Facts } from './claim'
+
+/** Claims about who runs, leads or is a member, and about links, disks and snapshots. */
+export const stateClaims: readonly Claim[] = [
+  [about('crash(?:es)?[.,]'), ({ world }, ids) => listOf(ids).every((id) => !raftOf(world, id))],
+  [
+    /The leader (S\d) crashes/u,
+    ({ past }, id) =>
+      past.map(({ applied }) => raftOf(applied.world, id)).findLast((raft) => raft !== undefined)
+        ?.role.type === 'leader',
+  ],
+  [about('is frozen'), ({ world }, id) => statusOf(world, id) === 'frozen'],
+  [
+    /(S\d) crashes, and its disk .*loses (?:(no) entries|the last (?:entry|(\d+) entries))/u,
+    ({ world }, id, none, entries) => {
+      const slot = world.servers[serverId(id)]
+      if (slot === undefined) return false
+      const lost = lastIndex(slot.disk.log) - lastIndex(diskOf(slot).log)
+      return isLeftToRecovery(slot.fault) || lost === (none === '' ? Number(entries || 1) : 0)
+    },
+  ],
+  [/(S\d)’s disk is full/u, (facts, id) => diskSettingOf(facts, id) === 'full'],
+  [/(S\d) runs on until a write fails/u, ({ world }, id) => statusOf(world, id) === 'up'],
+  [
+    /(S\d)’s disk is slow\. It is set to take (\d+) ms/u,
+    (facts, id, ms) => diskSettingOf(facts, id) === Number(ms),
+  ],
+  [
+    /(S\d)’s disk works normally/u,
+    (facts, id) =>
+      diskSettingOf(facts, id) === 0 &&
+      facts.disks.some(
+        (_, i) => diskSettingOf({ ...facts, disks: facts.disks.slice(0, i) }, id) !== 0,
+      ),
+  ],
+  [
+    /Disk writes are (no longer )?held/u,
+    ({ world }, not) => (world.disk === 'hand') === (not === ''),
+  ],
+  [
+    /(S\d) begins to hand over its leadership to (S\d)/u,
+    ({ world }, id, to) => transferOf(world, id)?.to === to,
+  ],
+  [/(S\d) accepts writes again/u, ({ world }, id) => transferOf(world, id) === null],
+  [
+    /(S\d) gives up the handover to (S\d), because (its time)?/u,
+    ({ past }, id, to, time) => {
+      const record = past.at(-1)?.record
+      const isTimer =
+        record?.type === 'step' &&
+        record.inputs.some(({ type }) => type === 'wake' || type === 'timeout')
+      const ends = decisionsOf({ past: past.slice(-1) }, 'transferGivenUp', id)
+      return ends.some((each) => each.to === to) && isTimer === (time !== '')
+    },
+  ],
+  [
+    /With a rule off, (S\d) committed without a majority in term (\d+)/u,
+    ({ past }, id, term) =>
+      past.some((step) => {
+        const { world } = step.applied
+        const raft = raftOf(world, id)
+        if (raft?.currentTerm !== Number(term) || raft.rules.majorityCommits) return false
+        return commitsOnMinority(step, raft)
+      }),
+  ],
+  [about('thaws'), ({ world }, id) => statusOf(world, id) === 'up'],
+  [
+    /Every voter still runs/u,
+    ({ world }) => votersOf(configurationIn(world)).every((id) => raftOf(world, id)),
+  ],
+  [
+    /No voter runs/u,
+    ({ world }) => votersOf(configurationIn(world)).every((id) => !raftOf(world, id)),
+  ],
+  [
+    /No server leads/u,
+    ({ world }) =>
+      Object.keys(world.servers).every((id) => raftOf(world, id)?.role.type !== 'leader'),
+  ],
+  [
+    /(S\d) (?:has stepped down|steps down, because|learns of that term, and steps down)/u,
+    (facts, id) =>
+      decisionsOf(facts, 'becameFollower', id).some(({ wasRole }) => wasRole === 'leader'),
+  ],
+  [/(S\d) has stepped down/u, ({ world }, id) => raftOf(world, id)?.role.type !== 'leader'],
+  [
+    about(String.raw`(?:times? out and )?asks? for pre-votes for term (\d+)`),
+    (facts, ids, term) =>
+      listOf(ids).every((id) =>
+        decisionsOf(facts, 'becamePreCandidate', id).some((each) => each.term === Number(term)),
+      ),
+  ],
+  [
+    new RegExp(String.raw`wins term (\d+) .*?\. (S\d(?:(?:, | and )S\d)*) also tried`, 'u'),
+    (facts, term, ids) =>
+      listOf(ids).every((id) =>
+        [
+          ...decisionsOf(facts, 'becameCandidate', id),
+          ...decisionsOf(facts, 'becamePreCandidate', id),
+        ].some((each) => each.term >= Number(term) - 1),
+      ),
+  ],
+  [/No link is cut any more/u, ({ world }) => world.links.cuts.length === 0],
+  [
+    about('(?:is|are) (?:removed from the cluster|not a member|not members)'),
+    ({ world }, ids) => listOf(ids).every((id) => hasStanding(world, id, 'outside')),
+  ],
+  [about('becomes a voter'), ({ world }, id) => hasStanding(world, id, 'voter')],
+  [about('(?:joins as|becomes) a learner'), ({ world }, id) => hasStanding(world, id, 'learner')],
+  [
+    about(String.raw`installs? (S\d)’s snapshot up to index (\d+)`),
+    (facts, ids, leader, index) =>
+      listOf(ids).every((id) =>
+        decisionsOf(facts, 'snapshotInstalled', id).some(
+          (each) => each.from === leader && each.lastIncludedIndex === Number(index),
+        ),
+      ),
+  ],
+  [
+    about(String.raw`takes? a snapshot up to index (\d+)`),
+    ({ world }, ids, index) =>
+      listOf(ids).every(
+        (id) =>
+          !raftOf(world, id) ||
+          (raftOf(world, id)?.snapshot?.lastIncludedIndex ?? 0) >= Number(index),
+      ),
+  ],
+  [
+    /The client gives up on /u,
+    ({ past }) =>
+      past.some(({ applied }) => applied.settled.some(({ result }) => result.type !== 'done')),
+  ],
+]
+
+/** The delay of a disk in milliseconds, unless it is full. A setting ends when its server stops. */
+function diskSettingOf({ world, disks }: Facts, id: string): number | 'full' {
+  const slot = world.servers[serverId(id)]
+  const last = disks.findLast(({ request }) => request.server === id)
+  if (slot?.server == null || last?.incarnation !== slot.incarnation) return 0
+  return last.request.isFull ? 'full' : last.request.delayMs
+}
+
+/** Whether a step commits an entry that no majority has on disk. In joint consensus, each half needs its own. */
+function commitsOnMinority(
+  { applied: { world, decisions } }: RecordedStep,
+  raft: RaftNode,
+): boolean {
+  return decisions.some((decision, i) => {
+    if (decision.type !== 'committed') return false
+    const { toIndex } = decision
+    const change = decisions.slice(i).find((each) => each.type === 'configurationTaken')
+    const members = raft.configurations.findLast(({ index }) => index < (change?.index ?? Infinity))
+    const term = termAt(raft.log, toIndex) ?? raft.currentTerm
+    const holders = Object.values(world.servers).filter((slot) => {
+      if (slot.server === null && isLeftToRecovery(slot.fault)) return false
+      const { log } = diskOf(slot)
+      return toIndex < log.baseIndex || termAt(log, toIndex) === term
+    })
+    return (
+      members !== undefined &&
+      !hasQuorum(members.configuration, (id) => holders.some((slot) => slot.id === id))
+    )
+  })
+}
+
+/** Undefined unless the server leads. */
+function transferOf(world: World, id: string) {
+  const role = raftOf(world, id)?.role
+  return role?.type === 'leader' ? role.transfer : undefined
+}
+
+function statusOf({ servers }: World, id: string): string | undefined {
+  return servers[serverId(id)]?.status
+}
+
+/** Whether the members in some server's log give a server this standing. */
+function hasStanding({ servers }: World, id: string, standing: Standing): boolean {
+  return Object.values(servers).some(
+    (slot) => standingOf(placedOf(slot).configuration, serverId(id)) === standing,
+  )
+}
