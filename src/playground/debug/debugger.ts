@@ -173,8 +173,8 @@ export interface Debugger extends Cluster {
    * unsubscribes.
    */
   watch(listener: (state: DebugState) => void): () => void
-  /** Shows a branch as it was after an event. The default is the branch that is shown. */
-  goTo(event: number, branch?: string): Promise<void>
+  /** Shows a branch as it was after an event. The default is the branch that is shown. See `Moment` for `now`. */
+  goTo(event: number, branch?: string, now?: number): Promise<void>
   /**
    * Pauses, and moves one event, one milestone or one step of the story forward or back. At the end of the live
    * branch, `next` makes the earliest possible event happen, and `nextStep` runs on until the story has a new step.

@@ -54,7 +54,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     state: context.state,
     watch: context.watch,
     subscribe: (listener) => subscribe(parts, listener),
-    goTo: async (event, branch) => (await loadMoves()).goTo(event, branch),
+    goTo: async (...moment) => (await loadMoves()).goTo(...moment),
     backToPresent: async () => (await loadMoves()).backToPresent(),
     pauseAt: async (event) => (await loadMoves()).pauseAt(event),
     resume: async () => (await loadMoves()).resume(),
@@ -307,6 +307,7 @@ async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
   const { openRun } = await import('./branches/open-branches')
   return context.work('Opening', async (report) => {
     const opened = await openRun(tree, run, () => nextName(tree, 'opened'), report)
+    if (parts.lessonActs > 0) tree.setWatched(opened.branch, true)
     if (context.isRunning()) {
       await cluster.request({ type: 'pause' })
       parts.isHeld = context.live() === runs.own

@@ -967,8 +967,7 @@ settle`)
   })
 
   it('a heal comes before the violation that it causes', async () => {
-    const { scenes } = await linkedRun('heal-and-violation')
-    const story = scenes.map(({ step }) => step)
+    const { story } = await linkedRun('heal-and-violation')
     expect(titles(story).filter((title) => /heals|State Machine|S3 steps/u.test(title))).toEqual([
       'The network heals',
       expect.stringMatching(/State Machine Safety is broken/u),

@@ -101,34 +101,34 @@ it.each(['late-give-up', 'late-replies'])(
 )
 
 it('tells a commit by the old members before the promotion that it allows', async () => {
-  const { first, steps, scenes } = await linkedRun('commit-before-promotion')
+  const { first, steps, story } = await linkedRun('commit-before-promotion')
   expect(checkStory(first, steps).falseOnes).toEqual([])
-  const afterRestart = scenes.findIndex(({ step }) => step.sentence.startsWith('S2 restarts')) + 1
-  expect(scenes.slice(afterRestart, afterRestart + 2).map(({ step }) => step.sentence)).toEqual([
+  const afterRestart = story.findIndex((step) => step.sentence.startsWith('S2 restarts')) + 1
+  expect(story.slice(afterRestart, afterRestart + 2).map((step) => step.sentence)).toEqual([
     'S1 stores x=2 on 3 of 5 voters, so it is committed.',
     'S6 becomes a voter, because it has caught up. A majority is now 4 of 6.',
   ])
 })
 
 it('names the server whose reply the client took, if two have answered a read', async () => {
-  const { first, steps, scenes } = await linkedRun('two-replies')
+  const { first, steps, story } = await linkedRun('two-replies')
   expect(checkStory(first, steps).falseOnes).toEqual([])
-  expect(scenes.map(({ step }) => step.sentence)).toContain(
+  expect(story.map((step) => step.sentence)).toContain(
     'S5 replies with x=old, after a majority has confirmed the leader. The read was sent before x=new was committed.',
   )
 })
 
 it('calls a refusal only a part of the cause, if that vote would not have been enough', async () => {
-  const { scenes } = await linkedRun('removed-candidate')
-  expect(scenes.map(({ step }) => step.sentence)).toContain(
+  const { story } = await linkedRun('removed-candidate')
+  expect(story.map((step) => step.sentence)).toContain(
     'S1 is not a member. S1 gets only 1 of 5 votes in term 3, partly because S5 had a newer log.',
   )
 })
 
 it('tells of an entry that a thawed leader appends and replaces in one step', async () => {
-  const { first, steps, scenes } = await linkedRun('thawed-leader')
+  const { first, steps, story } = await linkedRun('thawed-leader')
   expect(checkStory(first, steps).falseOnes).toEqual([])
-  const { step } = scenes.find((each) => each.step.kind === 'replacement') ?? expect.unreachable()
+  const step = story.find((each) => each.kind === 'replacement') ?? expect.unreachable()
   expect(step.sentence).toBe(
     'S3 still acts as leader and appends an entry at index 4. It then reads the new leader’s messages, and replaces that entry, which was never committed.',
   )

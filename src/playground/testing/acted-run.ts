@@ -6,8 +6,8 @@ import type { RecordedStep } from '../../core/world/recorded-step'
 import type { Request } from '../../core/world/request'
 import { plainHeader } from '../../core/world/testing/header'
 import type { World } from '../../core/world/world'
-import { toldCluster } from '../../runtime/cluster/testing/told-cluster'
-import { tellRun, type ToldRun } from '../sharing/lesson/told-run'
+import { recordingOf, toldCluster } from '../../runtime/cluster/testing/told-cluster'
+import { toldRun, type ToldRun } from './linked-run'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 type Act = (world: World) => Request
@@ -19,7 +19,7 @@ export async function runOf(
   options = paperOptions,
 ): Promise<ToldRun> {
   const { first, steps } = await playActs(acts, seed, options)
-  return tellRun(first, steps, [])
+  return toldRun(recordingOf(first, steps))
 }
 
 /** A cluster of five whose time runs for 0.8 s after each act. */
@@ -107,7 +107,7 @@ export const link =
 export const disk =
   (serverIn: (world: World) => ServerId, delayMs: number, isFull: boolean): Act =>
   (world) => ({ type: 'disk', server: serverIn(world), delayMs, isFull })
-export const keepNoEntries: Act = () => ({ type: 'setOptions', options: { snapshotTail: 0 } })
+const keepNoEntries: Act = () => ({ type: 'setOptions', options: { snapshotTail: 0 } })
 const cutOneWay: Act = (world) => ({ type: 'cut', from: leader(world), to: follower(world) })
 const linkFaults = [link(25, 0), link(50, 0), link(0, 30), link(20, 20), cutOneWay, cutOffTwo]
 const slowDisks = [disk(follower, 400, false), disk(leader, 100, false)]

@@ -1,13 +1,28 @@
 import { readFileSync } from 'node:fs'
 
-import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
-import { emptyHeader } from '../../runtime/scenario/run/first-world'
-import { tellRun, type ToldRun } from '../sharing/lesson/told-run'
-import { openDebugger } from '../debug/open-debugger'
+import { newWorld } from '../../core/world/new-world'
+import type { RecordedStep } from '../../core/world/recorded-step'
+import { replay, type Recorded } from '../../core/world/replay'
+import type { World } from '../../core/world/world'
+import { finish } from '../../runtime/recording/shared-run'
+import { storyOfRun } from '../sharing/lesson/run-lesson'
 import { openLink } from '../sharing/share-run'
-import { shownRun } from '../sharing/written-run'
+import type { StoryStep } from '../story/story-step'
 
-/** The run of a link in this folder, with its story. */
+/** A recording with its events and its story. */
+export interface ToldRun extends Recorded {
+  readonly first: World
+  readonly steps: readonly RecordedStep[]
+  readonly story: readonly StoryStep[]
+}
+
+export function toldRun(run: Recorded): ToldRun {
+  const { header, records, stood } = run
+  const { story } = finish(storyOfRun(run))
+  return { header, records, stood, first: newWorld(header), steps: [...replay(run)], story }
+}
+
+/** The run of a link in this folder. */
 export function linkedRun(name: string): Promise<ToldRun> {
   return runOfLink(readFileSync(`src/playground/testing/${name}.link.txt`, 'utf8').trim())
 }
@@ -15,8 +30,5 @@ export function linkedRun(name: string): Promise<ToldRun> {
 export async function runOfLink(link: string): Promise<ToldRun> {
   const opened = await openLink(link)
   if (opened?.type !== 'opened') throw new Error('the link opens')
-  const cluster = openDebugger(openSimulatedCluster(emptyHeader))
-  await cluster.open(opened.run)
-  const { first, steps, violations } = await shownRun(cluster, async () => {}, 'end')
-  return tellRun(first, steps, violations)
+  return toldRun(opened.run)
 }

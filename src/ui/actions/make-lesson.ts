@@ -1,9 +1,8 @@
-import { grouped } from '../../core/explain/words'
+import { count } from '../../core/explain/words'
 import { withLinkWords } from '../../playground/sharing/lesson/lesson-lines'
 import { lessonOf } from '../../playground/sharing/lesson/run-lesson'
-import { tellRun } from '../../playground/sharing/lesson/told-run'
 import { wordsIn, type LinkWords } from '../../playground/sharing/scenario-link'
-import { shownRun } from '../../playground/sharing/written-run'
+import { shownRecording } from '../../playground/sharing/written-run'
 import { addNotice } from '../../playground/store/cluster-store'
 import { navigate, setPresenting } from '../../playground/store/navigate'
 import { openScenario } from '../../playground/store/scenario-store'
@@ -20,20 +19,11 @@ export async function makeLesson(
 ): Promise<void> {
   const { route } = viewStore.getState()
   const words = typed ?? wordsIn(route.page === 'debug' ? (route.link ?? '') : '')
-  async function breathe(part: number): Promise<void> {
-    onProgress(part)
-    await new Promise((resolve) => setTimeout(resolve))
-  }
-  const { first, steps, violations, isCut } = await shownRun(cluster, breathe, 'end')
-  const { text, notes } = await lessonOf(tellRun(first, steps, violations), breathe)
+  const { text, leftOut } = await lessonOf(await shownRecording(cluster, 'end'), onProgress)
   openScenario(withLinkWords(text, words), 'my-lesson')
   setPresenting(viewStore, false)
   navigate(viewStore, { page: 'edit', name: null, step: null })
-  if (notes.length > 0) addNotice(clusterStore, notes.join(' '), 'info')
-  if (isCut)
-    addNotice(
-      clusterStore,
-      `The lesson has the first ${grouped(steps.length)} events of the run.`,
-      'info',
-    )
+  if (leftOut === 0) return
+  const note = `The run is too long for a lesson, which begins after its first ${count(leftOut, 'step')}.`
+  addNotice(clusterStore, note, 'info')
 }

@@ -69,7 +69,7 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
 
   return {
     ensurePaused: travel.ensurePaused,
-    goTo: (event, branch) => leave().goTo(event, branch),
+    goTo: (...moment) => leave().goTo(...moment),
     backToPresent: () => leave().backToPresent(),
     move: (to) => run(() => pauseAndMove(to, null)),
     playNextStep() {

@@ -1,17 +1,7 @@
 import { count } from '../../../core/explain/words'
-import {
-  defaultLinkRule,
-  isServer,
-  type LinkRule,
-  type LinkRules,
-} from '../../../core/server/links'
-import type { World } from '../../../core/world/world'
-import { ruleChoices } from '../../../runtime/scenario/from-run/requests-in'
-import type { Statement } from '../../../runtime/scenario/language/syntax'
 import { isTooLong } from '../../../runtime/scenario/language/words'
-import { leadersText } from '../../../runtime/scenario/run/observe'
+import type { StoryStep } from '../../story/story-step'
 import type { LinkWords } from '../scenario-link'
-import { print } from './draft'
 
 /** The lines that begin a lesson. Without a `show` line, its words would choose its picture. */
 export const headLines = {
@@ -21,11 +11,13 @@ export const headLines = {
   pace: 'pace 2',
 } as const
 
-export function openingLine(statements: readonly Statement[]): string {
-  const servers = statements.flatMap((each) =>
-    each.type === 'cluster' || each.type === 'spare' ? each.servers : [],
-  )
-  return sayLine(`The run begins with ${count(servers.length, 'server')}.`)
+export function openingLine(servers: number): string {
+  return sayLine(`The run begins with ${count(servers, 'server')}.`)
+}
+
+/** A step of the story of a lesson's recording. */
+export function stepLines({ event, sentence }: StoryStep): readonly string[] {
+  return ['', `event ${event}`, sayLine(sentence)]
 }
 
 /** Gives a lesson that was made from a run a link's title and note. The note is also the sentence of its first step. */
@@ -49,31 +41,4 @@ function quotable(sentence: string): string {
   const quoted = sentence.replaceAll(/"([^"]*)"/gu, '“$1”').replaceAll('"', '”')
   const text = quoted.replaceAll('{', '(').replaceAll('}', ')')
   return text.replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ')
-}
-
-/** Warns a teacher whose edit changes what the following sentence is about. */
-export function expectLine(world: World): string {
-  return `expect leader=${leadersText(world)} committed=${world.committed.index}`
-}
-
-/** The `label` lines for the links whose loss, copies or delay have changed. No line can name the link of one client. */
-export function labelLines(before: LinkRules, after: LinkRules): readonly string[] {
-  return ruleChoices(before, after).flatMap(({ which, rule }) => {
-    if (which.type === 'one' && !(isServer(which.from) && isServer(which.to))) return []
-    const faults = rule && faultsIn(rule)
-    // Without a setting, a sound link would get the label of all links between servers.
-    const isException = which.type === 'one' && rule !== null && faults === null
-    return print({ type: 'label', which, rule: isException ? { lossPercent: 0 } : faults })
-  })
-}
-
-/** What differs from a usual link, or null. */
-function faultsIn(rule: LinkRule): Partial<LinkRule> | null {
-  const { lossPercent, duplicatePercent, delayMinMs, delayMaxMs } = rule
-  const faults = {
-    ...(lossPercent > 0 && { lossPercent }),
-    ...(duplicatePercent > 0 && { duplicatePercent }),
-    ...(delayMaxMs > defaultLinkRule.delayMaxMs && { delayMinMs, delayMaxMs }),
-  }
-  return Object.keys(faults).length === 0 ? null : faults
 }

@@ -7,9 +7,8 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { scenarioOf } from '../../../runtime/scenario/from-run/run-from'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { disk, leader, link, put, runOf } from '../../testing/acted-run'
-import { linkedRun } from '../../testing/linked-run'
+import { linkedRun, type ToldRun } from '../../testing/linked-run'
 import { narrate } from './narrate'
-import type { ToldRun } from './told-run'
 
 async function narrated(text: string): Promise<readonly string[]> {
   const parsed = parseScenario(text)
@@ -29,6 +28,16 @@ it('a label before the first action belongs to the opening picture, and a later 
     expect.stringMatching(/^say "S1 times out/u),
     'label servers',
   ])
+})
+
+it('a scenario gets the sentences of its story in each branch, and keeps its own lines', async () => {
+  const text =
+    'title "Mine"\ncluster S1 S2 S3\nmark m\ntimeout S1 # first\nsettle\nfork m\ntimeout S2\nsettle'
+  const lines = await narrated(text)
+  expect(lines.filter((line) => !/^(say|about|show|pace) /u.test(line))).toEqual(text.split('\n'))
+  expect(lines.join('\n')).toMatch(
+    /S3\nsay "The run begins with 3 servers."\n[^]*settle\nsay "S1 .*\nfork m\n[^]*settle\nsay "S2 /u,
+  )
 })
 
 describe('a run that is written as a scenario, and then narrated,', () => {

@@ -1,72 +1,129 @@
+import { shownName } from '../../../core/invariants/shown-name'
+import { newWorld } from '../../../core/world/new-world'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { inSlices } from '../../../runtime/recording/in-slices'
 import { hasStandInComment } from '../../../runtime/scenario/from-run/stand-in'
+import { traitsOf } from '../../../runtime/scenario/language/keywords'
 import { printLine } from '../../../runtime/scenario/language/print'
-import type { Scenario, Statement } from '../../../runtime/scenario/language/syntax'
-import type { StoryStep } from '../../story/story-step'
-import { headLines, openingLine, sayLine } from './lesson-lines'
-import { startRehearsal } from './rehearsal'
-
-/** Lines that only say what the lesson is about and how the servers begin. */
-const sceneTypes = new Set<Statement['type']>([
-  ...(['cluster', 'spare', 'opt', 'node', 'ready', 'seed', 'show', 'hide', 'label'] as const),
-  ...([
-    'title',
-    'about',
-    'source',
-    'level',
-    'minutes',
-    'pace',
-    'goal',
-    'lost',
-    'par',
-    'moves',
-    'hint',
-  ] as const),
-])
-
-const linesABreath = 100
+import type { Scenario } from '../../../runtime/scenario/language/syntax'
+import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
+import { recordingWith } from '../../../runtime/scenario/run/recording'
+import { startScenario } from '../../../runtime/scenario/run/run'
+import { storyOf } from '../../story/story'
+import { extendTimeline, newTimeline, withViolation } from '../../story/timeline/timeline'
+import type { Timeline } from '../../story/timeline/timeline-data'
+import { headLines, openingLine, sayLine, stepLines } from './lesson-lines'
+import { storyOfRun } from './run-lesson'
 
 /**
  * Makes a lesson of a scenario: runs it, and writes each sentence of its story after the line that brings the step
- * about. Of several steps in one line, the picture shows the last one, so only that is told.
+ * about. Of several steps in one line, the picture shows the last one, so only that is told. The steps between two
+ * `event` lines each get such a line.
  */
-export async function narrate(
-  { lines }: Scenario,
-  breathe: (part: number) => Promise<void> = async () => {},
-): Promise<readonly string[]> {
+export async function narrate(scenario: Scenario): Promise<readonly string[]> {
+  const { lines } = scenario
   const statements = lines.flatMap(({ statement }) => statement ?? [])
-  const stage = startRehearsal(statements)
-  const start = lines.findIndex(({ statement }) => statement && !sceneTypes.has(statement.type))
-  /** By the index of the line that they follow. */
-  const told = new Map<number, StoryStep>()
-  /** The last event after each line since the latest fork. */
+  const sentences = await sentencesOf(scenario)
+  const texts: (readonly string[])[] = []
+  let shown: number | null = null
+  for (const [i, line] of lines.entries()) {
+    const sentence = sentences.get(i)
+    const event = line.statement?.type === 'event' ? line.statement.event : null
+    const between =
+      shown === null || event === null ? [] : await linesBetween(scenario, shown, event)
+    texts.push([
+      ...between,
+      printLine(line),
+      ...(sentence === undefined ? [] : [sayLine(sentence)]),
+    ])
+    shown = event ?? shown
+  }
+  const servers = statements.flatMap((each) =>
+    each.type === 'cluster' || each.type === 'spare' ? each.servers : [],
+  )
+  const start = lines.findIndex(({ statement }) => statement && !traitsOf(statement.type).isSetup)
+  texts.splice(start < 0 ? texts.length : start, 0, [openingLine(servers.length)])
+  const head = Object.entries(headLines).flatMap(([type, line]) =>
+    statements.some((each) => each.type === type) ? [] : [line],
+  )
+  return [...head, ...texts.flat()]
+}
+
+/** The lines for the steps of a scenario's recording after one event, up to another. */
+async function linesBetween(scenario: Scenario, from: number, to: number): Promise<string[]> {
+  const { story } = await inSlices(storyOfRun(await recordingWith(scenario, to)))
+  return story.filter(({ event }) => event > from && event <= to).flatMap(stepLines)
+}
+
+/** Runs a scenario in the simulator. Returns the sentences of its story, by the index of the line that they follow. */
+async function sentencesOf(scenario: Scenario): Promise<ReadonlyMap<number, string>> {
+  const cluster = openSimulatedCluster(scenarioHeader)
+  const running = startScenario(scenario, cluster)
+  const marks = new Map<string, Timeline>()
+  let timeline = newTimeline(newWorld(scenarioHeader))
+  let isStandIn = false
+  cluster.subscribe((event) => {
+    if (event.type === 'world') timeline = newTimeline(event.world)
+    if (event.type === 'records')
+      timeline = (isStandIn ? event.steps.map(withoutUser) : event.steps).reduce(
+        extendTimeline,
+        timeline,
+      )
+    if (event.type === 'audit')
+      for (const violation of event.audit.violations)
+        timeline = withViolation(timeline, violation.event, shownName(violation), violation.detail)
+  })
+  const sentences = new Map<number, string>()
+  /** The last event after each line since the latest jump. */
   let reached: { readonly line: number; readonly event: number }[] = []
   let begin = 0
   const tell = () => {
-    for (const step of stage.story().filter(({ event }) => event > begin))
-      told.set(reached.find((each) => each.event >= step.event)?.line ?? -1, step)
+    for (const { event, sentence } of storyOf(timeline).filter((step) => step.event > begin))
+      sentences.set(reached.find((each) => each.event >= event)?.line ?? -1, sentence)
     reached = []
   }
   try {
-    for (const [i, line] of lines.entries()) {
+    for (const [i, line] of scenario.lines.entries()) {
       const { statement } = line
-      if (i % linesABreath === 0) await breathe(i / lines.length)
-      if (statement?.type === 'fork') tell()
-      if (statement !== null) await stage.play(statement, hasStandInComment(line))
-      if (statement?.type === 'fork') begin = stage.world().count
-      if (statement !== null && start >= 0 && i >= start)
-        reached.push({ line: i, event: stage.world().count })
+      if (statement === null) continue
+      const isJump = statement.type === 'fork' || statement.type === 'event'
+      if (isJump) tell()
+      isStandIn = hasStandInComment(line)
+      await running.take(line)
+      if (statement.type === 'mark') marks.set(statement.name, timeline)
+      if (statement.type === 'fork') timeline = marks.get(statement.name) ?? timeline
+      if (isJump) begin = timeline.last.event
+      if (reached.length > 0 || !traitsOf(statement.type).isSetup)
+        reached.push({ line: i, event: timeline.last.event })
     }
     tell()
-    const texts = lines.map((line, i) => {
-      const sentence = told.get(i)?.sentence
-      return sentence === undefined ? [printLine(line)] : [printLine(line), sayLine(sentence)]
-    })
-    texts.splice(start < 0 ? texts.length : start, 0, [openingLine(statements)])
-    const head = Object.entries(headLines).flatMap(([type, line]) =>
-      statements.some((each) => each.type === type) ? [] : [line],
-    )
-    return [...head, ...texts.flat()]
+    return sentences
   } finally {
-    await stage.close()
+    running.end()
+    await cluster.close()
+  }
+}
+
+/** An event with the same effects, whose record has no act of the user. */
+function withoutUser(step: RecordedStep): RecordedStep {
+  const { record, applied } = step
+  switch (record.type) {
+    case 'setDisk':
+    case 'links':
+    case 'hold':
+    case 'release':
+    case 'duplicate':
+      return { ...step, record: { type: 'advance', at: applied.world.at } }
+    case 'discard':
+      return record.reason === 'byHand' ? { ...step, record: { ...record, reason: 'cut' } } : step
+    case 'step': {
+      const inputs = record.inputs.filter(
+        (input) => input.type !== 'ask' || input.ask.type !== 'snapshot',
+      )
+      return { ...step, record: { ...record, inputs } }
+    }
+    default:
+      return step
   }
 }

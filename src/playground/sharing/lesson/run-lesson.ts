@@ -1,114 +1,117 @@
-import { grouped, listed } from '../../../core/explain/words'
+import { count } from '../../../core/explain/words'
+import { createCheckedFold } from '../../../core/invariants/checked-fold'
+import { shownName } from '../../../core/invariants/shown-name'
 import { RequestError } from '../../../core/lib/request-error'
-import { defaultLinks } from '../../../core/server/links'
-import { parseScenario } from '../../../runtime/scenario/language/parse'
-import { isTooLong, limits } from '../../../runtime/scenario/language/words'
-import type { Draft } from './draft'
-import { exactFormOf } from './exact-form'
-import { headLines, labelLines, sayLine } from './lesson-lines'
-import { isTrue, matchOf } from './match'
-import { dropperIn, startRehearsal } from './rehearsal'
-import { shortFormOf } from './short-form'
-import type { ToldRun } from './told-run'
+import { newWorld, parentOf } from '../../../core/world/new-world'
+import { serversOf } from '../../../core/world/queries'
+import { replayFrom, type Recorded } from '../../../core/world/replay'
+import type { World } from '../../../core/world/world'
+import { inSlices } from '../../../runtime/recording/in-slices'
+import { firstEventOf, type Progress } from '../../../runtime/recording/shared-run'
+import { isTooLong } from '../../../runtime/scenario/language/words'
+import { recordingLines, replayTo } from '../../../runtime/scenario/run/recording'
+import { storyOf } from '../../story/story'
+import type { StoryStep } from '../../story/story-step'
+import { foldPlot } from '../../story/timeline/fold-plot'
+import { extendTimeline, newTimeline, withViolation } from '../../story/timeline/timeline'
+import { headLines, openingLine, sayLine, stepLines } from './lesson-lines'
 
 /** The text of a lesson that was made from a run. */
 interface RunLesson {
   readonly text: string
-  /** exact: it has a line for each message, because short lines didn't tell the same story. */
-  readonly form: Draft['form']
-  /** What the teacher should know about it. The text begins with these as comments. */
-  readonly notes: readonly string[]
+  /** The number of the story's first steps for which the lesson has no room. */
+  readonly leftOut: number
 }
 
-type Breathe = (part: number) => Promise<void>
+const limits = {
+  /** A page replays all events of a lesson before it shows the first picture. */
+  events: 40_000,
+  /** The events after the last step, which its author may want to show. */
+  laterEvents: 200,
+}
 
 /**
- * Makes a lesson with the steps and the sentences of a run's story. If no lines repeat a step, the lesson ends before it,
- * and a note says so. `breathe` is awaited now and then, with the progress from 0 to 1.
+ * Makes a lesson that carries a run, and has an `event` and a `say` line for each step of its story. Of a run that is
+ * too long for a lesson, it keeps the end. `onProgress` gets a number from 0 to 1.
  */
 export async function lessonOf(
-  run: ToldRun,
-  breathe: Breathe = async () => {},
+  run: Recorded,
+  onProgress: (part: Progress) => void = () => {},
 ): Promise<RunLesson> {
-  if (run.scenes.length === 0)
+  const { story, last } = await inSlices(storyOfRun(run), (part) => onProgress(part / 2))
+  const lastStep = story.at(-1)?.event
+  if (lastStep === undefined)
     throw new RequestError('Nothing has happened in this run yet, so there is no lesson to make.')
-  const short = await shortFormOf(run, breathe)
-  const isWhole = short.steps.length === run.scenes.length
-  if (isWhole && (await tellsStory(lessonFrom(short, run).text, run))) return lessonFrom(short, run)
-  const exact = cutToFit(await exactFormOf(run, breathe), run)
-  if (isWhole || short.steps.length <= exact.steps.length) return lessonFrom(exact, run)
-  const begun = lessonFrom(short, run)
-  const told = { ...run, scenes: run.scenes.slice(0, short.steps.length) }
-  return (await tellsStory(begun.text, told)) ? begun : lessonFrom(exact, run)
-}
-
-/** Plays a lesson from its text. At each step, its picture must show the run's step, with a sentence that fits. */
-export async function tellsStory(text: string, { steps, scenes }: ToldRun): Promise<boolean> {
-  const parsed = parseScenario(text)
-  if (parsed.type === 'bad') return false
-  const statements = parsed.scenario.lines.flatMap(({ statement }) => statement ?? [])
-  const stage = startRehearsal(statements, dropperIn(steps))
-  const opening = statements.find(({ type }) => type === 'say')
-  let told = 0
-  let since = 0
-  try {
-    for (const statement of statements) {
-      if (!(await stage.play(statement))) return false
-      if (statement.type !== 'say' || statement === opening) continue
-      const scene = scenes[told++]
-      if (scene === undefined || !isTrue(matchOf(stage, scene, since), scene)) return false
-      if (sayLine(scene.step.sentence) !== sayLine(statement.text)) return false
-      since = stage.world().count
-    }
-    return told === scenes.length
-  } finally {
-    await stage.close()
+  const end = Math.min(last.count, lastStep + limits.laterEvents)
+  let start = Math.max(firstEventOf(run.header), end - limits.events)
+  for (; start < lastStep; start = Math.ceil((start + lastStep) / 2)) {
+    const part = await inSlices(partOf(run, start, end))
+    const recording = await recordingLines(part, (done) => onProgress((1 + done) / 2))
+    if (recording === null) continue
+    const steps = story.filter(({ event }) => event > start)
+    const leftOut = story.length - steps.length
+    const text = [
+      ...Object.values(headLines),
+      ...openingLines(part, steps, last, leftOut),
+      ...steps.flatMap(stepLines),
+      '',
+      ...recording,
+      '',
+    ].join('\n')
+    if (!isTooLong(text)) return { text, leftOut }
   }
+  throw new RequestError('The servers of this run hold too much data for a lesson.')
 }
 
-function lessonFrom(draft: Draft, run: ToldRun): RunLesson {
-  const { form, head, steps } = draft
-  const ending = endingOf(draft, run)
-  const notes = [...ending, ...formNotes(draft, run), ...draft.notes]
-  const links = [run.first.links, ...run.scenes.map(({ world }) => world.links)]
-  const labelled = [head, ...steps].flatMap((step, i) =>
-    step.concat(labelLines(links[i - 1] ?? defaultLinks, links[i] ?? defaultLinks)),
-  )
-  const lines = [...Object.values(headLines), ...labelled]
-  const text = [...notes.map(commentOf), ...lines, ...ending.map(commentOf), ''].join('\n')
-  return { text, form, notes }
+/** Folds a run in slices. Returns its story, with the invariants that it breaks, and its last world. */
+export function* storyOfRun(
+  run: Recorded,
+): Generator<Progress, { readonly story: readonly StoryStep[]; readonly last: World }> {
+  const fold = createCheckedFold(newWorld(run.header), { stood: run.stood })
+  let timeline = newTimeline(fold.world())
+  for (const [i, record] of run.records.entries()) {
+    timeline = extendTimeline(timeline, fold.add(record))
+    // Otherwise the story would fold all events at once, and keep their worlds until then.
+    foldPlot(timeline.plot)
+    yield i / run.records.length
+  }
+  for (const violation of fold.violations())
+    timeline = withViolation(timeline, violation.event, shownName(violation), violation.detail)
+  return { story: storyOf(timeline), last: fold.world() }
 }
 
-/** Says where and why a lesson ends before its run does. Its first step only shows the servers. */
-function endingOf({ form, steps, differing }: Draft, { scenes }: ToldRun): readonly string[] {
-  const next = scenes[steps.length]
-  if (next === undefined) return []
-  const why =
-    differing.length > 0
-      ? `a lesson can’t bring ${listed(differing)} into the state that the run has there`
-      : form === 'exact'
-        ? `a lesson can’t have more than ${grouped(limits.lines)} lines or ${limits.bytes / 1024} KiB`
-        : 'a lesson can’t follow the run any further'
-  const share = `It has ${steps.length} of the run’s ${scenes.length} steps.`
-  return [`The lesson ends before “${next.step.title}”, because ${why}. ${share}`]
+/** The events of a run after `start`, up to `end`. */
+function* partOf(run: Recorded, start: number, end: number): Generator<Progress, Recorded> {
+  const first = firstEventOf(run.header)
+  const records = run.records.slice(start - first, end - first)
+  const stood = run.stood.filter((event) => event >= start && event < end)
+  if (start === first) return { header: run.header, records, stood }
+  const image = yield* replayTo(run, newWorld(run.header), start, () => {})
+  return { header: { ...run.header, parent: parentOf(image), image }, records, stood }
 }
 
-function formNotes({ form, steps }: Draft, { scenes }: ToldRun): readonly string[] {
-  if (form === 'exact')
-    return ['It takes a line for each message to repeat this run, so the text is long.']
-  const hasLinkRule = scenes.slice(0, steps.length).some(({ isLinkRule }) => isLinkRule)
-  return hasLinkRule
-    ? ['The lesson shows what came of the faulty links, but not each lost or copied message.']
-    : []
-}
-
-function cutToFit(draft: Draft, run: ToldRun): Draft {
-  let cut = draft
-  while (cut.steps.length > 0 && isTooLong(lessonFrom(cut, run).text))
-    cut = { ...cut, steps: cut.steps.slice(0, -1), differing: [] }
-  return cut
-}
-
-function commentOf(note: string): string {
-  return `# Note: ${note.replace(/\s+/gu, ' ')}`
+/** The servers that other lines may name, and the first picture. It shows them once they have started. */
+function openingLines(
+  run: Recorded,
+  steps: readonly StoryStep[],
+  last: World,
+  leftOut: number,
+): readonly string[] {
+  let world = newWorld(run.header)
+  for (const { event, applied } of replayFrom(world, run)) {
+    const isStarting = Object.values(world.servers).some(({ status }) => status === 'starting')
+    if (!isStarting || event >= (steps[0]?.from ?? 0)) break
+    world = applied.world
+  }
+  const servers = serversOf(world)
+  const added = serversOf(last).filter((id) => !servers.includes(id))
+  return [
+    `cluster ${servers.join(' ')}`,
+    ...(added.length === 0 ? [] : [`spare ${added.join(' ')}`]),
+    '',
+    `event ${world.count}`,
+    leftOut === 0
+      ? openingLine(servers.length)
+      : sayLine(`This is the run after its first ${count(leftOut, 'step')}.`),
+  ]
 }

@@ -1,5 +1,6 @@
 import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/record'
+import type { Recorded } from '../../../core/world/replay'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import type { Cluster, RecordedStep } from '../cluster'
@@ -16,6 +17,12 @@ export interface ToldCluster {
   world(): World
   /** Sends requests one by one. Refusals are ignored. */
   ask(...requests: readonly Request[]): Promise<void>
+}
+
+/** The recording of the events that follow a world whose time is paused. */
+export function recordingOf(first: World, steps: readonly RecordedStep[]): Recorded {
+  const header = { ...first.header, image: first }
+  return { header, records: steps.map(({ record }) => record), stood: [] }
 }
 
 export function toldCluster(header: RunHeader): ToldCluster {

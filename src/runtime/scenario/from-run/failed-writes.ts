@@ -54,16 +54,3 @@ function losesWrite(
 function serialOut({ servers }: World, server: ServerId): number | null {
   return servers[server]?.server?.writing?.serial ?? null
 }
-
-/** A world in which each crashed server already has the unfinished write that it finds at its start among the `later` steps. */
-export function withLandedWrites(world: World, later: readonly RecordedStep[]): World {
-  const servers = { ...world.servers }
-  for (const slot of Object.values(world.servers)) {
-    const { id, server, writing } = slot
-    if (server !== null || writing === null) continue
-    const boot = later.find(({ record }) => record.type === 'boot' && record.server === id)?.record
-    if (boot?.type === 'boot' && boot.serial === writing.serial)
-      servers[id] = { ...slot, disk: writing, writing: null }
-  }
-  return { ...world, servers }
-}

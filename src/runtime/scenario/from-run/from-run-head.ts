@@ -66,7 +66,7 @@ function votersOf({ header }: World, slots: readonly ServerSlot[]): readonly Ser
 }
 
 /** A server as its first boot found it. */
-export function bootedSlot(slot: ServerSlot, steps: readonly RecordedStep[]): ServerSlot {
+function bootedSlot(slot: ServerSlot, steps: readonly RecordedStep[]): ServerSlot {
   if (slot.status !== 'starting') return slot
   const boot = steps.find(({ record }) => record.type === 'boot' && record.server === slot.id)
   return boot?.applied.world.servers[slot.id] ?? slot

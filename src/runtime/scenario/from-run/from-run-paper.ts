@@ -23,10 +23,6 @@ export interface Paper {
   pass(why: string): void
   /** Notes a difference between the recording's end and this one: `S1.commit is 3, here 2`. */
   differ(words: string): void
-  /** The statements of all lines so far. */
-  statements(): readonly Statement[]
-  /** The notes on what the language can't say, without the differences that follow from it. */
-  caveats(): readonly string[]
   length(): number
   isFull(): boolean
   written(): { readonly text: string; readonly notes: readonly string[] }
@@ -43,7 +39,6 @@ const mostDifferences = 4
 
 export function createPaper(): Paper {
   const texts: string[] = []
-  const statements: Statement[] = []
   const notes = new Set<string>()
   const renamed: string[] = []
   const passed = new Map<string, number>()
@@ -73,7 +68,6 @@ export function createPaper(): Paper {
 
   return {
     line(statement, isStandIn) {
-      statements.push(statement)
       const text = printLine({ number: 0, statement, columns: [], comment: null })
       push(isStandIn ? withComment(text, standInComment) : text)
       isFull = texts.length > limits.lines - spareLines || length > limits.bytes - spareBytes
@@ -98,8 +92,6 @@ export function createPaper(): Paper {
     noteRenamed: (sentence) => void renamed.push(sentence),
     pass: (why) => void passed.set(why, (passed.get(why) ?? 0) + 1),
     differ: (words) => void differences.push(words),
-    statements: () => statements,
-    caveats: () => [...notes, ...renamed].slice(0, mostNotes),
     length: () => texts.length,
     isFull: () => isFull,
     written() {

@@ -267,7 +267,7 @@ function linkRequests(before: LinkRules, after: LinkRules): readonly Request[] {
 type RuleRequest = Extract<Request, { readonly type: 'link' }>
 
 /** The requests that change the loss, the copies and the delay of links. */
-export function ruleChoices(before: LinkRules, after: LinkRules): readonly RuleRequest[] {
+function ruleChoices(before: LinkRules, after: LinkRules): readonly RuleRequest[] {
   const isSame = (a: unknown, b: unknown) => digest(a) === digest(b)
   const requests: RuleRequest[] = []
   if (!isSame(before.servers, after.servers))

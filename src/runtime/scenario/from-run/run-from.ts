@@ -19,7 +19,6 @@ import { createPaper, type Paper } from './from-run-paper'
 import { createRequestWriter, isRedirectInDoubt, type RequestWriter } from './from-run-requests'
 import { createTextWriter } from './from-run-texts'
 import { failedWrites, type FailedWrite } from './failed-writes'
-import { noHeartbeats, type IdleHeartbeats } from './idle-heartbeats'
 import { voteWithheldFor, wasVoteWithheld } from './leader-contact'
 import { piecesOf, rename } from './rename'
 import { askedWith, isCommandCutOff, requestReader } from './requests-in'
@@ -55,21 +54,11 @@ interface Repeated {
   readonly recorded: World
 }
 
-/** What a lesson wants to be written differently. */
-interface RepeatOptions {
-  /** These get no lines. */
-  readonly omitted?: IdleHeartbeats
-  /** The events whose disk write must take as long as it did in the run. */
-  readonly slowWrites?: ReadonlySet<number>
-}
-
-/** Writes and carries out the lines of each step, for as long as they fit and `goesOn` says so after a step. */
-export async function repeatRun(
+/** Writes and carries out the lines of each step, for as long as they fit. */
+async function repeatRun(
   first: World,
   steps: readonly RecordedStep[],
   breathe: (done: number) => Promise<void>,
-  goesOn: (repeated: Repeated) => boolean = () => true,
-  { omitted = noHeartbeats, slowWrites }: RepeatOptions = {},
 ): Promise<Repeated> {
   const paper = createPaper()
   const texts = createTextWriter(paper.noteRenamed)
@@ -84,7 +73,6 @@ export async function repeatRun(
     running,
     requests,
     taken: new Set(steps.flatMap(({ applied }) => applied.taken.map(({ id }) => id))),
-    omitted,
     stalled: new Map(),
     record: null,
     before: first,
@@ -100,9 +88,6 @@ export async function repeatRun(
       if (i % stepsABreath === 0) await breathe(i)
       writing.record = step.record
       const length = paper.length()
-      await completeSlowWrite(writing, step)
-      if (step.record.type === 'step' && slowWrites?.has(step.event) === true)
-        await stall(writing, { server: step.record.server, isFull: false })
       await stall(writing, failed.get(i))
       for (const request of inLogOrder(read(step, writing.before), step, writing.before))
         await writeRequest(writing, request, step)
@@ -112,7 +97,6 @@ export async function repeatRun(
       const surplus = surplusIn(stageWorld(running), step, writing.taken)
       await writeEach(writing, 'drop', surplus)
       writing.before = step.applied.world
-      if (!goesOn(repeated())) break
     }
     return repeated()
   } finally {
@@ -128,7 +112,6 @@ interface Writing {
   readonly requests: RequestWriter
   /** The messages that arrive or are discarded at some step of the run. */
   readonly taken: ReadonlySet<MessageId>
-  readonly omitted: IdleHeartbeats
   /** The servers that wait for a write which is slow, or will never reach their disk. */
   readonly stalled: Map<ServerId, FailedWrite>
   /** The record of the step that is written now; null during the declarations. */
@@ -182,13 +165,6 @@ async function completeOtherWrites(writing: Writing): Promise<void> {
   if (waiting !== undefined) await write(writing, { type: 'complete', server: waiting.id })
 }
 
-async function completeSlowWrite(writing: Writing, { record }: RecordedStep): Promise<void> {
-  if (record.type !== 'step' || !record.inputs.some(({ type }) => type === 'stored')) return
-  if (!writing.stalled.delete(record.server)) return
-  await completeOtherWrites(writing)
-  if (writing.stalled.size === 0) await writeDiskMode(writing, writing.before.disk)
-}
-
 async function endStall(writing: Writing, { record, applied }: RecordedStep): Promise<void> {
   if (record.type !== 'crash' || !writing.stalled.delete(record.server)) return
   if (writing.stalled.size === 0) await writeDiskMode(writing, applied.world.disk)
@@ -205,13 +181,6 @@ async function writeRequest(writing: Writing, request: Request, step: RecordedSt
     writing.passed += Math.round(request.ms * 1000)
     return
   }
-  const { events, checks, messages } = writing.omitted
-  if (
-    request.type === 'timeout' &&
-    (request.timer === 'quorumCheck' ? checks : events).has(step.event)
-  )
-    return
-  if ('message' in request && messages.has(request.message)) return
   const flying = request.type === 'deliver' && get(writing.before.inFlight, request.message)
   if (flying && isBetweenServers(flying)) return writeDelivery(writing, flying, step)
   return writeLines(writing, request, step)
@@ -413,7 +382,6 @@ async function writeEach(
 }
 
 async function writeFate(writing: Writing, request: Request, flying: InFlight): Promise<void> {
-  if (writing.omitted.messages.has(flying.id)) return
   const sent = { ...writing.before, inFlight: only(flying) }
   const world = stageWorld(writing.running)
   const pieces = request.type === 'drop' ? piecesOf(flying, world) : []

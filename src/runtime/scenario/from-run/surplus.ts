@@ -35,7 +35,7 @@ export function surplusIn(
 }
 
 /** Groups messages by their type and their link, and keeps their order. */
-export function byKind(messages: readonly InFlight[]): ReadonlyMap<string, readonly InFlight[]> {
+function byKind(messages: readonly InFlight[]): ReadonlyMap<string, readonly InFlight[]> {
   const groups = new Map<string, InFlight[]>()
   for (const flying of messages) {
     const kind = `${flying.message.type} ${flying.from}>${flying.to}`

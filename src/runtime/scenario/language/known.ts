@@ -1,5 +1,6 @@
 import { emptyMap, type PersistentMap } from '../../../core/lib/persistent-map'
 import type { ServerId } from '../../../core/raft/index'
+import { traitsOf } from './keywords'
 
 /**
  * The names that the lines so far have introduced: servers, marks, requests. It is filled as the
@@ -57,30 +58,14 @@ export function nothingKnown(): Known {
   }
 }
 
-/** The keywords that say what a lesson is about, and what it draws. They can stand anywhere. */
-const lessonHeads = [
-  'title',
-  'about',
-  'level',
-  'minutes',
-  'pace',
-  'source',
-  'par',
-  'moves',
-  'show',
-  'hide',
-]
-
-/** The keywords that can stand anywhere behind `cluster`, and let nothing happen. */
-const anywhere = ['opt', 'setconf', 'goal', 'lost', 'hint']
-
 /** The error if a line with this keyword cannot stand here, or null. */
 export function misplaced(known: Known, keyword: string): string | null {
-  if (lessonHeads.includes(keyword)) return null
+  const { place } = traitsOf(keyword)
+  if (place === 'anywhere') return null
   if (keyword === 'cluster') return known.servers === null ? null : 'There is a `cluster` already.'
   if (known.servers === null) return 'Expected `cluster S1 S2 S3` before any other line.'
-  if (anywhere.includes(keyword)) return null
-  if (['spare', 'seed', 'node', 'ready'].includes(keyword)) {
+  if (place === 'afterCluster') return null
+  if (place === 'initial') {
     if (known.phase === 'initial') return null
     return `\`${keyword}\` belongs to the initial state: expected it before ${
       known.phase === 'ready' ? '`ready`' : 'the first line that lets something happen'
@@ -104,10 +89,9 @@ export function advance(known: Known, keyword: string): void {
   known.isAsking = ['ask', 'pick', 'order', 'right', 'wrong'].includes(keyword)
   known.hasSeed ||= keyword === 'seed'
   if (keyword === 'say') known.step = {}
-  if (['cluster', 'spare', 'seed', 'node', ...anywhere, ...lessonHeads].includes(keyword)) return
   if (known.servers === null) return
-  if (keyword !== 'ready') known.phase = 'running'
-  else if (known.phase === 'initial') known.phase = 'ready'
+  if (traitsOf(keyword).place === 'running') known.phase = 'running'
+  if (keyword === 'ready' && known.phase === 'initial') known.phase = 'ready'
 }
 
 /** True the first time that it is asked about a mistake. */

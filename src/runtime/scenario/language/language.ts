@@ -333,6 +333,24 @@ const branches: LanguageSection = {
   words: [],
 }
 
+const recordings: LanguageSection = {
+  title: 'Recordings',
+  says: [
+    'A scenario can carry a recorded run, as a lesson that was made from a run does. Its `recording` lines may stand anywhere after `cluster`, and the editor folds them away. A missing or changed line is reported at the first `event`.',
+    '`event` goes to the state after an event of that run, with the run’s own servers, options and clients. A lesson plays the events since its previous `event` line. Name the run’s servers in `cluster` and `spare`, so that `look` and `expect` know them.',
+    'Other lines continue from the event, with time paused. A client of your own has no session there until it has a `register` line. The next `event` line returns to the recording.',
+  ],
+  lines: [
+    {
+      line: 'recording Y2ZgLGJkZGRkgABWNgYWZ0O9IvFqpaLU9MziktSiYtfEopxKJauSotLUWgYGmEp1VQZlBg5tAA',
+      does: 'a run of one server',
+    },
+    { line: 'event 5', does: 'S1 has elected itself' },
+    { line: 'fork before', does: 'back to the scenario’s own run' },
+  ],
+  words: [],
+}
+
 const describedOptions = {
   noop: 'a leader appends an empty entry when it is elected',
   prevote: 'a server asks whether it would win before it raises its term',
@@ -465,6 +483,7 @@ export const language: readonly LanguageSection[] = [
   aroundServers,
   members,
   branches,
+  recordings,
   lessons,
   puzzles,
   expectations,

@@ -1,16 +1,8 @@
 import { invisible } from '../../../core/lib/find-name'
+import { traitsOf } from './keywords'
 import { optionAliases } from './options'
 import { messageAliases } from './pattern'
-import {
-  columnAt,
-  lineOfWords,
-  part,
-  split,
-  textKeywords,
-  textLine,
-  type TextLine,
-  type Word,
-} from './words'
+import { columnAt, lineOfWords, part, split, textLine, type TextLine, type Word } from './words'
 
 /** Other words for keywords. */
 export const keywordAliases: Readonly<Record<string, string>> = {
@@ -77,7 +69,7 @@ function requestWords(words: readonly Word[]): readonly Word[] {
 
 function argumentWords(keyword: string, words: readonly Word[]): readonly Word[] {
   if (keyword === 'goal' || keyword === 'lost') return words
-  if (textKeywords.some((each) => each === keyword))
+  if (traitsOf(keyword).hasText)
     return joinWhere(
       words,
       (a, b) => (/^S\d\W*$/i.test(a) && isAroundOperator(a, b, '')) || continuesLogAnswer(a, b),

@@ -225,6 +225,8 @@ export const statementParsers: ReadonlyMap<string, StatementParser> = new Map<
   ['mark', parseMark],
   ['fork', parseFork],
   ['expect', parseExpect],
+  ['recording', parseRecording],
+  ['event', parseEvent],
   ...table(['title', 'about', 'source', 'ask', 'pick', 'order', 'hint', 'code'], parseText),
   ...table(['level', 'minutes', 'pace', 'par', 'moves'], parseCount),
   ...table(['goal', 'lost'], parseGoal),
@@ -273,6 +275,18 @@ function parseRun(reading: Reading): Statement | undefined {
 function parseSeed(reading: Reading): Statement | undefined {
   const seed = takeAs(reading, wholeFrom(1))
   return seed === undefined ? undefined : { type: 'seed', seed }
+}
+
+function parseRecording(reading: Reading): Statement | undefined {
+  const word = take(reading)
+  return /^[\w-]+$/.test(word.text)
+    ? { type: 'recording', data: word.text }
+    : expected(reading, word, 'a piece of a recording, with only letters, digits, `-` and `_`')
+}
+
+function parseEvent(reading: Reading): Statement | undefined {
+  const event = takeAs(reading, wholeFrom(0))
+  return event === undefined ? undefined : { type: 'event', event }
 }
 
 function parseTransfer(reading: Reading): Statement | undefined {

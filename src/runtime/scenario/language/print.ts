@@ -89,10 +89,13 @@ export function wordsOf(statement: Statement): readonly string[] {
     case 'register':
       return printRequest(statement)
     case 'wait':
-      return ['wait', printDuration(statement.duration)]
     case 'run':
     case 'seed':
-      return [statement.type, printRun(statement)]
+    case 'mark':
+    case 'fork':
+    case 'recording':
+    case 'event':
+      return [statement.type, printArgument(statement)]
     case 'clock':
       return ['clock', statement.server, `rate=${printThousandths(statement.ratePerMille)}`]
     case 'transfer':
@@ -102,9 +105,6 @@ export function wordsOf(statement: Statement): readonly string[] {
       return [statement.type, statement.server, statement.voters.join(',')]
     case 'setconf':
       return ['setconf', statement.servers.join(','), statement.voters.join(',')]
-    case 'mark':
-    case 'fork':
-      return [statement.type, statement.name]
     case 'expect':
       return ['expect', ...statement.expectations.map(printExpectation)]
     default:
@@ -112,8 +112,23 @@ export function wordsOf(statement: Statement): readonly string[] {
   }
 }
 
-function printRun(statement: Extract<Statement, { readonly type: 'run' | 'seed' }>): string {
-  return statement.type === 'run' ? `${statement.duration / 1_000_000}s` : String(statement.seed)
+type WithOneArgument = 'wait' | 'run' | 'seed' | 'mark' | 'fork' | 'recording' | 'event'
+
+function printArgument(statement: Extract<Statement, { readonly type: WithOneArgument }>): string {
+  switch (statement.type) {
+    case 'wait':
+      return printDuration(statement.duration)
+    case 'run':
+      return `${statement.duration / 1_000_000}s`
+    case 'seed':
+      return String(statement.seed)
+    case 'recording':
+      return statement.data
+    case 'event':
+      return String(statement.event)
+    default:
+      return statement.name
+  }
 }
 
 function printLabel({ which, rule }: Extract<Statement, { readonly type: 'label' }>): string[] {

@@ -7,7 +7,6 @@ import type { PicturePart } from './picture-parts'
 import type { Expectation, StateKey } from './expectation'
 import type { OptionSetting } from './options'
 import type { Link, MessageCode, Pattern } from './pattern'
-import type { Comment } from './words'
 
 /** A scenario as data: its lines in order, including comments and blank lines. */
 export interface Scenario {
@@ -23,6 +22,12 @@ export interface ScenarioLine {
   readonly statement: Statement | null
   readonly columns: readonly number[]
   readonly comment: Comment | null
+}
+
+/** The text after `#`, without trailing spaces. */
+export interface Comment {
+  readonly column: number
+  readonly text: string
 }
 
 /** The content of a line. `type` is its keyword, except for `read` and `write`. */
@@ -87,6 +92,10 @@ export type Statement =
     }
   /** `mark` stores the state of the whole run; `fork` goes back to it. */
   | { readonly type: 'mark' | 'fork'; readonly name: string }
+  /** A piece of a recorded run, packed as in a link. The pieces of all such lines are one run. */
+  | { readonly type: 'recording'; readonly data: string }
+  /** Goes to the state after an event of the recording. */
+  | { readonly type: 'event'; readonly event: number }
   | { readonly type: 'expect'; readonly expectations: readonly Expectation[] }
   | LessonStatement
 

@@ -18,6 +18,7 @@ export function tokensOf(line: string): readonly Token[] {
   const hasMessages = [...messageVerbs, 'release', 'look', 'right', 'wrong'].includes(keyword)
   return [
     ...words.flatMap((word, i): readonly Token[] => {
+      if (i > 0 && keyword === 'recording') return []
       if (i > 0) return partsOf(word, (hasMessages && i === 1) || /^inflight\./i.test(word.text))
       return statementParsers.has(keyword) ? [tokenAt(word, 0, word.text.length, 'keyword')] : []
     }),

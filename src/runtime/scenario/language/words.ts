@@ -1,6 +1,8 @@
 import { invisible } from '../../../core/lib/find-name'
 import { ellipsize } from '../../../core/lib/printable'
 import { fitsUtf8 } from '../../../core/lib/utf8'
+import { textKeywords } from './keywords'
+import type { Comment } from './syntax'
 
 /**
  * A line of a scenario as words, each with its place. Lines and columns begin at 1; a column counts
@@ -25,12 +27,6 @@ export interface Word {
   readonly columns?: readonly number[]
 }
 
-/** The text after `#`, without trailing spaces. */
-export interface Comment {
-  readonly column: number
-  readonly text: string
-}
-
 /** The longest file, in UTF-8 bytes and in lines, and the longest line. */
 export const limits = { bytes: 256 * 1024, lines: 5000, lineLength: 2000 }
 
@@ -48,23 +44,6 @@ export function linesOf(text: string): readonly string[] {
   return lines.at(-1) === '' ? lines.slice(0, -1) : lines
 }
 
-/** The keywords of lines with text in quotation marks, which may contain spaces and `#`. */
-export const textKeywords = [
-  'about',
-  'ask',
-  'code',
-  'goal',
-  'hint',
-  'lost',
-  'order',
-  'pick',
-  'right',
-  'say',
-  'skip',
-  'source',
-  'title',
-  'wrong',
-] as const
 const hasTexts = new RegExp(`^\\s*(${textKeywords.join('|')}):?\\s`, 'iu')
 
 /** Curly and single marks also occur inside of texts, so the closing one is the one that ends the argument. */

@@ -6,17 +6,17 @@ import type { DiskFault, SingleDiskFault } from '../../../core/server/disk-fault
 import { nextEvents, whyNotDelivered } from '../../../core/world/next-events'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
+import type { ActionStatement } from '../language/keywords'
 import { chosenBy, codeOf, linksAmong, type Pattern } from '../language/pattern'
-import type { LessonStatement, MembersStatement, Statement } from '../language/syntax'
+import type { MembersStatement, Statement } from '../language/syntax'
 
 /** A line that changes the cluster, and needs to know nothing but the world. */
 export type Action = Exclude<
-  Statement,
+  ActionStatement,
   {
     readonly type:
-      | ('cluster' | 'spare' | 'seed' | 'opt' | 'node' | 'ready')
-      | ('read' | 'write' | MembersStatement['type'] | 'transfer' | 'mark' | 'fork' | 'expect')
-      | LessonStatement['type']
+      | ('read' | 'write' | MembersStatement['type'] | 'transfer')
+      | ('ready' | 'mark' | 'fork' | 'event' | 'expect')
   }
 >
 

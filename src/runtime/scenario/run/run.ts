@@ -2,6 +2,9 @@ import type { Cluster, ClusterEvent, RecordedStep } from '../../cluster/cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { optionsConflict } from '../../cluster/reload/settings'
 import { queueOf } from '../../cluster/paused'
+import { inSlices } from '../../recording/in-slices'
+import { newWorld } from '../../../core/world/new-world'
+import type { Recorded } from '../../../core/world/replay'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import {
@@ -11,6 +14,7 @@ import {
   type ScenarioOptions,
 } from '../language/options'
 import type { Expectation } from '../language/expectation'
+import { isAction, traitsOf, type ActionStatement } from '../language/keywords'
 import {
   clientOf,
   expectationColumn,
@@ -107,7 +111,7 @@ export interface RunningScenario {
   begin(): Promise<void>
   /** The sentences of a `say` line, with the values of this moment. */
   say(line: Extract<Statement, { readonly type: 'say' }>): string
-  /** The latest world that the cluster reported; null before the first. */
+  /** The latest world that the cluster reported, or that an `event` line went to; null before the first. */
   world(): World | null
   /** What the run has recorded besides the world; null before anything has happened. */
   observer(): Observer | null
@@ -115,20 +119,29 @@ export interface RunningScenario {
   end(): void
 }
 
+/** Shows a world of a scenario's recording. */
+type ShowEvent = (recording: Recorded, world: World) => Promise<void>
+
 /**
  * Runs a scenario line by line on any cluster whose time can be paused. Each request is finished
  * before the next one. The initial world is declared by the scenario as a whole.
  */
-export function startScenario(scenario: Scenario, cluster: Cluster): RunningScenario {
+export function startScenario(
+  scenario: Scenario,
+  cluster: Cluster,
+  showEvent: ShowEvent = (_, world) => cluster.load(world),
+): RunningScenario {
   const run: Run = {
     scenario,
     cluster,
+    showEvent,
     marks: new Map(),
     options: defaultScenarioOptions,
     world: null,
     observer: null,
     steps: [],
     failures: [],
+    isInRecording: false,
     isLoading: false,
     isLeaving: false,
     isOver: false,
@@ -150,6 +163,7 @@ export function startScenario(scenario: Scenario, cluster: Cluster): RunningScen
 interface Run {
   readonly scenario: Scenario
   readonly cluster: Cluster
+  readonly showEvent: ShowEvent
   readonly marks: Map<string, MarkedRun>
   options: ScenarioOptions
   /** Null until the cluster has reported its first one. */
@@ -160,6 +174,8 @@ interface Run {
   steps: RecordedStep[]
   /** The failures of the current line. */
   readonly failures: ScenarioFailure[]
+  /** Whether `world` is one of the scenario's recording, and not the cluster's. */
+  isInRecording: boolean
   isLoading: boolean
   /** The old run still reports events until the new one begins. */
   isLeaving: boolean
@@ -170,6 +186,7 @@ interface Run {
 const otherRun = 'Another run has begun meanwhile.'
 
 function onClusterEvent(run: Run, event: ClusterEvent): void {
+  if (run.isInRecording) return
   if (event.type === 'world') {
     run.world = event.world
     run.isOver ||= event.isNewRun && run.observer !== null && !run.isLoading
@@ -208,21 +225,21 @@ function fail(run: Run, line: ScenarioLine, column: number, sentence: string): v
 async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Promise<void> {
   if (statement.type === 'opt') return setOptions(run, statement.settings)
   if (isDeclaration(statement)) return
+  if (statement.type === 'event') return goToEvent(run, statement.event)
   await begin(run)
+  if (statement.type === 'expect') return expect(run, statement.expectations, line)
+  if (!isAction(statement)) return
+  await leaveRecording(run)
+  return carryOutAction(run, statement, line)
+}
+
+async function carryOutAction(
+  run: Run,
+  statement: Exclude<ActionStatement, { readonly type: 'event' | 'expect' }>,
+  line: ScenarioLine,
+): Promise<void> {
   switch (statement.type) {
     case 'ready':
-    case 'say':
-    case 'code':
-    case 'look':
-    case 'label':
-    case 'step':
-    case 'skip':
-    case 'ask':
-    case 'pick':
-    case 'order':
-    case 'suppose':
-    case 'right':
-    case 'wrong':
       return
     case 'read':
     case 'write':
@@ -246,8 +263,6 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
       return
     case 'fork':
       return fork(run, statement.name)
-    case 'expect':
-      return expect(run, statement.expectations, line)
     default:
       return act(statement, { ask: (request) => ask(run, request), world: () => now(run) })
   }
@@ -263,6 +278,29 @@ async function begin(run: Run): Promise<void> {
   await load(run, first)
 }
 
+/** The recording's events are folded, and no server takes part in them. */
+async function goToEvent(run: Run, event: number): Promise<void> {
+  // Most scenarios have no recording, and need no code to read one.
+  const { recordingWith, replayTo } = await import('./recording')
+  const recording = await recordingWith(run.scenario, event)
+  if (!run.isInRecording || event < now(run).count) {
+    run.world = newWorld(recording.header)
+    run.observer = createObserver(run.world)
+    run.isInRecording = true
+  }
+  const world = await inSlices(replayTo(recording, now(run), event, observerOf(run).see))
+  run.world = world
+  run.options = { options: world.options, rules: world.rules, disk: world.disk }
+  await run.showEvent(recording, world)
+}
+
+/** Lets the servers continue from the event that the scenario is at. */
+async function leaveRecording(run: Run): Promise<void> {
+  if (!run.isInRecording) return
+  run.isInRecording = false
+  await load(run, now(run))
+}
+
 async function load(run: Run, image: World): Promise<void> {
   run.isLoading = run.isLeaving = true
   try {
@@ -273,6 +311,7 @@ async function load(run: Run, image: World): Promise<void> {
 }
 
 async function setOptions(run: Run, settings: readonly OptionSetting[]): Promise<void> {
+  await leaveRecording(run)
   const before = run.options
   run.options = withOptions(run.options, settings)
   if (run.observer !== null) await applyOptions(run, before, run.options)
@@ -393,16 +432,9 @@ interface MarkedRun {
 /** The language's names of the read modes, and the core's. */
 const coreModes = { log: 'log', readindex: 'readIndex', lease: 'lease', local: 'local' } as const
 
-function isDeclaration(
-  statement: Statement,
-): statement is Extract<Statement, { readonly type: (typeof declarations)[number] }> {
-  return (declarations as readonly string[]).includes(statement.type)
+function isDeclaration({ type }: Statement): boolean {
+  return traitsOf(type).role === 'declaration'
 }
-
-const declarations = [
-  ...(['cluster', 'spare', 'seed', 'node', 'opt', 'hint', 'show', 'hide', 'pace'] as const),
-  ...(['title', 'about', 'source', 'level', 'minutes', 'goal', 'lost', 'par', 'moves'] as const),
-] as const
 
 /** The fields that have changed. */
 function differing<T extends object>(before: T, after: T): Partial<T> {

@@ -1,4 +1,5 @@
 import type { Cluster } from '../../cluster/cluster'
+import { isAction } from '../language/keywords'
 import type { ScenarioLine, Scenario } from '../language/syntax'
 import { runScenario, type ScenarioFailure } from './run'
 
@@ -69,7 +70,7 @@ export function startSteppedScenario(options: SteppedOptions): SteppedScenario {
   }
 
   async function before(line: ScenarioLine): Promise<boolean> {
-    if (!isSpoken(line)) return !isStopped
+    if (!isAction(line.statement)) return !isStopped
     if (!isFree && wanted === 0) {
       change({ status: 'waiting', next: line.number })
       await new Promise<void>((resolve) => (open = resolve))
@@ -89,7 +90,7 @@ export function startSteppedScenario(options: SteppedOptions): SteppedScenario {
   runScenario(scenario, cluster, {
     before,
     after(line, { transcript, failures }) {
-      if (!isSpoken(line)) return
+      if (!isAction(line.statement)) return
       const says = transcript.followed.flatMap((each) => (each.says === '' ? [] : [each.says]))
       const done = { number: line.number, text: transcript.line, says }
       change({ lines: [...state.lines, done], failures: [...state.failures, ...failures] })
@@ -111,45 +112,5 @@ export function startSteppedScenario(options: SteppedOptions): SteppedScenario {
       isStopped = true
       release()
     },
-  }
-}
-
-/** Whether a line acts or checks something. Declarations do neither. */
-function isSpoken({ statement }: ScenarioLine): boolean {
-  switch (statement?.type) {
-    case undefined:
-    case 'cluster':
-    case 'spare':
-    case 'seed':
-    case 'node':
-    case 'opt':
-    case 'title':
-    case 'about':
-    case 'hint':
-    case 'source':
-    case 'level':
-    case 'minutes':
-    case 'pace':
-    case 'goal':
-    case 'lost':
-    case 'par':
-    case 'moves':
-    case 'say':
-    case 'code':
-    case 'look':
-    case 'label':
-    case 'step':
-    case 'show':
-    case 'hide':
-    case 'skip':
-    case 'ask':
-    case 'pick':
-    case 'order':
-    case 'suppose':
-    case 'right':
-    case 'wrong':
-      return false
-    default:
-      return true
   }
 }

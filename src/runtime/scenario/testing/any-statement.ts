@@ -93,6 +93,8 @@ export function anyPlainStatement(servers: readonly ServerId[]): fc.Arbitrary<St
         { duplicatePercent: 0, delayMinMs: 5, delayMaxMs: 90 },
       ]),
     }),
+    fc.record({ type: is('recording'), data: fc.stringMatching(/^[\w-]{1,40}$/) }),
+    fc.record({ type: is('event'), event: fc.nat(100_000) }),
     anySupposition(servers),
     anyTarget(servers).map((at): Statement => ({ type: 'look', at })),
   ]

@@ -290,7 +290,7 @@ it('makes a lesson of the run, and keeps what was typed in the editor as a draft
   await app.press('Make it a lesson')
   await arrivesAt('#/edit')
   const { text, drafts } = scenarioStore.getState()
-  expect(text).toMatch(/^timeout S2\nsettle\nexpect leader=S2 committed=0\nsay "S2 /mu)
+  expect(text).toMatch(/^event \d+\nsay "S2 [^]*^recording /mu)
   expect(drafts.map((draft) => draft.text)).toContain('cluster S1 # mine')
 })
 

@@ -37,6 +37,25 @@ describe('the editor of lessons', () => {
     await arrivesAt('#/learn/one-server/log')
   })
 
+  it('folds a recording away until it is asked for, and shows its events', async () => {
+    await openSlides('#/edit/one-server/log')
+    await says(/^A writes x=2\./u)
+    const pieces = [
+      'Y2ZgLGJkZGRkgABWNgYWZ0O9IvFqpaLU9MziktSi',
+      'YtfEopxKJauSotLUWgYGmEp1VQZlBg5tAA',
+    ]
+    const recording = pieces.map((piece) => `recording ${piece}\n`).join('')
+    type(`cluster S1\n${recording}event 5\nsay "S1 is the {S1.role}."`)
+    await says(/^S1 is the leader\.$/u)
+    expect(editor().contentDOM.textContent).toMatch(/^cluster S1Show the recording \(2 lines\)/u)
+    find('button', editor().contentDOM).click()
+    expect(editor().contentDOM.textContent).toContain(pieces[0])
+
+    type(`cluster S1\n${recording}event 6\nsay "Too late."`)
+    await sees('Line 4 of the lesson: The recording has the events 0 to 5, but not 6.')
+    expect(editor().contentDOM.textContent).not.toContain(pieces[0])
+  })
+
   it('stays at its step in a new text, and plays that text as a lesson', async () => {
     const app = await openSlides('#/edit/one-server/crash')
     await says(/^S1 crashes/u)

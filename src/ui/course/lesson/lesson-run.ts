@@ -4,6 +4,7 @@ import type { Debugger, Point } from '../../../playground/debug/debugger'
 import type { ScenarioLine } from '../../../runtime/scenario/language/syntax'
 import { linesTo, movesPicture, type Lesson } from '../../../course/lesson/lesson'
 import { startScenario, type RunningScenario } from '../../../runtime/scenario/run/run'
+import type { Recorded } from '../../../core/world/replay'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 
@@ -30,6 +31,8 @@ export interface Pacer {
 /** A request, and the point at which it was made. */
 interface Keyframe extends Point {
   readonly request: Request
+  /** In a recording: the world time between this event and the next. */
+  readonly at?: number
 }
 
 /** A picture that was reached, so that the learner can go back to it. */
@@ -47,13 +50,23 @@ interface Run {
   readonly cluster: Debugger
   scenario: RunningScenario | null
   pictures: Picture[]
+  /** Where the lesson is in its recording. Null while the servers have its state. */
+  recorded: Point | null
   /** The motion that is being played. */
   motion: { readonly keyframes: Keyframe[]; readonly pacer: Pacer | undefined } | null
   isClosed: boolean
 }
 
 export function startLessonRun(lesson: Lesson, cluster: Debugger): LessonRun {
-  const run: Run = { lesson, cluster, scenario: null, pictures: [], motion: null, isClosed: false }
+  const run: Run = {
+    lesson,
+    cluster,
+    scenario: null,
+    pictures: [],
+    recorded: null,
+    motion: null,
+    isClosed: false,
+  }
   return {
     show: (step, pacer) =>
       show(run, step, pacer).catch((error: unknown) => {
@@ -96,11 +109,11 @@ async function show(run: Run, step: number, pacer: Pacer | undefined): Promise<s
   }
   const last = run.pictures.at(-1)
   // The learner may have changed the cluster since the last picture.
-  if (last !== undefined && !(await isAsLeft(cluster, last))) reset(run)
-  await showPresent(cluster)
+  if (last !== undefined && run.recorded === null && !(await isAsLeft(cluster, last))) reset(run)
+  await showLatest(run)
   while (run.pictures.length < step) await playNext(run, undefined)
   const { text } = await playNext(run, pacer)
-  await showPresent(cluster)
+  await showLatest(run)
   return text
 }
 
@@ -108,7 +121,9 @@ async function playNext(run: Run, pacer: Pacer | undefined): Promise<Picture> {
   const { lesson, cluster, pictures } = run
   const next = lesson.steps[pictures.length]
   if (next === undefined) throw new RequestError('The lesson has no such step.')
-  const scenario = (run.scenario ??= startScenario(lesson.scenario, pacedCluster(run)))
+  const scenario = (run.scenario ??= startScenario(lesson.scenario, pacedCluster(run), (...shown) =>
+    showEvent(run, ...shown),
+  ))
   const take = async (lines: readonly ScenarioLine[]) => {
     for (const line of lines) {
       throwIfClosed(run)
@@ -127,7 +142,8 @@ async function playNext(run: Run, pacer: Pacer | undefined): Promise<Picture> {
   run.motion = { keyframes, pacer }
   await take(played)
   const text = scenario.say(next.say)
-  const picture = { ...present(cluster), world: scenario.world(), before, text, keyframes }
+  const point = run.recorded ?? present(cluster)
+  const picture = { ...point, world: scenario.world(), before, text, keyframes }
   pictures.push(picture)
   return picture
 }
@@ -135,19 +151,42 @@ async function playNext(run: Run, pacer: Pacer | undefined): Promise<Picture> {
 /** Shows the motion of a step again, from its recording. */
 async function replay(run: Run, { keyframes }: Picture, pacer: Pacer): Promise<void> {
   if (keyframes.length === 0) await pacer.begin()
-  for (const [i, { event, branch, request }] of keyframes.entries()) {
-    await run.cluster.goTo(event, branch)
+  for (const [i, { event, branch, at, request }] of keyframes.entries()) {
+    await run.cluster.goTo(event, branch, at)
     if (i === 0) await pacer.begin()
     await pacer.before(request)
     throwIfClosed(run)
   }
 }
 
+/** Shows an event of the lesson's recording. The events since an earlier one are its motion. */
+async function showEvent(run: Run, recording: Recorded, { count: event }: World): Promise<void> {
+  const { cluster, motion, recorded: from } = run
+  const { framesBetween, openRecording } = await import('./recorded-motion')
+  throwIfClosed(run)
+  const branch = await openRecording(cluster, recording)
+  const isPlayed = motion !== null && from !== null && from.event < event
+  for (const frame of isPlayed ? await framesBetween(cluster, branch, from.event, event) : []) {
+    const keyframe = { ...frame, branch, request: { type: 'step' } } as const
+    motion?.keyframes.push(keyframe)
+    if (motion?.pacer === undefined) continue
+    await cluster.goTo(frame.event, branch, frame.at)
+    await motion.pacer.before(keyframe.request)
+    throwIfClosed(run)
+  }
+  throwIfClosed(run)
+  run.recorded = { branch, event }
+  await showLatest(run)
+}
+
 function pacedCluster(run: Run): Cluster {
   const { cluster } = run
   return {
     ...cluster,
-    load: (image) => cluster.byLesson(() => cluster.load(image)),
+    load(image) {
+      run.recorded = null
+      return cluster.byLesson(() => cluster.load(image))
+    },
     async request(request) {
       const motion = movesPicture(request) ? run.motion : null
       motion?.keyframes.push({ ...present(cluster), request })
@@ -167,6 +206,12 @@ function reset(run: Run): void {
   run.scenario?.end()
   run.scenario = null
   run.pictures = []
+  run.recorded = null
+}
+
+/** Shows the state that the lesson's lines have led to. */
+function showLatest({ cluster, recorded }: Run): Promise<void> {
+  return recorded === null ? showPresent(cluster) : cluster.goTo(recorded.event, recorded.branch)
 }
 
 /** The learner may look at the past, and the page stops where a rule is broken. */

@@ -1,45 +1,38 @@
 import { expect, it } from 'vitest'
 
 import { defaultRaftOptions } from '../../../core/raft/index'
-import type { RecordedStep } from '../../../core/world/recorded-step'
-import { exactFormOf } from '../../../playground/sharing/lesson/exact-form'
+import { parseLesson } from '../../../course/lesson/lesson'
+import { openDebugger } from '../../../playground/debug/open-debugger'
 import { lessonOf } from '../../../playground/sharing/lesson/run-lesson'
-import type { ToldRun } from '../../../playground/sharing/lesson/told-run'
 import { mixedActs, randomActs, runOf } from '../../../playground/testing/acted-run'
-import { linkedRun } from '../../../playground/testing/linked-run'
+import { linkedRun, type ToldRun } from '../../../playground/testing/linked-run'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { parseScenario } from '../../../runtime/scenario/language/parse'
-import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
-import { startScenario } from '../../../runtime/scenario/run/run'
+import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import { startLessonRun } from '../../course/lesson/lesson-run'
 import { usualSpec } from '../../parts/picture-context'
-import { scenarioCommands } from './client-requests'
 import { cardOf, type CommandCard } from './command-card'
+import { pageCommandReader } from './page-commands'
 
 interface Slide {
   readonly sentence: string
   readonly cards: readonly CommandCard[]
 }
 
-/** Makes a lesson of a run, in the form that a user gets or in the exact one, and plays it. */
-async function slidesOf(run: ToldRun, form = 'usual'): Promise<readonly Slide[]> {
-  const exact = form === 'exact' ? await exactFormOf(run, async () => {}) : null
-  const text = exact?.head.concat(...exact.steps).join('\n') ?? (await lessonOf(run)).text
-  const parsed = parseScenario(text)
-  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
-  const cluster = openSimulatedCluster(scenarioHeader)
-  const recent: RecordedStep[] = []
-  cluster.subscribe((event) => event.type === 'records' && recent.push(...event.steps))
-  const running = startScenario(parsed.scenario, cluster)
+/** Makes a lesson of a run, and plays it. */
+async function slidesOf(run: ToldRun): Promise<readonly Slide[]> {
+  const lesson = parseLesson((await lessonOf(run)).text)
+  if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
+  const cluster = openDebugger(openSimulatedCluster(emptyHeader))
+  const played = startLessonRun(lesson, cluster)
+  const commandsIn = pageCommandReader(cluster)
   const slides: Slide[] = []
-  for (const line of parsed.scenario.lines) {
-    await running.take(line)
-    const world = running.world()
-    if (line.statement?.type !== 'say' || world === null) continue
-    const cards = scenarioCommands({ world, recent }).map((one) => cardOf(one, world, usualSpec))
-    slides.push({ sentence: line.statement.text, cards })
+  for (const step of lesson.steps.keys()) {
+    const sentence = await played.show(step)
+    const { world } = cluster.state().moment ?? expect.fail('the recording is shown')
+    const cards = (await commandsIn(world)).map((one) => cardOf(one, world, usualSpec))
+    slides.push({ sentence, cards })
   }
-  running.end()
-  expect(slides.length).toBe(run.scenes.length + 1)
+  expect(slides.length).toBe(run.story.length + 1)
   return slides
 }
 
@@ -47,8 +40,8 @@ function slideWith(slides: readonly Slide[], words: string): Slide {
   return slides.find(({ sentence }) => sentence.includes(words)) ?? expect.fail(`no “${words}”`)
 }
 
-it.each(['usual', 'exact'])('keeps a refusal that a retry has crossed: %s form', async (form) => {
-  const slides = await slidesOf(await linkedRun('retry-crosses-refusal'), form)
+it('keeps a refusal that a retry has crossed', async () => {
+  const slides = await slidesOf(await linkedRun('retry-crosses-refusal'))
   expect(slideWith(slides, 'S3 refuses get x').cards.at(-1)).toMatchObject({
     request: 'get x',
     outcome: 'failed',
@@ -58,7 +51,7 @@ it.each(['usual', 'exact'])('keeps a refusal that a retry has crossed: %s form',
 
 it('tells the reply on the card if a command has several', async () => {
   const slides = await slidesOf(await linkedRun('replies-out-of-order'))
-  expect(slideWith(slides, 'The reply: x=2.').cards).toMatchObject([{ outcome: 'x=2' }])
+  expect(slideWith(slides, 'The reply: x=4.').cards).toMatchObject([{ outcome: 'x=4' }])
 })
 
 it('does not call a read of the newest value stale', async () => {

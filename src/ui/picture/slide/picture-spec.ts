@@ -18,7 +18,9 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
     isBoard: lesson.goal !== null && index === 0,
     supposition: step.supposition,
     before: null,
-    hasWrites: lesson.scenario.lines.some(({ statement }) => statement?.type === 'write'),
+    hasWrites: lesson.scenario.lines.some(
+      ({ statement }) => statement?.type === 'write' || statement?.type === 'recording',
+    ),
     votersRoom: opensWithChange ? servers.map(({ id }) => id).join(' ').length : 0,
     bareTerm: isBare ? Math.max(0, ...declared.map(({ term }) => term)) : 0,
   }

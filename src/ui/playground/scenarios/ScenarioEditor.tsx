@@ -13,6 +13,7 @@ import { keepInSight, markLines } from '../../parts/editor/editor-marks'
 import type { EditorLanguage } from '../../parts/editor/text-editor'
 import { useStores } from '../../parts/stores'
 import { complete } from './complete'
+import { foldRecording } from './fold-recording'
 import styles from './Scenario.module.css'
 
 interface ScenarioEditorProps extends Pick<
@@ -70,6 +71,7 @@ const language: EditorLanguage = {
   isTooLong,
   extensions: [
     colours,
+    foldRecording,
     autocompletion({
       override: [complete],
       icons: false,

@@ -1,0 +1,46 @@
+import type { Recorded } from '../../../core/world/replay'
+import type { Debugger } from '../../../playground/debug/debugger'
+import { paceOf } from '../../../playground/debug/moves/step-pace'
+import { storyOf } from '../../../playground/story/story'
+import type { EventTime } from '../../../playground/story/timeline/timeline-data'
+import { firstEventOf } from '../../../runtime/recording/shared-run'
+
+const limits = {
+  /** Only the last events before a picture are played. */
+  playedEvents: 300,
+  /** The same for a run whose time was paused. Each of its events is a frame. */
+  pausedEvents: 30,
+}
+
+/** The time between two frames, if the motion takes a second. */
+const frameMs = 20
+
+/** Adds a lesson's recording to the branches, unless it is there already. Returns the id of its branch. */
+export async function openRecording(cluster: Debugger, recording: Recorded): Promise<string> {
+  const { header } = recording
+  if (cluster.state().branches.some(({ id }) => id === header.run)) return header.run
+  const view = { name: null, selection: null, stage: 'ring', breakpoints: [] } as const
+  const run = { ...recording, ...view, beside: null, moment: firstEventOf(header), hash: NaN }
+  return (await cluster.byLesson(() => cluster.open(run))).branch
+}
+
+/** The moments that show the way from one event of a branch to a later one. The wait for the story's next step is left out. */
+export async function framesBetween(
+  cluster: Debugger,
+  branch: string,
+  from: number,
+  to: number,
+): Promise<readonly EventTime[]> {
+  const timeline = cluster.state().branches.find(({ id }) => id === branch)?.timeline
+  const next = timeline && storyOf(timeline).find(({ event }) => event > from)
+  const begin = next !== undefined && next.from <= to ? next.from - 1 : from
+  const steps = await cluster.events(Math.max(from, begin, to - limits.playedEvents), to, branch)
+  const times = steps.map(({ event, applied }) => ({ event, at: applied.world.at }))
+  // A single event, such as a crash, needs no time.
+  if (times.length <= 2) return times.slice(0, -1)
+  const timeAt = paceOf(times)
+  const frames: EventTime[] = []
+  for (let frame = timeAt(0); frame !== null; frame = timeAt(frames.length * frameMs))
+    frames.push(frame)
+  return frames.length > 0 ? frames : times.slice(-limits.pausedEvents, -1)
+}
