@@ -76,7 +76,6 @@ const bundles = {
     'runtime/cluster/windows/serve-windows.ts',
   ],
   pictures: [
-    'ui/picture/history/HistoryDialog.tsx',
     'ui/picture/history/SlideHistory.tsx',
     'ui/picture/message-card/SlideMessage.tsx',
     'ui/picture/timing/ElectionTiming.tsx',
@@ -93,7 +92,7 @@ const bundles = {
     'ui/playground/debugger/NextSection.tsx',
     'ui/playground/debugger/StopWhen.tsx',
   ],
-  trace: ['ui/app/CheckPage.tsx'],
+  trace: ['ui/judge/CheckPage.tsx'],
   panels: [
     'ui/picture/history/HistoryView.tsx',
     'ui/picture/space-time/SpaceTime.tsx',

@@ -71,12 +71,12 @@ export interface ExamRoute {
   readonly step: StepLabel | null
 }
 
-/** The trace of a foreign Raft. Without `id` and `file` it is Check, which asks for a trace or a history. */
+/** Check, with the trace or the history of a foreign Raft. Without `id` and `file` it asks for one. */
 export interface TracePage {
   readonly page: 'trace'
-  /** A trace that the browser has stored, or `sample`. */
+  /** A file that the browser has stored, or `sample`. */
   readonly id: string | null
-  /** The address of a trace on this site. */
+  /** The address of a file on this site. */
   readonly file: string | null
   readonly mapping: string | null
 }

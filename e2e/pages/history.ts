@@ -7,7 +7,7 @@ export class HistoryView {
   readonly contradiction: Locator
   readonly filter: Locator
   readonly jump: Locator
-  readonly dialog: Locator
+  readonly problem: Locator
   readonly firstValue: Locator
 
   constructor(page: Page) {
@@ -16,7 +16,7 @@ export class HistoryView {
     this.contradiction = page.locator('[data-contradicting=true] > title')
     this.filter = page.getByLabel('Filter by key')
     this.jump = page.getByRole('button', { name: 'Go there' })
-    this.dialog = page.getByRole('dialog')
+    this.problem = page.getByRole('main').getByRole('alert')
     this.firstValue = page.getByLabel('First value of every key')
   }
 }

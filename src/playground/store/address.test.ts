@@ -47,9 +47,9 @@ function openTab(fragment: string, saved: unknown = null) {
 it('Back closes a dialog and leaves its page, and Forward opens it again', async () => {
   const { view, act, back, forward } = openTab('#/sandbox')
   await act(() => navigate(view, debugPage()))
-  await act(() => view.setState({ dialog: 'history' }))
+  await act(() => view.setState({ dialog: 'help' }))
   expect(await back()).toMatchObject({ dialog: null, route: { page: 'debug' } })
-  expect(await forward()).toMatchObject({ dialog: 'history', route: { page: 'debug' } })
+  expect(await forward()).toMatchObject({ dialog: 'help', route: { page: 'debug' } })
 })
 
 it('a dialog that was closed costs no step back', async () => {

@@ -10,7 +10,6 @@ export type DialogName =
   | 'commands'
   | 'disks'
   | 'help'
-  | 'history'
   | 'http'
   | 'load'
   | 'members'

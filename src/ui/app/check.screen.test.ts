@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 
+import { replaceGlobal } from './testing/browser-outputs'
 import { openApp, sees, textOf, waitFor } from './testing/open-app'
-import { one } from './testing/read-page'
+import { attributesOf, becomes, one, seesTexts, textsOf } from './testing/read-page'
 
 it('Check has a sample of a trace', async () => {
   const app = await openApp('#/check')
@@ -14,7 +15,7 @@ it('Check has a sample of a history', async () => {
   await app.press('Try a sample history')
   await sees(
     'process 2 read register=1 (line 10) after process 0 read register=2',
-    await one('dialog[open]'),
+    await one('[aria-label=History]'),
   )
 })
 
@@ -31,4 +32,42 @@ it.each([
   await user.paste(text)
   await press('Check the text')
   await waitFor(() => expect(textOf()).toMatch(verdict))
+})
+
+const readsSeven = [
+  { process: 0, type: 'invoke', f: 'read', value: null },
+  { process: 0, type: 'ok', f: 'read', value: 7 },
+]
+  .map((line) => JSON.stringify(line))
+  .join('\n')
+const verdicts = () => attributesOf('[aria-label=History] [data-verdict]', 'data-verdict')
+
+it('a history is judged again with the first value that the user gives', async () => {
+  const { user } = await openApp('#/check')
+  await user.upload(await one('[aria-label="File to check"]'), new File([readsSeven], 'a.jsonl'))
+  await becomes(verdicts, ['illegal'])
+  await user.type(await one('form input'), '7{Enter}')
+  await becomes(verdicts, ['linearizable'])
+  expect(textsOf('[aria-label=Operations] p')[0]).toMatch(
+    /^1 call: 1 succeeded, 0 failed, 0 unknown\. Checked in this browser\./u,
+  )
+})
+
+// The command `open` prints the first address.
+it.each(['#/run?file=runs/a.jsonl', '#/trace?file=runs/a.jsonl'])(
+  'a history at %s opens on Check',
+  async (address) => {
+    replaceGlobal('fetch', async () => new Response(readsSeven))
+    await openApp(address)
+    await becomes(verdicts, ['illegal'])
+    await seesTexts('h1', ['a.jsonl'])
+    expect(location.hash).toMatch(/^#\/trace/u)
+  },
+)
+
+it('a file that is named as a history is refused as one', async () => {
+  const { user } = await openApp('#/check')
+  await user.upload(await one('[aria-label="File to check"]'), new File(['Dear diary'], 'a.edn'))
+  await seesTexts('h1', ['a.edn'])
+  expect((await one('main [role=alert]')).textContent).toMatch(/history/u)
 })

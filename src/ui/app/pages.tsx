@@ -39,7 +39,7 @@ const LessonEditor = lazy(async () => ({
 const Introduction = lazy(async () => ({
   default: (await import('./first-run/Introduction')).Introduction,
 }))
-const CheckPage = lazy(async () => ({ default: (await import('./CheckPage')).CheckPage }))
+const CheckPage = lazy(async () => ({ default: (await import('../judge/CheckPage')).CheckPage }))
 const WorkshopPage = lazy(async () => ({
   default: (await import('../workshop/WorkshopPage')).WorkshopPage,
 }))

@@ -5,79 +5,66 @@ import {
   type BranchStore,
   type KeptBranch,
 } from '../../runtime/adapters/branches-indexeddb'
-import { readText } from '../../runtime/adapters/decode-text'
+import { readText, readTextStart, withoutFence } from '../../runtime/adapters/decode-text'
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
-import { checkTraceSize, pageLimits } from '../../judge/trace-run/read-trace'
+import { kindOfInput, sniffLength } from '../../judge/input-kind'
+import { pageLimits } from '../../judge/trace-run/read-trace'
 import sample from '../../judge/trace-run/sample.jsonl?raw'
 import { saveInEntry, savedInEntry } from '../../playground/store/address'
 import { navigate } from '../../playground/store/navigate'
-import type { TracePage } from '../../route'
+import { tracePage, type TracePage } from '../../route'
 import type { ViewStore } from '../../playground/store/selection-store'
+import { fetchFile } from '../parts/fetch-file'
 
-export interface TraceSource {
-  readonly name: string
-  readonly text: string
-}
-
-/** How many opened traces the browser stores, for reloads and Back. */
+/** How many opened files the browser stores, for reloads and Back. */
 const maxStored = 3
 
-/** The last one, for browsers that store nothing. */
-let latest: (TraceSource & { readonly id: string }) | null = null
+/** The last one, for browsers that store nothing and for a history that is too large to store. */
+let latest: { readonly id: string; readonly file: File } | null = null
 
-/** Stores a file in this browser, and goes to its address. */
-export async function openTraceFile(file: File, view: ViewStore): Promise<void> {
-  checkTraceSize(file.size)
-  const [at, name, text] = [Date.now(), file.name, await readText(file, pageLimits.megabytes)]
+/** Stores a trace or a history in this browser, and goes to its address. That page says what is wrong with the file. */
+export async function openInCheck(file: File, view: ViewStore): Promise<void> {
+  const { name } = file
+  const at = Date.now()
   const id = at.toString(36)
-  latest = { id, name, text }
-  await withStore(async (store) => {
-    const old = (await store.list()).slice(maxStored - 1).map((each) => each.id)
-    await store.put({ id, name, at, length: 0 }, text, old)
-  })
-  navigate(view, { page: 'trace', id, file: null, mapping: null })
+  const text = await readText(file, pageLimits.megabytes).catch(() => null)
+  // A copy stays readable when the next test run overwrites the file.
+  latest = { id, file: text === null ? file : new File([text], name) }
+  if (text !== null)
+    await withStore(async (store) => {
+      const old = (await store.list()).slice(maxStored - 1).map((each) => each.id)
+      await store.put({ id, name, at, length: 0 }, text, old)
+    })
+  navigate(view, tracePage(id))
 }
 
-/** The trace that an address names: `#/trace/sample`, `#/trace/ID` or `#/trace?file=URL`. Null if it names none. */
-export async function loadTrace({
-  id,
-  file,
-}: Pick<TracePage, 'id' | 'file'>): Promise<TraceSource | null> {
-  if (file !== null) return fetchTrace(new URL(file, location.href))
+/** The file that an address names: `#/trace/sample`, `#/trace/ID` or `#/trace?file=URL`. Null if it names none. */
+export async function loadFile({ id, file }: Pick<TracePage, 'id' | 'file'>): Promise<File | null> {
+  if (file !== null) return fetchFile(file)
   if (id === null) return null
-  if (id === 'sample') return { name: 'sample.jsonl', text: sample }
-  if (id === latest?.id) return latest
+  if (id === 'sample') return new File([sample], 'sample.jsonl')
+  if (id === latest?.id) return latest.file
   const stored = await withStore(async (store) => ({
     name: (await store.list()).find((each) => each.id === id)?.name ?? '',
     text: await store.read(id),
   }))
   if (stored?.text == null)
     throw new Error(
-      `This trace is not stored here. A browser keeps only the last ${maxStored} that were opened in it. Open the file again.`,
+      `This file is not stored here. A browser keeps only the last ${maxStored} that were opened in it. Open the file again.`,
     )
-  return { name: stored.name, text: stored.text }
+  return new File([stored.text], stored.name)
+}
+
+/** The name counts only if the content doesn't tell. Any other file is read as a trace, whose reader says what is wrong with it. */
+export async function isHistory(file: File): Promise<boolean> {
+  const kind = kindOfInput(withoutFence(await readTextStart(file, sniffLength)))
+  return kind === 'history' || (kind === 'unknown' && /\.edn$/iu.test(file.name))
 }
 
 /** The newest first. */
 export async function storedTraces(): Promise<readonly KeptBranch[]> {
   return (await withStore((store) => store.list())) ?? []
-}
-
-async function fetchTrace(url: URL): Promise<TraceSource> {
-  if (url.origin !== location.origin)
-    throw new Error(
-      'An address can only open a trace on this site. Download the file and drop it here.',
-    )
-  const name = url.pathname.replace(/^.*\//u, '')
-  const response = await fetch(url, { cache: 'no-store' }).catch(() => null)
-  // Some hosts answer every unknown address with their page.
-  if (response?.ok !== true || response.headers.get('content-type')?.includes('html') === true)
-    throw new Error(
-      `${name} could not be loaded from this site. If you have the file, drop it here.`,
-    )
-  checkTraceSize(Number(response.headers.get('content-length')))
-  return { name, text: await readText(response, pageLimits.megabytes) }
 }
 
 /** Null if the browser provides no storage. The dot keeps the name apart from those of clusters. */

@@ -1,8 +1,9 @@
 import * as v from 'valibot'
 
 import { RequestError } from '../../core/lib/request-error'
+import { readText } from '../../runtime/adapters/decode-text'
 import { readReport } from '../../workshop/reports'
-import { loadTrace } from '../judge/trace-source'
+import { fetchFile } from '../parts/fetch-file'
 import { checkedCode } from './code-transfer'
 import { draftKey } from './drafts'
 import { resultOf, runStore, updateRun } from './runs'
@@ -23,8 +24,10 @@ export async function loadServedFailure(
   draftId: string | null,
   file: string,
 ): Promise<string> {
-  const source = await loadTrace({ id: null, file }).catch(() => null)
-  const served = v.safeParse(servedSchema, source?.text)
+  const text = await fetchFile(file)
+    .then(readText)
+    .catch(() => null)
+  const served = v.safeParse(servedSchema, text)
   const report = served.success
     ? readReport(JSON.stringify({ outcome: served.output.outcome }))
     : null

@@ -18,7 +18,6 @@ const parts: Readonly<Record<DialogName, ComponentType<DialogProps>>> = {
     default: (await import('./ActionPalette')).ActionPalette,
   })),
   help: lazy(async () => ({ default: (await import('./HelpDialog')).HelpDialog })),
-  history: lazy(async () => ({ default: (await import('../sharing/OpenRun')).HistoryFileDialog })),
   http: lazy(async () => ({
     default: (await import('../../playground/http/HttpDialog')).HttpDialog,
   })),

@@ -1,15 +1,9 @@
-import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
+import { useEffect, useEffectEvent, useState } from 'react'
 
-import { lazy } from '../../parts/Region'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './OpenRun.module.css'
-import { historyFileStore } from './history-file'
 import { openAnyFile } from './open-any-file'
 import { useOpenRun } from '../../playground/sharing/use-open-run'
-
-const HistoryDialog = lazy(async () => ({
-  default: (await import('../../picture/history/HistoryDialog')).HistoryDialog,
-}))
 
 /** Opens files that are dropped on the page. Shows something only while one is dragged over it or is being opened. */
 export function OpenRun() {
@@ -35,20 +29,6 @@ export function OpenRun() {
       )}
     </>
   )
-}
-
-interface HistoryFileDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
-
-/** The history that was opened last. A reload forgets its file. */
-export function HistoryFileDialog({ isOpen, onClose }: HistoryFileDialogProps) {
-  const { file } = useSyncExternalStore(historyFileStore.subscribe, historyFileStore.getState)
-  useEffect(() => {
-    if (isOpen && file === null) onClose()
-  }, [isOpen, file, onClose])
-  return isOpen && file !== null && <HistoryDialog file={file} onClose={onClose} />
 }
 
 /** Whether files are dragged over the page. Calls back with a file that is dropped. */

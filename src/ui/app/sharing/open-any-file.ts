@@ -1,7 +1,6 @@
 import { navigate } from '../../../playground/store/navigate'
 import { debugPage } from '../../../route'
 import type { Stores } from '../../parts/stores'
-import { openHistoryFile } from './history-file'
 import { openRunFile } from '../../playground/sharing/show-run'
 
 /** Opens a run, a scenario, a trace, a history or the workshop's code. Rejects with the reason if it can't. */
@@ -14,9 +13,8 @@ export async function openAnyFile(
   if (/\.[cm]?js$/iu.test(file.name))
     return (await import('../../workshop/tasks')).openCodeFile(file, viewStore)
   const { kind, link } = await (await import('./kind-of-file')).kindOfFile(file)
-  if (kind === 'trace')
-    return (await import('../../judge/trace-source')).openTraceFile(file, viewStore)
-  if (kind === 'history') return openHistoryFile(file, viewStore)
+  if (kind === 'trace' || kind === 'history')
+    return (await import('../../judge/trace-source')).openInCheck(file, viewStore)
   if (link !== undefined) return navigate(viewStore, { page: 'link', kind, link })
   if (kind === 'scenario') {
     await (await import('../../../playground/store/scenario-store')).openScenarioFile(file)

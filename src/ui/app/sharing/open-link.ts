@@ -19,7 +19,7 @@ export async function openLink(
 ): Promise<void> {
   const { cluster, clusterStore, viewStore } = stores
   const page = await load(route, stores, onProgress)
-  const { route: now, dialog } = viewStore.getState()
+  const { route: now } = viewStore.getState()
   if (now.page === 'link' && now.link === route.link) {
     navigate(viewStore, page)
     const { title, note } = wordsIn(route.link)
@@ -27,8 +27,6 @@ export async function openLink(
     // A page that keeps the link's address shows these words itself, in `LinkTitle`.
     const isKept = page.page === 'debug' && page.link !== null
     if (words !== '' && !isKept) addNotice(clusterStore, words, 'info')
-    // The file may have been a history.
-    viewStore.setState({ dialog })
   }
   // The user has gone elsewhere meanwhile.
   else if (now.page !== 'link' && now.page !== 'lesson') await cluster.backToOwn()
@@ -45,9 +43,11 @@ async function load(
       await openRuleRun(/^\w*/u.exec(fieldOf(link, 'rule') ?? '')?.[0] ?? '', stores)
       return debugPage('branches', link)
     }
-    case 'file':
+    case 'file': {
+      const { fetchFile } = await import('../../parts/fetch-file')
       await openAnyFile(await fetchFile(fieldOf(link, 'file') ?? ''), stores, onProgress)
       return pageOfRun(link)
+    }
     case 'scenario':
       return openScenarioLink(link, stores)
     case 'chaos':
@@ -66,20 +66,4 @@ async function load(
       return pageOfRun(link)
     }
   }
-}
-
-async function fetchFile(address: string): Promise<File> {
-  const url = new URL(address, location.href)
-  if (url.origin !== location.origin)
-    throw new RequestError(
-      'A link can only open a file on this site. Download the file and drop it here.',
-    )
-  const name = url.pathname.replace(/^.*\//u, '')
-  const response = await fetch(url, { cache: 'no-store' }).catch(() => null)
-  // Some hosts answer every unknown address with their page.
-  if (response?.ok !== true || response.headers.get('content-type')?.includes('html') === true)
-    throw new RequestError(
-      `${name || 'The file'} could not be loaded from this site. If you have the file, drop it here.`,
-    )
-  return new File([await response.blob()], name)
 }

@@ -18,7 +18,6 @@ import { replaceGlobal, savedBy } from '../testing/browser-outputs'
 import { controls, openApp, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
 import { all, arrivesAt, find, noticesOf, one, textsOf } from '../testing/read-page'
 import { shortLesson } from '../testing/slides'
-import { historyFileStore } from './history-file'
 import { LinkPage } from './LinkPage'
 import { OpenRun } from './OpenRun'
 import { ShareDialog } from './ShareDialog'
@@ -375,16 +374,11 @@ describe('a file', () => {
       /^#\/scenario\?text=cluster/u,
     ],
     ['a trace', 'out.log', '{"ev":"start","node":"n1"}', /^#\/trace/u],
+    ['a history', 'history.edn', '[0 :invoke :read nil]', /^#\/trace/u],
     ['code', 'raft.mjs', 'export const a = 1', /^#\/learn\/workshop/u],
   ])('with %s leads to its page', async (_, name, text, address) => {
     await drop(name, text)
     await arrivesAt(address)
-  })
-
-  it('with a history opens in a dialog', async () => {
-    const app = await drop('history.edn', '{:process 0, :type :invoke, :f :read, :value nil}')
-    await waitFor(() => expect(app.viewStore.getState().dialog).toBe('history'))
-    expect(historyFileStore.getState().file?.name).toBe('history.edn')
   })
 
   it('that is refused leaves the page and its dialog as they are', async () => {

@@ -1,10 +1,8 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
-import { openApp } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
 import { openPicture, staleRead, threeInStep } from '../testing/pictures'
-import { HistoryDialog } from './HistoryDialog'
 import { HistoryView } from './HistoryView'
 import { SlideHistory } from './SlideHistory'
 
@@ -95,20 +93,4 @@ it('the history of a lesson ends at the moment that is shown', async () => {
   await becomes(() => attributesOf(verdict, 'data-verdict'), ['illegal'])
   await cluster.goTo((clusterStore.getState().world?.count ?? 0) - 1)
   await seesTexts(verdict, ['A client’s bar is a call. It may take effect at its dot.'])
-})
-
-it('a file is judged again with the first value that the user gives', async () => {
-  const lines = [
-    { process: 0, type: 'invoke', f: 'read', value: null },
-    { process: 0, type: 'ok', f: 'read', value: 7 },
-  ]
-  const file = new File([lines.map((line) => JSON.stringify(line)).join('\n')], 'history.jsonl')
-  const only = createElement(HistoryDialog, { file, onClose() {} })
-  const app = await openApp('#/sandbox', { only })
-  await becomes(() => attributesOf('[data-verdict]', 'data-verdict'), ['illegal'])
-  await app.user.type(await one('form input'), '7{Enter}')
-  await becomes(() => attributesOf('[data-verdict]', 'data-verdict'), ['linearizable'])
-  expect(textsOf('[aria-label=Operations] p')[0]).toMatch(
-    /^1 call: 1 succeeded, 0 failed, 0 unknown\. Checked in this browser\./u,
-  )
 })

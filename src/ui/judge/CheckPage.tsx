@@ -1,0 +1,144 @@
+import { useEffect, useRef, useState } from 'react'
+
+import { readText } from '../../runtime/adapters/decode-text'
+import { inSlices } from '../../runtime/recording/in-slices'
+import {
+  checkTraceSize,
+  pageLimits,
+  readMapping,
+  readTrace,
+} from '../../judge/trace-run/read-trace'
+import type { TraceRun, TraceStep } from '../../judge/trace-run/trace-run'
+import { reasonOf } from '../../core/lib/reason-of'
+import { formatRoute, type TracePage } from '../../route'
+import { PageBar } from '../controls/header/PageBar'
+import { StoresContext, useStores } from '../parts/stores'
+import { useFrameStore } from '../parts/use-frame-store'
+import { useRequest } from '../parts/use-request'
+import { CheckStart } from './CheckStart'
+import { HistoryScreen } from './HistoryScreen'
+import styles from './Trace.module.css'
+import { TraceScreen } from './TraceScreen'
+import { isHistory, loadFile, openInCheck, saveTraceView, savedTraceView } from './trace-source'
+
+/**
+ * The page of somebody else's Raft, from a trace or a history. Nothing below it gets the stores of the user's cluster, so no
+ * component can show or do more than the file offers: one that asks for a world, a fork or a fault throws.
+ */
+export function CheckPage({ route }: { readonly route: TracePage }) {
+  const { viewStore } = useStores()
+  const hasKeys = useFrameStore(viewStore, (view) => view.hasKeys)
+  const { run } = useRequest('notice')
+  const onOpen = (file: File) => run(() => openInCheck(file, viewStore))
+  const picker = useRef<HTMLInputElement>(null)
+  return (
+    <StoresContext value={null}>
+      <CheckedFile
+        key={formatRoute(route)}
+        route={route}
+        hasKeys={hasKeys}
+        onOpen={onOpen}
+        onPick={() => picker.current?.click()}
+      />
+      <input
+        ref={picker}
+        type="file"
+        hidden
+        aria-label="File to check"
+        onChange={({ target }) => {
+          const file = target.files?.[0]
+          if (file !== undefined) onOpen(file)
+          target.value = ''
+        }}
+      />
+    </StoresContext>
+  )
+}
+
+interface CheckedFileProps {
+  readonly route: TracePage
+  readonly hasKeys: boolean
+  readonly onOpen: (file: File) => void
+  readonly onPick: () => void
+}
+
+function CheckedFile({ route, hasKeys, onOpen, onPick }: CheckedFileProps) {
+  const [mapping, setMapping] = useState(() => savedTraceView().mapping ?? route.mapping ?? '')
+  const loaded = useLoaded(route, mapping)
+  function applyMapping(text: string): void {
+    saveTraceView({ mapping: text, event: null, stage: null })
+    setMapping(text)
+  }
+  if (loaded.type === 'reading')
+    return (
+      <main className={styles.start}>
+        <label>
+          Reading the file… <progress value={loaded.done} />
+        </label>
+      </main>
+    )
+  if (loaded.type === 'none') return <CheckStart problem={loaded.problem} {...{ onOpen, onPick }} />
+  return (
+    <div className={styles.page} data-file={loaded.type}>
+      <section className={styles.title} aria-label="File">
+        <PageBar title={loaded.file.name}>
+          <button type="button" onClick={onPick}>
+            Open a file…
+          </button>
+        </PageBar>
+      </section>
+      {loaded.type === 'history' ? (
+        <HistoryScreen file={loaded.file} />
+      ) : (
+        <TraceScreen
+          key={loaded.mapping}
+          run={loaded.run}
+          first={loaded.first}
+          hasKeys={hasKeys}
+          mapping={mapping}
+          onMapping={applyMapping}
+        />
+      )}
+    </div>
+  )
+}
+
+type Loaded =
+  | { readonly type: 'reading'; readonly done: number }
+  | { readonly type: 'none'; readonly problem: string | null }
+  | { readonly type: 'history'; readonly file: File }
+  | {
+      readonly type: 'trace'
+      readonly file: File
+      readonly run: TraceRun
+      readonly first: TraceStep
+      readonly mapping: string
+    }
+
+function useLoaded({ id, file: address }: TracePage, mapping: string): Loaded {
+  const [loaded, setLoaded] = useState<Loaded>({ type: 'reading', done: 0 })
+  useEffect(() => {
+    const controller = new AbortController()
+    function onProgress(done: number): void {
+      controller.signal.throwIfAborted()
+      setLoaded({ type: 'reading', done })
+    }
+    async function load(): Promise<Loaded> {
+      const file = await loadFile({ id, file: address })
+      if (file === null) return { type: 'none', problem: null }
+      if (await isHistory(file)) return { type: 'history', file }
+      checkTraceSize(file.size)
+      const text = await readText(file, pageLimits.megabytes)
+      const run = await inSlices(readTrace(text, readMapping(mapping)), onProgress)
+      const [first] = run.steps
+      if (first === undefined)
+        throw new Error(`Cannot be judged. ${run.verdict.problems.join(' ')}`)
+      return { type: 'trace', file, run, first, mapping }
+    }
+    void load()
+      .catch((error: unknown): Loaded => ({ type: 'none', problem: reasonOf(error) }))
+      .then((result) => controller.signal.aborted || setLoaded(result))
+    return () => controller.abort()
+  }, [id, address, mapping])
+  return loaded
+}

@@ -1,0 +1,89 @@
+import { useEffect, useState } from 'react'
+
+import {
+  describeCalls,
+  headlineOf,
+  sentenceWithAdvice,
+  type ExplainedHistory,
+} from '../../judge/linearizability/explain-history'
+import type { CheckProgress } from '../../runtime/cluster/live/checker-service'
+import { explainFileInWorker } from '../../runtime/cluster/live/checker-thread'
+import { reasonOf } from '../../core/lib/reason-of'
+import { sections } from '../../route'
+import { useSpoken } from '../parts/use-spoken'
+import { HistoryPanel } from '../picture/history/HistoryPanel'
+import styles from './Trace.module.css'
+
+/** Judges and draws a history from a file. */
+export function HistoryScreen({ file }: { readonly file: File }) {
+  const [initial, setInitial] = useState('')
+  const [progress, setProgress] = useState<CheckProgress>({ activity: 'Reading', percent: 0 })
+  const [done, setDone] = useState<{ initial: string; result: ExplainedHistory | string }>()
+  useEffect(() => {
+    const controller = new AbortController()
+    void explainFileInWorker(file, initial || undefined, setProgress, controller.signal)
+      .catch(reasonOf)
+      .then((result) => controller.signal.aborted || setDone({ initial, result }))
+    return () => controller.abort()
+  }, [file, initial])
+  const result = done?.initial === initial ? done.result : null
+  const history = typeof result === 'string' ? null : result
+  useSpoken(history === null ? '' : headlineOf(history) + sentenceWithAdvice(history, 'page'))
+  return (
+    <main className={styles.history}>
+      {result === null ? (
+        <div className={styles.buttons}>
+          <label>
+            {progress.activity}… <progress max={100} value={progress.percent} />
+          </label>
+          <a className="btn" href={sections.Check}>
+            Cancel
+          </a>
+        </div>
+      ) : typeof result === 'string' ? (
+        <p role="alert" className={styles.problem}>
+          {result}
+        </p>
+      ) : (
+        <HistoryPanel
+          history={result}
+          note={`${describeCalls(result)}. Checked in this browser.`}
+        />
+      )}
+      {(initial !== '' || (history !== null && history.contradiction.length > 0)) && (
+        <FirstValue value={initial} onChange={setInitial} />
+      )}
+    </main>
+  )
+}
+
+interface FirstValueProps {
+  readonly value: string
+  readonly onChange: (value: string) => void
+}
+
+/** A history doesn't tell what its keys held before it began. */
+function FirstValue({ value, onChange }: FirstValueProps) {
+  const [draft, setDraft] = useState(value)
+  return (
+    <form
+      className={styles.firstValue}
+      onSubmit={(event) => {
+        event.preventDefault()
+        onChange(draft.trim())
+      }}
+    >
+      <label>
+        First value of every key
+        <input
+          value={draft}
+          placeholder="absent"
+          onChange={({ target }) => setDraft(target.value)}
+        />
+      </label>
+      <button type="submit" className="btn">
+        Check again
+      </button>
+    </form>
+  )
+}
