@@ -7,7 +7,7 @@
  */
 {
   const site = new URL('./', /** @type {HTMLScriptElement} */ (document.currentScript).src)
-  const parameters = ['view', 'controls', 'theme', 'speed']
+  const parameters = ['view', 'controls', 'theme', 'speed', 'start', 'look']
 
   /**
    * @typedef {object} FrameState

@@ -19,6 +19,8 @@ export interface PictureSpec {
   readonly hasQuestion?: boolean
   /** Whether the learner makes the moves. */
   readonly isBoard?: boolean
+  /** Whether a slide draws a run as the sandbox does. */
+  readonly isLikeSandbox?: boolean
   readonly supposition?: Supposition | undefined
   /** Up to this term, an entry without a command only stands for its term, as in Figure 7. Later ones are no-ops. */
   readonly bareTerm: number

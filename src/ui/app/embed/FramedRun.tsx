@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 
 import { describeStep } from '../../../core/explain/sentences'
 import { leaderOf } from '../../../core/world/queries'
@@ -10,6 +10,7 @@ import { headlineOf } from '../../picture/stage/stage-words'
 import { offerOf } from '../../actions/action'
 import { serverActions } from '../../actions/server-actions'
 import { usePerform, useWorldOffer } from '../../actions/use-perform'
+import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
@@ -17,18 +18,40 @@ import { useShownSentence } from '../../controls/time/shown-sentence'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useReplay } from '../../controls/time/use-replay'
 import { useShown } from '../../actions/playback/use-shown'
-import { useStory } from '../../actions/playback/use-story'
+import { shownStoryOf, useStory } from '../../actions/playback/use-story'
 import { FramePanel } from './FramePanel'
 import type { EmbedOptions } from './embed-options'
 import type { FramePlayer } from './use-frame'
 
 /** What happens in a recorded run, or in a cluster that runs. */
 export function FramedRun({ options }: { readonly options: EmbedOptions }) {
+  const hasStarted = useStart(options.start)
   return (
-    <StepMarks>
-      <PlayedRun options={options} />
-    </StepMarks>
+    hasStarted && (
+      <StepMarks>
+        <PlayedRun options={options} />
+      </StepMarks>
+    )
   )
+}
+
+/** Goes to where the run opens. Returns false until then, so that the frame doesn't give away the end. */
+function useStart(start: EmbedOptions['start']): boolean {
+  const { cluster, viewStore } = useStores()
+  const { run } = useRequest('notice')
+  const [first, setFirst] = useState(() => {
+    const isLive = viewStore.getState().route.page === 'sandbox'
+    return start === 'first' && !isLive ? shownStoryOf(cluster.state()).steps[0] : undefined
+  })
+  useEffect(() => {
+    if (first !== undefined) run(() => cluster.goTo(first.event).finally(() => setFirst(undefined)))
+  }, [first, cluster, run])
+  return first === undefined
+}
+
+const specs: Readonly<Record<EmbedOptions['look'], PictureSpec>> = {
+  slide: usualSpec,
+  sandbox: { ...usualSpec, isLikeSandbox: true },
 }
 
 function PlayedRun({ options }: { readonly options: EmbedOptions }) {
@@ -77,7 +100,11 @@ function PlayedRun({ options }: { readonly options: EmbedOptions }) {
     pause: () => (isLive ? ask({ type: 'pause' }) : stopReplay()),
   }
   const hasLogs = useFrameStore(clusterStore, ({ world }) => hasEntries(world))
-  const content = { text: <p>{text}</p>, view: hasLogs ? 'both' : 'ring' } as const
+  const content = {
+    text: <p>{text}</p>,
+    view: hasLogs ? 'both' : 'ring',
+    spec: specs[options.look],
+  } as const
   return (
     <FramePanel options={options} player={player} content={content} pages={['Picture']}>
       {isLive ? (

@@ -8,6 +8,10 @@ export interface EmbedOptions {
   readonly view: FrameView
   readonly hasControls: boolean
   readonly theme: Theme
+  /** Where a run opens: at the first step of its story, or at the moment that was shared. */
+  readonly start: 'first' | 'shared'
+  /** How a run is drawn. A slide names its messages and roles, and the sandbox keeps them quiet. */
+  readonly look: 'sandbox' | 'slide'
 }
 
 /** Reads the parameters of an address. A value that isn't known counts as missing. */
@@ -16,6 +20,8 @@ export function embedOptions({ searchParams }: URL): EmbedOptions {
     view: oneOf(['ring', 'logs', 'both'], searchParams.get('view')) ?? 'auto',
     hasControls: searchParams.get('controls') !== 'off',
     theme: oneOf(['light', 'dark'], searchParams.get('theme')) ?? 'auto',
+    start: oneOf(['first'], searchParams.get('start')) ?? 'shared',
+    look: oneOf(['sandbox'], searchParams.get('look')) ?? 'slide',
   }
 }
 

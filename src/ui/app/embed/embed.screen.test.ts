@@ -5,9 +5,10 @@ import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { describeStep } from '../../../core/explain/sentences'
 import { storyOf } from '../../../playground/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
+import staleRead from '../../../playground/testing/stale-read.link.txt?raw'
 import { replaceGlobal, controlScrolling } from '../testing/browser-outputs'
 import { sees, textOf, waitFor, type openApp } from '../testing/open-app'
-import { all, find } from '../testing/read-page'
+import { all, find, seesTexts } from '../testing/read-page'
 import { openSlides, says, shortLesson, stepRow } from '../testing/slides'
 import { Embed } from './Embed'
 import { embedOptions } from './embed-options'
@@ -176,6 +177,27 @@ describe('a run in a frame', () => {
     await frame.reports({ storyStep: 1 })
     frame.send({ raft: 'nextStep' })
     await frame.reports({ storyStep: 2 })
+  })
+
+  it.each([
+    { query: '?embed', isAtFirst: false },
+    { query: '?embed&start=first', isAtFirst: true },
+  ])('is first shown at its first step: $isAtFirst with $query', async ({ query, isAtFirst }) => {
+    const frame = await openFrame(query + new URL(staleRead.trim(), location.origin).hash)
+    await frame.reports({ raft: 'state' })
+    const { length } = storyOf(shownBranch(frame.cluster.state()).timeline)
+    expect(length).toBeGreaterThan(1)
+    expect(frame.heard.find(({ raft }) => raft === 'state')).toMatchObject({
+      storyStep: isAtFirst ? 1 : length,
+    })
+  })
+
+  it.each([
+    { query: '?embed', title: 'RequestVote' },
+    { query: '?embed&look=sandbox', title: 'vote?' },
+  ])('calls a message "$title" with $query', async ({ query, title }) => {
+    await openFrame(`${query}#/debug`, { scenario: 'cluster S1 S2 S3\ntimeout S2' })
+    await seesTexts('[data-message] b', [title, title])
   })
 
   it('has the title of its link beside the verdict, and in no notice', async () => {

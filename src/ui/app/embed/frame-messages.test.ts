@@ -28,16 +28,15 @@ it.each([
   expect(readCommand(data)).toEqual({ raft: 'problem', text: expect.stringMatching(/^Expected /) })
 })
 
+const usual = { view: 'auto', hasControls: true, theme: 'auto', start: 'shared', look: 'slide' }
+
 it.each([
-  { search: '?embed', options: { view: 'auto', hasControls: true, theme: 'auto' } },
+  { search: '?embed', options: usual },
   {
-    search: '?embed&view=logs&controls=off&theme=dark',
-    options: { view: 'logs', hasControls: false, theme: 'dark' },
+    search: '?embed&view=logs&controls=off&theme=dark&start=first&look=sandbox',
+    options: { view: 'logs', hasControls: false, theme: 'dark', start: 'first', look: 'sandbox' },
   },
-  {
-    search: '?embed&view=all&controls=maybe&theme=%00',
-    options: { view: 'auto', hasControls: true, theme: 'auto' },
-  },
+  { search: '?embed&view=all&controls=maybe&theme=%00&start=2&look=x', options: usual },
 ])('$search', ({ search, options }) => {
   expect(embedOptions(new URL(search, 'https://raft.example/'))).toEqual(options)
 })

@@ -110,7 +110,7 @@ describe('the link of a run', () => {
     const { hash } = new URL(link)
     expect(link).toBe(`${location.origin}/${hash}`)
     expect((find('textarea') as HTMLTextAreaElement).value).toContain(
-      `/?embed${hash.replaceAll('&', '&amp;')}"`,
+      `/?embed&amp;start=first&amp;look=sandbox${hash.replaceAll('&', '&amp;')}"`,
     )
     sender.close()
 

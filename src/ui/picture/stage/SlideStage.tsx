@@ -15,10 +15,10 @@ import { StillServers } from './StillServers'
 /** The stage of lessons, slides and frames, where nothing is dragged. It does without React Flow. */
 export function SlideStage() {
   // A lesson names the world that its changes are marked against. In a frame, the story around the stage does.
-  const { before: ofStep, isAsking } = usePicture()
+  const { before: ofStep, isAsking, isLikeSandbox = false } = usePicture()
   const { before = ofStep } = useStores()
   return (
-    <StageFrame isOnSlide>
+    <StageFrame isOnSlide={!isLikeSandbox}>
       {before === undefined ? (
         <Layers />
       ) : (

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 
 import { RequestError } from '../../../core/lib/request-error'
+import { linkQuery } from '../../../route'
 import { Problem } from '../../parts/Section'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
@@ -8,7 +9,9 @@ import styles from './EmbedCode.module.css'
 
 /** The HTML that shows a lesson or a run in another page, and a button that copies it. */
 export function EmbedCode({ fragment }: { readonly fragment: string }) {
-  const address = new URL(`?embed${fragment}`, location.href).href.replaceAll('&', '&amp;')
+  // The author has come to the end of a run, but its reader begins it.
+  const query = linkQuery('run', fragment) === null ? '?embed' : '?embed&start=first&look=sandbox'
+  const address = new URL(query + fragment, location.href).href.replaceAll('&', '&amp;')
   const code = `<iframe src="${address}" title="Raft playground" width="800" height="580" style="max-width: 100%"></iframe>`
   const [copied, setCopied] = useState('')
   const { run, problem } = useRequest()
