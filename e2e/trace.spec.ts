@@ -17,7 +17,7 @@ test('the sample trace opens at its verdict, and leaves the cluster alone', asyn
 
   await trace.proof.first().click()
   await expect(trace.line).toHaveValue('39')
-  await view.press('1', 'c', 'f', 'ArrowRight', 'ArrowRight', 'Control+k')
+  await view.press('1', 'c', 'f', 'Shift+ArrowRight', 'Shift+ArrowRight', 'Control+k')
   await expect(view.wanted).toBeFocused()
   await view.press('Escape')
   await trace.press('Ring')

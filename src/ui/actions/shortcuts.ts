@@ -19,6 +19,33 @@ export interface Press {
   readonly hasKeys: boolean
 }
 
+export function pressOf(event: KeyboardEvent, hasKeys: boolean, isPointerFocus: boolean): Press {
+  const target = targetOf(event)
+  return {
+    key: event.key,
+    hasModifier: event.ctrlKey || event.metaKey || event.altKey,
+    isTyping:
+      target?.closest(
+        'input:not([type=checkbox], [type=radio], [type=range]), textarea, select, [contenteditable=true]',
+      ) != null,
+    isInLine: target instanceof HTMLInputElement,
+    isInDialog: document.querySelector('dialog[open], [popover]:popover-open') !== null,
+    isOnControl: target?.closest('button, a, input, summary, [role=button], [role=tab]') != null,
+    isPointerFocus,
+    hasShift: event.shiftKey,
+    ownsArrows:
+      target?.closest('input, select, pre, [role=slider], [role=tab], [role=tree], [role=grid]') !=
+      null,
+    hasKeys,
+  }
+}
+
+/** The element with the focus, also inside a shadow root, where the editor is. */
+export function targetOf(event: KeyboardEvent): Element | null {
+  const [target] = event.composedPath()
+  return target instanceof Element ? target : null
+}
+
 /** The binding of a key press, or null if the focused element handles the key or no action has it. */
 export function bindingOf(press: Press): KeyBinding | null {
   const isClicker = press.isInLine && (press.key === 'PageUp' || press.key === 'PageDown')

@@ -2,7 +2,7 @@ import { useEffectEvent, useLayoutEffect } from 'react'
 
 import { addNotice, type ClusterStore } from '../../playground/store/cluster-store'
 import { useStores } from '../parts/stores'
-import { bindingOf, type Press } from './shortcuts'
+import { bindingOf, pressOf, targetOf } from './shortcuts'
 import { keyStateOf } from './subjects'
 import { usePerform } from './use-perform'
 
@@ -98,33 +98,7 @@ function listenForKeys(
   return () => controller.abort()
 }
 
-/** The element with the focus, also inside a shadow root, where the scenario editor is. */
-function targetOf(event: KeyboardEvent): Element | null {
-  const [target] = event.composedPath()
-  return target instanceof Element ? target : null
-}
-
 /** Esc leaves a text field, so that single keys act on the page again. */
 function leaveField(target: Element | null): void {
   if (target instanceof HTMLInputElement) target.blur()
-}
-
-function pressOf(event: KeyboardEvent, hasKeys: boolean, isPointerFocus: boolean): Press {
-  const target = targetOf(event)
-  return {
-    key: event.key,
-    hasModifier: event.ctrlKey || event.metaKey || event.altKey,
-    isTyping:
-      target?.closest(
-        'input:not([type=checkbox], [type=radio], [type=range]), textarea, select, [contenteditable=true]',
-      ) != null,
-    isInLine: target instanceof HTMLInputElement,
-    isInDialog: document.querySelector('dialog[open], [popover]:popover-open') !== null,
-    isOnControl: target?.closest('button, a, input, summary, [role=button], [role=tab]') != null,
-    isPointerFocus,
-    hasShift: event.shiftKey,
-    ownsArrows:
-      target?.closest('input, select, [role=slider], [role=tab], [role=tree], [role=grid]') != null,
-    hasKeys,
-  }
 }

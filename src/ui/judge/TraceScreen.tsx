@@ -20,7 +20,7 @@ import { TraceTimeBar } from './TraceTimeBar'
 import { VerdictPanel, type MappingProps } from './VerdictPanel'
 import { openingOf } from './trace-opening'
 import { saveTraceView, savedTraceView, type TraceView } from './trace-source'
-import { useCursor, useCursorKeys } from './use-cursor'
+import { useCursor } from './use-cursor'
 
 interface TraceScreenProps extends MappingProps {
   readonly run: TraceRun
@@ -34,7 +34,6 @@ export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProp
   const opening = openingOf(run, history)
   const { wrongAt } = opening
   const cursor = useCursor(run, opening.step ?? first)
-  useCursorKeys(cursor, hasKeys)
   const isWide = useFrame() === 'wide'
   const [chosen, setChosen] = useState(() => savedTraceView().stage)
   const stage = chosen ?? opening.stage
@@ -89,7 +88,7 @@ export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProp
       ) : (
         <Tabbed panels={panels} />
       )}
-      <TraceTimeBar cursor={cursor} />
+      <TraceTimeBar cursor={cursor} hasKeys={hasKeys} />
     </>
   )
 }

@@ -8,6 +8,7 @@ import {
   all,
   attributesOf,
   becomes,
+  find,
   one,
   rowsOf,
   seesTexts,
@@ -202,30 +203,32 @@ describe('the sample, in which n1 votes twice', () => {
   it('moves by buttons and keys, and stops at both ends', async () => {
     const app = await openApp('#/trace/sample')
     await app.press('Ring')
-    const disabled = () => attributesOf('footer button[title*="("]:disabled', 'aria-label')
+    const disabled = () => attributesOf('footer button[aria-disabled=true]', 'aria-label')
     for (const [button, line] of [
       ['Previous event', 43],
-      ['Previous milestone', 42],
-      ['Next milestone', 44],
+      ['Previous step', 42],
+      ['Next step', 44],
       ['Next event', 45],
     ] as const) {
       await app.press(button)
       await seesLine(line)
     }
     for (const [keys, line] of [
-      ['{ArrowRight}', 46],
-      ['{Alt>}{Home}{/Alt}{ArrowLeft}', 45],
-      ['{Shift>}{ArrowLeft}{/Shift}', 44],
       ['{Shift>}{ArrowRight}{/Shift}', 46],
+      ['{Alt>}{Home}{/Alt}{Shift>}{ArrowLeft}{/Shift}', 45],
+      ['{ArrowLeft}', 44],
+      ['{ArrowLeft}', 42],
+      ['{ArrowRight}', 44],
+      ['{ArrowRight}', 46],
       ['{End}', 49],
     ] as const) {
       await app.user.keyboard(keys)
       await seesLine(line)
     }
-    expect(disabled()).toEqual(['Next event', 'Next milestone'])
+    expect(disabled()).toEqual(['Next event', 'Next step'])
     await app.user.keyboard('{Home}')
     await seesLine(1)
-    expect(disabled()).toEqual(['Previous milestone', 'Previous event'])
+    expect(disabled()).toEqual(['Previous step', 'Previous event'])
     await app.user.keyboard('g')
     expect(document.activeElement?.id).toBe('go-to-event')
   })
@@ -236,6 +239,10 @@ describe('the sample, in which n1 votes twice', () => {
     await app.user.keyboard('{End}')
     await app.press('Line')
     expect(textsOf('#tab-panel > :not([hidden]) h2')).toEqual(['Line 44'])
+    // The timeline is a slider, which has its own keys.
+    find('[aria-label=Timeline]').focus()
+    await app.user.keyboard('{End}')
+    await seesLine(49)
   })
 })
 

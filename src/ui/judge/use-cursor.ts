@@ -1,6 +1,6 @@
-import { useEffect, useEffectEvent, useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 
-import type { EventMove } from '../../playground/debug/debugger'
+import type { EventMove, Move } from '../../playground/debug/debugger'
 import { milestoneAfter, milestoneBefore } from '../../playground/story/timeline/milestones'
 import type { Timeline } from '../../playground/story/timeline/timeline-data'
 import { lineOf, stepIndexAt, type TraceRun, type TraceStep } from '../../judge/trace-run/trace-run'
@@ -17,7 +17,8 @@ export interface Cursor {
   readonly current: readonly TraceStep[]
   readonly scale: Scale
   readonly goTo: (event: number) => void
-  readonly move: (to: EventMove) => void
+  /** A step is a milestone of a file, or a move of the workshop. */
+  readonly move: (to: Move) => void
 }
 
 /** How the user counts places: by the lines of a file, or by the moves of the workshop, where a line is one of code. */
@@ -75,7 +76,11 @@ export function useCursor(run: TraceRun, first: TraceStep): Cursor {
     current: [step],
     scale: lineScale(run),
     goTo,
-    move: (to) => goTo(targetOf(to, steps, timeline, index)),
+    move(to) {
+      const byMilestones =
+        to === 'nextStep' ? 'nextMilestone' : to === 'previousStep' ? 'previousMilestone' : to
+      goTo(targetOf(byMilestones, steps, timeline, index))
+    },
   }
 }
 
@@ -103,36 +108,4 @@ export function targetOf(
       ...marked.filter((each) => each > event),
     ),
   }[to]
-}
-
-/** The keys that move through a run. With single-key shortcuts off, they work only on the timeline. */
-export function useCursorKeys({ move }: Cursor, hasKeys: boolean): void {
-  const onKey = useEffectEvent((event: KeyboardEvent) => {
-    const { key, shiftKey } = event
-    // The editor is in a shadow root.
-    const [target] = event.composedPath()
-    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return
-    const isIn = (selector: string) =>
-      target instanceof Element && target.closest(selector) !== null
-    if (
-      isIn('input, textarea, select, dialog, pre, [contenteditable]') ||
-      !(hasKeys || isIn('[role=slider]'))
-    )
-      return
-    const moves: Readonly<Record<string, EventMove>> = {
-      ArrowLeft: shiftKey ? 'previousMilestone' : 'previous',
-      ArrowRight: shiftKey ? 'nextMilestone' : 'next',
-      Home: 'start',
-      End: 'end',
-    }
-    if (moves[key] !== undefined) move(moves[key])
-    else if (key === 'g') document.getElementById('go-to-event')?.focus()
-    else return
-    event.preventDefault()
-  })
-  useEffect(() => {
-    const listener = (event: KeyboardEvent) => onKey(event)
-    document.addEventListener('keydown', listener)
-    return () => document.removeEventListener('keydown', listener)
-  }, [])
 }

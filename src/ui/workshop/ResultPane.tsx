@@ -13,7 +13,6 @@ import { TraceLogs } from '../judge/TraceLogs'
 import { TraceRing } from '../judge/TraceRing'
 import { TraceSpaceTime } from '../judge/TraceSpaceTime'
 import { TraceTimeBar } from '../judge/TraceTimeBar'
-import { useCursorKeys } from '../judge/use-cursor'
 import { CodeLine, MoveList, type CodeLines } from './MoveList'
 import { Bullets } from './Reference'
 import styles from './Workshop.module.css'
@@ -207,7 +206,6 @@ interface FailedRunProps {
 function FailedRun({ cursor, lines, hasLogs }: FailedRunProps) {
   const [view, setView] = useState<(typeof views)[number][0]>('ring')
   const hasKeys = useStore(useStores().viewStore, (state) => state.hasKeys)
-  useCursorKeys(cursor, hasKeys)
   return (
     <>
       <div className={styles.failure} data-view={view}>
@@ -226,7 +224,7 @@ function FailedRun({ cursor, lines, hasLogs }: FailedRunProps) {
         <MoveList cursor={cursor} lines={lines} />
         {hasLogs && <TraceLogs cursor={cursor} />}
       </div>
-      <TraceTimeBar cursor={cursor} />
+      <TraceTimeBar cursor={cursor} hasKeys={hasKeys} />
     </>
   )
 }

@@ -58,7 +58,8 @@ export function moveCursor(
     goTo,
     move(to) {
       const from = to.startsWith('next') ? index : firstIndex
-      goTo(targetOf(to, steps, timeline, from))
+      const byMoves = to === 'nextStep' ? 'next' : to === 'previousStep' ? 'previous' : to
+      goTo(targetOf(byMoves, steps, timeline, from))
     },
   }
 }

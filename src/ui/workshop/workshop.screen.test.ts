@@ -142,11 +142,13 @@ describe('a repair', () => {
     await seesMove('6 S3 gets RequestVoteReply from S2 harm')
     await becomes(() => markedLines('next'), [])
     await app.press('Move 4')
-    await app.press('Previous move')
+    await app.press('Previous step')
     await seesMove('3 S2 gets RequestVote from S1')
+    await app.user.keyboard('{ArrowLeft}')
+    await seesMove("2 S1's election timer fires")
     await app.user.keyboard('{Home}')
     await seesMove('0 The servers start')
-    await app.press('Next move')
+    await app.press('Next step')
     await seesMove("1 S3's election timer fires")
     expect(attributesOf('[aria-label=Servers] [role=img]', 'aria-label')).toEqual([
       'S1, follower, term 0',

@@ -16,6 +16,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { useShownSentence } from '../../controls/time/shown-sentence'
 import { usePlayback } from '../../actions/playback/use-playback'
+import { useMoveKeys } from '../../controls/time/use-move-keys'
 import { useReplay } from '../../controls/time/use-replay'
 import { useShown } from '../../actions/playback/use-shown'
 import { shownStoryOf, useStory } from '../../actions/playback/use-story'
@@ -99,6 +100,10 @@ function PlayedRun({ options }: { readonly options: EmbedOptions }) {
     play: () => (isLive ? ask({ type: 'play' }) : run(replay)),
     pause: () => (isLive ? ask({ type: 'pause' }) : stopReplay()),
   }
+  useMoveKeys(
+    (to) => (to === 'start' || to === 'end' ? move('step', () => cluster.move(to)) : player[to]()),
+    options.hasControls && !isLive,
+  )
   const hasLogs = useFrameStore(clusterStore, ({ world }) => hasEntries(world))
   const content = {
     text: <p>{text}</p>,

@@ -177,6 +177,10 @@ describe('a run in a frame', () => {
     await frame.reports({ storyStep: 1 })
     frame.send({ raft: 'nextStep' })
     await frame.reports({ storyStep: 2 })
+    await frame.user.keyboard('{ArrowLeft}')
+    await frame.reports({ storyStep: 1 })
+    await frame.user.keyboard('{Home}')
+    await frame.reports({ storyStep: 0 })
   })
 
   it.each([

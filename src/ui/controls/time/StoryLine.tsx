@@ -14,7 +14,7 @@ import { useSize } from '../../parts/use-size'
 import { ExtraLanes, useHasLanes } from './ExtraLanes'
 import { axisOf, partOf, placeAt, termAt, viewOfAxis, type StoryAxis } from './story-axis'
 import styles from './StoryLine.module.css'
-import { useMoveKeys } from './use-move-keys'
+import { sliderKeys } from './use-move-keys'
 
 /** A term's number is written on its stretch if that is at least this many pixels long. */
 const termRoom = 70
@@ -31,7 +31,7 @@ export function StoryLine({ hasLanes }: { readonly hasLanes: boolean }) {
   const axis = isHeld ? { ...wanted, first: Math.min(first, steps.length - wanted.count) } : wanted
   if (axis.first !== first) setFirst(axis.first)
   const { props, hover } = usePointer(axis, steps, setHeld)
-  const onKeyDown = useMoveKeys()
+  const onKeyDown = sliderKeys(useMove())
   const isLaneAdded = useHasLanes()
   const left = (place: number) => `${partOf(axis, place) * 100}%`
   const title = steps[current]?.title ?? 'Start'

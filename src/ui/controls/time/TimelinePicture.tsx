@@ -5,10 +5,11 @@ import { atOf } from '../../../playground/story/timeline/milestones'
 import { quietAt } from '../../../playground/story/timeline/quiet-lookup'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
+import type { Player } from './player'
 import styles from './Timeline.module.css'
 import { drawTimeline, timeText, chipWidth, type Row, type Bar } from './timeline-picture'
 import { eventAtX, xOf, type View } from './timeline-view'
-import { markNear } from './use-timeline-slider'
+import { markNear } from './use-timeline-drag'
 
 interface TimelinePictureProps {
   readonly timeline: Timeline
@@ -83,14 +84,19 @@ export const TimelinePicture = memo(function TimelinePicture({
 })
 
 interface TimelineHoverProps {
-  readonly timeline: Timeline
+  readonly player: Player
   readonly view: View
   readonly width: number
   readonly x: number
 }
 
 /** Shows the event that a click would go to. */
-export function TimelineHover({ timeline, view, width, x }: TimelineHoverProps) {
+export function TimelineHover({
+  player: { timeline, numberOf },
+  view,
+  width,
+  x,
+}: TimelineHoverProps) {
   const mark = markNear(timeline, view, width, x)
   const event = Math.min(mark?.event ?? eventAtX(view, width, x), timeline.last.event)
   const place = xOf(view, width, event)
@@ -104,7 +110,7 @@ export function TimelineHover({ timeline, view, width, x }: TimelineHoverProps) 
       aria-hidden="true"
     >
       <span data-left={isLeft}>
-        {[grouped(Math.floor(event)), timeText(atOf(timeline, event))].filter(Boolean).join(', ')}
+        {[grouped(numberOf(event)), timeText(atOf(timeline, event))].filter(Boolean).join(', ')}
         {words}
       </span>
     </div>

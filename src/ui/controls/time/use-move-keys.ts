@@ -1,31 +1,47 @@
-import type { KeyboardEvent } from 'react'
+import { useEffect, useEffectEvent, type KeyboardEvent as ReactKeyboardEvent } from 'react'
 
-import type { Move } from '../../../playground/debug/debugger'
 import { codeOf, type ActionKey } from '../../actions/action'
-import { useMove } from '../../actions/playback/use-move'
+import { bindingOf, pressOf } from '../../actions/shortcuts'
 import { timeActions } from '../../actions/time-actions'
 
+/** The moves that have a key. Each is also the name of its action. */
+const keyMoves = ['nextStep', 'previousStep', 'next', 'previous', 'start', 'end'] as const
+
+export type KeyMove = (typeof keyMoves)[number]
+
+/** Gives the sandbox's keys through time to a page that shows a run and has none of the other keys. */
+export function useMoveKeys(move: (to: KeyMove) => void, hasKeys: boolean): void {
+  const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
+    if (event.defaultPrevented) return
+    const id = bindingOf(pressOf(event, hasKeys, false))?.id
+    const to = keyMoves.find((each) => each === id)
+    if (to !== undefined) move(to)
+    else if (id === 'goToEvent') document.getElementById('go-to-event')?.focus()
+    else return
+    event.preventDefault()
+  })
+  useEffect(() => {
+    const listener = (event: KeyboardEvent) => onKeyDown(event)
+    document.addEventListener('keydown', listener)
+    return () => document.removeEventListener('keydown', listener)
+  }, [])
+}
+
 /** A slider has the keys of the page, so that a click on it changes none of them. */
-const moves: readonly (readonly [ActionKey, Move])[] = [
-  [timeActions.nextStep.key, 'nextStep'],
-  [timeActions.previousStep.key, 'previousStep'],
+const sliderMoves: readonly (readonly [ActionKey, KeyMove])[] = [
+  ...keyMoves.map((to) => [timeActions[to].key, to] as const),
   [timeActions.remoteNext.key, 'nextStep'],
   [timeActions.remotePrevious.key, 'previousStep'],
-  [timeActions.next.key, 'next'],
-  [timeActions.previous.key, 'previous'],
-  [timeActions.start.key, 'start'],
-  [timeActions.end.key, 'end'],
 ]
 
 /** On a slider, up is the same as right, and down the same as left. */
 const sideways: Readonly<Record<string, string>> = { ArrowUp: 'ArrowRight', ArrowDown: 'ArrowLeft' }
 
 /** The key handler of a slider over the run. */
-export function useMoveKeys(): (key: KeyboardEvent) => void {
-  const move = useMove()
+export function sliderKeys(move: (to: KeyMove) => void): (key: ReactKeyboardEvent) => void {
   return (key) => {
     const code = codeOf(sideways[key.key] ?? key.key, key.shiftKey)
-    const [, to] = moves.find(([{ codes }]) => codes.includes(code)) ?? []
+    const [, to] = sliderMoves.find(([{ codes }]) => codes.includes(code)) ?? []
     if (to === undefined || key.ctrlKey || key.metaKey || key.altKey) return
     key.preventDefault()
     move(to)

@@ -6,7 +6,7 @@ import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { append } from '../../../core/lib/persistent-list'
 import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'
-import { markNear } from './use-timeline-slider'
+import { markNear } from './use-timeline-drag'
 
 const empty = newTimeline(newWorld(plainHeader))
 

@@ -1,0 +1,189 @@
+import { useMemo, useState, type ComponentType } from 'react'
+
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
+import { Icon } from '../../parts/Icon'
+import { useSize } from '../../parts/use-size'
+import type { Player } from './player'
+import styles from './Timeline.module.css'
+import { TimelinePicture, TimelineHover } from './TimelinePicture'
+import { foldsOf, maxZoom, foldedPosition, viewOf, xOf, type View } from './timeline-view'
+import { sliderKeys } from './use-move-keys'
+import { useTimelineDrag } from './use-timeline-drag'
+
+interface TimelineSliderProps {
+  readonly player: Player
+  /** The servers' names, if their own are too long. */
+  readonly names?: readonly string[]
+  readonly selected?: string | null
+  /** Whether the shown event is not the present of a cluster that runs. */
+  readonly isPast?: boolean
+  /** Whether there is only room for thin lanes, without names and zoom. */
+  readonly isTight?: boolean
+  /** The events that a verdict rests on. */
+  readonly marks?: readonly {
+    readonly event: number
+    readonly mark: 'forbidden' | 'proof' | null
+  }[]
+  /** More lanes above, with the same scale. */
+  readonly Lanes?: ComponentType<{ view: View; width: number; left: number }>
+}
+
+/**
+ * The timeline of a run: for each server its role by height, and the term by colour and number. Cuts and
+ * commits are marked above. It is also a slider whose handle is at the shown event.
+ */
+export function TimelineSlider(props: TimelineSliderProps) {
+  const { player, selected = null, isPast = true, isTight = false, marks = [], Lanes } = props
+  const { timeline, servers, event, numberOf } = player
+  const [track, size] = useSize<HTMLDivElement>()
+  const width = size?.width ?? 0
+  const [isHeld, setHeld] = useState(false)
+  const { view, zoom, nearest, setZoom } = useTimelineView(timeline, event, isHeld)
+  const drag = useTimelineDrag({ player, view, width }, setHeld)
+  const pitch = pitchOf(servers.length, isTight)
+  const bottom = 13 + servers.length * pitch
+  const lineAt = (place: number) => {
+    const x = xOf(view, width, place)
+    return {
+      hidden: x < 0 || x > width,
+      style: { height: bottom, transform: `translateX(${x}px)` },
+    }
+  }
+  return (
+    <>
+      {Lanes && <Lanes view={view} width={width} left={40} />}
+      <div className={styles.timeline} data-tight={isTight} style={{ height: bottom + 15 }}>
+        {!isTight && (
+          <TimelineLabels servers={props.names ?? servers} selected={selected} pitch={pitch} />
+        )}
+        <div
+          ref={track}
+          className={styles.track}
+          role="slider"
+          tabIndex={0}
+          aria-label="Timeline"
+          aria-valuemin={numberOf(player.earliest)}
+          aria-valuemax={numberOf(player.last)}
+          aria-valuenow={numberOf(event)}
+          aria-valuetext={player.description}
+          onKeyDown={sliderKeys(player.move)}
+          {...drag.props}
+        >
+          {width > 0 && (
+            <>
+              <TimelinePicture {...{ timeline, servers, view, width, pitch }} />
+              {marks
+                .filter(({ mark }) => mark === 'proof')
+                .map((each) => (
+                  <div key={each.event} className={styles.proof} {...lineAt(each.event)} />
+                ))}
+              <div
+                className={styles.playhead}
+                data-past={isPast}
+                data-mark={marks.find((each) => each.event === event)?.mark}
+                {...lineAt(event)}
+              />
+            </>
+          )}
+          {drag.hover !== null && (
+            <TimelineHover player={player} view={view} width={width} x={drag.hover} />
+          )}
+        </div>
+        {!isTight && <TimelineZoom zoom={zoom} nearest={nearest} onZoom={setZoom} />}
+      </div>
+    </>
+  )
+}
+
+/** The distance between two lanes. */
+function pitchOf(lanes: number, isTight: boolean): number {
+  if (isTight) return Math.max(3, Math.min(7, 22 / lanes))
+  return lanes <= 5 ? 13 : lanes <= 7 ? 11 : lanes <= 9 ? 8 : 6
+}
+
+interface TimelineLabelsProps {
+  readonly servers: readonly string[]
+  /** The distance between two lanes. */
+  readonly pitch: number
+  readonly selected: string | null
+}
+
+/** The servers' names. Where there is too little room for all, only the selected server's. */
+function TimelineLabels({ servers, pitch, selected }: TimelineLabelsProps) {
+  return (
+    <div className={styles.labels} aria-hidden="true">
+      {servers.map((id, i) => (
+        <span
+          key={id}
+          style={{ top: 13 + (i + 0.5) * pitch - 8 }}
+          data-selected={id === selected}
+          hidden={servers.length > 7 && id !== selected}
+        >
+          {id}
+        </span>
+      ))}
+    </div>
+  )
+}
+
+interface TimelineZoomProps {
+  readonly zoom: number
+  /** The highest zoom. */
+  readonly nearest: number
+  readonly onZoom: (zoom: number) => void
+}
+
+function TimelineZoom({ zoom, nearest, onZoom }: TimelineZoomProps) {
+  return (
+    <div className={styles.zoom} role="group" aria-label="Timeline zoom">
+      <button
+        type="button"
+        aria-label="Zoom in"
+        title="Zoom in"
+        disabled={zoom >= nearest}
+        onClick={() => onZoom(Math.min(zoom, nearest) + 1)}
+      >
+        <Icon name="faster" />
+      </button>
+      <button
+        type="button"
+        aria-label="Zoom out"
+        title="Zoom out"
+        disabled={zoom <= 0}
+        onClick={() => onZoom(Math.max(0, Math.min(zoom, nearest) - 1))}
+      >
+        <Icon name="slower" />
+      </button>
+    </div>
+  )
+}
+
+interface TimelineView {
+  readonly view: View
+  readonly zoom: number
+  readonly nearest: number
+  readonly setZoom: (zoom: number) => void
+}
+
+/** The part of the run around an event that is visible. It stays where it is during a drag. */
+function useTimelineView(timeline: Timeline, event: number, isDrag: boolean): TimelineView {
+  const [zoom, setZoom] = useState(0)
+  const [before, setBefore] = useState<View | null>(null)
+  const folds = useMemo(() => foldsOf(timeline), [timeline])
+  const first = foldedPosition(folds, timeline.first.event)
+  const last = foldedPosition(folds, timeline.last.event)
+  const nearest = maxZoom(last - first)
+  const part = viewOf(
+    { first, last },
+    Math.min(zoom, nearest),
+    foldedPosition(folds, event),
+    before,
+  )
+  const wanted = isDrag && before !== null ? before : { ...part, folds }
+  const isSame =
+    before?.from === wanted.from && before.to === wanted.to && before.folds === wanted.folds
+  // Keeps the same object for the same part, so that the picture is not drawn again.
+  const view = isSame ? before : wanted
+  if (!isSame) setBefore(wanted)
+  return { view, zoom, nearest, setZoom }
+}
