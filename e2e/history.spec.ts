@@ -46,7 +46,7 @@ test('a dropped history is judged or refused, and the cluster goes on', async ({
   await expect(history.verdict).toContainText('read register=0 (line 2)')
   await raft.page.goForward()
   await expect(history.operations).toHaveCount(2)
-  await raft.page.getByRole('link', { name: 'Sandbox' }).click()
+  await history.toSandbox.click()
   await raft.page.evaluate(() => window.raft.get('x'))
   await raft.screen.showView('History')
   await expect(history.operations.last()).toHaveText('C1: get x → mine')

@@ -9,6 +9,7 @@ export class HistoryView {
   readonly jump: Locator
   readonly problem: Locator
   readonly firstValue: Locator
+  readonly toSandbox: Locator
 
   constructor(page: Page) {
     this.verdict = page.getByTestId('history-verdict')
@@ -18,5 +19,6 @@ export class HistoryView {
     this.jump = page.getByRole('button', { name: 'Go there' })
     this.problem = page.getByRole('main').getByRole('alert')
     this.firstValue = page.getByLabel('First value of every key')
+    this.toSandbox = page.getByRole('link', { name: 'Sandbox' })
   }
 }

@@ -190,7 +190,9 @@ function planGrid({ world, before, view, spec, head }: Pictured, box: Size) {
     whole?.wishesIn(layout).reduce((total, wish) => total + widthOf(wish), 0) ?? Infinity
   const widthWithout = (layout: LogLayout, shrunk: readonly Wish['rank'][]) =>
     sum(layout, ({ rank, width }) => (shrunk.includes(rank) ? layout.narrow : width))
-  const { always, forGhosts } = spec.before === undefined ? givesWay.story : givesWay.lesson
+  // A frame is narrower than the sandbox, in which its author could read the commands.
+  const keepsCommands = spec.before !== undefined || spec.isLikeSandbox === true
+  const { always, forGhosts } = keepsCommands ? givesWay.lesson : givesWay.story
   const neededWidth = (each: LogLayout) =>
     Math.max(
       widthWithout(each, always),

@@ -132,9 +132,8 @@ function ClusterPicture(
 
 /** A lesson tells the logs what to mark its changes against. Elsewhere the story of the run does. */
 function SlideLogs({ showsTerms }: { readonly showsTerms: boolean }) {
-  const { before: ofStep, isLikeSandbox = false } = usePicture()
+  const { before: ofStep } = usePicture()
   const { before = ofStep } = useStores()
-  if (isLikeSandbox) return <LogGrid showsTerms={showsTerms} />
   if (before === undefined) return <LogGrid size="slide" showsTerms={showsTerms} />
   return <Logs size="slide" showsTerms={showsTerms} before={before} />
 }
