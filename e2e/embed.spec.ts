@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+
 import { Article } from './pages/article'
 import { expect, test } from './pages/test'
 
@@ -112,5 +114,21 @@ test('a small frame has room for a question, and for a puzzle that the reader pl
   await puzzle.press(/^Deliver everything/)
   await puzzle.expectText('Solved.')
   await puzzle.expectNoScroll()
+  expect(article.problems).toEqual([])
+})
+
+test('a shared run begins at its first step, and keeps its commands readable', async ({ page }) => {
+  const link = readFileSync('src/playground/testing/partition-demo.link.txt', 'utf8').trim()
+  const src = `./?embed&start=first&look=sandbox${link.slice(link.indexOf('#'))}`
+  const article = new Article(page)
+  await article.openOwn(`<figure><iframe src="${src}" width="800" height="580"></iframe></figure>`)
+  const run = article.figure(1)
+  await run.expectText('1 of 8')
+  for (let step = 2; step <= 8; step++) {
+    await run.press('Next')
+    await run.expectText(`${step} of 8`)
+  }
+  await run.expectText('replace x=2')
+  await expect(run.entry('S1', 3)).toContainText('x=1', { useInnerText: true })
   expect(article.problems).toEqual([])
 })

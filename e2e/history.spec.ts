@@ -59,4 +59,5 @@ test('a history is still there after a reload', async ({ raft, share }) => {
   await expect(history.verdict).toContainText('read register=0 (line 2)')
   await raft.page.reload()
   await expect(history.verdict).toContainText('read register=0 (line 2)')
+  await history.toSandbox.click()
 })

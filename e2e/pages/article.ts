@@ -40,6 +40,10 @@ export class Framed {
     return this.frame.getByRole('button', { name: new RegExp(`^${id}\\b`) })
   }
 
+  entry(server: string, index: number): Locator {
+    return this.frame.locator(`[data-entry="${server}:${index}"]`)
+  }
+
   async press(button: string | RegExp): Promise<void> {
     await this.frame.getByRole('button', { name: button, exact: true }).click()
   }

@@ -19,7 +19,7 @@ const refusal = new Proxy(
   {
     get() {
       throw new Error(
-        'A trace is shown, and its servers do not run here. Close it to use your cluster.',
+        'A trace or a history is shown, and its servers do not run here. Close it to use your cluster.',
       )
     },
   },

@@ -56,6 +56,40 @@ const specs: Readonly<Record<EmbedOptions['look'], PictureSpec>> = {
 }
 
 function PlayedRun({ options }: { readonly options: EmbedOptions }) {
+  const { clusterStore } = useStores()
+  const { player, isLive, hasNext, hasPrevious, place } = useRunPlayer(options.hasControls)
+  const hasLogs = useFrameStore(clusterStore, ({ world }) => hasEntries(world))
+  const content = {
+    text: <p>{player.text}</p>,
+    view: hasLogs ? 'both' : 'ring',
+    spec: specs[options.look],
+  } as const
+  return (
+    <FramePanel options={options} player={player} content={content} pages={['Picture']}>
+      {isLive ? (
+        <Crash />
+      ) : (
+        <>
+          <button
+            type="button"
+            className="btn"
+            disabled={!hasPrevious}
+            onClick={player.previousStep}
+          >
+            Back
+          </button>
+          <button type="button" className="btn ink" disabled={!hasNext} onClick={player.nextStep}>
+            Next
+          </button>
+        </>
+      )}
+      <span>{isLive ? 'Nothing is saved' : place}</span>
+    </FramePanel>
+  )
+}
+
+/** Plays the shown run, for the frame's buttons and keys and for the page around it. */
+function useRunPlayer(hasKeys: boolean) {
   const { cluster, clusterStore, debugStore, viewStore } = useStores()
   const playback = usePlayback()
   useReplay(playback)
@@ -102,36 +136,9 @@ function PlayedRun({ options }: { readonly options: EmbedOptions }) {
   }
   useMoveKeys(
     (to) => (to === 'start' || to === 'end' ? move('step', () => cluster.move(to)) : player[to]()),
-    options.hasControls && !isLive,
+    hasKeys && !isLive,
   )
-  const hasLogs = useFrameStore(clusterStore, ({ world }) => hasEntries(world))
-  const content = {
-    text: <p>{text}</p>,
-    view: hasLogs ? 'both' : 'ring',
-    spec: specs[options.look],
-  } as const
-  return (
-    <FramePanel options={options} player={player} content={content} pages={['Picture']}>
-      {isLive ? (
-        <Crash />
-      ) : (
-        <>
-          <button
-            type="button"
-            className="btn"
-            disabled={!hasPrevious}
-            onClick={player.previousStep}
-          >
-            Back
-          </button>
-          <button type="button" className="btn ink" disabled={!hasNext} onClick={player.nextStep}>
-            Next
-          </button>
-        </>
-      )}
-      <span>{isLive ? 'Nothing is saved' : `${current + 1} of ${steps.length}`}</span>
-    </FramePanel>
-  )
+  return { player, isLive, hasNext, hasPrevious, place: `${current + 1} of ${steps.length}` }
 }
 
 function eventSentence(recent: readonly RecordedStep[]): string {

@@ -8,7 +8,7 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import staleRead from '../../../playground/testing/stale-read.link.txt?raw'
 import { replaceGlobal, controlScrolling } from '../testing/browser-outputs'
 import { sees, textOf, waitFor, type openApp } from '../testing/open-app'
-import { all, find, seesTexts } from '../testing/read-page'
+import { all, find, one, seesTexts } from '../testing/read-page'
 import { openSlides, says, shortLesson, stepRow } from '../testing/slides'
 import { Embed } from './Embed'
 import { embedOptions } from './embed-options'
@@ -202,6 +202,13 @@ describe('a run in a frame', () => {
   ])('calls a message "$title" with $query', async ({ query, title }) => {
     await openFrame(`${query}#/debug`, { scenario: 'cluster S1 S2 S3\ntimeout S2' })
     await seesTexts('[data-message] b', [title, title])
+  })
+
+  it('is only read, also if it looks like the sandbox', async () => {
+    const scenario = 'cluster S1 S2 S3\ntimeout S2'
+    const frame = await openFrame('?embed&look=sandbox#/debug', { scenario })
+    await frame.user.click(await one('[data-message] button'))
+    expect(textOf(await one('[aria-label="Selected message"]'))).not.toContain('Drop')
   })
 
   it('has the title of its link beside the verdict, and in no notice', async () => {

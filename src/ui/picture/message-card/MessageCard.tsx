@@ -39,11 +39,13 @@ interface MessageCardProps {
 /** Lets the user catch a message on the stage, and shows the card of the selected one. */
 export function MessageCard({ layer, flights }: MessageCardProps) {
   const { viewStore, clusterStore } = useStores()
-  const { look, parts } = usePicture()
+  const { look, parts, isLikeSandbox = false } = usePicture()
   const { isOnSlide } = useStage()
   // Lessons and the introduction follow a script, puzzles have their own moves, and a framed recording is only read.
   const canDrop = useFrameStore(viewStore, ({ route: { page, isPresenting } }) => {
-    return page === 'sandbox' || (page === 'debug' && (isPresenting || !isOnSlide))
+    return (
+      page === 'sandbox' || (page === 'debug' && (isPresenting || !(isOnSlide || isLikeSandbox)))
+    )
   })
   const id = useFrameStore(viewStore, ({ selection }) =>
     selection?.type === 'message' ? selection.id : null,
