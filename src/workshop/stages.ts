@@ -61,7 +61,7 @@ function onTimeout(name) {
   if (name === 'election' && role !== 'leader') {
     // TO DO 2: Become a candidate in the next term, and vote for yourself.
     // Set the election timer again. Then ask each of peers:
-    //   send(peer, { type: 'RequestVote', term: currentTerm, lastLogIndex: 0, lastLogTerm: 0 })
+    //   send(peer, { type: 'RequestVote', term: currentTerm, candidateId: me, lastLogIndex: 0, lastLogTerm: 0 })
   }
   if (name === 'heartbeat' && role === 'leader') sendHeartbeats()
 }

@@ -230,6 +230,18 @@ describe('state lines', () => {
     expect(trace.verdict().remarks.map((each) => each.name)).toContain(name)
   })
 
+  it.each([
+    [[], { currentTerm: 1, votedFor: 'a' }],
+    [['state-vote-lost'], { currentTerm: 1, votedFor: null }],
+    [['state-term-falls'], { currentTerm: 0, votedFor: null }],
+  ])('a restart gets the remarks %j with %j', (names, fields) => {
+    const trace = stated()
+    for (const ev of ['crash', 'boot']) trace.add({ ev, node: 'b' })
+    state(trace, 'b', { role: 'follower', log: [1, 1], ...fields })
+    const remarks = trace.verdict().remarks.map(({ name }) => name)
+    expect(remarks.filter((name) => name.startsWith('state-'))).toEqual(names)
+  })
+
   it('a log that leaves entries out is a gap', () => {
     const trace = stated()
     state(trace, 'c', { logFrom: 2, log: [1] })

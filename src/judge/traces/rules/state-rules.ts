@@ -45,7 +45,8 @@ export function observeState(run: Knowledge, event: StateEvent): void {
   }
   server.state = now
   remarkOnTerm(run, server, old, now)
-  if (old !== null) {
+  if (old === null) remarkOnRestart(run, server, now)
+  else {
     checkVoteKept(run, server, old, now)
     checkDeletion(run, server, old, now, kept + 1)
     checkCommitMatched(run, server, old, now)
@@ -114,6 +115,27 @@ function remarkOnTerm(
     run.report.remark(
       'state-two-leaders',
       `${label(name)} has the role of leader in term ${term}, as ${label(first.node)} has in line ${first.line}. That is a mistake if the state lines are exact. Only messages are judged for it.`,
+    )
+}
+
+/** A server may lose a term or a vote in a crash only if no message has told of it. */
+function remarkOnRestart(run: Knowledge, server: ServerFacts, now: ServerState): void {
+  const { currentTerm: term, votedFor } = now
+  const sent = server.highestBeforeCrash
+  if (term === undefined || sent === null) return
+  const name = label(server.name)
+  const advice =
+    'That is a mistake if it has read its disk by then. Only messages are judged for it.'
+  const vote = server.votedFor.get(term)
+  if (term < sent.term)
+    run.report.remark(
+      'state-term-falls',
+      `${name} restarts in term ${term}, although it sent term ${sent.term} at line ${sent.line}. ${advice}`,
+    )
+  else if (vote !== undefined && votedFor === null)
+    run.report.remark(
+      'state-vote-lost',
+      `${name} restarts without its vote in term ${term}, which it gave at line ${vote.line}. ${advice}`,
     )
 }
 
