@@ -1,11 +1,12 @@
 import { get } from '../lib/persistent-map'
-import { faultsOf, type LinkRule, type LinkRules } from '../server/links'
+import { faultsOf, isServer, type LinkRule, type LinkRules } from '../server/links'
 import type { Peer } from '../server/messages'
 import type { DiscardReason } from '../server/report'
 import type { Applied } from '../world/apply'
 import { partitionOf, type Side } from '../world/partition'
 import type { DuplicateRecord, HandledRecord, LinksRecord } from '../world/record'
 import type { Sentence } from '../world/recorded-step'
+import type { InFlight } from '../world/world'
 import { messageName } from './messages'
 import { capital, peerName } from './words'
 
@@ -25,6 +26,19 @@ export function describeDiscard(
       reason === 'byHand',
     ),
   )
+}
+
+/** The messages of a step that are lost without a record of their own. */
+export function describeLosses({ world, sent, lost }: Applied): readonly Sentence[] {
+  const loss = ({ message, from, to }: InFlight, text: string): Sentence =>
+    ofMessage(messageName(message), from, to, text, 'loss', false)
+  // While time is paused, a message waits for its receiver.
+  const isMissed = ({ to }: InFlight): boolean =>
+    world.perMille > 0 && isServer(to) && world.servers[to]?.status === 'down'
+  return [
+    ...lost.map((flying) => loss(flying, 'is lost: the link drops messages at random')),
+    ...sent.filter(isMissed).map((flying) => loss(flying, 'goes to a crashed server')),
+  ]
 }
 
 const lostBecause: Readonly<Record<DiscardReason, string>> = {

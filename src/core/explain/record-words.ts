@@ -42,6 +42,12 @@ export function describeRecord(
       const text = rate === 1 ? 'has a correct clock again' : `has a clock that runs at ${rate}×`
       return [ofServer(record.server, text, true)]
     }
+    case 'disk':
+      return [ofServer(record.server, diskWords(record), true)]
+    case 'skip': {
+      const text = `moves on to ${record.at / 1000} ms. The heartbeats until then are left out`
+      return [{ ...network('Time', text), isMilestone: false }]
+    }
     case 'hash':
       return [ofServer(record.server, `reports the hash of its state after step ${record.n}`)]
     case 'clientBoot':
@@ -91,6 +97,11 @@ function crashWords({ failure, fault }: RecordOf<'crash'>): string {
   return failure === null
     ? `crashes: its memory is lost, its disk ${sufferedBy(fault)}`
     : `crashes: ${withoutStop(failure)}`
+}
+
+function diskWords({ delayMs, isFull }: RecordOf<'disk'>): string {
+  if (isFull) return 'has a full disk'
+  return delayMs > 0 ? `has a disk that takes ${delayMs} ms longer` : 'has a normal disk again'
 }
 
 function optionsWords({ options, rules }: RecordOf<'options'>): string {

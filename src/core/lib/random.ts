@@ -8,12 +8,26 @@ export function randomFrom(seed: number): RandomState {
   return seed >>> 0
 }
 
+/** Each draw adds this to the state. Times its inverse, it is 1, modulo 2³². */
+const increment = 0x6d2b79f5
+const inverseIncrement = 0xdc58aa5d
+
+/** The state after so many draws, or before them if the number is negative. */
+export function skipDraws(state: RandomState, draws: number): RandomState {
+  return (state + Math.imul(draws, increment)) >>> 0
+}
+
+/** How many draws lead from one state to another. */
+export function drawsBetween(from: RandomState, to: RandomState): number {
+  return Math.imul(to - from, inverseIncrement) >>> 0
+}
+
 /** Returns a fraction in [0, 1) and the next state (mulberry32). */
 export function draw(state: RandomState): {
   readonly fraction: number
   readonly state: RandomState
 } {
-  const next = (state + 0x6d2b79f5) >>> 0
+  const next = (state + increment) >>> 0
   let t = next
   t = Math.imul(t ^ (t >>> 15), t | 1)
   t ^= t + Math.imul(t ^ (t >>> 7), t | 61)

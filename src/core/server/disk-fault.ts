@@ -9,6 +9,15 @@ import {
 } from '../raft/index'
 import type { Disk } from './disk'
 
+/** How a disk behaves while its server runs. */
+export interface DiskSetting {
+  /** How much longer each write takes. */
+  readonly delayMs: number
+  readonly isFull: boolean
+}
+
+export const normalDisk: DiskSetting = { delayMs: 0, isFull: false }
+
 /** A fault of a server's disk, which happens while the server is down. */
 export type DiskFault =
   | SingleDiskFault

@@ -1,5 +1,6 @@
 import type { RaftOptions, Rules, ServerId } from '../raft/index'
 import type { Disk, Persist } from './disk'
+import type { DiskSetting } from './disk-fault'
 import type { LinkRules, Posted } from './links'
 import type { OwnClock } from './own-clock'
 import type { Clock, Network, Storage } from './ports'
@@ -45,6 +46,8 @@ export interface HostImage {
   readonly write: Persist | null
   readonly clock: OwnClock
   readonly isFrozen: boolean
+  /** For the owner of the disk, who sets it once the server has started. */
+  readonly diskSetting?: DiskSetting | undefined
 }
 
 export interface HostPorts {

@@ -4,7 +4,7 @@ import { reasonOf } from '../lib/reason-of'
 import type { Micros, ServerId } from '../raft/index'
 import { bootServer } from '../server/boot'
 import type { Disk } from '../server/disk'
-import { applyDiskFault } from '../server/disk-fault'
+import { applyDiskFault, normalDisk, type DiskSetting } from '../server/disk-fault'
 import type { DoneStep } from '../server/host-options'
 import { post } from '../server/links'
 import type { BootReport, HashReport, StepReport } from '../server/report'
@@ -15,7 +15,7 @@ import { laterCommitted, noteCommitted } from './committed'
 import { land, sendAll, stray } from './flight'
 import { writtenBy } from './last-write'
 import { emptyDisk } from './new-world'
-import type { CrashRecord } from './record'
+import type { CrashRecord, SkipRecord } from './record'
 import type { DraftWorld, InFlight, ServerSlot, World } from './world'
 
 /** Runs a server's step with the recorded inputs, unless its result is known. */
@@ -123,7 +123,36 @@ export function applyCrash(world: World, record: CrashRecord): Applied {
   const inFlight = stray(world, record.server)
   const { failure, fault } = record
   const change = { status: 'down', server: null, failure, fault } as const
-  return quietly(withSlot({ ...world, inFlight }, record.server, change))
+  const crashed = withSlot({ ...world, inFlight }, record.server, change)
+  return quietly(withDiskSetting(crashed, record.server, normalDisk))
+}
+
+/** The slot of a normal disk has no such field, because recordings hold the hash of every field. */
+export function withDiskSetting(
+  world: World,
+  id: ServerId,
+  { delayMs, isFull }: DiskSetting,
+): World {
+  const slot = world.servers[id]
+  if (slot === undefined) return world
+  const { diskSetting: _, ...normal } = slot
+  const changed = isFull || delayMs > 0 ? { ...normal, diskSetting: { delayMs, isFull } } : normal
+  return { ...world, servers: { ...world.servers, [id]: changed } }
+}
+
+/** Moves the servers to the end of a stretch of heartbeats, and compares them with those of the whole run. */
+export function applySkip(before: World, record: SkipRecord): Applied {
+  let world = before
+  for (const { id, n, role, random } of record.servers) {
+    const server = world.servers[id]?.server
+    if (server?.raft.role.type !== role.type)
+      return quietly(before, `${id} changes its role in a stretch that is left out`)
+    world = withSlot(world, id, {
+      server: { ...server, n, raft: { ...server.raft, role, random } },
+    })
+  }
+  const isSame = digest(world.servers) === record.hash
+  return quietly(world, isSame ? null : 'the servers differ after a stretch that is left out')
 }
 
 /** Compares the server's own digest with that of the fold. */
@@ -157,7 +186,8 @@ function slotAfter(slot: ServerSlot, server: Server, disk: Disk, writing: Disk |
     failure: server.failure,
     fault: slot.fault,
   }
-  return slot.dropped === undefined ? after : { ...after, dropped: slot.dropped }
+  const hasMore = slot.dropped !== undefined || slot.diskSetting !== undefined
+  return hasMore ? { ...slot, ...after } : after
 }
 
 /** The inputs of a recorded step, with the messages that it received. */

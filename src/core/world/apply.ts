@@ -5,7 +5,14 @@ import type { DoneClientStep } from '../client/host'
 import type { DoneStep } from '../server/host-options'
 import { quietly, withSlot, type Applied } from './applied'
 import { applyClientBoot, applyClientStep } from './apply-client'
-import { applyBoot, applyCrash, applyHash, applyStep } from './apply-server'
+import {
+  applyBoot,
+  applyCrash,
+  applyHash,
+  applySkip,
+  applyStep,
+  withDiskSetting,
+} from './apply-server'
 import { land, inFlightOf, sweep } from './flight'
 import { newSlot } from './new-world'
 import type { WorldRecord, DuplicateRecord, HandledRecord } from './record'
@@ -76,6 +83,10 @@ export function apply(before: World, record: WorldRecord, done: Done = {}): Appl
     }
     case 'options':
       return quietly({ ...world, options: record.options, rules: record.rules })
+    case 'disk':
+      return quietly(withDiskSetting(world, record.server, record))
+    case 'skip':
+      return applySkip(world, record)
     case 'setDisk':
       return quietly({ ...world, disk: record.disk })
     case 'speed':

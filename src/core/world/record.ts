@@ -1,6 +1,6 @@
 import type { ClientReport } from '../client/report'
-import type { Micros, RaftOptions, Rules, ServerId } from '../raft/index'
-import type { DiskFault } from '../server/disk-fault'
+import type { Micros, RaftNode, RaftOptions, Rules, ServerId } from '../raft/index'
+import type { DiskFault, DiskSetting } from '../server/disk-fault'
 import type { LinkRules } from '../server/links'
 import type { MessageId } from '../server/messages'
 import type { DiscardReport, ServerReport } from '../server/report'
@@ -50,10 +50,34 @@ interface AdvanceRecord {
 }
 
 /** From here on, each write waits until the user releases it, or no longer does. */
-interface DiskRecord {
+interface DiskModeRecord {
   readonly type: 'setDisk'
   readonly disk: 'auto' | 'hand'
   readonly at: Micros
+}
+
+/** A running server's disk was made slow, full or normal. */
+export interface DiskRecord extends DiskSetting {
+  readonly type: 'disk'
+  readonly server: ServerId
+  readonly at: Micros
+}
+
+/**
+ * Stands for a stretch of heartbeats that was left out. It has only what heartbeats change, so it can't hide a change of
+ * a term, a log or a value.
+ */
+export interface SkipRecord {
+  readonly type: 'skip'
+  /** The end of the stretch. */
+  readonly at: Micros
+  /** The running servers at that time. */
+  readonly servers: readonly ({ readonly id: ServerId; readonly n: number } & Pick<
+    RaftNode,
+    'role' | 'random'
+  >)[]
+  /** The hash of all servers and their disks at that time, in the whole run. */
+  readonly hash: number
 }
 
 export interface LinksRecord {
@@ -82,12 +106,14 @@ export type PageRecord =
   | AdvanceRecord
   | CrashRecord
   | DiscardReport
+  | DiskModeRecord
   | DiskRecord
   | DuplicateRecord
   | HandledRecord
   | LinksRecord
   | NewServerRecord
   | OptionsRecord
+  | SkipRecord
   | SpeedRecord
 
 /**

@@ -2,7 +2,7 @@ import type { Client } from '../client/client'
 import type { PersistentMap } from '../lib/persistent-map'
 import type { Micros, Position, RaftOptions, Rules, ServerId } from '../raft/index'
 import type { Disk } from '../server/disk'
-import type { DiskFault } from '../server/disk-fault'
+import type { DiskFault, DiskSetting } from '../server/disk-fault'
 import type { LinkRules } from '../server/links'
 import type { Message, MessageId, Peer } from '../server/messages'
 import type { OwnClock } from '../server/own-clock'
@@ -27,6 +27,8 @@ export interface ServerSlot {
   readonly failure: string | null
   /** The fault of its disk since it went down. */
   readonly fault: DiskFault | null
+  /** Absent unless the disk is slow or full. That lasts until the server crashes. */
+  readonly diskSetting?: DiskSetting
   /** The latest start at which recovery dropped a write, and what it said; absent if there was none. */
   readonly dropped?: { readonly incarnation: number; readonly text: string }
 }

@@ -31,7 +31,7 @@ type EventKind = (typeof eventKinds)[number]
 
 /** Runs, scenarios and clusters as texts and names. */
 export interface RunsByName {
-  /** The address that opens the run at the moment that is shown. Rejects if the run is too long for one. */
+  /** The address that opens the run at the moment that is shown. It has every event if they fit, and else leaves the quiet stretches out. Rejects if the run is still too long. */
   address(): Promise<string>
   /** The same run as the text of a `.raftrun.json` file, however long it is. */
   file(): Promise<string>
@@ -72,8 +72,9 @@ export function runsByName(cluster: Debugger, shown: () => World): RunsByName {
   const { scenario, open } = openers(cluster)
   return {
     async address() {
-      const { shareAsLink } = await import('../sharing/share-run')
-      const fragment = await shareAsLink(await runShown(cluster, shown()))
+      const { shareAsLink, shareWithoutQuiet } = await import('../sharing/share-run')
+      const run = await runShown(cluster, shown())
+      const fragment = (await shareAsLink(run)) ?? (await shareWithoutQuiet(run))
       if (fragment === null)
         throw new RequestError('This run is too long for a link: use raft.file().')
       return `${location.origin}${location.pathname}${fragment}`
@@ -84,7 +85,7 @@ export function runsByName(cluster: Debugger, shown: () => World): RunsByName {
     },
     async asTest() {
       const { testOfRun } = await import('../sharing/recorded-test')
-      return testOfRun(await runShown(cluster, shown()), cluster.diskChanges(cluster.state().shown))
+      return testOfRun(await runShown(cluster, shown()))
     },
     open,
     scenario,

@@ -95,8 +95,10 @@ export function createDebuggerContext(cluster: Cluster): DebuggerContext {
     },
     show(moment) {
       const wasPast = state.moment !== null
+      const isElsewhere = moment !== null && ![state.shown, live].includes(moment.branch)
       change({
         moment,
+        stop: isElsewhere ? null : state.stop,
         shown: moment?.branch ?? live,
         pausedAt: pausedAtAfter(state, moment),
         isPausedByMove: state.isPausedByMove && moment !== null,

@@ -29,6 +29,7 @@ export interface Branch {
   readonly earliest: number
   /** The invariants that broke in it, each once. */
   readonly violations: Audit['violations']
+  readonly diskChanges: readonly DiskChange[]
   /** The first place where the recording and its fold disagree; null while they agree. */
   readonly divergence: { readonly event: number; readonly sentence: string } | null
   /** Whether a recorded hash of its own events was compared with the fold. */
@@ -126,12 +127,11 @@ export interface DebugState {
   readonly report: ReplayReport | null
 }
 
-/** A disk was made slow, full or normal after an event. Recordings only have the consequences. */
+/** A disk was made slow, full or normal after an event. */
 export interface DiskChange {
   readonly branch: string
   readonly event: number
   readonly request: Extract<Request, { readonly type: 'disk' }>
-  /** The change lasts as long as the server's thread: in this run, and this incarnation. */
   readonly run: string
   readonly incarnation: number | undefined
 }
@@ -221,7 +221,7 @@ export interface Debugger extends Cluster {
   ): Promise<string>
   /** The world after an event of a branch. Rejects if it is no longer kept. */
   worldAt(event: number, branch: string): Promise<World>
-  /** The changes to disks that this page made in a branch and its past, oldest first. */
+  /** The changes to disks in a branch and its past, oldest first. */
   diskChanges(branch: string): readonly DiskChange[]
   /** Renames a branch. Rejects empty names and those of other branches. */
   rename(branch: string, name: string): void

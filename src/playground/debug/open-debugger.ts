@@ -5,15 +5,14 @@ import type {
   RequestResult,
 } from '../../runtime/cluster/cluster'
 import { loadOnce } from '../../runtime/cluster/task-queue'
-import { parentOf } from '../../core/world/new-world'
 import type { Request } from '../../core/world/request'
 import { givenName, nextName } from './branches/branch-names'
 import type { BranchTree } from './branches/branch-tree'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
 import type { Breakpoint } from '../../runtime/recording/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
-import type { Recorded } from '../../core/world/replay'
-import type { Debugger, DiskChange, Moment, OpenedBranches } from './debugger'
+import { recordedFrom, type Recorded } from '../../core/world/replay'
+import type { Debugger, Moment, OpenedBranches } from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
 import type { Moves } from './moves/moves'
 import { firstEventOf, type SharedRun } from '../../runtime/recording/shared-run'
@@ -37,14 +36,13 @@ export function openDebugger(cluster: Cluster): Debugger {
     latest: new Map(),
     isHeld: false,
     lessonActs: 0,
-    diskChanges: [],
   }
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
 
   return {
-    request: (asked) => send(parts, asked, 'shown'),
-    requestLive: (asked) => send(parts, asked, 'live'),
-    diskChanges: (id) => parts.diskChanges.filter((change) => isIn(tree, id, change)),
+    request: (asked) => carryOut(parts, asked, 'shown'),
+    requestLive: (asked) => carryOut(parts, asked, 'live'),
+    diskChanges: (id) => tree.branch(id).diskChanges,
     move: async (to) => (await loadMoves()).move(to),
     playNextStep: async () => (await loadMoves()).playNextStep(),
     forkAsOwn: async () => (await loadMoves()).forkAsOwn(),
@@ -111,7 +109,6 @@ interface Parts {
   /** The number of a lesson's acts that are under way. */
   lessonActs: number
   requestedSpeed?: number
-  readonly diskChanges: DiskChange[]
 }
 
 function onClusterEvent(parts: Parts, event: ClusterEvent): void {
@@ -214,10 +211,6 @@ function subscribe(
 /** Where a request is carried out: at the moment that is shown, or in the present of the live branch. */
 type Target = 'shown' | 'live'
 
-function send(parts: Parts, asked: Request, target: Target): Promise<RequestResult> {
-  return asked?.type === 'disk' ? changeDisk(parts, asked, target) : carryOut(parts, asked, target)
-}
-
 async function carryOut(parts: Parts, asked: Request, target: Target): Promise<RequestResult> {
   const { context, loadMoves } = parts
   notePause(context, asked)
@@ -245,32 +238,6 @@ function notePause(context: Parts['context'], asked: Request): void {
   if (context.state().isJustPaused !== isPause) context.change({ isJustPaused: isPause })
 }
 
-async function changeDisk(
-  parts: Parts,
-  request: DiskChange['request'],
-  target: Target,
-): Promise<RequestResult> {
-  const { context } = parts
-  const world = () => (target === 'live' ? context.tree.last(context.live()) : context.shownWorld())
-  const { count: event, servers } = world()
-  const result = await carryOut(parts, request, target)
-  const { run } = world().header
-  const incarnation = servers[request.server]?.incarnation
-  parts.diskChanges.push({ branch: context.live(), event, request, run, incarnation })
-  context.tree.noteDisk(context.live(), request)
-  context.change({})
-  return result
-}
-
-/** Whether a disk was changed in a branch or in its past. */
-function isIn(tree: BranchTree, id: string, { branch, event }: DiskChange): boolean {
-  const made = tree
-    .branches()
-    .find((each) => each.id === branch || each.formerIds?.includes(branch))
-  if (made === undefined) return false
-  return made.id === id || tree.sharing(made.id, event + 1).some((each) => each.id === id)
-}
-
 async function runUntil(
   { context, stopper, loadMoves }: Parts,
   breakpoint: Breakpoint,
@@ -296,9 +263,7 @@ async function recordingOf(
   const stood = await tree.stood(branch, last)
   const records = await tree.records(branch, first, last)
   if (first <= firstEventOf(header)) return { header, records, stood }
-  const image = await tree.worldAt(branch, first)
-  const cut = { ...header, parent: parentOf(image), image }
-  return { header: cut, records, stood: stood.filter((event) => event >= first) }
+  return recordedFrom(header, await tree.worldAt(branch, first), { records, stood })
 }
 
 async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {

@@ -111,7 +111,10 @@ it('keeps what was done before a long idle time, unless a later moment matters',
   expect(last(leave())).toMatchObject({ shown: 10_500, length: length() })
   await cluster.backToPresent()
   await cluster.request({ type: 'crash', server: s3, fault: null })
-  expect(last(leave()).length).toBe(length())
+  const after = openPage('third').cluster
+  await continueRun(after, last(leave()))
+  expect(after.state().branches[1]).toMatchObject({ earliest: 0, divergence: null })
+  expect((await liveWorld(after)).servers[s3]?.status).toBe('down')
 })
 
 it('does not take elections for idle time', async () => {

@@ -1,11 +1,11 @@
 import type { KeptBranch } from '../../runtime/adapters/branches-indexeddb'
-import { lastIndex } from '../../core/raft/index'
-import { apply } from '../../core/world/apply'
-import { parentOf } from '../../core/world/new-world'
+import { createQuietFilter, type QuietFilter } from '../../runtime/recording/quiet-stretches'
 import type { WorldRecord } from '../../core/world/record'
 import type { World } from '../../core/world/world'
-import type { Recorded } from '../../core/world/replay'
+import type { RecordedStep } from '../../core/world/recorded-step'
+import { recordedFrom, type Recorded } from '../../core/world/replay'
 import type { Debugger } from '../debug/debugger'
+import { firstEventOf } from '../../runtime/recording/shared-run'
 import { encodeRunFile } from '../../runtime/recording/run-file'
 import { keptRun, maxEvents, sizeOf } from '../debug/branches/kept-branches'
 import { beforeReload } from '../debug/branches/branch-names'
@@ -21,25 +21,30 @@ export interface LeftRun extends KeptBranch {
 const maxLength = 2_000_000
 /** How long the page must keep up before the events that it skipped are read, in milliseconds. */
 const refillDelayMs = 1000
-/** A cluster is idle after so many events without an act of the user or a change of a role, a term or a log. */
-const idleEvents = 1000
+/** The records of a whole run are given up beyond this number, because they would not fit. */
+const maxWholeRecords = 20_000
 
-/** Consecutive parts of a branch's recording, oldest first, and the world after them. */
-interface Stretch {
-  parts: (Recorded & { readonly records: WorldRecord[] })[]
-  last: World
+/** Records, and the world before them. */
+interface Part {
+  readonly first: World
+  readonly records: readonly WorldRecord[]
 }
 
-interface Tape extends Stretch {
-  /** The last event at which the cluster was not idle. */
-  lastChange: number
-  /** While the cluster is idle: the events before that, which the heartbeats would push out. */
-  beforeIdle: Stretch | null
+/** What is known of a branch since the page began to follow it. */
+interface Tape {
+  readonly first: World
+  /** The latest events before `first`, once they are read. */
+  earlier: Recorded | null
+  /** Every one of the latest events, oldest part first. */
+  parts: (Part & { readonly records: WorldRecord[] })[]
+  /** All events since `first`, without quiet stretches. */
+  whole: QuietFilter | null
+  last: World
 }
 
 /**
  * Holds the latest events of the own and the live branch in memory, because a page that ends can't wait for the recorder
- * or a database. Returns a function that writes them at once: the live one last, and the own one only if the user has
+ * or a database. Returns a function that writes them at once: the one that is shown last, and the own one only if the user has
  * done something in it. What happens while `isScripted` is true is not the user's doing.
  */
 export function recordForReload(
@@ -58,7 +63,7 @@ export function recordForReload(
     const { header, records, stood } = await cluster.recording(first.count, id, maxEvents)
     // A fork begins with time paused, which no record says.
     const stops = first.perMille === 0 && first.count > 0 ? [...stood, first.count] : stood
-    if (tape.parts.length === 1) tape.parts.unshift({ header, records: [...records], stood: stops })
+    tape.earlier = { header, records, stood: stops }
     touch(id, records)
   }
 
@@ -66,11 +71,13 @@ export function recordForReload(
   let begun: World | null = null
 
   function start(id: string, world: World, delayMs: number): void {
-    const tape = {
-      parts: [partFrom(world)],
+    const parts = [{ first: world, records: [] }]
+    const tape: Tape = {
+      first: world,
+      earlier: null,
+      parts,
+      whole: createQuietFilter(world),
       last: world,
-      lastChange: world.count,
-      beforeIdle: null,
     }
     for (const other of tapes.keys()) if (other !== cluster.state().own) tapes.delete(other)
     tapes.set(id, tape)
@@ -86,9 +93,11 @@ export function recordForReload(
     if (event.type === 'world' && event.isNewRun) begun = event.world
     else if (event.type === 'world') start(live, event.world, refillDelayMs)
     else if (event.type === 'records') {
-      const records = event.steps.map(({ record }) => record)
-      append(tapes.get(live), records, event.world)
-      touch(live, records)
+      append(tapes.get(live), event.steps, event.world)
+      touch(
+        live,
+        event.steps.map(({ record }) => record),
+      )
     }
   })
   cluster.watch(({ live }) => {
@@ -98,50 +107,45 @@ export function recordForReload(
   return () => leftRuns(cluster, tapes, touched)
 }
 
-function partFrom(image: World): Tape['parts'][number] {
-  return { header: { ...image.header, parent: parentOf(image), image }, records: [], stood: [] }
-}
-
-function append(tape: Tape | undefined, records: readonly WorldRecord[], world: World): void {
+function append(tape: Tape | undefined, steps: readonly RecordedStep[], world: World): void {
   const part = tape?.parts.at(-1)
   if (tape === undefined || part === undefined) return
-  for (const record of records) part.records.push(record)
-  const hasActed = records.some((record) => isByUser(record) && !passesTime(record))
-  if (hasActed || summaryOf(world) !== summaryOf(tape.last)) {
-    tape.lastChange = world.count
-    tape.beforeIdle = null
+  for (const step of steps) {
+    part.records.push(step.record)
+    tape.whole?.add(step)
   }
   tape.last = world
-  if (world.count - tape.lastChange >= idleEvents)
-    tape.beforeIdle ??= {
-      parts: tape.parts.with(-1, { ...part, records: [...part.records] }),
-      last: world,
-    }
+  if ((tape.whole?.records.length ?? 0) > maxWholeRecords) tape.whole = null
   if (part.records.length >= maxEvents)
-    tape.parts = [...(sizeOf(world) > maxLength ? [] : [part]), partFrom(world)]
+    tape.parts = [...(sizeOf(world) > maxLength ? [] : [part]), { first: world, records: [] }]
 }
 
-/** What heartbeats leave as it is. */
-function summaryOf({ servers }: World): string {
-  return Object.values(servers)
-    .map(({ server }) => {
-      if (server === null) return 'down'
-      const { role, currentTerm, log, commitIndex } = server.raft
-      return `${role.type} ${currentTerm} ${lastIndex(log)} ${commitIndex}`
-    })
-    .join()
+/** A recording of a branch up to its end, and the number that the shown event has in it. */
+interface Version {
+  readonly recorded: Recorded
+  readonly shown: number | undefined
 }
 
-/** Leaves out an idle end that has pushed out earlier events, unless it has the shown one. The speed stays that of the end. */
-function withoutIdleEnd(tape: Tape, shownEvent: number): Stretch {
-  if (tape.beforeIdle === null) return tape
-  const { parts, last } = tape.beforeIdle
-  if (shownEvent > last.count || parts[0]?.header === tape.parts[0]?.header) return tape
-  const speed = { type: 'speed', perMille: tape.last.perMille, at: last.at } as const
-  return {
-    parts: [...parts, { ...partFrom(last), records: [speed] }],
-    last: apply(last, speed).world,
-  }
+/**
+ * The ways to keep a branch, best first: all its events, all its steps, and ever fewer of its latest events. At worst,
+ * only its last world is left.
+ */
+function* versionsOf(tape: Tape, shown: number | undefined): Generator<Version> {
+  const { first, earlier, parts, whole, last } = tape
+  const from = (world: World, records: readonly WorldRecord[]): Recorded =>
+    recordedFrom(world.header, world, { records, stood: [] })
+  const withEarlier = (records: readonly WorldRecord[]): Recorded =>
+    earlier === null
+      ? from(first, records)
+      : { ...earlier, records: [...earlier.records, ...records] }
+  const recordsOf = (some: readonly Part[]) => some.flatMap(({ records }) => records)
+  if (parts[0]?.first === first) yield { recorded: withEarlier(recordsOf(parts)), shown }
+  whole?.keepLast()
+  const renumbered = shown === undefined ? shown : whole?.renumber(shown)
+  if (whole !== null && renumbered !== null)
+    yield { recorded: withEarlier(whole.records), shown: renumbered }
+  for (const [i, part] of [...parts, { first: last, records: [] }].entries())
+    yield { recorded: from(part.first, recordsOf(parts.slice(i))), shown }
 }
 
 /** Whether a record is a fault or a command. The page also pauses and sets the speed by itself. */
@@ -155,12 +159,6 @@ function isByUser(record: WorldRecord): boolean {
     default:
       return !['boot', 'clientBoot', 'hash', 'refused', 'speed'].includes(record.type)
   }
-}
-
-/** Stepping through heartbeats changes as little as waiting does. */
-function passesTime(record: WorldRecord): boolean {
-  if (record.type !== 'step') return record.type === 'advance'
-  return record.inputs.every((input) => input.type === 'timeout' && input.timer !== 'election')
 }
 
 function leftRuns(
@@ -179,16 +177,19 @@ function leftRuns(
         moment !== null ||
         breakpoints.some(({ breakpoint }) => breakpoint.type !== 'violation')))
   const ids = [...(isOwnKept ? [own] : []), ...(live === own ? [] : [live])]
+  if (shown === own) ids.reverse()
   return ids.flatMap((id) => {
     const [tape, branch] = [tapes.get(id), branches.find((each) => each.id === id)]
     if (tape === undefined || branch === undefined || sizeOf(tape.last) > maxLength) return []
-    const past = moment?.branch === id ? { shown: moment.event } : {}
-    const stretch = id === live ? withoutIdleEnd(tape, past.shown ?? 0) : tape
-    const kept = { id, name: id === own ? beforeReload : branch.name, length: stretch.last.count }
-    // A run that is too long loses its oldest part. At worst, only its last world is left.
-    for (const parts = [...stretch.parts, partFrom(stretch.last)]; parts[0]; parts.shift()) {
-      const records = parts.flatMap((part) => part.records)
-      const text = encodeRunFile({ ...keptRun({ ...parts[0], records }, kept), breakpoints })
+    const name = id === own ? beforeReload : branch.name
+    for (const version of versionsOf(tape, moment?.branch === id ? moment.event : undefined)) {
+      const kept = {
+        id,
+        name,
+        length: firstEventOf(version.recorded.header) + version.recorded.records.length,
+      }
+      const text = encodeRunFile({ ...keptRun(version.recorded, kept), breakpoints })
+      const past = version.shown === undefined ? {} : { shown: version.shown }
       if (text.length <= maxLength) return [{ ...kept, ...past, at: Date.now(), text }]
     }
     return []

@@ -5,11 +5,11 @@ import { defaultRaftOptions, productionElections } from '../../core/raft/index'
 import { requestReader } from '../../runtime/scenario/from-run/requests-in'
 import { worldHash } from '../../core/world/hash'
 import { newWorld } from '../../core/world/new-world'
-import { recordedStep, pausedIfForked, type RecordedStep } from '../../core/world/recorded-step'
+import { pausedIfForked, type RecordedStep } from '../../core/world/recorded-step'
 import { isSubmitted, type Request } from '../../core/world/request'
 import { fieldsOfRequest } from '../../core/world/request-fields'
 import type { RunHeader, World } from '../../core/world/world'
-import type { DiskChange } from '../debug/debugger'
+import { replay } from '../../core/world/replay'
 import { encodeRunFile } from '../../runtime/recording/run-file'
 import { firstEventOf, type SharedRun } from '../../runtime/recording/shared-run'
 import { shareAsLink } from './share-run'
@@ -19,13 +19,9 @@ import { shareAsLink } from './share-run'
  * person did, under the same leaders. What was done step by step begins from a link to the moment at which time was
  * paused, so that every message is there again.
  */
-export async function testOfRun(
-  run: SharedRun,
-  diskChanges: readonly DiskChange[] = [],
-): Promise<string> {
-  const { header, records, stood } = run
+export async function testOfRun(run: SharedRun): Promise<string> {
   const read = requestReader()
-  let world = newWorld(header)
+  let world = newWorld(run.header)
   const draft: Draft = {
     run,
     lines: [],
@@ -33,20 +29,10 @@ export async function testOfRun(
     mode: 'new',
     pending: new Map(),
     keys: new Set(),
-    disks: new Map(),
   }
-  const changeDisks = async (before: World) => {
-    for (const { request } of diskChanges.filter(({ event }) => event === before.count)) {
-      await prepare(draft, before)
-      draft.lines.push(lineFor(request, before))
-      draft.disks.set(request.server, request)
-    }
-  }
-  for (const record of records) {
-    const before = pausedIfForked(world, stood)
-    await changeDisks(before)
-    const step = recordedStep(before, record)
-    ;({ world } = step.applied)
+  for (const step of replay(run)) {
+    const { before } = step
+    world = step.applied.world
     const requests = read(step, before).filter((request) =>
       isByPerson(request, step, before.perMille === 0),
     )
@@ -60,8 +46,7 @@ export async function testOfRun(
     }
     writeAnswers(draft, step)
   }
-  const last = pausedIfForked(world, stood)
-  await changeDisks(last)
+  const last = pausedIfForked(world, run.stood)
   // The last election may have ended after the last request.
   await prepare(
     draft,
@@ -81,8 +66,6 @@ interface Draft {
   readonly pending: Map<string, PendingCommand>
   /** The keys that commands have named. */
   readonly keys: Set<string>
-  /** The disk settings of running servers. */
-  readonly disks: Map<string, DiskChange['request']>
 }
 
 interface PendingCommand {
@@ -99,7 +82,6 @@ async function prepare(draft: Draft, world: World, isPaused = world.perMille ===
   const leader = leaderOf(world)
   if (isPaused ? mode !== 'paused' : mode === 'new' && !beginsEmpty(run)) {
     lines.push(`await cluster.open(${literal(await sourceOf(run, world))})`)
-    lines.push(...[...draft.disks.values()].map((request) => lineFor(request, world)))
     if (!isPaused) lines.push('await cluster.play()')
     draft.pending.clear()
   } else if (mode === 'new') lines.push(...setupLines(run.header))
@@ -152,10 +134,10 @@ function writeRequests(
   { record }: RecordedStep,
   before: World,
 ): void {
-  const { lines, pending, disks } = draft
+  const { lines, pending } = draft
   if (record.type === 'crash') {
-    const isByFullDisk = record.failure !== null && disks.get(record.server)?.isFull === true
-    disks.delete(record.server)
+    const isByFullDisk =
+      record.failure !== null && before.servers[record.server]?.diskSetting?.isFull === true
     if (isByFullDisk) {
       lines.push(
         `await cluster.until(({ servers }) => servers.some(({ id, isUp }) => id === '${record.server}' && !isUp))`,

@@ -192,9 +192,9 @@ describe('a file', () => {
   })
 
   it('of a later version opens as far as it is understood', async () => {
-    const text = encodeRunFile(run).replace('{"format":1', '{"format":3')
+    const text = encodeRunFile(run).replace('{"format":1', '{"format":4')
     const complaint =
-      'This file was made with format 3, and this page knows format 2: what it understands is open.'
+      'This file was made with format 4, and this page knows format 3: what it understands is open.'
     expect(await openFile(fileOf(text))).toEqual(opened(run, complaint))
   })
 

@@ -3,7 +3,7 @@ import { readText, withoutFence } from '../../runtime/adapters/decode-text'
 import { reasonOf } from '../../core/lib/reason-of'
 import {
   formatOf,
-  formatOfLong,
+  briefFormatOf,
   isKnown,
   readRun,
   writeRun,
@@ -20,8 +20,15 @@ import {
   linkTooLong,
 } from '../../runtime/recording/run-link'
 import { takeFromPicture } from '../../runtime/recording/run-picture'
-import { refused, type SharedRun, type Opened } from '../../runtime/recording/shared-run'
-import { verifyRun } from '../../runtime/recording/verify-run'
+import {
+  refused,
+  type SharedRun,
+  type Opened,
+  type Progress,
+} from '../../runtime/recording/shared-run'
+import { withoutQuiet } from '../../runtime/recording/quiet-stretches'
+import { recordedFrom } from '../../core/world/replay'
+import { verifyRun, type Verified } from '../../runtime/recording/verify-run'
 import { inSlices } from '../../runtime/recording/in-slices'
 import { parseScenarioLink, type LinkWords } from './scenario-link'
 
@@ -33,10 +40,39 @@ type OnProgress = (done: number) => void
  */
 export async function shareAsLink(run: SharedRun, onProgress?: OnProgress): Promise<string | null> {
   const link = await linkIn(run, formatOf(run), onProgress)
-  if (link !== null && link.length <= maxLinkLength) return link
-  const brief = await linkIn(run, formatOfLong, onProgress)
+  const isBrief = formatOf(run) === briefFormatOf(run)
+  if (isBrief || (link !== null && link.length <= maxLinkLength)) return link
+  const brief = await linkIn(run, briefFormatOf(run), onProgress)
   // Older pages can't read this format, so it has to be worth it.
   return link !== null && brief !== null && brief.length > 0.9 * link.length ? link : brief
+}
+
+/** A longer run gets no link: at four bytes an event, it would be too long to use. */
+export const maxLinkEvents = 20_000
+
+/** The same without the run's quiet stretches, unless the link is short with them too. */
+export async function shareWithoutQuiet(
+  run: SharedRun,
+  onProgress?: OnProgress,
+): Promise<string | null> {
+  const whole = run.records.length <= maxLinkLength ? await shareAsLink(run, onProgress) : null
+  if (whole !== null && whole.length <= maxLinkLength) return whole
+  const shorter = await inSlices(shorten(run), onProgress)
+  if (shorter === run && whole !== null) return whole
+  return shorter.records.length > maxLinkEvents ? null : shareAsLink(shorter, onProgress)
+}
+
+/** Returns the run itself if nothing can be left out. Two branches stay whole, because they are compared by event. */
+function* shorten(run: SharedRun): Generator<Progress, SharedRun> {
+  if (run.beside !== null) return run
+  const selected = run.selection?.type === 'event' ? run.selection.event : null
+  const { renumber, ...recorded } = yield* withoutQuiet(run, [run.moment, selected ?? run.moment])
+  if (recorded.records.length === run.records.length) return run
+  const moment = renumber(run.moment) ?? run.moment
+  const event = selected === null ? null : renumber(selected)
+  const selection = event === null ? run.selection : ({ type: 'event', event } as const)
+  const checked = yield* verifyRun({ ...run, ...recorded, moment, selection, hash: NaN })
+  return checked.divergences.length === 0 ? checked.run : run
 }
 
 async function linkIn(
@@ -89,12 +125,24 @@ export async function linkInPicture(
 /** Folds the run again before it is shown. Each branch with a different result adds a complaint. */
 async function verified(opened: Opened, onProgress?: OnProgress): Promise<Opened> {
   if (opened.type === 'refused') return opened
-  const { run, divergences } = await inSlices(verifyRun(opened.run), onProgress)
+  const { run, divergences } = await inSlices(verifyCut(opened.run), onProgress)
   const sentences = divergences.map(({ sentence }) => sentence)
   const complaints = [...opened.complaints, ...sentences]
   const lacksHash =
     complaints.length === 0 && [opened.run.hash, opened.run.beside?.hash].includes(NaN)
   return { ...opened, run, complaints, ...(lacksHash && { lacksHash }) }
+}
+
+/**
+ * Earlier releases cut a run while its time ran, and did not record that it ran. Such a run is replayed with the speed
+ * of its image, if that makes it agree with its hash.
+ */
+function* verifyCut(run: SharedRun): Generator<Progress, Verified> {
+  const verdict = yield* verifyRun(run)
+  const { image } = run.header
+  if (verdict.divergences.length === 0 || image === null || image.perMille === 0) return verdict
+  const running = yield* verifyRun({ ...run, ...recordedFrom(run.header, image, run) })
+  return running.divergences.length === 0 ? running : verdict
 }
 
 /** Adds a title and a note to a link. Empty ones are left out. */

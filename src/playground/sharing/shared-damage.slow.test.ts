@@ -196,7 +196,7 @@ describe('the limits hold for both together', () => {
   })
 
   it('a link of a later version is refused', async () => {
-    const found = await openLink(link.replace('?v=2', '?v=4'))
+    const found = await openLink(link.replace('?v=2', '?v=5'))
     const refusal =
       'This link was made by another version of the playground; this page cannot read it.'
     expect(found).toEqual({ type: 'refused', refusal })

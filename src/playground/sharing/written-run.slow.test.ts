@@ -44,7 +44,6 @@ async function live(seed: number) {
     const drawn = drawLively(lived.world(), random)
     random = drawn.random
     if (isSayable(drawn.request)) await lived.ask(drawn.request)
-    // A recording doesn't contain that a disk is full, only the effects.
     const { integer, state } = drawInteger(random, 0, 99)
     random = state
     if (integer < 3) await lived.ask({ ...disk, server: [s1, s2, s3][integer] ?? s1 })

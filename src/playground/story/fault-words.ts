@@ -121,17 +121,16 @@ export function recordWords({ record }: EpisodeOf<'record'>): StepWords {
 }
 
 export function diskWords(episode: EpisodeOf<'disk'>): StepWords {
-  const { server, delayMs, isFull, isByFork, isFrozen } = episode
+  const { server, delayMs, isFull, isFrozen } = episode
   if (!isFull && delayMs === 0) {
     const title = `${server}’s disk works normally`
-    const why = isByFork ? ' The fault ends where the run branches.' : ''
-    return { kind: 'repair', title, sentence: `${title}.${why}`, whyEvent: null }
+    return { kind: 'repair', title, sentence: `${title}.` }
   }
   const title = `${server}’s disk is ${isFull ? 'full' : 'slow'}`
   const effect = isFull
     ? `${server} ${isFrozen ? 'will crash when' : 'runs on until'} a write fails`
     : `It is set to take ${delayMs} ms longer for each write`
-  return { kind: 'fault', title, sentence: `${title}. ${effect}.`, whyEvent: null }
+  return { kind: 'fault', title, sentence: `${title}. ${effect}.` }
 }
 
 export function diskModeWords({ mode }: EpisodeOf<'diskMode'>): StepWords {

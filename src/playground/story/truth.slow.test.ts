@@ -73,7 +73,7 @@ async function checkScenario(text: string) {
 async function checkBranch(cluster: Debugger) {
   const { id, earliest, length } = cluster.state().branches.at(-1) ?? expect.unreachable()
   const steps = await cluster.events(earliest + 1, length, id)
-  return checkStory(await cluster.worldAt(earliest, id), steps, cluster.diskChanges(id))
+  return checkStory(await cluster.worldAt(earliest, id), steps)
 }
 
 it.each(ruleNames)('the story of what breaks without %s says nothing false', async (rule) => {

@@ -1,14 +1,11 @@
 import { serverId, type RaftNode } from '../../core/raft/index'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import type { World } from '../../core/world/world'
-import type { DiskChange } from '../debug/debugger'
 
 /** What a sentence is compared with: the run up to its step's moment. */
 export interface Facts {
   readonly world: World
   readonly past: readonly RecordedStep[]
-  /** The changes of disks up to that moment. They are not among the events. */
-  readonly disks: readonly DiskChange[]
 }
 
 /** A claim as the story words it, and whether it is true. `parts` are the groups of the pattern. */

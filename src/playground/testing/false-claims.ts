@@ -17,12 +17,10 @@ import { isLinked } from '../../core/world/partition'
 import { configurationIn, logOf, placedOf, serversOf } from '../../core/world/queries'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import type { World } from '../../core/world/world'
-import type { DiskChange } from '../debug/debugger'
 import { commandAt } from '../story/plot/commands'
 import { commandName } from '../story/command-words'
 import { storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
-import { plotWithDisk } from '../story/timeline/lazy-plot'
 import { extendTimeline, newTimeline, withViolation } from '../story/timeline/timeline'
 import { about, decisionsOf, listOf, names, raftOf, type Claim, type Facts } from './claim'
 import { stateClaims } from './state-claims'
@@ -437,7 +435,6 @@ const claims: readonly Claim[] = [
 export function checkStory(
   first: World,
   steps: readonly RecordedStep[],
-  diskChanges: readonly DiskChange[] = [],
 ): { readonly sentences: readonly string[]; readonly falseOnes: readonly string[] } {
   const seen = new Map<string, StoryStep>()
   const fold = createCheckedFold(first)
@@ -445,9 +442,6 @@ export function checkStory(
   let story: readonly StoryStep[] = []
   for (const step of steps) {
     timeline = extendTimeline(timeline, step)
-    for (const { event, request } of diskChanges)
-      if (event === step.event)
-        timeline = { ...timeline, plot: plotWithDisk(timeline.plot, step.applied.world, request) }
     fold.check(step)
     const before = story
     story = storyOf(timeline)
@@ -459,8 +453,7 @@ export function checkStory(
   for (const each of storyOf(timeline)) seen.set(`${each.event} ${each.sentence}`, each)
   const falseOnes = [...seen.values()].flatMap(({ event, sentence }) => {
     const past = steps.slice(0, event - first.count)
-    const disks = diskChanges.filter((each) => each.event <= event)
-    const facts = { world: past.at(-1)?.applied.world ?? first, past, disks }
+    const facts = { world: past.at(-1)?.applied.world ?? first, past }
     return claims.flatMap(([pattern, isTrue]) => {
       const parts = pattern
         .exec(sentence)

@@ -42,8 +42,9 @@ export const stateClaims: readonly Claim[] = [
     /(S\d)’s disk works normally/u,
     (facts, id) =>
       diskSettingOf(facts, id) === 0 &&
-      facts.disks.some(
-        (_, i) => diskSettingOf({ ...facts, disks: facts.disks.slice(0, i) }, id) !== 0,
+      facts.past.some(
+        ({ record }) =>
+          record.type === 'disk' && record.server === id && (record.isFull || record.delayMs > 0),
       ),
   ],
   [
@@ -146,11 +147,12 @@ export const stateClaims: readonly Claim[] = [
 ]
 
 /** The delay of a disk in milliseconds, unless it is full. A setting ends when its server stops. */
-function diskSettingOf({ world, disks }: Facts, id: string): number | 'full' {
-  const slot = world.servers[serverId(id)]
-  const last = disks.findLast(({ request }) => request.server === id)
-  if (slot?.server == null || last?.incarnation !== slot.incarnation) return 0
-  return last.request.isFull ? 'full' : last.request.delayMs
+function diskSettingOf({ past }: Facts, id: string): number | 'full' {
+  const last = past.findLast(
+    ({ record }) => (record.type === 'disk' || record.type === 'crash') && record.server === id,
+  )?.record
+  if (last?.type !== 'disk') return 0
+  return last.isFull ? 'full' : last.delayMs
 }
 
 /** Whether a step commits an entry that no majority has on disk. In joint consensus, each half needs its own. */

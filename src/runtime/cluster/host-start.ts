@@ -19,7 +19,8 @@ export function isToStart({ server, status }: ServerSlot): boolean {
  * One that is down will later start from that disk, with the damage that it suffered. One that was
  * still starting starts normally.
  */
-export function startFrom({ server, disk, writing, clock, status, fault }: ServerSlot): HostStart {
+export function startFrom(slot: ServerSlot): HostStart {
+  const { server, disk, writing, clock, status, fault, diskSetting } = slot
   if (status === 'starting') return ordinaryStart
   if (server === null) return { firstDisk: leftBy(disk, fault), image: null }
   const change = writing === null ? null : difference(disk, writing)
@@ -27,7 +28,10 @@ export function startFrom({ server, disk, writing, clock, status, fault }: Serve
     change === null || writing === null
       ? null
       : { type: 'persist', serial: writing.serial, ...change }
-  return { firstDisk: disk, image: { server, write, clock, isFrozen: status === 'frozen' } }
+  return {
+    firstDisk: disk,
+    image: { server, write, clock, isFrozen: status === 'frozen', diskSetting },
+  }
 }
 
 /** The same for a server whose disk still exists as it was left. Nothing is written. */

@@ -17,6 +17,7 @@ import {
   type Coder,
 } from './codec-bytes'
 import { nextDue, waitingFor, type Scene } from './codec-scene'
+import { codeSkip } from './codec-skip'
 import { codeClientStep, codeHash, codeStep, shapeOf, shapes } from './codec-steps'
 import { readRecord } from './record-schemas'
 import { packed } from './schema-parts'
@@ -45,7 +46,9 @@ export function codeRecord(coder: Coder, scene: Scene, record: WorldRecord | nul
 
 /** Writes a record that would also happen by itself; false if it is another one. */
 export function writeByItself(coder: Coder, scene: Scene, record: WorldRecord): boolean {
-  if (record.type !== 'step' || !isSame(happeningNext(scene), record)) return false
+  // The message that is due next may be for a crashed server.
+  if (record.type !== 'step' || nextDue(scene.world).who !== record.server) return false
+  if (!isSame(happeningNext(scene), record)) return false
   coder.count(byItself)
   return true
 }
@@ -93,6 +96,7 @@ const others = [
   'links',
   'speed',
   'options',
+  'skip',
 ] as const
 type Other = (typeof others)[number]
 
@@ -163,6 +167,8 @@ function codeOther(
       const message = codeMessage(coder, world, same(type)?.message ?? null)
       return { type, message, copy: codeCopy(coder, message, same(type)?.copy ?? null), at }
     }
+    case 'skip':
+      return codeSkip(coder, world, at, same(type))
     case 'advance':
       return { type, at }
     case 'setDisk':

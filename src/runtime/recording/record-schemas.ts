@@ -5,7 +5,7 @@ import type { Assignable, Shape } from '../../core/lib/shape'
 import type { RecordedInput } from '../../core/server/report'
 import type { WorldRecord } from '../../core/world/record'
 import * as part from './schema-parts'
-import { clientOptions } from './state-schemas'
+import { clientOptions, diskSetting, role } from './state-schemas'
 
 const { client, count, incarnation, messageId, server, text, time } = part
 
@@ -139,6 +139,13 @@ const schemas = {
   duplicate: v.object({ type: v.literal('duplicate'), message: messageId, copy: messageId, at }),
   advance: v.object({ type: v.literal('advance'), at }),
   setDisk: v.object({ type: v.literal('setDisk'), disk: part.disk, at }),
+  disk: v.object({ type: v.literal('disk'), server, ...diskSetting.entries, at }),
+  skip: v.object({
+    type: v.literal('skip'),
+    at,
+    servers: v.array(v.object({ id: server, n: count, role, random: part.uint32 })),
+    hash: part.uint32,
+  }),
   links: v.object({ type: v.literal('links'), links: part.links, at }),
   speed: v.object({ type: v.literal('speed'), perMille: part.number(0, 1e6), at }),
   options: v.object({ type: v.literal('options'), options: part.options, rules: part.rules, at }),

@@ -20,29 +20,42 @@ import { codeAsJson, codeRecord, writeByItself } from './codec-record'
 import { firstScene, sceneAfter, type Scene } from './codec-scene'
 import { readRecord } from './record-schemas'
 import { packed } from './schema-parts'
-import { firstEventOf, type BesideBranch, type SharedRun, type Progress } from './shared-run'
+import {
+  firstEventOf,
+  hasSkipsOrDisks,
+  type BesideBranch,
+  type SharedRun,
+  type Progress,
+} from './shared-run'
 import { readHeader } from './state-schemas'
 
 /**
  * The versions of the bytes in a link: see docs/reference/run-format.md. Version 1 has a single branch, and is still
  * written if there is only one. Version 3 leaves out what happens by itself, and is written if a link
- * would be too long otherwise.
+ * would be too long otherwise. Version 4 does the same, and may have what older pages can't read.
  */
 const formatOfOne = 1
 const formatOfTwo = 2
-export const formatOfLong = 3
+const formatOfLong = 3
+const formatOfSkips = 4
 
 /** Whether this page can read bytes of a version. */
 export function isKnown(format: number): boolean {
-  return format >= formatOfOne && format <= formatOfLong
+  return format >= formatOfOne && format <= formatOfSkips
 }
 
 /** A run without the moment and the view that it is opened with. */
 export type Recording = Pick<SharedRun, 'header' | 'records' | 'stood' | 'beside'>
 
 /** The version of the bytes that a run needs. */
-export function formatOf({ beside, stood }: Pick<SharedRun, 'beside' | 'stood'>): number {
-  return beside === null && stood.length === 0 ? formatOfOne : formatOfTwo
+export function formatOf(run: Recording): number {
+  if (hasSkipsOrDisks(run)) return formatOfSkips
+  return run.beside === null && run.stood.length === 0 ? formatOfOne : formatOfTwo
+}
+
+/** The version in which a run takes the fewest bytes. */
+export function briefFormatOf(run: Recording): number {
+  return Math.max(formatOfLong, formatOf(run))
 }
 
 /**
@@ -62,7 +75,7 @@ export function* writeRun(
   if (format !== formatOfOne) codeBranches(writer, firstEventOf(header), run)
   const bytes = [...writer.take()]
   const whole = records.length + (beside?.records.length ?? 0)
-  const isLong = format === formatOfLong
+  const isLong = format >= formatOfLong
   const line = { isLong, records, stood, parting: beside?.parting ?? null, done: 0, whole, most }
   const parted = yield* writeRecords(writer, bytes, firstScene(newWorld(header)), line)
   if (parted === null) return null

@@ -9,6 +9,7 @@ import {
   lastOf,
   finish,
   firstEventOf,
+  hasSkipsOrDisks,
   refused,
   type BesideBranch,
   type SharedRun,
@@ -22,9 +23,10 @@ import { readBeside, readBreakpoints, readSelection, readStage, readPauses } fro
 
 /**
  * The latest version of `.raftrun.json`: see docs/reference/run-format.md. Version 1 has a single branch, and is
- * still written if there is only one.
+ * still written if there is only one. Version 3 is written only for what older pages can't read.
  */
-const fileFormat = 2
+const fileFormat = 3
+const formatOfTwo = 2
 const formatOfOne = 1
 /** In characters, nearly all of which are one byte. */
 export const maxFileSize = 50_000_000
@@ -54,10 +56,11 @@ export function* writeRunFile(run: SharedRun): Generator<Progress, string[]> {
 function headOf(run: SharedRun): object {
   const { header, records, stood, name, beside, moment, hash, selection, stage, breakpoints } = run
   const isOfOne = beside === null && stood.length === 0
+  const olderFormat = isOfOne ? formatOfOne : formatOfTwo
   const events = records.length
   const { records: own, ...other } = beside ?? { records: [] }
   return {
-    format: isOfOne ? formatOfOne : fileFormat,
+    format: hasSkipsOrDisks(run) ? fileFormat : olderFormat,
     kind,
     events,
     ...(name === null ? {} : { name }),
@@ -103,7 +106,7 @@ export function* readRunFile(text: string): Generator<Progress, Opened> {
   const head = fieldsOf(parts.head)
   if (head['kind'] !== kind) return refused('This file is not a recorded run of this playground.')
   const complaints: string[] = []
-  if (head['format'] !== fileFormat && head['format'] !== formatOfOne)
+  if (![formatOfOne, formatOfTwo, fileFormat].some((each) => each === head['format']))
     complaints.push(
       `This file was made with format ${shown(head['format'])}, and this page knows format ${fileFormat}: what it understands is open.`,
     )

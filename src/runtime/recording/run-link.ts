@@ -2,7 +2,7 @@ import { formatLink, linkQuery } from '../../route'
 import { hashText } from '../../core/world/hash'
 import type { SetBreakpoint } from './breakpoint'
 import { breakpointCode, parseBreakpointCode } from './breakpoint-code'
-import { formatOf, lastEventOf, type Ending, type ReadRun } from './run-codec'
+import { lastEventOf, type Ending, type ReadRun } from './run-codec'
 import {
   readName,
   lastOf,
@@ -39,7 +39,7 @@ interface RunLink {
 type LinkView = Omit<SharedRun, 'header' | 'records'>
 
 /** The fragment that opens a run at a moment and view; `data` contains the records. */
-export function linkText(data: string, place: LinkView, format = formatOf(place)): string {
+export function linkText(data: string, place: LinkView, format: number): string {
   const { name, moment, hash, selection, stage, breakpoints } = place
   const fields = [
     `v=${format}`,

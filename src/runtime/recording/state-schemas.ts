@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 
 import type { Assignable, Shape } from '../../core/lib/shape'
+import { maxMicros } from '../../core/world/bounds'
 import type { RunHeader } from '../../core/world/record'
 import type { World } from '../../core/world/world'
 import { operationReplySchema } from '../../core/world/message-schemas'
@@ -34,7 +35,7 @@ const progress = v.object({
   sinceRound: count,
 })
 
-const role = v.variant('type', [
+export const role = v.variant('type', [
   v.object({
     type: v.literal('follower'),
     leaderId: orNull(server),
@@ -121,6 +122,8 @@ const serverState = v.object({
   failure: orNull(text),
 })
 
+export const diskSetting = v.object({ delayMs: part.number(0, maxMicros), isFull: flag })
+
 const slot = v.object({
   id: server,
   voters: part.servers,
@@ -132,6 +135,7 @@ const slot = v.object({
   clock: v.object({ since: time, own: time, ratePerMille: part.clockRate }),
   failure: orNull(text),
   fault: part.fault,
+  diskSetting: v.exactOptional(diskSetting),
   dropped: v.exactOptional(v.object({ incarnation, text })),
 })
 

@@ -1,8 +1,8 @@
-import type { DiskChange } from '../../playground/debug/debugger'
 import { isBetweenServers, sidesText } from '../../core/explain/network-words'
 import { count, peerName } from '../../core/explain/words'
 import { entries } from '../../core/lib/persistent-map'
 import type { ServerId } from '../../core/raft/index'
+import { normalDisk, type DiskSetting } from '../../core/server/disk-fault'
 import { defaultLinkRule, faultsOf, type LinkRule, type LinkRules } from '../../core/server/links'
 import type { Peer } from '../../core/server/messages'
 import { partitionOf } from '../../core/world/partition'
@@ -26,12 +26,12 @@ export type FaultPlace =
   | { readonly type: 'server'; readonly server: ServerId; readonly label: string }
   | { readonly type: 'link'; readonly from: Peer; readonly to: Peer }
 
-/** Every fault of a world. Slow and full disks are not part of a world, so they come from the debugger. */
-export function activeFaults(world: World, disks: readonly DiskChange[]): readonly ActiveFault[] {
+/** Every fault of a world. */
+export function activeFaults(world: World): readonly ActiveFault[] {
   return [
     ...cutFaults(world),
     ...ruleFaults(world.links),
-    ...Object.values(world.servers).flatMap((slot) => serverFaults(world, slot, disks)),
+    ...Object.values(world.servers).flatMap(serverFaults),
     ...heldFaults(world),
   ]
 }
@@ -56,21 +56,8 @@ export function ruleWords(rule: LinkRule): readonly string[] {
   return [...shares.map(({ word, percent }) => `${percent} % ${word}`), ...delay]
 }
 
-/** How a running server's disk behaves in this world. */
-export function diskState(world: World, slot: ServerSlot, disks: readonly DiskChange[]) {
-  const change = disks.findLast(
-    ({ request, run, incarnation, event }) =>
-      request.server === slot.id &&
-      run === world.header.run &&
-      incarnation === slot.incarnation &&
-      event <= world.count,
-  )
-  const { delayMs = 0, isFull = false } = (slot.server === null ? null : change?.request) ?? {}
-  return { delayMs, isFull }
-}
-
 /** `disk full`, `disk +200 ms`, or both; null for a disk that works. */
-function diskWords({ delayMs, isFull }: ReturnType<typeof diskState>): string | null {
+function diskWords({ delayMs, isFull }: DiskSetting): string | null {
   const words = [isFull && 'full', delayMs > 0 && `+${delayMs} ms`].filter(Boolean)
   return words.length === 0 ? null : `disk ${words.join(', ')}`
 }
@@ -132,11 +119,7 @@ function generalFaults(links: LinkRules): readonly ActiveFault[] {
     })
 }
 
-function serverFaults(
-  world: World,
-  slot: ServerSlot,
-  disks: readonly DiskChange[],
-): readonly ActiveFault[] {
+function serverFaults(slot: ServerSlot): readonly ActiveFault[] {
   const { id: server, status, clock } = slot
   const own = (label: string, verb: string, request: Request) =>
     fault(`${server} ${label}`, { type: 'server', server, label }, verb, request)
@@ -144,7 +127,7 @@ function serverFaults(
     const label = status === 'down' ? 'crashed' : 'can’t start'
     return [own(label, 'Restart', { type: 'restart', server })]
   }
-  const disk = diskWords(diskState(world, slot, disks))
+  const disk = diskWords(slot.diskSetting ?? normalDisk)
   const rate = clock.ratePerMille / 1000
   return [
     status === 'frozen' && own('frozen', 'Thaw', { type: 'thaw', server }),

@@ -6,7 +6,7 @@ import type { RunHeader, WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import type { Branch, DiskChange } from '../debugger'
 import { loadOnce } from '../../../runtime/cluster/task-queue'
-import { plotWithDisk, type LazyPlot } from '../../story/timeline/lazy-plot'
+import type { LazyPlot } from '../../story/timeline/lazy-plot'
 import {
   extendTimeline,
   jumpTo,
@@ -45,8 +45,6 @@ export interface BranchTree {
   clear(): void
   addSteps(id: string, steps: readonly RecordedStep[]): void
   jump(id: string, world: World): void
-  /** Tells the story of a disk that was made slow, full or normal after the latest event. */
-  noteDisk(id: string, request: DiskChange['request']): void
   /** Earlier events can no longer be read. */
   setEarliest(id: string, event: number): void
   /** Records that an invariant was broken, unless the branch has broken it before. */
@@ -119,7 +117,6 @@ export function createBranchTree(): BranchTree {
       const timeline = jumpTo(jumped.branch.timeline, world)
       jumped.branch = { ...jumped.branch, length: world.count, timeline }
     },
-    noteDisk: (id, request) => noteDisk(stored(branches, id), request),
     setEarliest(id, event) {
       const found = stored(branches, id)
       // All its own events are still kept. Earlier ones belong to its parent.
@@ -180,6 +177,7 @@ function add(
         : timelineUntil(left.timeline, eventTimeOf(first)),
     earliest: left?.earliest ?? first.count,
     violations: left?.violations.filter(({ event }) => event <= first.count) ?? [],
+    diskChanges: left?.diskChanges.filter(({ event }) => event < first.count) ?? [],
     divergence: null,
     isCompared: false,
   }
@@ -187,9 +185,15 @@ function add(
   branches.set(id, { branch, log, read, stood })
 }
 
-function rewind(branches: Branches, former: string, world: World, read: ReadRecords): void {
-  const { branch, log, stood: stoodBefore } = stored(branches, former)
+function rewind(branches: Branches, former: string, world: World, readRuns: ReadRecords): void {
+  const { branch, log, stood: stoodBefore, read: readBefore } = stored(branches, former)
   const { count: length, header } = world
+  // The earlier events may have been added, so that no run of the cluster has them.
+  const read: ReadRecords = async (first, count) => {
+    const records = await readRuns(first, count)
+    if (records.length > 0 || first > length) return records
+    return readBefore(first, Math.min(count, length - first + 1))
+  }
   const id = header.run
   const stood = [...stoodBefore, length]
   const rewound: Branch = {
@@ -198,6 +202,7 @@ function rewind(branches: Branches, former: string, world: World, read: ReadReco
     length,
     timeline: timelineUntil(branch.timeline, eventTimeOf(world)),
     violations: branch.violations.filter(({ event }) => event <= length),
+    diskChanges: branch.diskChanges.filter(({ event }) => event < length),
     formerIds: [...(branch.formerIds ?? []), former],
   }
   const shorter = createBranchLog(log.first, read, log.checkpoints.before(length), undefined, stood)
@@ -224,13 +229,17 @@ function addSteps(target: StoredBranch, steps: readonly RecordedStep[]): void {
   }
   freeWaitingEvents(timeline.plot)
   const length = target.log.last().count
-  target.branch = { ...target.branch, length, timeline, divergence, isCompared }
+  const added = steps.flatMap((step) => diskChangeIn(step, target.branch.id) ?? [])
+  const diskChanges = [...target.branch.diskChanges, ...added]
+  target.branch = { ...target.branch, length, timeline, diskChanges, divergence, isCompared }
 }
 
-function noteDisk(target: StoredBranch, request: DiskChange['request']): void {
-  const { timeline } = target.branch
-  const plot = plotWithDisk(timeline.plot, target.log.last(), request)
-  target.branch = { ...target.branch, timeline: { ...timeline, plot } }
+function diskChangeIn({ record, event, applied }: RecordedStep, branch: string): DiskChange | null {
+  if (record.type !== 'disk') return null
+  const { at: _, ...request } = record
+  const { header, servers } = applied.world
+  const incarnation = servers[record.server]?.incarnation
+  return { branch, event: event - 1, request, run: header.run, incarnation }
 }
 
 function setWatched(target: StoredBranch, isWatched: boolean): void {

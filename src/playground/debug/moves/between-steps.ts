@@ -16,10 +16,10 @@ export function eventBetweenSteps(
   const main = mainOf(recent)
   if (main === undefined || main.event <= (step?.event ?? 0)) return null
   const { record, applied } = main
-  // The user has only paused time, or changed its speed.
-  if (record.type === 'speed' || (isJustPaused && moment === null)) return null
   // A run may end on any event while time runs, or while the servers of a new branch start.
   const isAtEnd = moment === null || (moment.isEnd && shown !== live)
+  // The user has only paused time, or changed its speed.
+  if ((isAtEnd && record.type === 'speed') || (isJustPaused && moment === null)) return null
   if (isAtEnd && (applied.world.perMille > 0 || isBookkeeping(record))) return null
   if (isAtEnd && moment !== null && trailsPause(main)) return null
   // Next has made these events happen, on its way to a step.

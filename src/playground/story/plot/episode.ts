@@ -1,3 +1,4 @@
+import type { DiskSetting } from '../../../core/server/disk-fault'
 import type { ClientResult } from '../../../core/client/client'
 import type { Contact } from '../../../core/explain/contact'
 import type { Operation, Reply } from '../../../core/kv/operation'
@@ -13,7 +14,6 @@ import type { DiskFault } from '../../../core/server/disk-fault'
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { WorldRecord } from '../../../core/world/record'
-import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 
 /** The facts of one step of the story, without words. They describe the world at `event`. */
@@ -81,7 +81,7 @@ export type Facts =
     }
   | ({
       readonly type: 'disk'
-      readonly isByFork: boolean
+      readonly server: ServerId
       readonly isFrozen: boolean
     } & DiskSetting)
   | { readonly type: 'diskMode'; readonly mode: World['disk'] }
@@ -155,9 +155,6 @@ export type Facts =
     }
 
 export type Settings = Pick<World, 'options' | 'rules'>
-
-/** How a running server's disk behaves. */
-export type DiskSetting = Omit<Extract<Request, { readonly type: 'disk' }>, 'type'>
 
 /** What the leader of a term has committed, although no majority has the last entry on disk. */
 export interface MinorityCommit {

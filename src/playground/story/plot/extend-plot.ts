@@ -9,7 +9,7 @@ import type { AppliedRecord } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { afterClientStep, afterReplies, afterRequest, countWrite, followCommands } from './commands'
 import { changesAfterCommit } from './copies'
-import { afterDiskMode, afterFork, forgetDisk } from './disks'
+import { afterDiskChange, afterDiskMode, withFaultyDisks } from './disks'
 import { afterLoss, afterUnseenElection, followElections, withUnseenTerms } from './elections'
 import { afterCompaction, followEntries, withCommitted } from './entries'
 import {
@@ -38,22 +38,21 @@ export function newPlot(world: World): Plot {
     links,
     settings: { options, rules },
   }
-  const plot = withUnseenTerms(first, Object.values(world.servers))
+  const plot = withUnseenTerms(withFaultyDisks(first, world), Object.values(world.servers))
   return withCommitted(plot, committedLog(world), 1, committed.index)
 }
 
 /** Adds one event. For a heartbeat and other routine, the result is the same object. */
-export function extendPlot(told: Plot, { record, applied }: AppliedRecord): Plot {
+export function extendPlot(plot: Plot, { record, applied }: AppliedRecord): Plot {
   const { world, taken } = applied
   const { count: event } = world
-  const plot = afterFork(told, world)
   switch (record.type) {
     case 'step':
       return afterStep(plot, record, applied)
     case 'clientStep':
       return afterClientStep(plot, record, applied)
     case 'crash':
-      return afterCrash(forgetDisk(plot, record.server), world, record)
+      return afterCrash(withFaultyDisks(plot, world), world, record)
     case 'boot': {
       // After a reload, a server brings a disk from before the run.
       const slots = record.disk === null ? [] : [world.servers[record.server]]
@@ -63,6 +62,8 @@ export function extendPlot(told: Plot, { record, applied }: AppliedRecord): Plot
       return afterLinks(plot, world)
     case 'options':
       return afterOptions(plot, world)
+    case 'disk':
+      return afterDiskChange(plot, world, record)
     case 'setDisk':
       return afterDiskMode(plot, world)
     case 'discard':

@@ -47,7 +47,7 @@ export interface Plot {
   readonly minorityCommits: readonly MinorityCommit[]
   readonly causes: readonly ViolationCause[]
   /** The disks that are slow or full, each with the run in which it was set. */
-  readonly faultyDisks: readonly { readonly server: ServerId; readonly run: string }[]
+  readonly faultyDisks: readonly ServerId[]
   readonly diskMode: World['disk']
   readonly links: LinkRules
   readonly settings: Settings

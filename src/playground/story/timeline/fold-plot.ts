@@ -1,5 +1,4 @@
 import { append, emptyList, slice, type List } from '../../../core/lib/persistent-list'
-import { afterDiskChange } from '../plot/disks'
 import { extendPlot, newPlot, plotAfterJump } from '../plot/extend-plot'
 import { emptyPlot, type Plot } from '../plot/plot'
 import { lastOf } from './event-list'
@@ -27,9 +26,7 @@ function versionsAfter(versions: List<PlotVersion>, { event, state }: LazyPlot):
   const plot =
     state.type === 'step'
       ? extendPlot(before, state.step)
-      : state.type === 'disk'
-        ? afterDiskChange(before, state.world, state.setting)
-        : plotAfterJump(before, state.world, event - state.before.event)
+      : plotAfterJump(before, state.world, event - state.before.event)
   return plot === before ? versions : addVersion(versions, event, plot)
 }
 

@@ -1,7 +1,6 @@
 import { emptyList, type List } from '../../../core/lib/persistent-list'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
-import type { DiskSetting } from '../plot/episode'
 import type { Plot } from '../plot/plot'
 import { through } from './event-list'
 
@@ -17,12 +16,6 @@ export interface LazyPlot {
     | { readonly type: 'folded'; readonly versions: List<PlotVersion> }
     | { readonly type: 'start'; readonly world: World }
     | { readonly type: 'step'; readonly before: LazyPlot; readonly step: RecordedStep }
-    | {
-        readonly type: 'disk'
-        readonly before: LazyPlot
-        readonly world: World
-        readonly setting: DiskSetting
-      }
     | { readonly type: 'jump'; readonly before: LazyPlot; readonly world: World }
 }
 
@@ -58,10 +51,6 @@ export function plotWithStep(before: LazyPlot, step: RecordedStep): LazyPlot {
 
 export function plotWithJump(before: LazyPlot, world: World): LazyPlot {
   return { event: world.count, waiting: before.waiting + 1, state: { type: 'jump', before, world } }
-}
-
-export function plotWithDisk(before: LazyPlot, world: World, setting: DiskSetting): LazyPlot {
-  return { ...before, state: { type: 'disk', before, world, setting } }
 }
 
 /** The part up to an event. */

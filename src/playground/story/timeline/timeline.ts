@@ -237,6 +237,8 @@ function noteOf(record: WorldRecord): string | null {
       return 'options or rules change'
     case 'setDisk':
       return record.disk === 'hand' ? 'disks wait for a hand' : 'disks write by themselves'
+    case 'disk':
+      return `the disk of ${record.server} changes`
     case 'clock':
       return `${record.server} has another clock`
     case 'freeze':

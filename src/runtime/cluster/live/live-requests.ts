@@ -133,7 +133,9 @@ function portsOf(live: Moment): Ports {
     },
     setRate: async (server, ratePerMille) => run.setRate(server, ratePerMille),
     async setDisk(server, delayMs, isFull) {
+      run.record({ type: 'disk', server, delayMs, isFull, at: run.now() })
       await run.live(server)?.ask((worker) => worker.setDisk(delayMs, isFull))
+      await waits.caughtUp()
     },
   }
   return ports

@@ -127,6 +127,9 @@ function begin(start: StartServer, ports: RunningServerPorts): RunningServer {
       report,
     },
   )
+  const setting = options.image?.diskSetting
+  // A fork first copies its disk, which a full one would refuse.
+  if (setting !== undefined) host.whenIdle(() => storage.set(setting.delayMs, setting.isFull))
   if (isLate) host.setRunning(false)
   if (inbox.length > 0) host.receive(inbox)
   return { host, report, clock, speed, storage, release: ports.release }

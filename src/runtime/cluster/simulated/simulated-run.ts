@@ -138,8 +138,11 @@ function portsOf(run: State): DispatchPorts {
     },
     restart: async (id) => restart(run, id),
     setRate: async (id, rate) => processes.get(id)?.order((host) => host.setRate(rate)),
-    // A disk's delay has no effect while time is paused.
-    setDisk: async (id, _, isFull) => setFull(run, id, isFull),
+    async setDisk(server, delayMs, isFull) {
+      emit(run, [{ type: 'disk', server, delayMs, isFull, at: time.now() }])
+      // A disk's delay has no effect while time is paused.
+      setFull(run, server, isFull)
+    },
     async addServer() {
       const id = serverId(`S${Object.keys(fold.world().servers).length + 1}`)
       emit(run, [{ type: 'newServer', server: id, at: time.now() }])
@@ -208,6 +211,7 @@ function boot(run: State, slot: ServerSlot, start: HostStart, isDiskKnown: boole
   startServer(run, { id, incarnation, seed, ratePerMille, isDiskKnown, ...start })
   processes.get(id)?.order((host) => host.receive(inboxOf(fold.world(), id)))
   settle(run)
+  setFull(run, id, start.image?.diskSetting?.isFull === true)
   if (fold.world().servers[id]?.status !== 'refused') return
   processes.get(id)?.close()
   processes.delete(id)

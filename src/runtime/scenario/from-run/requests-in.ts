@@ -89,6 +89,10 @@ function chosen(step: RecordedStep, before: World, isNewcomer: IsNewcomer): read
       return [{ type: record.type, message: record.message }]
     case 'setDisk':
       return [{ type: 'setDisk', disk: record.disk }]
+    case 'disk': {
+      const { server, delayMs, isFull } = record
+      return [{ type: 'disk', server, delayMs, isFull }]
+    }
     case 'links':
       return linkRequests(before.links, record.links)
     case 'options':
@@ -96,6 +100,7 @@ function chosen(step: RecordedStep, before: World, isNewcomer: IsNewcomer): read
     case 'speed':
       return [speedRequest(record, before)]
     case 'advance':
+    case 'skip':
     case 'clientBoot':
     case 'hash':
     // The request that follows adds this server.

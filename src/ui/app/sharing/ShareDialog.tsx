@@ -57,9 +57,7 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
   const stores = useStores()
   const [shown] = useState(() => shownNow(stores))
   const [steps] = useState(() =>
-    shown === null
-      ? []
-      : storyOf(shownBranch(stores.debugStore.getState()).timeline).map(({ event }) => event),
+    shown === null ? [] : storyOf(shownBranch(stores.debugStore.getState()).timeline),
   )
   const [extent, setExtent] = useState<Extent>(() =>
     shown === null ? 'moment' : firstExtent(shown),

@@ -1,6 +1,5 @@
 import { useState } from 'react'
 
-import type { DiskChange } from '../../../playground/debug/debugger'
 import { fileNameOf, maxFileSize, writeRunFile } from '../../../runtime/recording/run-file'
 import { putInPicture } from '../../../runtime/recording/run-picture'
 import type { SharedRun } from '../../../runtime/recording/shared-run'
@@ -32,7 +31,6 @@ interface ShareExportsProps {
 interface ExportSource {
   readonly name: string
   readonly run: () => Promise<SharedRun>
-  readonly diskChanges: () => readonly DiskChange[]
   /** The last events, for tools that draw every event. */
   readonly steps: () => Promise<readonly RecordedStep[]>
   /** What is on the stage, as an SVG file. */
@@ -75,9 +73,9 @@ const exportFormats: readonly ExportFormat[] = [
     label: 'Playwright test',
     ending: 'spec.ts',
     isRare: true,
-    write: async ({ run, diskChanges }) => {
+    write: async ({ run }) => {
       const { testOfRun } = await import('../../../playground/sharing/recorded-test')
-      const file = new Blob([await testOfRun(await run(), diskChanges())], { type: 'text/plain' })
+      const file = new Blob([await testOfRun(await run())], { type: 'text/plain' })
       return [file, 'A test that does the same. It needs the package raft-playground.']
     },
   },
@@ -128,7 +126,6 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
   const source: ExportSource = {
     name,
     run: () => sharedFrom(stores, shown, extent),
-    diskChanges: () => stores.cluster.diskChanges(shown.branch),
     steps,
     picture: async () => (stage === 'space' ? diagramOf(await steps()) : pictureOf(still)),
     scenario: () => scenarioShown(stores, shown),

@@ -3,21 +3,22 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 
 import { sampleWorld } from '../../../core/world/testing/sample-world'
+import type { StoryStep } from '../../../playground/story/story-step'
 import type { Shown } from '../../playground/sharing/shared-from'
 import { ShareExtent } from './ShareExtent'
 
 const { header } = sampleWorld()
 const names = ['calm', 'rough']
 const opens = 'The link opens this run as you see it, paused'
+const steps = [5, 7, 9].map((event) => ({ event }) as StoryStep)
 const question = 'How much of the run should it contain?'
 
 it.each([
-  [1000, 1000, null, [`${opens} after step 3.`]],
   [
-    1001,
-    1001,
+    1000,
+    1000,
     null,
-    [`${opens} after step 3.`, question, 'Up to this moment', 'Only the last 100 events before it'],
+    [`${opens} after step 3.`, question, 'The whole run, 3 steps', 'Only some steps'],
   ],
   [
     5,
@@ -40,6 +41,7 @@ it.each([
       question,
       'The whole run, 3 steps',
       'Up to this moment, without 2 later steps',
+      'Only some steps',
     ],
   ],
 ])(
@@ -47,7 +49,7 @@ it.each([
   (count, length, compared, lines) => {
     const shown = { name: 'calm', world: { header, count }, length, compared } as unknown as Shown
     const html = renderToStaticMarkup(
-      createElement(ShareExtent, { shown, steps: [5, 7, 9], extent: 'moment', onChange() {} }),
+      createElement(ShareExtent, { shown, steps, extent: 'moment', onChange() {} }),
     )
     expect(html.split(/<[^>]*>/u).filter(Boolean)).toEqual(lines)
   },

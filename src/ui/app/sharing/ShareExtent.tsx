@@ -1,12 +1,19 @@
-import { firstEventOf } from '../../../runtime/recording/shared-run'
+import type { StoryStep } from '../../../playground/story/story-step'
 import { count } from '../../../core/explain/words'
 import styles from '../../parts/Dialog.module.css'
-import { lastPart, momentOf, type Extent, type Shown } from '../../playground/sharing/shared-from'
+import own from './ShareDialog.module.css'
+import {
+  momentOf,
+  rangeOf,
+  type Extent,
+  type Shown,
+  type StepRange,
+} from '../../playground/sharing/shared-from'
 
 interface ShareExtentProps {
   readonly shown: Shown
-  /** The event of each step of the branch's story. */
-  readonly steps: readonly number[]
+  /** The branch's story. */
+  readonly steps: readonly StoryStep[]
   readonly extent: Extent
   readonly onChange: (extent: Extent) => void
 }
@@ -14,18 +21,20 @@ interface ShareExtentProps {
 /** Says what is shared, and lets the user choose how much. */
 export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps) {
   const choices = choicesOf(shown, steps)
-  const place = placeWords(momentOf(shown, extent), steps)
+  const range = typeof extent === 'object' ? extent : null
+  const place = placeWords(momentOf(shown, extent), steps.slice(range?.first))
+  const hasRange = steps.length > 1 && !shown.compared?.roles
   const alone = aloneWords(shown)
   return (
     <>
       <p className={styles.text}>
         The link opens this run as you see it, paused {place}.{alone !== null && ` ${alone}`}
       </p>
-      {choices.length > 1 && (
+      {(choices.length > 1 || hasRange) && (
         <fieldset className={styles.set}>
           <legend>How much of the run should it contain?</legend>
           {choices.map(([value, words]) => (
-            <label key={value}>
+            <label key={words}>
               <input
                 type="radio"
                 name="extent"
@@ -35,33 +44,74 @@ export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps
               <b>{words}</b>
             </label>
           ))}
+          {hasRange && (
+            <label>
+              <input
+                type="radio"
+                name="extent"
+                checked={range !== null}
+                onChange={() => onChange(rangeOf(steps, 0, steps.length - 1))}
+              />
+              <b>Only some steps</b>
+            </label>
+          )}
+          {range !== null && <RangeFields steps={steps} range={range} onChange={onChange} />}
         </fieldset>
       )}
     </>
   )
 }
 
-function placeWords(event: number, steps: readonly number[]): string {
-  const passed = steps.filter((each) => each <= event)
+interface RangeFieldsProps extends Pick<ShareExtentProps, 'steps' | 'onChange'> {
+  readonly range: StepRange
+}
+
+/** Choosing one end beyond the other moves the other one too. */
+function RangeFields({ steps, range: { first, last }, onChange }: RangeFieldsProps) {
+  const options = steps.map(({ key, title }, i) => (
+    <option key={key} value={i}>
+      {i + 1}. {title}
+    </option>
+  ))
+  const setFirst = (step: number) => onChange(rangeOf(steps, step, Math.max(step, last)))
+  const setLast = (step: number) => onChange(rangeOf(steps, Math.min(first, step), step))
+  return (
+    <div className={own.range}>
+      <label>
+        From
+        <select value={first} onChange={({ target }) => setFirst(target.selectedIndex)}>
+          {options}
+        </select>
+      </label>
+      <label>
+        To
+        <select value={last} onChange={({ target }) => setLast(target.selectedIndex)}>
+          {options}
+        </select>
+      </label>
+    </div>
+  )
+}
+
+function placeWords(event: number, steps: readonly StoryStep[]): string {
+  const passed = steps.filter((step) => step.event <= event)
   if (passed.length === 0) return 'before its first step'
-  return `${passed.at(-1) === event ? 'at' : 'after'} step ${passed.length}`
+  return `${passed.at(-1)?.event === event ? 'at' : 'after'} step ${passed.length}`
 }
 
 function choicesOf(
   { world, length, name, compared }: Shown,
-  steps: readonly number[],
+  steps: readonly StoryStep[],
 ): readonly (readonly [Extent, string])[] {
   const isPart = length > world.count
   const [a, b] = compared?.names ?? ['', '']
-  const isLong = world.count - firstEventOf(world.header) > 10 * lastPart
   const all = count(steps.length, 'step')
-  const later = steps.filter((event) => event > world.count).length
+  const later = steps.filter(({ event }) => event > world.count).length
   const without = later === 0 ? '' : `, without ${count(later, 'later step')}`
   if (!compared?.roles)
     return [
       ...(isPart ? [['branch', `The whole run, ${all}`] as const] : []),
-      ['moment', `Up to this moment${without}`],
-      ...(isLong ? [['last', `Only the last ${lastPart} events before it`] as const] : []),
+      ['moment', isPart ? `Up to this moment${without}` : `The whole run, ${all}`],
     ]
   return [
     ['both', `Both branches, ${a} and ${b}, side by side`],

@@ -35,6 +35,6 @@ it('warns of a link as soon as a note makes it longer than programs keep whole',
 })
 
 it('offers other ways to share a run that is too long for a link', async () => {
-  await openPicture(threeInStep, createElement(Row, { length: 20_001 }))
-  await sees('This run is too long for a link. Share its last part')
+  await openPicture(threeInStep, createElement(Row, { length: 500_001 }))
+  await sees('This run is too long for a link. Share fewer steps')
 })

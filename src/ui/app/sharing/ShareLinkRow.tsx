@@ -2,7 +2,7 @@ import { useId, useState, useEffect } from 'react'
 
 import { maxLinkLength } from '../../../runtime/recording/run-link'
 import { sizeText } from '../../../runtime/recording/size-text'
-import { shareAsLink, withWords } from '../../../playground/sharing/share-run'
+import { maxLinkEvents, shareWithoutQuiet, withWords } from '../../../playground/sharing/share-run'
 import { longest } from '../../../playground/sharing/scenario-link'
 import { panelOf } from '../../../playground/store/navigate'
 import type { Route } from '../../../route'
@@ -54,7 +54,7 @@ function stateWords(made: ShareLink): string {
   if (made.type === 'making') return 'Creating the link…'
   if (made.type === 'failed') return ''
   if (made.link !== null) return 'The link is ready.'
-  return 'This run is too long for a link. Share its last part, or download it and drop the file on this page to open it.'
+  return 'This run is too long for a link. Share fewer steps, or download it and drop the file on this page to open it.'
 }
 
 function Link({ link: bare, words, onWords }: WordsProps & { readonly link: string }) {
@@ -110,8 +110,8 @@ type ShareLink =
   | { readonly type: 'made'; readonly link: string | null }
   | { readonly type: 'failed'; readonly problem: string }
 
-/** A longer run is not even read: at four bytes an event, its link would be too long. */
-const maxEvents = 20_000
+/** A longer run is not even read: finding its quiet stretches would take too long. */
+const maxEvents = 500_000
 
 /** Creates the link again whenever what is shared changes. */
 function useShareLink(shown: Shown, extent: Extent): ShareLink {
@@ -123,9 +123,10 @@ function useShareLink(shown: Shown, extent: Extent): ShareLink {
       if (isWanted) setMade({ of: extent, link })
     }
     const make = async () => {
-      if (eventsIn(shown, extent) > maxEvents) return say({ type: 'made', link: null })
+      const most = extent === 'both' ? maxLinkEvents : maxEvents
+      if (eventsIn(shown, extent) > most) return say({ type: 'made', link: null })
       const run = await sharedFrom(stores, shown, extent)
-      const fragment = await shareAsLink(run, (done) => say({ type: 'making', done }))
+      const fragment = await shareWithoutQuiet(run, (done) => say({ type: 'making', done }))
       const { route } = stores.viewStore.getState()
       say({ type: 'made', link: fragment === null ? null : addressOf(fragment, route) })
     }

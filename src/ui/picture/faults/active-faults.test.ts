@@ -32,7 +32,7 @@ async function after(...requests: readonly Request[]) {
   const { cluster, clusterStore } = openStores(openSimulatedCluster(plainHeader), {})
   await endFault(cluster, requests, false)
   const world = () => clusterStore.getState().world!
-  const faults = () => activeFaults(world(), cluster.diskChanges(cluster.state().shown))
+  const faults = () => activeFaults(world())
   return { cluster, world, faults, labels: () => faults().map(({ label }) => label) }
 }
 

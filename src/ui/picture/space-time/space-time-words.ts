@@ -65,6 +65,11 @@ export function labelOf({ record, applied }: RecordedStep): Label | null {
       return { text: 'options', weight: 2 }
     case 'setDisk':
       return { text: record.disk === 'hand' ? 'manual writes' : 'automatic writes', weight: 2 }
+    case 'disk':
+      if (record.isFull) return { text: 'disk full', weight: 2 }
+      return { text: record.delayMs > 0 ? 'slow disk' : 'normal disk', weight: 2 }
+    case 'skip':
+      return { text: 'heartbeats left out', weight: 2 }
     case 'hash':
     case 'discard':
     case 'clientBoot':

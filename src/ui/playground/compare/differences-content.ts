@@ -47,6 +47,7 @@ function contentNow(step: RecordedStep): EventContent | null {
     case 'hash':
     case 'speed':
     case 'advance':
+    case 'skip':
       return null
     case 'step':
       return ofStep(step, record.server, record.inputs)
@@ -64,6 +65,8 @@ function contentNow(step: RecordedStep): EventContent | null {
     case 'thaw':
     case 'newServer':
       return made(step, record.server, record.type, null)
+    case 'disk':
+      return made(step, record.server, 'disk', [record.delayMs, record.isFull])
     case 'clock':
       return made(step, record.server, 'clock', record.ratePerMille)
     case 'discard':

@@ -3,19 +3,16 @@ import { useState } from 'react'
 import { count } from '../../../core/explain/words'
 import type { DiskFault } from '../../../core/server/disk-fault'
 import { sufferedFault } from '../../../core/world/suffered-fault'
+import { normalDisk } from '../../../core/server/disk-fault'
 import type { ServerSlot } from '../../../core/world/world'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
-import { diskState } from '../../actions/active-faults'
 import { diskActions, diskFaultKinds, type DiskFaultKind } from '../../actions/fault-actions'
 import type { Perform } from '../../actions/use-perform'
-import { useDiskChanges } from '../../picture/faults/use-faults'
 import controls from '../../parts/Controls.module.css'
 import { Dial } from '../../parts/Dial'
 import panel from '../../parts/Panel.module.css'
 import { Section } from '../../parts/Section'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
 
 export interface DiskFaultsProps {
   readonly slot: ServerSlot
@@ -26,11 +23,7 @@ export interface DiskFaultsProps {
 export function DiskFaults({ slot, perform }: DiskFaultsProps) {
   const [kind, setKind] = useState<DiskFaultKind>('loseEntries')
   const [lost, setLost] = useState(1)
-  const { clusterStore } = useStores()
-  const disks = useDiskChanges()
-  const { delayMs, isFull } = useFrameStore(clusterStore, ({ world }) =>
-    world === null ? { delayMs: 0, isFull: false } : diskState(world, slot, disks),
-  )
+  const { delayMs, isFull } = slot.diskSetting ?? normalDisk
   const entries = slot.disk.log.entries.size
   const subject = { slot, kind, lost, delayMs, isFull }
   const fillOrFree = offerOf(diskActions.fillOrFree, subject)

@@ -1,6 +1,7 @@
 import { firstEventOf, isGiven, type SharedRun } from '../../../runtime/recording/shared-run'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { rolesOf, sharedPair, type Roles } from '../../../playground/sharing/shared-pair'
+import type { StoryStep } from '../../../playground/story/story-step'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { formatRoute } from '../../../route'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
@@ -10,11 +11,22 @@ import type { World } from '../../../core/world/world'
 import { comparedPair, isComparedAtEnds } from '../compare/use-comparison'
 import type { Stores } from '../../parts/stores'
 
-/** What is shared: the events up to the shown moment or the last of them, the whole branch, or both compared branches. */
-export type Extent = 'moment' | 'last' | 'branch' | 'both'
+/** What is shared: the events up to the shown moment, the whole branch, both compared branches, or some steps. */
+export type Extent = 'moment' | 'branch' | 'both' | StepRange
 
-/** The number of events in the last part of a run. */
-export const lastPart = 100
+/** The steps from `first` to `last`, counted from 0. They are the events after `after` up to `until`. */
+export interface StepRange {
+  readonly first: number
+  readonly last: number
+  readonly after: number
+  readonly until: number
+}
+
+export function rangeOf(story: readonly StoryStep[], first: number, last: number): StepRange {
+  const steps = story.slice(first, last + 1)
+  const after = Math.min(...steps.map(({ from }) => from)) - 1
+  return { first, last, after: Math.max(0, after), until: steps.at(-1)?.event ?? 0 }
+}
 
 /** What was on the screen when the dialog was opened. The cluster may run on meanwhile. */
 export interface Shown {
@@ -60,14 +72,15 @@ export function firstExtent({ compared, length, world }: Shown): Extent {
 }
 
 export function lastEventOf({ world, length }: Shown, extent: Extent): number {
-  return extent === 'moment' || extent === 'last' ? world.count : length
+  if (typeof extent === 'object') return extent.until
+  return extent === 'moment' ? world.count : length
 }
 
 /** The number of events that are shared. */
 export function eventsIn(shown: Shown, extent: Extent): number {
   const roles = extent === 'both' ? shown.compared?.roles : null
   const first = firstEventOf(shown.header)
-  if (extent === 'last') return lastPart
+  if (typeof extent === 'object') return extent.until - extent.after
   if (!roles) return lastEventOf(shown, extent) - first
   const { main, other, parting } = roles
   return main.length - first + other.length - parting
@@ -75,7 +88,10 @@ export function eventsIn(shown: Shown, extent: Extent): number {
 
 /** The event that is shown first when the link or file is opened. */
 export function momentOf(shown: Shown, extent: Extent): number {
-  return (extent === 'both' ? shown.compared?.roles?.event : null) ?? shown.world.count
+  const { count } = shown.world
+  if (typeof extent === 'object')
+    return count > extent.after ? Math.min(count, extent.until) : extent.after
+  return (extent === 'both' ? shown.compared?.roles?.event : null) ?? count
 }
 
 /** Reads everything that goes into a link or a file. */
@@ -95,10 +111,14 @@ export async function sharedFrom(
     const showsEnds = isComparedAtEnds(viewStore.getState(), roles.main.id, roles.other.id)
     return { ...(await sharedPair(cluster, roles, showsEnds)), ...found }
   }
-  const most = extent === 'last' ? lastPart : undefined
+  const most = typeof extent === 'object' ? eventsIn(shown, extent) : undefined
   const recorded = await cluster.recording(lastEventOf(shown, extent), branch, most)
   const alone = { name: isGiven(name) ? name : null, beside: null }
-  return { ...recorded, ...alone, moment: world.count, hash: worldHash(world), ...view }
+  const moment = momentOf(shown, extent)
+  if (moment === world.count)
+    return { ...recorded, ...alone, ...view, moment, hash: worldHash(world) }
+  const hash = worldHash(await cluster.worldAt(moment, branch))
+  return { ...recorded, ...alone, ...view, selection: null, moment, hash }
 }
 
 /** The link to the lesson that is shown, or to the scenario that has run up to here. Null for any other run. */

@@ -7,6 +7,8 @@ import { clientId } from '../../../core/server/messages'
 import type { Applied } from '../../../core/world/apply'
 import type { Sentence } from '../../../core/world/recorded-step'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
+import { replay } from '../../../core/world/replay'
+import { openWhole, storedLink } from '../../../playground/testing/stored-runs'
 import { eventRows, isAbout } from './event-rows'
 
 const put: Operation = { type: 'put', key: 'x', value: '7' }
@@ -94,4 +96,15 @@ describe('rows of the feed', () => {
     const rows = eventRows([applied, settled], isAbout({ type: 'server', server: S1 }), 10)
     expect(rows.map(({ event }) => event)).toEqual([11, 11])
   })
+})
+
+it.each([
+  ['lossy', 'is lost: the link drops messages at random'],
+  ['cut-while-down', 'goes to a crashed server'],
+])('the run %s lists a message that %s, also on its link', async (name, text) => {
+  const steps = [...replay(await openWhole(storedLink(name)))]
+  const row = eventRows(steps, () => true, Infinity).find(({ sentence }) => sentence.text === text)
+  const link = row?.sentence.about
+  if (link?.type !== 'link') expect.fail('there is such a row')
+  expect(eventRows(steps, isAbout(link), Infinity).map(({ key }) => key)).toContain(row?.key)
 })

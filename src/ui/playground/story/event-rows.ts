@@ -1,4 +1,5 @@
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
+import { describeLosses } from '../../../core/explain/network-words'
 import { sentencesOf } from '../../../core/explain/sentences'
 import type { Peer } from '../../../core/server/messages'
 import type { Selection } from '../../../playground/store/selection-store'
@@ -102,7 +103,7 @@ function repeats(newer: Sentence, sentence: Sentence): boolean {
 function sentencesIn(step: RecordedStep): readonly Sentence[] {
   const known = cache.get(step)
   if (known !== undefined) return known
-  const made = sentencesOf(step)
+  const made = [...sentencesOf(step), ...describeLosses(step.applied)]
   cache.set(step, made)
   return made
 }

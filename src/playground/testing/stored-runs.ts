@@ -1,0 +1,43 @@
+import { readFileSync } from 'node:fs'
+
+import type { SharedRun } from '../../runtime/recording/shared-run'
+import { openLink } from '../sharing/share-run'
+
+/** Links in this folder that were recorded in a browser, with batches, slow writes and crashes. */
+export const liveRuns = [
+  'batches',
+  'command-with-heartbeat',
+  'commit-before-promotion',
+  'cut-after-heal',
+  'heal-and-violation',
+  'late-give-up',
+  'late-replies',
+  'late-vote-request',
+  'lossy',
+  'lost-entry',
+  'partition-demo',
+  'removed-candidate',
+  'replies-out-of-order',
+  'retry-at-new-leader',
+  'retry-crosses-refusal',
+  'slow-start',
+  'snapshot-and-full-disk',
+  'snapshot-and-loss',
+  'stale-read',
+  'thawed-leader',
+  'two-replies',
+  'vote-across-cut',
+  'waiting-read',
+] as const
+
+export function storedLink(name: string): string {
+  return readFileSync(`src/playground/testing/${name}.link.txt`, 'utf8').trim()
+}
+
+/** Throws if the link opens with a complaint. */
+export async function openWhole(link: string | null): Promise<SharedRun> {
+  const opened = await openLink(link ?? '')
+  if (opened?.type !== 'opened') throw new Error(opened?.refusal ?? 'this is no link')
+  if (opened.complaints.length > 0) throw new Error(opened.complaints.join(' '))
+  return opened.run
+}

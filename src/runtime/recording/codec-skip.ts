@@ -1,0 +1,86 @@
+import { drawInteger, drawsBetween, skipDraws } from '../../core/lib/random'
+import { micros, type Micros, type RaftNode, type Role } from '../../core/raft/index'
+import { ownTime } from '../../core/server/own-clock'
+import type { SkipRecord } from '../../core/world/record'
+import type { World } from '../../core/world/world'
+import type { Coder } from './codec-bytes'
+
+type LeaderRole = Extract<Role, { readonly type: 'leader' }>
+type OtherRole = Exclude<Role, LeaderRole>
+
+/** Codes the end of a stretch of heartbeats by how far each server's counters and timers have moved. */
+export function codeSkip(
+  coder: Coder,
+  world: World,
+  at: Micros,
+  skip: SkipRecord | null,
+): SkipRecord {
+  let steps = 0
+  const servers = Object.values(world.servers).flatMap(({ id, server, clock }) => {
+    if (server === null) return []
+    const { raft } = server
+    const given = skip?.servers.find((each) => each.id === id) ?? null
+    const now = ownTime(clock, at)
+    steps = coder.near(given && given.n - server.n, steps)
+    const n = server.n + steps
+    // A follower draws a timeout at each heartbeat.
+    const draws = coder.near(
+      given && drawsBetween(raft.random, given.random),
+      raft.role.type === 'leader' ? 0 : steps,
+    )
+    const random = skipDraws(raft.random, draws)
+    const role =
+      raft.role.type === 'leader'
+        ? codeLeader(coder, raft, raft.role, now, given?.role.type === 'leader' ? given.role : null)
+        : codeOther(
+            coder,
+            { ...raft, random },
+            raft.role,
+            now,
+            given?.role.type === 'leader' ? null : (given?.role ?? null),
+          )
+    return { id, n, role, random }
+  })
+  return { type: 'skip', at, servers, hash: coder.count(skip?.hash ?? null) }
+}
+
+/** `random` is the state after the stretch, whose last draw was the timeout. */
+function codeOther(
+  coder: Coder,
+  { options, random }: RaftNode,
+  before: OtherRole,
+  now: Micros,
+  given: OtherRole | null,
+): OtherRole {
+  const { electionTimeoutMin, electionTimeoutMax } = options
+  const electionTimeout = micros(
+    drawInteger(skipDraws(random, -1), electionTimeoutMin, electionTimeoutMax).integer,
+  )
+  const startedAt = micros(coder.near(given && given.electionDeadline - given.electionTimeout, now))
+  const timer = { electionTimeout, electionDeadline: micros(startedAt + electionTimeout) }
+  const contact = before.type === 'follower' ? { heardAt: startedAt } : {}
+  return coder.changes(given, { ...before, ...timer, ...contact })
+}
+
+function codeLeader(
+  coder: Coder,
+  { options }: RaftNode,
+  before: LeaderRole,
+  now: Micros,
+  given: LeaderRole | null,
+): LeaderRole {
+  const round = coder.near(given?.round ?? null, before.round)
+  const heartbeatDeadline = micros(coder.near(given?.heartbeatDeadline ?? null, now))
+  const quorumCheckDeadline = micros(
+    coder.near(given?.quorumCheckDeadline ?? null, heartbeatDeadline),
+  )
+  const leaseStart = micros(heartbeatDeadline - options.heartbeatInterval)
+  const followers = Object.entries(before.progress).map(([id, known]) => {
+    const expected = known.ackedRound === before.round ? { ...known, ackedRound: round } : known
+    const found = Object.entries(given?.progress ?? {}).find(([name]) => name === id)?.[1]
+    return [id, coder.changes(found ?? null, expected)] as const
+  })
+  const progress = Object.fromEntries(followers)
+  const moved = { round, heartbeatDeadline, quorumCheckDeadline, leaseStart, progress }
+  return coder.changes(given, { ...before, ...moved })
+}

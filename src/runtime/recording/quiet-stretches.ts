@@ -1,0 +1,153 @@
+import { digest } from '../../core/lib/digest'
+import { entries } from '../../core/lib/persistent-map'
+import { isServer } from '../../core/server/links'
+import type { Server } from '../../core/server/server'
+import { applySkip } from '../../core/world/apply-server'
+import { newWorld } from '../../core/world/new-world'
+import type { SkipRecord, WorldRecord } from '../../core/world/record'
+import type { AppliedRecord } from '../../core/world/recorded-step'
+import { replay, type Recorded } from '../../core/world/replay'
+import type { World } from '../../core/world/world'
+import type { Progress } from './shared-run'
+
+/** Collects the records of a run, and replaces each long stretch of heartbeats by one `skip` record. */
+export interface QuietFilter {
+  add(step: AppliedRecord): void
+  /** Ends the current stretch, so that the event added last is kept. */
+  keepLast(): void
+  readonly records: readonly WorldRecord[]
+  /** The number that an event has among these records. Null if it was left out. */
+  renumber(event: number): number | null
+}
+
+/** In a link, a `skip` record takes about as much room as this many events. */
+const minSkipped = 50
+/** A long stretch is shortened as it grows, so that it needs no memory. */
+const maxWaiting = 1000
+/**
+ * So many events are kept after a `skip` while a server is down. Its latest messages may still reach it if it restarts,
+ * so the events that sent them are needed.
+ */
+const marginWhileDown = 100
+
+/** A moment at which no message is on its way, and the number of records until then. */
+interface Lull {
+  readonly world: World
+  readonly length: number
+}
+
+export function createQuietFilter(first: World): QuietFilter {
+  const records: WorldRecord[] = []
+  let last = first
+  /** Those of the current stretch. */
+  let lulls: Lull[] = []
+  /** One record stands for the events after `from` up to `to`. */
+  const skips: { readonly from: number; readonly to: number }[] = []
+
+  function shorten(): void {
+    const margin = Object.values(last.servers).some(({ server }) => server === null)
+      ? marginWhileDown
+      : 0
+    const [from] = lulls
+    const to = lulls.findLast(({ world }) => world.count + margin <= last.count)
+    if (from === undefined || to === undefined) return
+    if (to.world.count - from.world.count < minSkipped) return
+    const skip = skipBetween(from.world, to.world)
+    const later = lulls.slice(lulls.indexOf(to))
+    if (skip === null) return void (lulls = later)
+    const saved = to.length - from.length - 1
+    records.splice(from.length, saved + 1, skip)
+    if (skips.at(-1)?.from === from.world.count) skips.pop()
+    skips.push({ from: from.world.count, to: to.world.count })
+    lulls = [from, ...later.map(({ world, length }) => ({ world, length: length - saved }))]
+  }
+
+  function keepLast(): void {
+    shorten()
+    lulls = []
+  }
+
+  return {
+    add(step) {
+      if (!isQuiet(last, step)) keepLast()
+      records.push(step.record)
+      last = step.applied.world
+      if (!isLull(last)) return
+      lulls.push({ world: last, length: records.length })
+      if (records.length - (lulls[0]?.length ?? 0) > maxWaiting) shorten()
+    },
+    keepLast,
+    records,
+    renumber(event) {
+      if (skips.some(({ from, to }) => from < event && event < to)) return null
+      const before = skips.filter(({ to }) => to <= event)
+      return before.reduce((number, { from, to }) => number - (to - from - 1), event)
+    },
+  }
+}
+
+/** A shorter recording of the same run, and the new numbers of its events. */
+export interface Shortened extends Recorded, Pick<QuietFilter, 'renumber'> {}
+
+/** Leaves the quiet stretches of a recording out, in slices. The `kept` events stay. */
+export function* withoutQuiet(
+  run: Recorded,
+  kept: readonly number[] = [],
+): Generator<Progress, Shortened> {
+  const filter = createQuietFilter(newWorld(run.header))
+  const pinned = new Set([...kept, ...run.stood])
+  let done = 0
+  for (const step of replay(run)) {
+    const isPinned = pinned.has(step.event)
+    if (isPinned) filter.keepLast()
+    filter.add(step)
+    if (isPinned) filter.keepLast()
+    if (++done % sliceLength === 0) yield done / run.records.length
+  }
+  filter.keepLast()
+  const { records, renumber } = filter
+  const stood = run.stood.flatMap((event) => renumber(event) ?? [])
+  return { header: run.header, records, stood, renumber }
+}
+
+const sliceLength = 250
+
+/** Whether an event is a heartbeat, a request for pre-votes or a reply that changes nothing but timers. */
+function isQuiet(before: World, { record, applied }: AppliedRecord): boolean {
+  const { world, sent, taken } = applied
+  if (record.type === 'hash' || record.type === 'advance') return true
+  if ([...sent, ...taken].some(({ from, to }) => !isServer(from) || !isServer(to))) return false
+  if (record.type === 'discard') return record.reason !== 'byHand'
+  if (record.type !== 'step') return false
+  const isRoutine = record.inputs.every((input) =>
+    input.type === 'timeout'
+      ? input.timer !== 'election'
+      : input.type === 'wake' || input.type === 'receive',
+  )
+  const [was, is] = [before.servers[record.server]?.server, world.servers[record.server]?.server]
+  return isRoutine && was != null && is != null && summaryOf(was) === summaryOf(is)
+}
+
+function summaryOf({ raft, lastSerial, reads }: Server): string {
+  const { role, commitIndex } = raft
+  const leader = role.type === 'follower' ? role.leaderId : null
+  return `${role.type} ${leader} ${commitIndex} ${lastSerial} ${reads.length}`
+}
+
+/** Messages that are held, and those that a crashed server misses while time runs, are not on their way. */
+function isLull({ inFlight, servers, perMille }: World): boolean {
+  for (const [, { to, isHeld, isStray }] of entries(inFlight)) {
+    const isMissed = perMille > 0 && isServer(to) && servers[to]?.server === null
+    if (!isHeld && !isStray && !isMissed) return false
+  }
+  return true
+}
+
+/** Null if more has changed between the two worlds than such a record can say. */
+function skipBetween(from: World, to: World): SkipRecord | null {
+  const servers = Object.values(to.servers).flatMap(({ id, server }) =>
+    server === null ? [] : { id, n: server.n, role: server.raft.role, random: server.raft.random },
+  )
+  const skip = { type: 'skip', at: to.at, servers, hash: digest(to.servers) } as const
+  return applySkip(from, skip).divergence === null ? skip : null
+}
