@@ -15,7 +15,7 @@ export interface ClusterRuns {
   own: string
   /** The next run continues the own branch. */
   isGoingBack: boolean
-  /** The next run continues the live branch from an earlier event, and the events after that are dropped. */
+  /** The next run continues the branch of its first world, and any events after that world are dropped. */
   isRewinding: boolean
   /** The next run's branch becomes that of the own cluster. */
   isNextOwn: boolean
@@ -32,12 +32,27 @@ export function newClusterRuns(): ClusterRuns {
   return { all: [], own: '', isGoingBack: false, isRewinding: false, isNextOwn: false }
 }
 
+/** Lets the servers continue from a world in that world's own branch, instead of a new one. */
+export async function continueInBranch(
+  { cluster }: DebuggerContext,
+  runs: ClusterRuns,
+  world: World,
+  isOwn = false,
+): Promise<void> {
+  runs.isRewinding = true
+  try {
+    await cluster.load(world, isOwn)
+  } finally {
+    runs.isRewinding = false
+  }
+}
+
 /** The cluster has begun another run: one that continues from a moment, or a new one. */
 export function beginRun(context: DebuggerContext, runs: ClusterRuns, world: World): void {
   const { run: id, parent } = world.header
   const left = branchOf(runs, parent?.run ?? '')
   if (runs.isGoingBack && left === runs.own) context.setLive(runs.own)
-  else if (runs.isRewinding && left === context.live()) rewindBranch(context, runs, world)
+  else if (runs.isRewinding && context.tree.has(left)) rewindBranch(context, runs, left, world)
   else beginBranch(context, runs, world)
   if (runs.isNextOwn) runs.own = context.live()
   runs.isNextOwn = false
@@ -72,8 +87,13 @@ function beginBranch(context: DebuggerContext, runs: ClusterRuns, world: World):
   if (world.count > first.count) tree.jump(header.run, world)
 }
 
-function rewindBranch(context: DebuggerContext, runs: ClusterRuns, world: World): void {
-  const [former, id] = [context.live(), world.header.run]
+function rewindBranch(
+  context: DebuggerContext,
+  runs: ClusterRuns,
+  former: string,
+  world: World,
+): void {
+  const id = world.header.run
   context.tree.rewind(former, world, (event, count) => readBranch(context, runs, id, event, count))
   runs.all = runs.all.map((run) => (run.branch === former ? { ...run, branch: id } : run))
   if (runs.own === former) runs.own = id

@@ -61,8 +61,6 @@ async function done(cluster: Cluster, asked: Request): Promise<Done> {
  */
 async function branchesWithRequest(tree: BranchTree, moment: Moment, asked: Request) {
   const { foresee, lengthOfSame } = await import('./foresee')
-  // Only real disks have a delay, so it cannot be foreseen.
-  if (asked.type === 'disk') return null
   const foreseen = await foresee(moment.world, asked).catch(ifRefused)
   if (foreseen === null || foreseen.length === 0) return null
   const { event } = moment
@@ -99,7 +97,7 @@ async function goToStarted(context: DebuggerContext, travel: Travel): Promise<vo
  * The event by which all servers have started, if one of them has written before; null if there
  * is nothing to wait for.
  */
-async function eventOfDisks(
+export async function eventOfDisks(
   tree: BranchTree,
   branch: string,
   world: World,
@@ -160,42 +158,6 @@ async function step(context: DebuggerContext, travel: Travel): Promise<void> {
   const steps = await context.tree.events(context.state().shown, before + 1, world.count)
   const isLost = steps.some(({ record }) => record.type === 'discard' && record.reason === 'down')
   if (isLost && nextEvent(world) !== null) await step(context, travel)
-}
-
-/** Forks before an event, and repeats everything that was done after it. */
-export async function replayWithout(
-  context: DebuggerContext,
-  travel: Travel,
-  event: number,
-): Promise<void> {
-  const { cluster, tree } = context
-  await travel.ensurePaused()
-  const { shown } = context.state()
-  const [left, ...later] = await tree.events(shown, event, tree.branch(shown).length)
-  if (left?.event !== event) throw new RequestError(`There is no event ${event}.`)
-  const before = await tree.worldAt(shown, event - 1)
-  if ((await eventOfDisks(tree, shown, before)) !== null)
-    throw new RequestError('The servers are still starting there. Choose a later event.')
-  const replay = await import('./replay-without')
-  await cluster.load(before)
-  await context.work('Replaying', async (onProgress) => {
-    const report = await replay.replayWithout({
-      left,
-      later,
-      before,
-      cluster,
-      report: onProgress,
-      whyStopped: () => whyStopped(context),
-    })
-    context.change({ report })
-  })
-}
-
-/** Breakpoints can also stop a replay. */
-function whyStopped(context: DebuggerContext): string | null {
-  if (!context.isAborted()) return null
-  const { stop } = context.state()
-  return stop === null ? 'Stopped by you' : `Stopped, as ${stop.sentence},`
 }
 
 /** Other errors may not occur when the request is really carried out, or will be shown then. */

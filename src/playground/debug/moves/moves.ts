@@ -3,7 +3,7 @@ import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import type { ClusterRuns } from '../branches/cluster-runs'
 import type { Debugger, Move } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
-import { actInPast, fork, move, replayWithout } from './act-in-past'
+import { actInPast, fork, move } from './act-in-past'
 import { createTravel, type Travel } from './go-to'
 import { pauseAt, rewindIfAtPause } from './pause-at'
 import { resume, runUntil } from './run-until'
@@ -85,7 +85,8 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
         runs.isNextOwn = true
         await fork(context, travel, true).finally(() => (runs.isNextOwn = false))
       }),
-    replayWithout: (event) => run(() => replayWithout(context, travel, event)),
+    replayWithout: (event) =>
+      run(async () => (await import('./fork-without')).forkWithout(context, runs, travel, event)),
     async requestInPast(request) {
       const { answer } = await run(async () => {
         await rewindIfAtPause(context, runs, request)

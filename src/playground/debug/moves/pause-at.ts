@@ -1,7 +1,7 @@
 import { RequestError } from '../../../core/lib/request-error'
 import type { Request } from '../../../core/world/request'
 import { checkRequest } from '../../../core/world/validate'
-import type { ClusterRuns } from '../branches/cluster-runs'
+import { continueInBranch, type ClusterRuns } from '../branches/cluster-runs'
 import { isAtPause } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import type { Travel } from './go-to'
@@ -39,10 +39,5 @@ export async function rewindIfAtPause(
     ({ parent }) => parent?.branch === live && parent.event > world.count,
   )
   if (isStarting || isEvidence || hasLaterFork) return
-  runs.isRewinding = true
-  try {
-    await context.cluster.load(world, live === own)
-  } finally {
-    runs.isRewinding = false
-  }
+  await continueInBranch(context, runs, world, live === own)
 }

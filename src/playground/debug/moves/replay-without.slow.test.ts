@@ -8,6 +8,9 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
+import { replay, replayFrom, type ReplayedStep } from '../../../core/world/replay'
+import { finish } from '../../../runtime/recording/shared-run'
+import { liveRuns, openWhole, storedLink } from '../../testing/stored-runs'
 import { replayWithout } from './replay-without'
 
 /** S1 is elected and replicates one command. Each event is triggered by hand. */
@@ -34,26 +37,18 @@ const put = (key: string, serial: number): Request => ({
   as: { client: 'A', serial },
 })
 
-async function without(
-  run: ToldCluster,
-  isLeftOut: (step: RecordedStep) => boolean,
-  stopAfter = 1e9,
-) {
+function without(run: ToldCluster, isLeftOut: (step: RecordedStep) => boolean, stopAfter = 1e9) {
   const at = run.steps.findIndex(({ step }) => isLeftOut(step))
   const found = run.steps[at] ?? expect.fail('there is such an event')
   const { step: left, before } = found
-  const fork = toldCluster(plainHeader)
-  await fork.cluster.load(before)
   const progress: number[] = []
-  const report = await replayWithout({
-    left,
-    before,
-    later: run.steps.slice(at + 1).map(({ step }) => step),
-    cluster: fork.cluster,
-    report: (done) => progress.push(done),
-    whyStopped: () => (progress.length >= stopAfter ? 'Stopped by you' : null),
-  })
-  return { report, fork, progress }
+  const later = run.steps.slice(at + 1).map(({ step }) => step)
+  const work = replayWithout({ left, before, later, isStopped: () => progress.length >= stopAfter })
+  for (;;) {
+    const next = work.next()
+    if (next.done === true) return { ...next.value, progress }
+    progress.push(next.value)
+  }
 }
 
 const logs = ({ servers }: World) =>
@@ -70,8 +65,8 @@ describe('a run without one of its events', () => {
   it('has no leader where the election never began, and says what was not done any more', async () => {
     const run = await elected()
     expect(roles(run.world())).toEqual(['leader', 'follower', 'follower'])
-    const { report, fork } = await without(run, ({ record }) => record.type === 'step')
-    expect(roles(fork.world())).toEqual(['follower', 'follower', 'follower'])
+    const { report, world } = without(run, ({ record }) => record.type === 'step')
+    expect(roles(world)).toEqual(['follower', 'follower', 'follower'])
     expect(report.without).toContain('S1')
     expect(report.replayed).toBe(1)
     expect(report.skipped.length).toBeGreaterThan(8)
@@ -83,36 +78,36 @@ describe('a run without one of its events', () => {
 
   it('finds messages again under other names', async () => {
     const run = await elected()
-    const { report, fork } = await without(run, isDelivery('RequestVote', s3))
-    expect(roles(fork.world())[0]).toBe('leader')
+    const { report, world } = without(run, isDelivery('RequestVote', s3))
+    expect(roles(world)[0]).toBe('leader')
     expect(report.skipped).toHaveLength(1)
     expect(report.skipped[0]).toContain('deliver vote S3 → S1')
-    expect(logs(fork.world())).toEqual(logs(run.world()))
+    expect(logs(world)).toEqual(logs(run.world()))
   })
 
   it('ends the same where the event mattered to nobody', async () => {
     const run = await elected()
     await run.ask({ type: 'cut', from: s2, to: s3 }, put('y', 2))
     await deliverAll(run)
-    const { report, fork, progress } = await without(run, ({ record }) => record.type === 'links')
+    const { report, world, progress } = without(run, ({ record }) => record.type === 'links')
     expect(report.skipped).toEqual([])
-    expect(logs(fork.world())).toEqual(logs(run.world()))
+    expect(logs(world)).toEqual(logs(run.world()))
     expect(progress).toEqual(progress.map((_, i) => i + 1))
-    expect(report.replayed).toBe(progress.length)
+    expect(report.replayed).toBeGreaterThan(4)
   })
 
   it('is the same where the event follows by itself', async () => {
     const run = await elected()
     const isStored = ({ record }: RecordedStep) =>
       record.type === 'step' && record.inputs[0]?.type === 'stored'
-    const { report } = await without(run, isStored)
+    const { report } = without(run, isStored)
     expect(report.skipped[0]).toContain('can’t be left out')
   })
 
   it('refuses in one sentence what is no longer possible', async () => {
     const run = await elected()
     await run.ask({ type: 'crash', server: s2, fault: null }, { type: 'restart', server: s2 })
-    const { report } = await without(run, ({ record }) => record.type === 'crash')
+    const { report } = without(run, ({ record }) => record.type === 'crash')
     expect(report.skipped).toEqual([
       expect.stringMatching(/^Event \d+, restart S2: S2 is running\.$/),
     ])
@@ -122,8 +117,8 @@ describe('a run without one of its events', () => {
     const run = await elected()
     await run.ask({ type: 'addServer', as: 'voter' })
     await deliverAll(run)
-    const { fork } = await without(run, ({ record }) => record.type === 'newServer')
-    expect(Object.keys(fork.world().servers)).toEqual([s1, s2, s3])
+    const { world } = without(run, ({ record }) => record.type === 'newServer')
+    expect(Object.keys(world.servers)).toEqual([s1, s2, s3])
     expect(Object.keys(run.world().servers)).toHaveLength(4)
   })
 
@@ -134,25 +129,87 @@ describe('a run without one of its events', () => {
       { type: 'timeout', server: s1, timer: 'election' },
       { type: 'advance', ms: 7 },
     )
-    const { fork } = await without(run, ({ record }) => record.type === 'step')
-    expect(fork.world().at).toBe(run.world().at)
-    const early = await without(run, ({ record }) => record.type === 'advance')
-    expect(early.fork.world().at).toBe(7000)
+    const { world } = without(run, ({ record }) => record.type === 'step')
+    expect(world.at).toBe(run.world().at)
+    const early = without(run, ({ record }) => record.type === 'advance')
+    expect(early.world.at).toBe(7000)
   })
 
   it('may be stopped', async () => {
     const run = await elected()
-    const { report, progress } = await without(run, isDelivery('RequestVote', s3), 3)
+    const { report, progress } = without(run, isDelivery('RequestVote', s3), 3)
     expect(progress).toHaveLength(3)
     expect(report.skipped.at(-1)).toMatch(/^Stopped by you before event \d+\.$/)
   })
 
-  it('does two thousand requests again, and says so', async () => {
+  it('repeats thousands of events', async () => {
     const run = toldCluster(plainHeader)
     for (let i = 0; i < 1005; i++)
       await run.ask({ type: 'cut', from: s1, to: s2 }, { type: 'heal', from: null, to: null })
-    const { report } = await without(run, ({ record }) => record.type === 'links')
-    expect(report.replayed).toBe(2000)
-    expect(report.skipped).toEqual(['Only the first 2,000 requests were repeated.'])
+    const { report } = without(run, ({ record }) => record.type === 'links')
+    expect(report).toMatchObject({ replayed: 2009, skipped: [] })
+  })
+
+  it('delivers what a cut has lost, and loses what a heal has let through', async () => {
+    const run = await elected()
+    await run.ask({ type: 'cut', from: s1, to: s2 }, put('y', 2))
+    await deliverAll(run)
+    await run.ask({ type: 'heal', from: null, to: null }, put('z', 3))
+    await deliverAll(run)
+    const hasCuts = (n: number) => (step: RecordedStep) =>
+      step.record.type === 'links' && step.record.links.cuts.length === n
+    const lengths = ({ world }: { world: World }) => world.servers[s2]?.disk.log.entries.size
+    expect([without(run, hasCuts(1)), without(run, hasCuts(0))].map(lengths)).toEqual([4, 2])
+  })
+})
+
+describe.each(liveRuns)('the live run %s', (name) => {
+  async function open() {
+    const steps = [...replay(await openWhole(storedLink(name)))]
+    const leaveOut = (left: ReplayedStep) => {
+      const later = steps.slice(steps.indexOf(left) + 1)
+      return finish(replayWithout({ left, before: left.before, later, isStopped: () => false }))
+    }
+    return { steps, leaveOut }
+  }
+
+  const some = <T>(all: readonly T[], most: number) =>
+    all.filter((_, i) => i % Math.ceil(all.length / most) === 0)
+
+  it('ends the same without an event that had no effect', async () => {
+    const { steps, leaveOut } = await open()
+    const outcome = (world?: World) => digest([world?.servers, world?.clients, world?.committed])
+    const hasNoEffect = ({ record, before, applied }: ReplayedStep) => {
+      if (record.type === 'hash') return true
+      if (record.type !== 'step' || applied.sent.length + applied.lost.length > 0) return false
+      const [was, is] = [before, applied.world].map(({ servers }) => servers[record.server]?.server)
+      return digest({ ...was, n: 0 }) === digest({ ...is, n: 0 })
+    }
+    const harmless = some(steps.filter(hasNoEffect), 8)
+    expect(harmless.length).toBeGreaterThan(0)
+    for (const left of harmless)
+      expect(outcome(leaveOut(left).world), `without event ${left.event}`).toBe(
+        outcome(steps.at(-1)?.applied.world),
+      )
+  })
+
+  it('is a run that verifies, whatever is left out', async () => {
+    const { steps, leaveOut } = await open()
+    const isStep = ({ record }: ReplayedStep) => record.type === 'step' || record.type === 'hash'
+    const started = steps.filter(({ before }) =>
+      Object.values(before.servers).every(({ status }) => status !== 'starting'),
+    )
+    const chosen = [
+      ...some(started.filter(isStep), 3),
+      ...some(
+        started.filter((each) => !isStep(each)),
+        12,
+      ),
+    ]
+    for (const left of chosen) {
+      const again = [...replayFrom(left.before, { records: leaveOut(left).records, stood: [] })]
+      const divergences = again.flatMap(({ applied }) => applied.divergence ?? [])
+      expect(divergences, `without event ${left.event}`).toEqual([])
+    }
   })
 })

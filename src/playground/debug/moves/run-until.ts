@@ -88,11 +88,11 @@ function shouldContinue(context: DebuggerContext, live: string): boolean {
  * Searches the recorded events. False: the search ended there, because of a hit or because this
  * branch cannot be continued.
  */
-async function goToHit(
+export async function goToHit(
   { tree, breakpointState, ...context }: DebuggerContext,
   travel: Travel,
   report: ReportProgress,
-) {
+): Promise<boolean> {
   const { shown } = context.state()
   const { length, violations } = tree.branch(shown)
   const first = context.shownWorld()

@@ -1,0 +1,43 @@
+import { RequestError } from '../../../core/lib/request-error'
+import { inSlices } from '../../../runtime/recording/in-slices'
+import { nextName } from '../branches/branch-names'
+import { continueInBranch, type ClusterRuns } from '../branches/cluster-runs'
+import { addFork } from '../branches/open-branches'
+import type { DebuggerContext } from '../debugger-context'
+import { eventOfDisks } from './act-in-past'
+import type { Travel } from './go-to'
+import { replayWithout } from './replay-without'
+import { goToHit } from './run-until'
+
+/**
+ * Forks before an event, and repeats everything that was done after it. The servers continue from the end of the new
+ * branch. Its first event that hits a breakpoint is shown.
+ */
+export async function forkWithout(
+  context: DebuggerContext,
+  runs: ClusterRuns,
+  travel: Travel,
+  event: number,
+): Promise<void> {
+  const { tree } = context
+  await travel.ensurePaused()
+  const { shown } = context.state()
+  const [left, ...later] = await tree.events(shown, event, tree.branch(shown).length)
+  if (left?.event !== event) throw new RequestError(`There is no event ${event}.`)
+  const before = await tree.worldAt(shown, event - 1)
+  if ((await eventOfDisks(tree, shown, before)) !== null)
+    throw new RequestError('The servers are still starting there. Choose a later event.')
+  await context.work('Replaying', async (onProgress) => {
+    const { records, report } = await inSlices(
+      replayWithout({ left, later, before, isStopped: context.isAborted }),
+      (done) => onProgress(done, later.length),
+    )
+    const parent = { branch: shown, event: before.count }
+    const branch = await addFork(tree, parent, nextName(tree, 'fork'), records)
+    await continueInBranch(context, runs, tree.last(branch))
+    await travel.goTo(before.count, context.live())
+    await goToHit(context, travel, onProgress)
+    if (context.state().stop === null) travel.backToPresent()
+    context.change({ report })
+  })
+}

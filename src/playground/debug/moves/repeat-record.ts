@@ -1,0 +1,295 @@
+import type { ClientStepReport, RecordedClientInput } from '../../../core/client/report'
+import { unreachable } from '../../../core/lib/assert'
+import { digest } from '../../../core/lib/digest'
+import { entries, get } from '../../../core/lib/persistent-map'
+import type { Micros } from '../../../core/raft/index'
+import { isLeftToRecovery } from '../../../core/server/disk-fault'
+import { isServer, lossOnDelivery } from '../../../core/server/links'
+import type { MessageId } from '../../../core/server/messages'
+import { ownTime } from '../../../core/server/own-clock'
+import type { BootReport, RecordedInput, StepReport } from '../../../core/server/report'
+import type { WorldRecord } from '../../../core/world/record'
+import type { ReplayedStep } from '../../../core/world/replay'
+import type { Request } from '../../../core/world/request'
+import type { InFlight, ServerSlot, World } from '../../../core/world/world'
+import { diskFull } from '../../../runtime/adapters/disk/storage-faulty'
+import { leftBy } from '../../../runtime/cluster/host-start'
+import { changeLinks, isLinkRequest } from '../../../runtime/cluster/links-change'
+import { requestsIn } from '../../../runtime/scenario/from-run/requests-in'
+
+/** An event of one run, about to happen in another. */
+export interface Repetition {
+  readonly step: ReplayedStep
+  /** The world of the other run. */
+  readonly world: World
+  readonly at: Micros
+  /** Is told what can't be repeated, and why. Without a request, that is the whole event. */
+  readonly skip: (why: string, request?: Request) => void
+}
+
+/** The records that repeat an event in another run. If both runs are in the same state, that is its own record. */
+export function repeatRecord(again: Repetition): readonly WorldRecord[] {
+  const { step, world, at, skip } = again
+  const { record, before } = step
+  switch (record.type) {
+    case 'hash':
+      return []
+    case 'step':
+      return whileRunning(again, record.server, (slot) => repeatStep(again, record, slot))
+    case 'clientStep':
+      return [clientStepOf(again, record.client, repeatClientInputs(again, record))]
+    case 'boot':
+    case 'refused':
+      return repeatStart(again, record)
+    case 'crash':
+      return whileRunning(again, record.server, ({ incarnation, server, failure }) => {
+        const hasLostItsCause = before.servers[record.server]?.failure != null && failure === null
+        return hasLostItsCause ? [] : [{ ...record, incarnation, lastN: server?.n ?? 0, at }]
+      })
+    case 'freeze':
+    case 'thaw':
+    case 'disk':
+      return whileRunning(again, record.server, () => [{ ...record, at }])
+    case 'clock':
+      return whileRunning(again, record.server, ({ clock }) => [
+        { ...record, at, now: ownTime(clock, at) },
+      ])
+    case 'discard':
+    case 'hold':
+    case 'release':
+    case 'duplicate': {
+      const flying = counterpartOf(again, record.message)
+      if (flying === null) {
+        if (get(before.inFlight, record.message) !== undefined) skip(noMessage)
+        return []
+      }
+      const message = flying.id
+      if (record.type === 'duplicate')
+        return [{ ...record, message, copy: copyOf(message, record.copy), at }]
+      const isLoss = record.type === 'discard' && ['cut', 'down'].includes(record.reason)
+      if (isLoss && lossIn(before, flying) !== null && lossIn(world, flying) === null)
+        return deliver(again, flying)
+      return [{ ...record, message, at }]
+    }
+    case 'links': {
+      const changes = requestsIn(step, before).filter(isLinkRequest)
+      const links = isSame(before.links, world.links)
+        ? record.links
+        : changes.reduce(changeLinks, world.links)
+      return [{ ...record, links: { ...links, version: record.links.version }, at }]
+    }
+    case 'options': {
+      const options = { ...world.options, ...changed(before.options, record.options) }
+      const rules = { ...world.rules, ...changed(before.rules, record.rules) }
+      return [{ ...record, options, rules, at }]
+    }
+    case 'skip':
+      return [isSame(before.servers, world.servers) ? { ...record, at } : { type: 'advance', at }]
+    case 'advance':
+    case 'clientBoot':
+    case 'newServer':
+    case 'setDisk':
+    case 'speed':
+      return [{ ...record, at }]
+    default:
+      return unreachable(record)
+  }
+}
+
+const noMessage = 'there is no such message in flight.'
+
+const isSame = (a: unknown, b: unknown): boolean => digest(a) === digest(b)
+
+function changed<T extends object>(before: T, after: T): Partial<T> {
+  const differing = Object.entries(after).filter(
+    ([name, value]) => Reflect.get(before, name) !== value,
+  )
+  return Object.fromEntries(differing) as Partial<T>
+}
+
+function whileRunning(
+  { world, skip }: Repetition,
+  id: ServerSlot['id'],
+  repeat: (slot: ServerSlot) => readonly WorldRecord[],
+): readonly WorldRecord[] {
+  const slot = world.servers[id]
+  if (slot?.server != null) return repeat(slot)
+  skip(slot === undefined ? `There is no server ${id}.` : `${id} has crashed.`)
+  return []
+}
+
+function repeatStep(
+  again: Repetition,
+  record: StepReport,
+  slot: ServerSlot,
+): readonly WorldRecord[] {
+  const { step, world, at, skip } = again
+  const was = step.before.servers[slot.id]
+  if (slot.status === 'frozen' && was?.status !== 'frozen') {
+    skip(`${slot.id} is frozen.`)
+    return []
+  }
+  const received = new Set<MessageId>()
+  const inputs = record.inputs.flatMap((input): readonly RecordedInput[] => {
+    switch (input.type) {
+      case 'receive':
+        return repeatReceive(again, input.message, received)
+      case 'wake':
+        // Timeouts are drawn at random, so the recorded ones fire even if this run has drawn others.
+        if (isSame(was?.server?.raft.role, slot.server?.raft.role)) return [input]
+        return requestsIn(step, step.before).flatMap((request) =>
+          request.type === 'timeout' ? { type: 'timeout', timer: request.timer } : [],
+        )
+      case 'links':
+        return input.version in world.linkHistory ? [input] : []
+      case 'configure':
+        return [
+          {
+            ...input,
+            options: { ...input.options, ...changed(step.before.options, world.options) },
+            rules: { ...input.rules, ...changed(step.before.rules, world.rules) },
+          },
+        ]
+      case 'ask':
+        return input.ask.type === 'addServer' && !(input.ask.server in world.servers) ? [] : [input]
+      case 'stored':
+      case 'storeFailed':
+        return []
+      default:
+        return [input]
+    }
+  })
+  // Older recordings have a full disk only as its failed write.
+  const isFull = isSame(was?.diskSetting, slot.diskSetting)
+    ? record.inputs[0]?.type === 'storeFailed'
+    : slot.diskSetting?.isFull === true
+  return [stepOf(slot, at, inputs, isFull)]
+}
+
+/**
+ * A server's next step. It completes the write in progress first, as every step must. A step without inputs is still
+ * taken, because its number decides which later messages a lossy link loses.
+ */
+export function stepOf(
+  { id, incarnation, server, clock, diskSetting }: ServerSlot,
+  at: Micros,
+  given: readonly RecordedInput[],
+  isFull = diskSetting?.isFull === true,
+): StepReport {
+  const inputs = [...given]
+  const serial = server?.writing?.serial
+  if (serial !== undefined)
+    inputs.unshift(
+      isFull ? { type: 'storeFailed', serial, reason: diskFull } : { type: 'stored', serial },
+    )
+  const n = (server?.n ?? 0) + 1
+  return { type: 'step', server: id, incarnation, n, at, now: ownTime(clock, at), inputs }
+}
+
+function repeatClientInputs(
+  again: Repetition,
+  { inputs }: ClientStepReport,
+): readonly RecordedClientInput[] {
+  const { servers, linkHistory } = again.world
+  const received = new Set<MessageId>()
+  return inputs.flatMap((input): readonly RecordedClientInput[] => {
+    if (input.type === 'receive') return repeatReceive(again, input.message, received)
+    if (input.type === 'links') return input.version in linkHistory ? [input] : []
+    if (input.type !== 'servers') return [input]
+    return [{ ...input, servers: input.servers.filter((id) => id in servers) }]
+  })
+}
+
+export function clientStepOf(
+  { world, at }: Pick<Repetition, 'world' | 'at'>,
+  client: ClientStepReport['client'],
+  inputs: readonly RecordedClientInput[],
+): ClientStepReport {
+  return { type: 'clientStep', client, n: (world.clients[client]?.n ?? 0) + 1, at, inputs }
+}
+
+/** `received` are the messages that the same step has taken so far. */
+function repeatReceive(
+  again: Repetition,
+  id: MessageId,
+  received: Set<MessageId>,
+): readonly Extract<RecordedInput, { readonly type: 'receive' }>[] {
+  const { step, world, skip } = again
+  const flying = counterpartOf(again, id, received)
+  const isCut =
+    flying !== null && lossIn(world, flying) === 'cut' && lossIn(step.before, flying) !== 'cut'
+  if (flying === null || isCut) {
+    skip(isCut ? 'its link is cut.' : noMessage, { type: 'deliver', message: id })
+    return []
+  }
+  received.add(flying.id)
+  return [{ type: 'receive', message: flying.id }]
+}
+
+function lossIn({ links, servers }: World, flying: InFlight): 'cut' | 'down' | null {
+  const isDown = isServer(flying.to) && servers[flying.to]?.server == null
+  return lossOnDelivery(links, flying) ?? (isDown ? 'down' : null)
+}
+
+/** A message that the first run lost arrives in this one. */
+function deliver(again: Repetition, { id, to }: InFlight): readonly WorldRecord[] {
+  const inputs = [{ type: 'receive', message: id }] as const
+  if (!isServer(to)) return [clientStepOf(again, to, inputs)]
+  return whileRunning(again, to, (slot) =>
+    slot.status === 'frozen' ? [] : [stepOf(slot, again.at, inputs)],
+  )
+}
+
+/**
+ * A message of the first run in this one, where it may have another id. Among those of its type on its link, it is the
+ * one with its id, or else with its content, or else the oldest.
+ */
+function counterpartOf(
+  { step, world }: Repetition,
+  id: MessageId,
+  taken?: ReadonlySet<MessageId>,
+): InFlight | null {
+  const meant = get(step.before.inFlight, id)
+  if (meant === undefined) return null
+  const isAlike = (flying: InFlight): boolean =>
+    flying.message.type === meant.message.type &&
+    flying.from === meant.from &&
+    flying.to === meant.to &&
+    flying.isHeld === meant.isHeld &&
+    !taken?.has(flying.id)
+  const namesake = get(world.inFlight, id)
+  if (namesake !== undefined && isAlike(namesake)) return namesake
+  const alike = Array.from(entries(world.inFlight), ([, flying]) => flying)
+    .filter((flying) => isAlike(flying) && flying.isStray === meant.isStray)
+    .sort((a, b) => a.place - b.place)
+  return alike.find(({ message }) => isSame(message, meant.message)) ?? alike[0] ?? null
+}
+
+/** The id of a copy is that of its message with another number at its end. */
+function copyOf(message: MessageId, copy: MessageId): MessageId {
+  return `${message.slice(0, message.lastIndexOf('+'))}${copy.slice(copy.lastIndexOf('+'))}` as MessageId
+}
+
+function repeatStart(
+  { step, world, at, skip }: Repetition,
+  record: BootReport | Extract<WorldRecord, { readonly type: 'refused' }>,
+): readonly WorldRecord[] {
+  const [was, slot] = [step.before.servers[record.server], world.servers[record.server]]
+  if (slot === undefined) return []
+  const isSameDisk = isSame(
+    [was?.disk, was?.writing, was?.fault],
+    [slot.disk, slot.writing, slot.fault],
+  )
+  if (slot.server !== null || (!isSameDisk && isLeftToRecovery(slot.fault))) {
+    skip(slot.server !== null ? `${slot.id} is running.` : 'its damaged disk has other bytes now.')
+    return []
+  }
+  if (record.type === 'refused') return [{ ...record, at }]
+  const hasLanded = was?.writing?.serial === record.serial
+  const { serial } = leftBy((hasLanded ? slot.writing : null) ?? slot.disk, slot.fault)
+  const { dropped: _, ...plain } = record
+  const boot = isSameDisk ? record : { ...plain, serial, disk: null }
+  const options = { ...record.options, ...changed(step.before.options, world.options) }
+  const rules = { ...record.rules, ...changed(step.before.rules, world.rules) }
+  return [{ ...boot, options, rules, at }]
+}
