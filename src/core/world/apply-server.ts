@@ -142,7 +142,7 @@ export function withDiskSetting(
 
 /** Moves the servers to the end of a stretch of heartbeats, and compares them with those of the whole run. */
 export function applySkip(before: World, record: SkipRecord): Applied {
-  let world = before
+  let world = { ...before, placed: record.placed }
   for (const { id, n, role, random } of record.servers) {
     const server = world.servers[id]?.server
     if (server?.raft.role.type !== role.type)

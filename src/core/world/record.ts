@@ -76,6 +76,8 @@ export interface SkipRecord {
     RaftNode,
     'role' | 'random'
   >)[]
+  /** As in `World`. */
+  readonly placed: number
   /** The hash of all servers and their disks at that time, in the whole run. */
   readonly hash: number
 }

@@ -19,6 +19,7 @@ import { playedCluster } from '../testing/played-cluster'
 import { liveRuns, openWhole, storedLink } from '../testing/stored-runs'
 import { recordForReload } from './before-reload'
 import { continueRun } from './continue-run'
+import { lessonOf } from './lesson/run-lesson'
 import { shareAsLink, shareWithoutQuiet } from './share-run'
 
 function tell(run: Recorded) {
@@ -65,6 +66,12 @@ describe('a run without its quiet stretches', () => {
     const opened = tell(await openWhole(link))
     expect(opened.sentences).toEqual(whole.sentences)
     expect(digest(opened.world.servers)).toBe(digest(whole.world.servers))
+  })
+
+  it('is a lesson with every step', async () => {
+    const { text, leftOut } = await lessonOf(long)
+    expect([leftOut, text.match(/^event /gmu)?.length]).toEqual([0, whole.story.length + 1])
+    expect(text.length).toBeLessThan(10_000)
   })
 
   it('opens at the moment and the event that were chosen, also among heartbeats', async () => {

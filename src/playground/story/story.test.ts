@@ -217,7 +217,7 @@ describe('the story of', () => {
     {
       what: 'a disk that is changed twice at one moment',
       lines: 'hb S1; disk S2 full; disk S2 ok',
-      told: ['S2’s disk works normally.'],
+      told: ['S2’s disk is full. S2 runs on until a write fails.', 'S2’s disk works normally.'],
     },
     {
       what: 'a full disk in a new branch',
@@ -225,8 +225,9 @@ describe('the story of', () => {
         'hb S1; disk S2 full; settle; mark m; crash S3; fork m; hb S1; settle; put A x=2 @S1; settle',
       told: [
         'S2’s disk is full. S2 runs on until a write fails.',
-        'S2’s disk works normally. The fault ends where the run branches.',
-        'S1 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
+        'x=2 is in the logs of 2 of 3 servers. It is committed once S1 knows that a majority has it on disk.',
+        'S2 crashes. The disk is full: it takes no more writes.',
+        'S1 stores x=2 on 2 of 3 servers, so it is committed.',
       ],
     },
     {
@@ -513,9 +514,9 @@ describe('the story of', () => {
   it('a crash keeps its sentence and its kind when a disk is changed at the same moment', async () => {
     const { sentence, kind } = (await storyAfter('crash S1')).at(-1) ?? expect.unreachable()
     for (const lines of ['disk S2 full', 'disk S2 full; disk S2 ok']) {
-      const step = (await storyAfter(`crash S1; ${lines}`)).at(-1)
-      expect(step).toMatchObject({ kind, sentence: expect.stringContaining(sentence) })
-      expect(step?.title).toContain('S2’s disk')
+      const story = await storyAfter(`crash S1; ${lines}`)
+      expect(story).toContainEqual(expect.objectContaining({ kind, sentence }))
+      expect(story.at(-1)?.title).toContain('S2’s disk')
     }
   })
 

@@ -41,7 +41,8 @@ export function codeSkip(
           )
     return { id, n, role, random }
   })
-  return { type: 'skip', at, servers, hash: coder.count(skip?.hash ?? null) }
+  const placed = coder.near(skip?.placed ?? null, world.placed)
+  return { type: 'skip', at, servers, placed, hash: coder.count(skip?.hash ?? null) }
 }
 
 /** `random` is the state after the stretch, whose last draw was the timeout. */

@@ -148,6 +148,12 @@ function skipBetween(from: World, to: World): SkipRecord | null {
   const servers = Object.values(to.servers).flatMap(({ id, server }) =>
     server === null ? [] : { id, n: server.n, role: server.raft.role, random: server.raft.random },
   )
-  const skip = { type: 'skip', at: to.at, servers, hash: digest(to.servers) } as const
+  const skip = {
+    type: 'skip',
+    at: to.at,
+    servers,
+    placed: to.placed,
+    hash: digest(to.servers),
+  } as const
   return applySkip(from, skip).divergence === null ? skip : null
 }

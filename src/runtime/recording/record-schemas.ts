@@ -144,6 +144,7 @@ const schemas = {
     type: v.literal('skip'),
     at,
     servers: v.array(v.object({ id: server, n: count, role, random: part.uint32 })),
+    placed: count,
     hash: part.uint32,
   }),
   links: v.object({ type: v.literal('links'), links: part.links, at }),

@@ -50,6 +50,8 @@ async function expectAllSteps(run: ToldRun): Promise<void> {
 const folder = 'src/playground/testing'
 const links = readdirSync(folder)
   .filter((name) => /\.links?\.txt$/u.test(name))
+  // It has only heartbeats.
+  .filter((name) => name !== 'cut-while-down.link.txt')
   .flatMap((file) =>
     readFileSync(`${folder}/${file}`, 'utf8')
       .trim()

@@ -2,11 +2,12 @@ import { count } from '../../../core/explain/words'
 import { createCheckedFold } from '../../../core/invariants/checked-fold'
 import { shownName } from '../../../core/invariants/shown-name'
 import { RequestError } from '../../../core/lib/request-error'
-import { newWorld, parentOf } from '../../../core/world/new-world'
+import { newWorld } from '../../../core/world/new-world'
 import { serversOf } from '../../../core/world/queries'
-import { replayFrom, type Recorded } from '../../../core/world/replay'
+import { recordedFrom, replayFrom, type Recorded } from '../../../core/world/replay'
 import type { World } from '../../../core/world/world'
 import { inSlices } from '../../../runtime/recording/in-slices'
+import { withoutQuiet } from '../../../runtime/recording/quiet-stretches'
 import { firstEventOf, type Progress } from '../../../runtime/recording/shared-run'
 import { isTooLong } from '../../../runtime/scenario/language/words'
 import { recordingLines, replayTo } from '../../../runtime/scenario/run/recording'
@@ -26,6 +27,8 @@ interface RunLesson {
 const limits = {
   /** A page replays all events of a lesson before it shows the first picture. */
   events: 40_000,
+  /** A longer run loses its quiet stretches, and its events get new numbers. */
+  withHeartbeats: 5000,
   /** The events after the last step, which its author may want to show. */
   laterEvents: 200,
 }
@@ -35,9 +38,11 @@ const limits = {
  * too long for a lesson, it keeps the end. `onProgress` gets a number from 0 to 1.
  */
 export async function lessonOf(
-  run: Recorded,
+  whole: Recorded,
   onProgress: (part: Progress) => void = () => {},
 ): Promise<RunLesson> {
+  const isLong = whole.records.length > limits.withHeartbeats
+  const run = isLong ? await inSlices(withoutQuiet(whole)) : whole
   const { story, last } = await inSlices(storyOfRun(run), (part) => onProgress(part / 2))
   const lastStep = story.at(-1)?.event
   if (lastStep === undefined)
@@ -87,7 +92,7 @@ function* partOf(run: Recorded, start: number, end: number): Generator<Progress,
   const stood = run.stood.filter((event) => event >= start && event < end)
   if (start === first) return { header: run.header, records, stood }
   const image = yield* replayTo(run, newWorld(run.header), start, () => {})
-  return { header: { ...run.header, parent: parentOf(image), image }, records, stood }
+  return recordedFrom(run.header, image, { records, stood })
 }
 
 /** The servers that other lines may name, and the first picture. It shows them once they have started. */
