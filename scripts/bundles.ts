@@ -86,7 +86,6 @@ const bundles = {
     'playground/debug/breakpoints/hits.ts',
     'playground/debug/moves/foresee.ts',
     'playground/debug/moves/moves.ts',
-    'playground/debug/moves/fork-without.ts',
     'playground/debug/branches/open-branches.ts',
     'playground/sharing/share-run.ts',
     'ui/playground/debugger/NextSection.tsx',

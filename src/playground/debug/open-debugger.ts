@@ -1,4 +1,5 @@
 import type {
+  Audit,
   Cluster,
   ClusterEvent,
   RecordedStep,
@@ -83,7 +84,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     worldNow: () => timeOf(context.state().moment) ?? cluster.worldNow(),
     readDisk: cluster.readDisk,
     caughtUp: cluster.caughtUp,
-    verify: cluster.verify,
+    verify: async () => withReplayed(parts, await cluster.verify()),
     close() {
       unsubscribe()
       return cluster.close()
@@ -130,11 +131,13 @@ function onClusterEvent(parts: Parts, event: ClusterEvent): void {
         context.change({ actedTo: { branch: context.live(), event: event.world.count } })
       return stopper.onSteps(before, event.steps)
     }
-    case 'audit':
-      latest.set(event.type, event)
+    case 'audit': {
       onAudit(parts, event.audit)
-      context.emit(event)
+      const whole = { ...event, audit: withReplayed(parts, event.audit) }
+      latest.set(event.type, whole)
+      context.emit(whole)
       return context.change({})
+    }
     case 'storage':
       latest.set(event.type, event)
       return context.emit(event)
@@ -180,10 +183,7 @@ function onWorld(
   context.change(isNewRun ? { ...begun, pausedAt: null, ranOn: null, isPausedByMove: false } : {})
 }
 
-function onAudit(
-  { context, runs, stopper }: Parts,
-  { earliest, violations }: Extract<ClusterEvent, { readonly type: 'audit' }>['audit'],
-): void {
+function onAudit({ context, runs, stopper }: Parts, { earliest, violations }: Audit): void {
   const { tree, breakpointState } = context
   const live = context.live()
   // Events before this run belong to earlier runs, which know what is still kept.
@@ -194,6 +194,17 @@ function onAudit(
     // A run that begins in a broken state has no event to stop at.
     if (violation.event > base) stopper.violate(violation)
   }
+}
+
+/** Adds the violations in a branch that the servers have taken over, such as one that was replayed. */
+function withReplayed({ context, runs }: Parts, audit: Audit): Audit {
+  const { id, base, violations } = context.tree.branch(context.live())
+  const began = runs.all.find(({ branch }) => branch === id)?.base ?? base
+  const earlier = violations.filter(({ event }) => event > base && event <= began)
+  const later = audit.violations.filter(
+    (each) => !earlier.some(({ invariant }) => invariant === each.invariant),
+  )
+  return earlier.length === 0 ? audit : { ...audit, violations: [...earlier, ...later] }
 }
 
 /** Tells a new subscriber where things stand, then all that happens. */

@@ -4,6 +4,7 @@ import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-
 import { serverId } from '../../core/raft/index'
 import { worldHash } from '../../core/world/hash'
 import { plainHeader } from '../../core/world/testing/header'
+import { keptRun } from '../debug/branches/kept-branches'
 import type { Debugger } from '../debug/debugger'
 import { openDebugger } from '../debug/open-debugger'
 import { decodeRunFile } from '../../runtime/recording/run-file'
@@ -95,6 +96,22 @@ it('goes to the past moment that was shown, and keeps what came after it', async
   const { own, moment } = cluster.state()
   expect(moment).toMatchObject({ branch: own, event: 8 })
   expect((await liveWorld(cluster)).count).toBeGreaterThanOrEqual(count)
+})
+
+it('goes back to an older branch that was shown, if the page has opened it again', async () => {
+  const first = openPage('first')
+  await makeScene(first.cluster)
+  await first.cluster.fork()
+  await first.cluster.request({ type: 'crash', server: s2, fault: null })
+  const older = first.cluster.state().live
+  const recorded = await first.cluster.recording(Infinity)
+  await first.cluster.goTo(8)
+  await first.cluster.fork()
+  await first.cluster.goTo(12, older)
+  const { cluster } = openPage('second')
+  await cluster.open(keptRun(recorded, { id: older, name: 'fork 1', length: 12 }))
+  await continueRun(cluster, last(first.leave()))
+  expect(cluster.state().moment).toMatchObject({ branch: older, event: 12 })
 })
 
 it('keeps what was done before a long idle time, unless a later moment matters', async () => {

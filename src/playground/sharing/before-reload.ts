@@ -15,6 +15,8 @@ export interface LeftRun extends KeptBranch {
   readonly text: string
   /** The past event that was shown. Without it, the present was. */
   readonly shown?: number | undefined
+  /** The branch of that event, if it is not this one. */
+  readonly shownIn?: string | undefined
 }
 
 /** The most characters of a run. Session storage has room for two of them. */
@@ -178,6 +180,8 @@ function leftRuns(
         breakpoints.some(({ breakpoint }) => breakpoint.type !== 'violation')))
   const ids = [...(isOwnKept ? [own] : []), ...(live === own ? [] : [live])]
   if (shown === own) ids.reverse()
+  const isElsewhere = moment !== null && !ids.includes(moment.branch)
+  const elsewhere = isElsewhere ? { shown: moment.event, shownIn: moment.branch } : {}
   return ids.flatMap((id) => {
     const [tape, branch] = [tapes.get(id), branches.find((each) => each.id === id)]
     if (tape === undefined || branch === undefined || sizeOf(tape.last) > maxLength) return []
@@ -189,7 +193,7 @@ function leftRuns(
         length: firstEventOf(version.recorded.header) + version.recorded.records.length,
       }
       const text = encodeRunFile({ ...keptRun(version.recorded, kept), breakpoints })
-      const past = version.shown === undefined ? {} : { shown: version.shown }
+      const past = version.shown === undefined ? elsewhere : { shown: version.shown }
       if (text.length <= maxLength) return [{ ...kept, ...past, at: Date.now(), text }]
     }
     return []

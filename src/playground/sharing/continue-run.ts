@@ -10,7 +10,7 @@ import type { LeftRun } from './before-reload'
  * time paused. Otherwise time runs if it did.
  */
 export async function continueRun(cluster: Debugger, left: LeftRun): Promise<void> {
-  const { id, text, shown } = left
+  const { id, text, shown, shownIn } = left
   const [{ openFile }, { hasNewerWrite }] = await Promise.all([
     import('./share-run'),
     import('./newer-write'),
@@ -18,14 +18,16 @@ export async function continueRun(cluster: Debugger, left: LeftRun): Promise<voi
   const opened = await openFile(new Blob([text]))
   if (opened.type === 'refused') throw new RequestError(opened.refusal)
   const { moment, breakpoints } = opened.run
-  if (cluster.state().branches.some((branch) => branch.id === id)) await cluster.goTo(moment, id)
+  const isOpen = (wanted: string) => cluster.state().branches.some((branch) => branch.id === wanted)
+  if (isOpen(id)) await cluster.goTo(moment, id)
   else await cluster.open(opened.run)
   const perMille = cluster.state().moment?.world.perMille ?? 0
   cluster.setBreakpoints(breakpoints)
   const isOwn = left.name === beforeReload && !(await hasNewerWrite(cluster))
   await (isOwn ? continueAsOwn(cluster) : continueAsBranch(cluster))
   if (perMille > 0) await cluster.request({ type: 'setSpeed', speed: perMille / 1000 })
-  if (shown !== undefined) await cluster.goTo(shown)
+  if (shown !== undefined && (shownIn === undefined || isOpen(shownIn)))
+    await cluster.goTo(shown, shownIn)
   else if (perMille > 0) await cluster.request({ type: 'play' })
 }
 

@@ -7,7 +7,7 @@ import { worldHash } from '../../core/world/hash'
 import { newWorld } from '../../core/world/new-world'
 import { encodeRunFile } from '../../runtime/recording/run-file'
 import type { SharedRun, Opened } from '../../runtime/recording/shared-run'
-import { openFile, openLink, shareAsLink } from './share-run'
+import { openFile, openLink, openRunText, shareAsLink } from './share-run'
 
 /**
  * Other values for all defaults, as if they had changed since the links were made, and an option and a rule
@@ -95,6 +95,14 @@ describe('the name of a branch', () => {
     const { run } = opened(await openLink(link))
     expect(opened(await openLink(`${link}&name=${text}`)).run).toEqual({ ...run, name })
   })
+})
+
+it('a link of format 4 and a file of format 3 open whole, with their disks and their gaps', async () => {
+  const link = opened(await openLink(made('format-4.link.txt').trim()))
+  const file = opened(await openRunText(made('format-3.raftrun.json')))
+  expect([link.complaints, file.complaints]).toEqual([[], []])
+  expect(link.run.records.map(({ type }) => type)).toEqual(expect.arrayContaining(['disk', 'skip']))
+  expect(file.run.records).toEqual(link.run.records)
 })
 
 function made(file: string): string {

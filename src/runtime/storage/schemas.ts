@@ -102,6 +102,7 @@ export const leftRun = v.object({
   at: v.number(),
   text: v.string(),
   shown: v.optional(v.number()),
+  shownIn: v.optional(v.string()),
 })
 
 export const linkWords = v.object({ title: v.string(), note: v.string() })

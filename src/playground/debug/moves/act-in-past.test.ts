@@ -6,6 +6,7 @@ import { nextEvent } from '../../../core/world/next-events'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { Debugger } from '../debugger'
+import { openWhole, storedLink } from '../../testing/stored-runs'
 import { openDebugger } from '../open-debugger'
 import { handedOn } from '../../testing/handed-on'
 
@@ -110,6 +111,32 @@ describe('replaying without an event', () => {
     await debug.goTo(1)
     await debug.replayWithout(left?.event ?? 0)
     expect(debug.state().report).toMatchObject({ skipped: [] })
+  })
+
+  it('stops at a violation that remains, and lets the servers go on from the end', async () => {
+    await debug.open(await openWhole(storedLink('lost-entry')))
+    const steps = await debug.events(1, Infinity)
+    const [first] = debug.state().branches.at(-1)?.violations ?? []
+    const left = steps.findLast(
+      ({ record, event }) => record.type === 'hash' && event < (first?.event ?? 0),
+    )
+    await debug.replayWithout(left?.event ?? 0)
+    expect(debug.state().stop?.breakpoint).toEqual({ type: 'violation' })
+    expect((await debug.verify()).violations[0]?.invariant).toBe(first?.invariant)
+    const { live, branches } = debug.state()
+    await debug.backToPresent()
+    await debug.request({ type: 'step' })
+    expect(debug.state().branches).toHaveLength(branches.length)
+    expect((await debug.recording(Infinity, live)).records.length).toBeGreaterThan(
+      branches.at(-1)?.length ?? 0,
+    )
+  })
+
+  it('forgets its stop when another run is opened', async () => {
+    await debug.runUntil({ type: 'role', server: null, role: 'candidate' })
+    expect(debug.state().stop).not.toBeNull()
+    await debug.open(await openWhole(storedLink('partition-demo')))
+    expect(debug.state().stop).toBeNull()
   })
 })
 

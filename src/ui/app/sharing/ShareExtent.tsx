@@ -22,7 +22,7 @@ interface ShareExtentProps {
 export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps) {
   const choices = choicesOf(shown, steps)
   const range = typeof extent === 'object' ? extent : null
-  const place = placeWords(momentOf(shown, extent), steps.slice(range?.first))
+  const place = placeWords(momentOf(shown, extent), steps)
   const hasRange = steps.length > 1 && !shown.compared?.roles
   const alone = aloneWords(shown)
   return (
