@@ -177,7 +177,7 @@ for (const viewport of [
   { width: 390, height: 844 },
   { width: 844, height: 390 },
 ])
-  test(`a link’s early picture is where the app draws it, ${viewport.width} pixels wide`, async ({
+  test(`a link’s early picture is about where the app draws it, ${viewport.width} pixels wide`, async ({
     page,
     learn,
   }) => {
@@ -187,10 +187,20 @@ for (const viewport of [
     const sendApp = await learn.delayApp()
     await page.goto('./?speed=0#/learn/figure-8/4', { waitUntil: 'commit' })
     await expect(learn.earlyServers).toHaveCount(5)
-    const early = await learn.places('lesson-frame')
+    await expect(learn.earlyStage).toBeInViewport({ ratio: 0.99 })
+    const placesIn = async (root: 'lesson-frame' | 'root') => ({
+      sentence: await learn.places(root, 'sentence'),
+      picture: [...(await learn.places(root, 'servers')), ...(await learn.places(root, 'entries'))],
+      labelCount: (await learn.places(root, 'labels')).length / 2,
+    })
+    const early = await placesIn('lesson-frame')
     sendApp()
     await expect(learn.earlyText).toHaveCount(0)
-    expect(await learn.places('root')).toEqual(early.map((place) => expect.closeTo(place, -1)))
+    const { sentence, picture, labelCount } = await placesIn('root')
+    expect(sentence).toEqual(early.sentence.map((place) => expect.closeTo(place, -1)))
+    // One drawing is scaled to every window, so its parts may be up to 50 pixels away.
+    expect(picture).toEqual(early.picture.map((place) => expect.closeTo(place, -2)))
+    expect(early.labelCount).toBeGreaterThanOrEqual(labelCount)
   })
 
 test('a lesson’s link plays without the texts of other lessons', async ({ page, learn }) => {

@@ -135,16 +135,27 @@ export class Learn {
     return this.page.locator('#lesson-frame')
   }
 
+  get earlyStage(): Locator {
+    return this.earlyText.locator('[data-stage]')
+  }
+
   get earlyServers(): Locator {
     return this.earlyText.locator('[data-place]')
   }
 
-  /** Where the servers, their labels, the entries and the sentence stand, in the early page or in the app's. */
-  async places(page: 'lesson-frame' | 'root'): Promise<readonly number[]> {
+  /** The middles of some parts, as x, y, x, y…, in the early page or in the app's. */
+  async places(
+    page: 'lesson-frame' | 'root',
+    parts: 'servers' | 'entries' | 'labels' | 'sentence',
+  ): Promise<readonly number[]> {
+    const attribute = { servers: 'place', entries: 'entry', labels: 'note', sentence: 'sentence' }
     return this.page
-      .locator(`#${page} :is([data-place], [data-note], [data-entry], [data-sentence])`)
-      .evaluateAll((parts) =>
-        parts.map((part) => part.getBoundingClientRect()).flatMap(({ x, y }) => [x, y]),
+      .locator(`#${page} [data-${attribute[parts]}]`)
+      .filter({ visible: true })
+      .evaluateAll((all) =>
+        all
+          .map((part) => part.getBoundingClientRect())
+          .flatMap(({ x, y, width, height }) => [x + width / 2, y + height / 2]),
       )
   }
 

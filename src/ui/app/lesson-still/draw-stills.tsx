@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { renderToStaticMarkup } from 'react-dom/server'
+import { renderToStaticMarkup, renderToString } from 'react-dom/server'
 import { prerender } from 'react-dom/static'
 
 import { entries } from '../../../core/lib/persistent-map'
@@ -15,32 +15,23 @@ import { LessonSlidePage } from '../../course/lesson/LessonPage'
 import { LessonPlayer } from '../../course/lesson/lesson-player'
 import { positionIn } from '../../course/lesson/position'
 import { DialogContext } from '../../parts/Dialog'
-import { PictureContext, type PictureSpec } from '../../parts/picture-context'
 import { StoresContext, type Stores } from '../../parts/stores'
-import { FirstSizeContext } from '../../parts/use-size'
-import { isLateReply, isQuiet, isSwallowed, partGone } from '../../picture/layout/detail'
-import { headingOf } from '../../picture/layout/lane'
-import { MessageShape } from '../../picture/links/MessageShape'
-import type { LogContent } from '../../picture/logs/log-layout'
-import { logsView } from '../../picture/logs/log-view'
-import { logContent } from '../../picture/logs/slide-texts'
+import { FirstSizeContext, type Size } from '../../parts/use-size'
+import { isSwallowed, partGone } from '../../picture/layout/detail'
+import { leadOf, standingPart } from '../../picture/links/standing'
 import { specOf } from '../../picture/slide/picture-spec'
+import { viewOf } from '../../picture/slide/SlidePicture'
 import styles from '../App.module.css'
-import { layoutOf, type StageFacts } from './fit-stage'
 import { createMarkup } from './markup'
-import type { Drawing, LessonStills, StepStill } from './show-still'
+import { layoutOf, type StageFacts, type StillFlight } from './place-labels'
+import type { LessonStills, StepStill } from './show-still'
 
-/** Low logs, a phone on its side and upright, and half and all of a laptop. `valuesRoom` is in characters, as in `useGrid`. */
-const boxes = [
-  { size: { width: 390, height: 120 }, minWidth: 0, valuesRoom: 11 },
-  { size: { width: 270, height: 310 }, minWidth: 0, valuesRoom: 11 },
-  { size: { width: 390, height: 240 }, minWidth: 356, valuesRoom: 11 },
-  { size: { width: 640, height: 440 }, minWidth: 440, valuesRoom: 11 },
-  { size: { width: 1240, height: 440 }, minWidth: 716, valuesRoom: 16 },
-] as const
-
-/** A ring without logs has their room too, so its messages show their names. */
-const loneRingHeight = 400
+/** The size of the stage and of the logs in a still. It lies between their sizes on a phone and on a laptop. */
+const sizes = {
+  both: { width: 450, height: 320 },
+  ring: { width: 560, height: 380 },
+  logs: { width: 620, height: 340 },
+} satisfies Record<string, Size>
 
 /** The stills of all lessons, by their names. Only the build calls this. */
 export async function drawCourse(): Promise<Record<string, LessonStills>> {
@@ -72,31 +63,15 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
         renderToStaticMarkup(inApp(stores, <Header hasCluster={false} canPresent={canPresent} />)),
       )
     const headers = steps[0]?.headers ?? { phone: headerOf(false), wide: headerOf(true) }
-    const spec = specOf(lesson, index)
-    const drawings: Drawing[] = []
-    for (const { size: box, minWidth, valuesRoom } of boxes.slice(
-      spec.parts.has('logs') ? 0 : 1,
-      spec.parts.has('ring') ? 4 : 5,
-    )) {
-      const size = spec.parts.has('logs')
-        ? box
-        : { ...box, height: Math.max(box.height, loneRingHeight) }
-      // The first drawing loads the lazy parts. The others can take the faster way.
-      const render = drawings.length === 0 ? htmlOf : renderToStaticMarkup
-      const html = await render(
-        inApp(
-          stores,
-          <FirstSizeContext value={size}>
-            <LessonSlidePage name={file.name} player={player} />
-          </FirstSizeContext>,
-        ),
-      )
-      const head = html.includes('data-names="term"') ? 'term' : 'name'
-      const page = add(`<div class="${styles.app}">${html}</div>`)
-      drawings.push({ size, minWidth, page, logs: logsOf(world, spec, head, valuesRoom) })
-    }
-    const facts = factsOf(world, still.cluster.worldNow(), spec, add)
-    steps.unshift({ ...facts, headers, drawings, labels: labelsOf(lesson, index + 1) })
+    const size = sizes[viewOf(specOf(lesson, index).parts)]
+    const slide = (
+      <FirstSizeContext value={size}>
+        <LessonSlidePage name={file.name} player={player} />
+      </FirstSizeContext>
+    )
+    const page = add(`<div class="${styles.app}">${await htmlOf(inApp(stores, slide))}</div>`)
+    const facts = factsOf(world, still.cluster.worldNow(), size)
+    steps.unshift({ ...facts, headers, page, labels: labelsOf(lesson, index + 1) })
   }
   return { ...file, markup, steps }
 }
@@ -111,6 +86,9 @@ function inApp(stores: Stores, part: ReactNode): ReactNode {
 
 /** Waits for lazy parts, and fails if a part can't be drawn without a browser. */
 async function htmlOf(page: ReactNode): Promise<string> {
+  // This is faster, and is enough once the lazy parts have loaded. React marks a part that it had to leave out.
+  const html = renderToString(page)
+  if (!html.includes('<!--$!-->')) return html
   const errors: unknown[] = []
   const { prelude } = await prerender(page, {
     progressiveChunkSize: Infinity,
@@ -127,38 +105,17 @@ function labelsOf(lesson: Lesson, step: number): readonly StepLabel[] {
   )
 }
 
-function logsOf(
-  world: World,
-  spec: PictureSpec,
-  head: LogContent['head'],
-  valuesRoom: number,
-): LogContent {
-  const view = logsView(world, {
-    only: undefined,
-    showsProgress: false,
-    isLocal: true,
-    keepsCompacted: false,
-  })
-  return logContent(world, view, spec, head, valuesRoom)
-}
-
-function factsOf(
-  world: World,
-  now: number,
-  spec: PictureSpec,
-  add: (html: string) => number,
-): StageFacts {
-  const ring = { servers: serversOf(world), sides: partitionOf(world) }
-  const layout = layoutOf(ring, boxes[2].size)
-  const flights = [...entries(world.inFlight)].flatMap(([, flight]) => {
-    const { id, from, to, place, message } = flight
-    const lane = layout.lane(from, to)
+function factsOf(world: World, now: number, size: Size): StageFacts {
+  const ring = { size, servers: serversOf(world), sides: partitionOf(world) }
+  const layout = layoutOf(ring)
+  const inFlight = [...entries(world.inFlight)].map(([, flight]) => flight)
+  const flights = inFlight.flatMap((flight): StillFlight[] => {
+    const lane = layout.lane(flight.from, flight.to)
     if (lane === null) return []
-    const form = isQuiet(flight, world) || isLateReply(flight, world) ? 'quiet' : 'brief'
-    const shape = <MessageShape message={message} heading={headingOf(lane)} form={form} />
-    const brief = add(renderToStaticMarkup(<PictureContext value={spec}>{shape}</PictureContext>))
     const gone = partGone(flight, now)
-    return { id, from, to, place, gone, brief, isSwallowed: isSwallowed(flight, world, gone) }
+    const lead = leadOf(flight, inFlight, lane, { font: layout.font, areNamed: true })
+    const part = standingPart(gone, lead, { isCalm: false, isOnSlide: true })
+    return [{ id: flight.id, lane, part, isSwallowed: isSwallowed(flight, world, gone) }]
   })
   return { ...ring, flights }
 }

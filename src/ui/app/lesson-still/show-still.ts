@@ -1,10 +1,8 @@
 import type { LessonFile } from '../../../course/lesson/outline'
 import type { StepLabel } from '../../../route'
 import type { Size } from '../../parts/use-size'
-import type { LogContent } from '../../picture/logs/log-layout'
-import { fitStage, type StageFacts } from './fit-stage'
-import { fitTable, needsFlatCells } from './fit-table'
 import { nodeAt, type Markup } from './markup'
+import { placeLabels, type StageFacts } from './place-labels'
 
 /** The pages of a lesson's steps, as the build has drawn them (`draw-stills.tsx`). */
 export interface LessonStills extends LessonFile {
@@ -15,21 +13,13 @@ export interface LessonStills extends LessonFile {
 export interface StepStill extends StageFacts {
   /** All that an address may call the step. */
   readonly labels: readonly StepLabel[]
-  /** Their places in the markup. */
+  /** The places in the markup of the page, and of the headers that go above it. */
+  readonly page: number
   readonly headers: { readonly phone: number; readonly wide: number }
-  /** A small picture leaves words out, so there are several, the smallest first. */
-  readonly drawings: readonly Drawing[]
 }
 
-export interface Drawing {
-  /** The size of the stage and of the logs that it was drawn for. */
-  readonly size: Size
-  /** It serves boxes from this width on. */
-  readonly minWidth: number
-  /** Its place in the markup. */
-  readonly page: number
-  readonly logs: LogContent
-}
+/** The app draws for the window's own size, so its picture differs a little from the still. A fade hides that. */
+const fadeMs = 250
 
 /** Shows the page of a step, unless the visitor has left the address `hash` meanwhile. The first script has added its styles. */
 export async function showStill(
@@ -97,6 +87,8 @@ async function showUntilDrawn(
     // The app's messages find their places one frame after its labels.
     if (!document.hidden)
       await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))
+    frame.inert = true
+    await frame.animate({ opacity: 0 }, fadeMs).finished
   } finally {
     shown.abort()
     frame.remove()
@@ -112,37 +104,27 @@ function isComplete(root: Element, frame: Element): boolean {
   return isSettled || lazyParts.every((part) => has(root, part) || !has(frame, part))
 }
 
-const boxes = { stage: '[data-stage]', logs: 'section[data-form]' }
+/** The parts of a picture that are drawn for a size in pixels. Style sheets lay out the rest of the page. */
+const drawings = '[data-stage], section[data-form], [data-timing] div:has(> svg)'
 
 function draw(frame: HTMLElement, markup: Markup, step: StepStill): void {
-  const partAt = (place: number) => nodeAt(markup, place)
-  const drawingFor = (width: number) => step.drawings.findLast(({ minWidth }) => minWidth <= width)
-  const find = (box: string) => frame.querySelector<HTMLElement>(box)
-  function show({ page }: Drawing): void {
-    frame.replaceChildren(partAt(page))
-    frame.firstElementChild?.prepend(partAt(step.headers[innerWidth < 600 ? 'phone' : 'wide']))
-  }
-  // Most pictures have two halves. Only the layout knows for sure.
-  const likely = drawingFor(innerWidth > innerHeight ? innerWidth / 2 : innerWidth)
-  if (likely === undefined) return
-  show(likely)
-  const drawing =
-    drawingFor(find(boxes.stage)?.clientWidth || (find(boxes.logs)?.clientWidth ?? 0)) ?? likely
-  if (drawing !== likely) show(drawing)
-  const [stage, logs] = [find(boxes.stage), find(boxes.logs)]
-  if (stage !== null && stage.clientWidth > 0) fitStage(stage, step, drawing.size, partAt)
-  if (logs !== null && logs.clientWidth > 0) {
-    const source = needsFlatCells(logs, drawing.logs)
-      ? step.drawings[0]
-      : drawingFor(logs.clientWidth)
-    const other =
-      source && source !== drawing
-        ? (partAt(source.page) as Element).querySelector<HTMLElement>(boxes.logs)
-        : null
-    if (other !== null) logs.replaceWith(other)
-    fitTable(other ?? logs, (source ?? drawing).logs)
-  }
+  frame.replaceChildren(nodeAt(markup, step.page))
+  const header = step.headers[innerWidth < 600 ? 'phone' : 'wide']
+  frame.firstElementChild?.prepend(nodeAt(markup, header))
+  for (const drawing of frame.querySelectorAll<HTMLElement>(drawings))
+    scaleToFit(drawing, step.size)
+  const stage = frame.querySelector<HTMLElement>('[data-stage]')
+  if (stage !== null) placeLabels(stage, step)
   // The words can be read and scrolled, but no control works yet.
   for (const control of frame.querySelectorAll<HTMLElement>('[data-slide], button:not(p *)'))
     control.inert = true
+}
+
+/** Gives an element the size that it was drawn for, and scales it into the middle of the room that the page gave it. */
+function scaleToFit({ style, offsetWidth, offsetHeight }: HTMLElement, size: Size): void {
+  style.flex = 'none'
+  style.width = `${size.width}px`
+  style.height = `${size.height}px`
+  style.margin = `${(offsetHeight - size.height) / 2}px ${(offsetWidth - size.width) / 2}px`
+  style.scale = String(Math.min(offsetWidth / size.width, offsetHeight / size.height))
 }

@@ -139,7 +139,7 @@ function SlideLogs({ showsTerms }: { readonly showsTerms: boolean }) {
 }
 
 /** A picture can't be empty: without logs there is a ring. */
-export function viewOf(parts: Parts): PictureView {
+export function viewOf(parts: Parts): Exclude<PictureView, 'none'> {
   if (!parts.has('logs')) return 'ring'
   return parts.has('ring') ? 'both' : 'logs'
 }
