@@ -33,7 +33,7 @@ export function command(name, tool, file, args) {
 }
 
 /**
- * @param {readonly string[]} projects of those in `vite.config.ts`
+ * @param {readonly string[]} projects of those in `vitest.config.ts`
  * @param {readonly string[]} filters parts of file names
  * @returns {Stage}
  */

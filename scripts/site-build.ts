@@ -1,14 +1,24 @@
 import { createHash } from 'node:crypto'
+import { once } from 'node:events'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { fileURLToPath } from 'node:url'
+import { Worker } from 'node:worker_threads'
 
-import { build, type HtmlTagDescriptor, type Plugin, type Rolldown } from 'vite'
+import { build, type CSSOptions, type HtmlTagDescriptor, type Plugin, type Rolldown } from 'vite'
 
 /** The Vite plugins that complete the built site: its first frame, its security policy and its service worker. */
 export function sitePlugins(): Plugin[] {
   return [firstFrame(), headOfSite, offline]
+}
+
+/** Lightning CSS is several times as fast as PostCSS. Only classes and animations get names of their own. */
+export const css: CSSOptions = {
+  transformer: 'lightningcss',
+  lightningcss: {
+    cssModules: { pattern: '_[local]_[hash]', animation: true, grid: false, container: false },
+  },
 }
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -49,51 +59,66 @@ function hashOf(text: string): string {
  * before the app has arrived.
  */
 function firstFrame(): Plugin {
-  let firstPage = ''
-  let stills: Stills = { folder: '', names: [], files: {} }
+  let drawing: Promise<Drawn>
   return {
     name: 'first-frame',
     apply: 'build',
-    async buildStart() {
-      const drawing = await loadPrerender()
-      firstPage = drawing.firstFrameHtml()
-      stills = await stillsOf(await drawing.drawCourse())
+    buildStart() {
+      drawing = drawPages()
     },
-    transformIndexHtml: (html) => ({
-      html: html.replace('<div id="root">', (tag) => tag + firstPage),
-      tags: [
-        inHead('meta', { name: 'stills', content: [stills.folder, ...stills.names].join(' ') }),
-      ],
-    }),
+    async transformIndexHtml(html) {
+      const { firstPage, folder, names } = await drawing
+      return {
+        html: html.replace('<div id="root">', (tag) => tag + firstPage),
+        tags: [inHead('meta', { name: 'stills', content: [folder, ...names].join(' ') })],
+      }
+    },
     generateBundle: {
       order: 'post',
-      handler(_, bundle) {
-        const files = { ...stills.files, 'show.css': stylesFor(stills, bundle) }
-        for (const [name, source] of Object.entries(files))
-          this.emitFile({ type: 'asset', fileName: stills.folder + name, source })
+      async handler(_, bundle) {
+        const { folder, files } = await drawing
+        const all = { ...files, 'show.css': stylesFor(files, bundle) }
+        for (const [name, source] of Object.entries(all))
+          this.emitFile({ type: 'asset', fileName: folder + name, source })
       },
     },
   }
 }
 
-interface Prerender {
-  readonly firstFrameHtml: () => string
-  readonly drawCourse: () => Promise<Record<string, unknown>>
+interface Drawn {
+  readonly firstPage: string
+  /** The folder of the stills. Its name changes with its content. */
+  readonly folder: string
+  /** The lessons that have stills. */
+  readonly names: readonly string[]
+  readonly files: Readonly<Record<string, string>>
 }
 
-/** Bundles the app's components for Node. That loads and runs much faster than their modules one by one. */
-async function loadPrerender(): Promise<Prerender> {
+async function drawPages(): Promise<Drawn> {
+  const [{ firstPage, lessons }, script] = await Promise.all([
+    prerender(),
+    buildScript('src/ui/app/lesson-still/show-still.ts', 'es'),
+  ])
+  const files: Record<string, string> = { 'show.js': script }
+  for (const [name, lesson] of Object.entries(lessons))
+    files[`${name}.json`] = JSON.stringify(lesson)
+  const folder = `stills/${versionOf(Object.values(files))}/`
+  return { firstPage, folder, names: Object.keys(lessons), files }
+}
+
+/** Runs `prerender.ts` in a thread. As a bundle, it loads and runs much faster than its modules one by one. */
+async function prerender(): Promise<{ firstPage: string; lessons: Record<string, unknown> }> {
   const outDir = mkdtempSync(join(tmpdir(), 'raft-prerender-'))
-  // Lazy parts may be loaded until the build ends.
   process.once('exit', () => rmSync(outDir, { recursive: true, force: true }))
   await build({
     root,
     configFile: false,
     publicDir: false,
     logLevel: 'error',
+    css,
     ssr: { noExternal: true },
     build: {
-      ssr: 'src/ui/app/prerender.ts',
+      ssr: 'scripts/prerender.ts',
       outDir,
       rolldownOptions: {
         // No drawn page needs the workshop, whose scripts take plugins and time.
@@ -102,32 +127,17 @@ async function loadPrerender(): Promise<Prerender> {
       },
     },
   })
-  return import(pathToFileURL(join(outDir, 'prerender.mjs')).href)
-}
-
-interface Stills {
-  /** Its name changes with its content. */
-  readonly folder: string
-  readonly names: readonly string[]
-  readonly files: Readonly<Record<string, string>>
-}
-
-async function stillsOf(lessons: Readonly<Record<string, unknown>>): Promise<Stills> {
-  const files: Record<string, string> = {
-    'show.js': await buildScript('src/ui/app/lesson-still/show-still.ts', 'es'),
-  }
-  for (const [name, lesson] of Object.entries(lessons))
-    files[`${name}.json`] = JSON.stringify(lesson)
-  return {
-    folder: `stills/${versionOf(Object.values(files))}/`,
-    names: Object.keys(lessons),
-    files,
-  }
+  // Drawing makes many short-lived objects, so a larger young generation saves collections.
+  const resourceLimits = { maxYoungGenerationSizeMb: 192 }
+  const thread = new Worker(join(outDir, 'prerender.mjs'), { resourceLimits })
+  const [pages] = await once(thread, 'message')
+  await thread.terminate()
+  return pages
 }
 
 /** The style sheets of lazy parts whose classes the stills use, in the app's order. */
-function stylesFor({ files }: Stills, bundle: Rolldown.OutputBundle): string {
-  const classesIn = (text: string) => text.match(/_[a-z]+_[a-z\d]+_\d+/giu) ?? []
+function stylesFor(files: Drawn['files'], bundle: Rolldown.OutputBundle): string {
+  const classesIn = (text: string) => text.match(/_[a-z]+_[\w-]{6}/giu) ?? []
   const used = new Set(Object.values(files).flatMap(classesIn))
   const scripts = Object.values(bundle).filter((file) => file.type === 'chunk')
   const lesson = scripts.filter(({ name }) => name === 'lesson')

@@ -16,7 +16,7 @@ const size: Size = { width: 640, height: 640 }
 
 /**
  * The first page as HTML, with the world before its servers have started. The build puts it into `index.html`
- * (`vite.config.ts`), so that a new visitor sees it before any other file has arrived.
+ * (`scripts/site-build.ts`), so that a new visitor sees it before any other file has arrived.
  */
 export function firstFrameHtml(): string {
   const header = newHeader('', '', clusterFromSettings('', defaultSettings))
