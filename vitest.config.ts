@@ -50,8 +50,9 @@ export default defineConfig({
     maxWorkers: availableParallelism(),
     projects: [
       inNode('unit', {
-        include: ['{src,kit}/**/*.test.ts', 'scripts/*.test.ts'],
+        include: ['{src,kit}/**/*.test.ts', 'scripts/**/*.test.ts'],
         exclude: [
+          'scripts/peer/**',
           browserTests,
           screenTests,
           slowTests,

@@ -1,6 +1,6 @@
 // @ts-check
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
 import { install, root } from './install.mjs'
@@ -18,7 +18,7 @@ import { scriptText } from './script-text.mjs'
 const [program, ...args] = process.argv.slice(2)
 
 if (program === undefined || !existsSync(join(root, program))) {
-  console.error('Which program? For example: node scripts/run-typescript.mjs scripts/bench-core.ts')
+  console.error('Which program? For example: node scripts/run-typescript.mjs scripts/bench/core.ts')
   process.exitCode = 1
 } else {
   install()
@@ -44,7 +44,7 @@ async function bundle(entry) {
     configFile: false,
     publicDir: false,
     logLevel: 'error',
-    plugins: [scriptText()],
+    plugins: [scriptText(), scriptsInPlace()],
     build: {
       ssr: entry,
       target: 'node20',
@@ -55,4 +55,23 @@ async function bundle(entry) {
     },
   })
   return join(outDir, `${name}.mjs`)
+}
+
+/**
+ * Leaves the `.mjs` scripts out of the bundle, because they find the project's root from their own place.
+ *
+ * @returns {import('vite').Plugin}
+ */
+function scriptsInPlace() {
+  return {
+    name: 'scripts-in-place',
+    enforce: 'pre',
+    resolveId: {
+      filter: { id: /^\..*\.mjs$/ },
+      handler: (id, importer = '') => ({
+        id: pathToFileURL(join(dirname(importer), id)).href,
+        external: true,
+      }),
+    },
+  }
 }

@@ -4,9 +4,12 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 
 it.each([
-  { line: 'run-typescript.mjs scripts/bench-core.ts toString', says: /^There is no part toStr/ },
+  { line: 'run-typescript.mjs scripts/bench/core.ts toString', says: /^There is no part toStr/ },
   { line: 'run-typescript.mjs no-such-program', says: /^Which program\?/ },
-  { line: 'bench.mjs no-such-part', says: /^There is no part no-such-part: / },
+  {
+    line: 'run-typescript.mjs scripts/bench/site.ts no-such-part',
+    says: /^There is no part no-such-part: /,
+  },
   { line: 'size.mjs no-such-folder', says: /^No site was built into no-such-folder: / },
 ])('scripts/$line ends with one sentence', ({ line, says }) => {
   const [script, ...args] = line.split(' ')

@@ -1,12 +1,11 @@
-import { cpus } from 'node:os'
-
-import { readHistory } from '../src/judge/history-formats/read-history'
-import type { HistoryOperation } from '../src/judge/linearizability/history'
-import { checkLinearizability } from '../src/judge/linearizability/linearizability'
-import { executeOn } from '../src/core/kv/execute'
-import type { Operation } from '../src/core/kv/operation'
-import { createDice, type Dice } from '../src/core/lib/dice'
-import { emptyMap } from '../src/core/lib/persistent-map'
+import { readHistory } from '../../src/judge/history-formats/read-history'
+import type { HistoryOperation } from '../../src/judge/linearizability/history'
+import { checkLinearizability } from '../../src/judge/linearizability/linearizability'
+import { executeOn } from '../../src/core/kv/execute'
+import type { Operation } from '../../src/core/kv/operation'
+import { createDice, type Dice } from '../../src/core/lib/dice'
+import { emptyMap } from '../../src/core/lib/persistent-map'
+import { exactly, required, rounded, runParts, timed, type Result } from './runner'
 
 /**
  * `npm run bench:check`: the processor time of the linearizability checker on one key. About five operations
@@ -43,33 +42,23 @@ const workloads: readonly Workload[] = [
   },
 ]
 
-console.log(`${cpus()[0]?.model}, Node ${process.versions.node}. Processor time:`)
-for (const workload of workloads) {
+await runParts(Object.fromEntries(workloads.map((each) => [each.name, () => measure(each)])))
+
+function* measure(workload: Workload): Generator<Result> {
   for (const size of [10_000, 100_000]) {
     const right = historyOf(workload, size)
-    const wrong = [...right, wrongRead(right, workload)]
-    console.log(
-      `${workload.name}, ${size}: ${check(right, 'linearizable')}; with a wrong last read: ${check(wrong, 'illegal')}`,
-    )
+    yield check(`${size} operations`, right, 'linearizable')
+    yield check(`${size} and a wrong last read`, [...right, wrongRead(right, workload)], 'illegal')
     if (workload !== workloads[0]) continue
     const text = JSON.stringify(right)
-    console.log(timed(() => `  reading ${readHistory(text).operations.length} as JSON`))
+    const [{ operations }, seconds] = timed(() => readHistory(text))
+    yield `  reading ${operations.length} as JSON, in ${rounded(seconds)} s`
   }
 }
 
-function check(operations: readonly HistoryOperation[], expected: string): string {
-  return timed(() => {
-    const { type } = checkLinearizability({ initial: emptyMap(), operations })
-    if (type !== expected) process.exitCode = 1
-    return type
-  })
-}
-
-function timed(run: () => string): string {
-  const before = process.cpuUsage()
-  const result = run()
-  const { user, system } = process.cpuUsage(before)
-  return `${result} in ${((user + system) / 1e6).toFixed(2)} s`
+function check(what: string, operations: readonly HistoryOperation[], expected: string): Result {
+  const [{ type }, seconds] = timed(() => checkLinearizability({ initial: emptyMap(), operations }))
+  return required(exactly(`${what}, in ${rounded(seconds)} s`, type, expected))
 }
 
 function historyOf({ name, isBlind, write }: Workload, size: number): HistoryOperation[] {

@@ -1,33 +1,50 @@
 import { execFileSync } from 'node:child_process'
-import { appendFileSync, createReadStream, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { appendFileSync, createReadStream, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
-import { hasRoomToSearch, isHeapFull } from '../kit/cli/memory'
-import { decodeStream } from '../src/runtime/adapters/decode-text'
-import { explainHistory } from '../src/judge/linearizability/explain-history'
-import { TraceClients } from '../src/judge/trace-run/trace-clients'
-import { TraceJudge } from '../src/judge/traces/judge'
-import { verdictLines } from '../src/judge/traces/report'
-import { traceLimits } from '../src/judge/traces/trace'
+import { hasRoomToSearch, isHeapFull } from '../../kit/cli/memory'
+import { decodeStream } from '../../src/runtime/adapters/decode-text'
+import { explainHistory } from '../../src/judge/linearizability/explain-history'
+import { TraceClients } from '../../src/judge/trace-run/trace-clients'
+import { TraceJudge } from '../../src/judge/traces/judge'
+import { verdictLines } from '../../src/judge/traces/report'
+import { traceLimits } from '../../src/judge/traces/trace'
 import {
   fuzzerTraces,
   raftMessagesIn,
   recorders,
   verdictOf,
-} from '../src/runtime/sim/testing/run-trace'
+} from '../../src/runtime/sim/testing/run-trace'
+import {
+  atLeast,
+  atMost,
+  cpuSeconds,
+  exactly,
+  peakMegabytes,
+  required,
+  rounded,
+  runParts,
+  temporaryFolder,
+  type Result,
+} from './runner'
 
 /**
  * `npm run bench:judge` judges long traces, each in a process of its own, beside bare JSON.parse of their lines.
  * `npm run bench:judge -- limits` judges traces until a heap of 1 GB is full, and must not crash.
  * `npm run bench:judge -- seeds [FIRST LAST]` judges correct runs of both fuzzers, and must find nothing.
  */
-const [mode, ...args] = process.argv.slice(2)
+const [mode = 'speed', ...args] = process.argv.slice(2)
 
+/** What a process of its own has measured. */
 interface Cost {
   readonly seconds: number
   readonly megabytes: number
+}
+
+interface Filled extends Cost {
+  readonly messages: number
+  readonly verdicts: string
 }
 
 type Send = (src: string, dest: string, body: object, isReply?: boolean) => void
@@ -70,37 +87,33 @@ const shapes: Readonly<Record<string, (round: number, send: Send) => void>> = {
   },
 }
 
-if (mode === undefined) benchmark()
-else if (mode === 'seeds') judgeSeeds(Number(args[0] ?? 1), Number(args[1] ?? 1000))
-else if (mode === 'limits')
-  for (const shape of args.length > 0 ? args : Object.keys(shapes)) judgeInChild(shape)
-else if (mode === 'fill') fill(args[0] ?? '')
-else if (mode === 'judge' || mode === 'parse') await measureHere(mode, args[0] ?? '')
-else throw new Error('Usage: npm run bench:judge [-- limits | seeds [FIRST LAST]]')
+if (mode === 'fill') console.log(JSON.stringify(fill(args[0] ?? '')))
+else if (mode === 'judge' || mode === 'parse')
+  console.log(JSON.stringify(await read(mode, args[0] ?? '')))
+else await runParts({ speed, limits, seeds }, [mode])
 
-function benchmark(): void {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'))
-  process.once('exit', () => rmSync(folder, { recursive: true }))
-  const file = join(folder, 'trace.jsonl')
-  const measure = (what: string): Cost =>
-    JSON.parse(
-      execFileSync(process.execPath, [import.meta.filename, what, file], { encoding: 'utf8' }),
-    ) as Cost
+/** Runs this file in one of its first three modes, so that the peak of memory is that of one trace. */
+function inChild<T>(words: readonly string[], flags: readonly string[] = []): T {
+  const command = [...flags, import.meta.filename, ...words]
+  return JSON.parse(execFileSync(process.execPath, command, { encoding: 'utf8' })) as T
+}
+
+function* speed(): Generator<Result> {
+  const file = join(temporaryFolder(), 'trace.jsonl')
   for (const ids of ['re', 'in_reply_to', 'none'])
     for (const size of [250_000, 1_000_000]) {
       rmSync(file, { force: true })
       writeTrace(file, size, ids)
-      const { seconds, megabytes } = measure('judge')
-      const ratio = seconds / measure('parse').seconds
-      console.log(
-        `${size} lines, reply ids: ${ids}. ${seconds.toFixed(2)} s of processor time, ${ratio.toFixed(1)} × JSON.parse, ${megabytes.toFixed(0)} MB at the peak.`,
-      )
-      if (seconds > 10 || megabytes > 500) process.exitCode = 1
+      const { seconds, megabytes } = inChild<Cost>(['judge', file])
+      const ratio = rounded(seconds / inChild<Cost>(['parse', file]).seconds)
+      const what = `${size} lines, reply ids: ${ids}`
+      yield required(atMost(what, seconds, 10, `s of processor time, ${ratio} × JSON.parse`))
+      yield required(atMost(what, megabytes, 500, 'MB at the peak'))
     }
 }
 
-async function measureHere(what: string, file: string): Promise<void> {
-  const before = process.cpuUsage()
+async function read(what: 'judge' | 'parse', file: string): Promise<Cost> {
+  const before = cpuSeconds()
   if (what === 'parse')
     await new Promise((resolve) =>
       createInterface(createReadStream(file))
@@ -113,13 +126,7 @@ async function measureHere(what: string, file: string): Promise<void> {
     const verdict = judge.end()
     if (verdict.result !== 'nothing forbidden') throw new Error(verdictLines(verdict).join('\n'))
   }
-  const { user, system } = process.cpuUsage(before)
-  console.log(
-    JSON.stringify({
-      seconds: (user + system) / 1e6,
-      megabytes: process.resourceUsage().maxRSS / 1024,
-    }),
-  )
+  return { seconds: cpuSeconds() - before, megabytes: peakMegabytes() }
 }
 
 /** One run of three servers, with a new leader every 100 entries. One follower leaves every tenth request unanswered. */
@@ -171,14 +178,16 @@ function writeTrace(file: string, size: number, ids: string): void {
   }
 }
 
-function judgeInChild(shape: string): void {
-  const flags = ['--max-old-space-size=1024']
-  execFileSync(process.execPath, [...flags, import.meta.filename, 'fill', shape], {
-    stdio: 'inherit',
-  })
+function* limits(): Generator<Result> {
+  for (const shape of args.length > 0 ? args : Object.keys(shapes)) {
+    const filled = inChild<Filled>(['fill', shape], ['--max-old-space-size=1024'])
+    const { messages, seconds, megabytes, verdicts } = filled
+    yield `${shape}: ${rounded(seconds)} s of processor time, ${rounded(megabytes)} MB at the peak. ${verdicts}.`
+    yield required(atLeast(`${shape} fill the heap`, messages, minMessages, 'messages'))
+  }
 }
 
-function fill(shape: string): void {
+function fill(shape: string): Filled {
   const writeRound = shapes[shape]
   if (writeRound === undefined) throw new Error(`The shapes are ${Object.keys(shapes).join(', ')}.`)
   const clients = new TraceClients()
@@ -198,15 +207,12 @@ function fill(shape: string): void {
   const verdict = judge.end()
   const history = clients.history(verdict)
   const answers = hasRoomToSearch(history) ? explainHistory(history).verdict : 'not searched'
-  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage()
-  const seconds = (userCPUTime + systemCPUTime) / 1e6
-  console.log(
-    `${shape}: full after ${count} messages, ${seconds.toFixed(0)} s of processor time, ${(maxRSS / 1024).toFixed(0)} MB at the peak. ${verdict.result}, ${answers}.`,
-  )
-  if (count < minMessages) process.exitCode = 1
+  const verdicts = `${verdict.result}, ${answers}`
+  return { messages: count, seconds: cpuSeconds(), megabytes: peakMegabytes(), verdicts }
 }
 
-function judgeSeeds(first: number, last: number): void {
+function* seeds(): Generator<Result> {
+  const [first = 1, last = 1000] = args.map(Number)
   for (const [fuzzer, traceOf] of Object.entries(fuzzerTraces)) {
     const total = { lines: 0, messages: 0, silent: 0, fixedMembers: 0, failures: 0 }
     for (let seed = first; seed <= last; seed++) {
@@ -222,15 +228,13 @@ function judgeSeeds(first: number, last: number): void {
         const expected = messages > 0 ? 'nothing forbidden' : 'cannot be judged'
         if (verdict.result === expected && verdict.read.messages === messages) continue
         total.failures++
-        console.log(
-          `${fuzzer} seed ${seed}, ${recorder}, ${messages} messages:\n${verdictLines(verdict).join('\n')}\n`,
-        )
+        yield `${fuzzer} seed ${seed}, ${recorder}, ${messages} messages:`
+        yield* verdictLines(verdict)
       }
     }
-    console.log(
-      `${fuzzer}, seeds ${first} to ${last}: ${total.lines} lines and ${total.messages} messages, each written in ${Object.keys(recorders).length} ways. ` +
-        `${total.fixedMembers} runs have fixed members, ${total.silent} no traffic. Wrong verdicts: ${total.failures}.`,
-    )
-    if (total.failures > 0 || total.messages === 0) process.exitCode = 1
+    yield `${fuzzer}, seeds ${first} to ${last}: ${total.lines} lines, each written in ${Object.keys(recorders).length} ways.`
+    yield `${total.fixedMembers} runs have fixed members, ${total.silent} no traffic.`
+    yield required(atLeast(fuzzer, total.messages, 1, 'messages'))
+    yield required(exactly(`${fuzzer}, wrong verdicts`, total.failures, 0))
   }
 }

@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { availableParallelism, loadavg, tmpdir } from 'node:os'
+import { mkdtempSync, writeFileSync } from 'node:fs'
+import { availableParallelism, loadavg } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 
-import { type Edit, edited } from '../src/workshop/exercise-rafts'
-import { correctRaft } from '../src/workshop/stages'
-import { mistakes } from '../src/workshop/testing/variations'
+import { type Edit, edited } from '../../src/workshop/exercise-rafts'
+import { correctRaft } from '../../src/workshop/stages'
+import { mistakes } from '../../src/workshop/testing/variations'
+import { runParts, temporaryFolder } from './runner'
 
 /**
  * `npm run bench:test -- [NAME…]` runs the packaged `test` on the example node with each typical mistake, or with those
@@ -15,7 +16,7 @@ import { mistakes } from '../src/workshop/testing/variations'
 const names = process.argv.slice(2)
 const seeds = [1, 2, 3, 4, 5]
 const allFaults = ['--faults', 'reorder,loss,partition,pause,duplicate,restart']
-const folder = mkdtempSync(join(tmpdir(), 'bench-test-'))
+const folder = temporaryFolder()
 
 /** The workshop's version of this mistake knows only one key, and not Maelstrom's answers. */
 const readsLocally: readonly Edit[] = [
@@ -87,5 +88,9 @@ async function workThroughQueue(): Promise<void> {
   for (const { variant, seed } of queue) await runTest(variant, seed)
 }
 
-await Promise.all(Array.from({ length: availableParallelism() }, workThroughQueue))
-rmSync(folder, { recursive: true })
+await runParts({
+  async test() {
+    await Promise.all(Array.from({ length: availableParallelism() }, workThroughQueue))
+    return []
+  },
+})

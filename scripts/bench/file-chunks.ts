@@ -1,12 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-import type { SpillStore } from '../src/runtime/adapters/spill-indexeddb'
+import type { SpillStore } from '../../src/runtime/adapters/spill-indexeddb'
+import { temporaryFolder } from './runner'
 
 /** Stores chunks of recordings as files, so that they don't count when memory is measured. */
 export function createFileChunks(): SpillStore {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-chunks-'))
+  const folder = temporaryFolder()
   const chunks: { readonly run: string; readonly first: number; readonly count: number }[] = []
   const fileOf = (run: string, first: number) => join(folder, `${run}-${first}.json`)
 

@@ -1,53 +1,39 @@
-// @ts-check
+import type { Page } from 'playwright'
+
+import { atMost, repeat, type Result } from './runner'
 
 const lineCount = 50_000
 
-/**
- * Measures the time from choosing a trace's file to its verdict and diagram on the screen.
- *
- * @param {import('playwright').BrowserContext} context
- * @param {string} address
- * @returns {Promise<import('../src/bench/report').Report>}
- */
-export async function trace(context, address) {
+/** Measures the time from choosing a trace's file to its verdict and diagram on the screen. */
+export async function trace(first: Page, address: string): Promise<Result[]> {
   const buffer = Buffer.from(longTrace())
-  const times = []
-  for (let i = 0; i < 5; i++) {
-    const page = await context.newPage()
+  const times = await repeat(5, async () => {
+    const page = await first.context().newPage()
     await page.goto(`${address}?cluster=trace#/trace`)
-    await page.evaluate("addEventListener('change', () => performance.mark('chosen'), true)")
+    await page.evaluate(() => addEventListener('change', () => performance.mark('chosen'), true))
     await page
       .getByLabel('File to check')
       .setInputFiles({ name: 'long.jsonl', mimeType: 'text/plain', buffer })
     const shown = await page.waitForFunction(
       () =>
-        /** @type {any} */ (globalThis).document.querySelector('[data-standing=forbidden]') &&
+        document.querySelector('[data-standing=forbidden]') &&
         performance.measure('opening', 'chosen').duration,
     )
-    times.push(Math.round(await shown.jsonValue()))
+    const ms = Math.round(Number(await shown.jsonValue()))
     await page.close()
-  }
-  const slowest = Math.max(...times)
-  return {
-    lines: [`${(buffer.length / 1e6).toFixed(1)} MB, five times: ${times.join(', ')} ms`],
-    findings: [
-      {
-        what: 'opening a trace of 50,000 lines',
-        measured: `at most ${slowest} ms`,
-        aim: 'under 2 s',
-        isMet: slowest < 2000,
-      },
-    ],
-  }
+    return ms
+  })
+  return [
+    `${(buffer.length / 1e6).toFixed(1)} MB, five times: ${times.join(', ')} ms`,
+    atMost('the slowest opening of 50,000 lines', Math.max(...times), 2000, 'ms'),
+  ]
 }
 
 /** Five servers replicate a client's writes. At the end, a follower refuses an entry that it has acknowledged. */
-function longTrace() {
+function longTrace(): string {
   const followers = ['n2', 'n3', 'n4', 'n5']
-  /** @type {object[]} */
-  const events = [{ ev: 'start', nodes: ['n1', ...followers], compacts: false }]
-  /** @type {(src: string, dest: string, body: object, reply: object) => void} */
-  const call = (src, dest, body, reply) => {
+  const events: object[] = [{ ev: 'start', nodes: ['n1', ...followers], compacts: false }]
+  const call = (src: string, dest: string, body: object, reply: object): void => {
     const id = events.length
     events.push(
       { ev: 'send', id, src, dest, body },

@@ -1,8 +1,9 @@
-import type { FoldedRecord } from '../core/invariants/checker'
-import { drawWorld } from '../runtime/sim/clockless/draw-world'
-import { runClockless } from '../runtime/sim/clockless/run'
-import { createReadIndexCheck } from '../runtime/sim/oracles'
-import { table, type Report } from './report'
+import type { FoldedRecord } from '../../src/core/invariants/checker'
+import { drawWorld } from '../../src/runtime/sim/clockless/draw-world'
+import { runClockless } from '../../src/runtime/sim/clockless/run'
+import { createReadIndexCheck } from '../../src/runtime/sim/oracles'
+import { table } from '../../src/bench/report'
+import { atMost, cpuSeconds, type Result } from './runner'
 
 const startSeeds = Array.from({ length: 10 }, (_, i) => 1 + i * 400_000_000)
 const giveUpSeconds = 60
@@ -11,26 +12,17 @@ const giveUpSeconds = 60
  * Measures how soon the clockless fuzzer notices that `echoOnlyWithinTerm` is off: by any check, and by a stale
  * read alone, as if nobody had thought of the invariant `ackedRound ≤ round`.
  */
-export function measureFuzzer(cpuSeconds: () => number): Report {
+export function* fuzzer(): Generator<Result> {
   const began = cpuSeconds()
-  const searches = startSeeds.map((seed) => searchFrom(seed, cpuSeconds))
+  const searches = startSeeds.map(searchFrom)
   const steps = searches.reduce((sum, each) => sum + each.steps, 0)
-  const slowest = Math.max(...searches.map(({ anyCheck }) => anyCheck))
   const text = (seconds: number) => (seconds === Infinity ? 'not found' : `${seconds.toFixed(2)} s`)
-  const rows = searches.map(({ start, anyCheck, staleRead }) => [
-    `${start}`,
-    text(anyCheck),
-    text(staleRead),
+  yield* table([
+    ['start seed', 'any check', 'a stale read'],
+    ...searches.map((each) => [`${each.start}`, text(each.anyCheck), text(each.staleRead)]),
   ])
-  return {
-    lines: [
-      ...table([['start seed', 'any check', 'a stale read'], ...rows]),
-      `${Math.round(steps / (cpuSeconds() - began))} checked steps a second. All times are CPU time.`,
-    ],
-    findings: [
-      { what: 'slowest search', measured: text(slowest), aim: '10 s', isMet: slowest <= 10 },
-    ],
-  }
+  yield `${Math.round(steps / (cpuSeconds() - began))} checked steps a second. All times are CPU time.`
+  yield atMost('slowest search', Math.max(...searches.map(({ anyCheck }) => anyCheck)), 10, 's')
 }
 
 interface Search {
@@ -40,7 +32,7 @@ interface Search {
   steps: number
 }
 
-function searchFrom(start: number, cpuSeconds: () => number): Search {
+function searchFrom(start: number): Search {
   const began = cpuSeconds()
   const elapsed = () => cpuSeconds() - began
   const search: Search = { start, anyCheck: Infinity, staleRead: Infinity, steps: 0 }

@@ -1,12 +1,16 @@
-import type { SpillStore } from '../runtime/adapters/spill-indexeddb'
-import { defaultClientOptions } from '../core/client/client'
-import type { RecordedStep } from '../runtime/cluster/cluster'
-import { createTape } from '../runtime/cluster/recorder/tape'
-import { allRules, defaultRaftOptions, serverId } from '../core/raft/index'
-import { defaultLinks } from '../core/server/links'
-import { clientId } from '../core/server/messages'
-import { createSimulation, headerOf, type SimulationOptions } from '../runtime/sim/simulation'
-import type { RunHeader, WorldRecord } from '../core/world/record'
+import type { SpillStore } from '../../src/runtime/adapters/spill-indexeddb'
+import { defaultClientOptions } from '../../src/core/client/client'
+import type { RecordedStep } from '../../src/runtime/cluster/cluster'
+import { createTape } from '../../src/runtime/cluster/recorder/tape'
+import { allRules, defaultRaftOptions, serverId } from '../../src/core/raft/index'
+import { defaultLinks } from '../../src/core/server/links'
+import { clientId } from '../../src/core/server/messages'
+import {
+  createSimulation,
+  headerOf,
+  type SimulationOptions,
+} from '../../src/runtime/sim/simulation'
+import type { RunHeader, WorldRecord } from '../../src/core/world/record'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 const client = clientId('C1.bench')

@@ -1,0 +1,193 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+import type { Page } from 'playwright'
+
+import { median } from '../../src/bench/closed-loop'
+import { table } from '../../src/bench/report'
+import { builtSite, hostSite, serveSite, withNewBrowser } from './browser'
+import { atMost, repeat, type Result } from './runner'
+
+/** Milliseconds after the navigation began. */
+type Seen = Record<'servers' | 'leader' | 'lesson' | 'picture' | 'app', number>
+
+declare global {
+  interface Window {
+    seen?: Partial<Seen>
+  }
+}
+
+/** Milliseconds of one round. The floor is a page of the same server that has five circles and nothing else. */
+type Round = Readonly<Record<string, number>> & { readonly floor: number }
+
+interface Row {
+  readonly what: string
+  /** The aim, in floors. */
+  readonly maxRatio?: number
+}
+
+/** Many, because chance decides how long an election takes. */
+const visits = 15
+const floorsFirst = 5
+const pictureAtMs = [100, 250, 500, 1000]
+
+/**
+ * Measures when five servers are drawn for a new and for a returning visitor, when one of them leads at full speed, and
+ * when a lesson's link shows its first sentence and picture. Each visit has a new browser profile.
+ */
+export async function* start(): AsyncGenerator<Result> {
+  const address = await serveSite()
+  // The first round only warms the server up.
+  const [, ...rounds] = await repeat(1 + visits, () => visitAll(address))
+  yield* summary(rounds, {
+    servers: { what: 'five servers, new visitor', maxRatio: 2.5 },
+    returning: { what: 'five servers, returning visitor', maxRatio: 2.5 },
+    app: { what: 'the whole screen, returning visitor' },
+    lesson: { what: 'a lesson’s first sentence and picture' },
+    leader: { what: 'a leader at full speed, new visitor' },
+  })
+  const folder = join(await builtSite(), '..', 'bench-start')
+  await withNewBrowser((page) => takePictures(page, address, folder))
+  yield `Pictures after ${pictureAtMs.join(', ')} ms: ${folder}`
+}
+
+/** A lesson's link in a classroom: 150 ms and 1.6 Mbit/s to a host that compresses, and a processor four times as slow. */
+export async function* slowLesson(): AsyncGenerator<Result> {
+  const address = await hostSite()
+  const rounds = await repeat(3, () => withNewBrowser((page) => visitSlowly(page, address)))
+  yield* summary(rounds, {
+    picture: { what: 'sentence and picture', maxRatio: 4 },
+    lesson: { what: 'the buttons work' },
+  })
+}
+
+/** A table of the rounds' times, whose keys are those of `rows`, and their aims. */
+function* summary(
+  rounds: readonly Round[],
+  rows: Readonly<Record<string, Row>>,
+): Generator<Result> {
+  const timesOf = (key: string) => rounds.map((round) => Math.round(round[key] ?? NaN))
+  const ratioOf = (key: string) => median(timesOf(key)) / median(timesOf('floor'))
+  yield* table([
+    ['', 'times the floor', 'median ms', 'all visits'],
+    ...Object.entries({ floor: { what: 'five circles, the floor' }, ...rows }).map(([key, row]) => [
+      row.what,
+      ratioOf(key).toFixed(1),
+      String(median(timesOf(key))),
+      timesOf(key).join(' '),
+    ]),
+  ])
+  for (const [key, { what, maxRatio }] of Object.entries(rows))
+    if (maxRatio !== undefined) yield atMost(what, ratioOf(key), maxRatio, 'times the floor')
+}
+
+async function visitSlowly(page: Page, address: string): Promise<Round> {
+  await openFloor(page, address)
+  const browser = await page.context().newCDPSession(page)
+  await browser.send('Network.enable')
+  await browser.send('Network.clearBrowserCache')
+  await browser.send('Emulation.setCPUThrottlingRate', { rate: 4 })
+  await browser.send('Network.emulateNetworkConditions', {
+    offline: false,
+    latency: 150,
+    downloadThroughput: 200_000,
+    uploadThroughput: 100_000,
+  })
+  await page.goto(`${address}floor.html`)
+  const { servers: floor } = await untilSeen(page, 'servers')
+  await page.goto(`${address}#/learn/figure-8/4`, { waitUntil: 'commit' })
+  return { ...(await untilSeen(page, 'lesson')), floor }
+}
+
+async function visitAll(address: string): Promise<Round> {
+  const { lesson } = await withNewBrowser(async (page) => {
+    await openFloor(page, address)
+    await page.goto(`${address}#/learn/figure-8`)
+    return untilSeen(page, 'lesson')
+  })
+  return withNewBrowser(async (page) => {
+    const floor = await openFloor(page, address)
+    await page.goto(`${address}?speed=1`)
+    const { servers, leader } = await untilSeen(page, 'leader')
+    // A returning visitor has the service worker, and has left the introduction.
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
+    await openFloor(page, address)
+    await page.evaluate(() => localStorage.setItem('raft-view/view', '{"hasStarted":true}'))
+    await page.goto(address)
+    const { servers: returning, app } = await untilSeen(page, 'app')
+    return { floor, servers, returning, app, lesson, leader }
+  })
+}
+
+/** Runs in the page: notes the end of the first frame that shows each thing. */
+function watch(): void {
+  if (window.seen !== undefined) return
+  const seen: Partial<Seen> = {}
+  window.seen = seen
+  const note = (what: keyof Seen, isDrawn: boolean) => {
+    if (!isDrawn || seen[what] !== undefined) return
+    seen[what] = Infinity
+    const { port1, port2 } = new MessageChannel()
+    port1.onmessage = () => (seen[what] = performance.now())
+    port2.postMessage(null)
+  }
+  const look = () => {
+    const drawn = [...document.querySelectorAll('button[data-server], circle[data-server]')]
+    const hasServers =
+      drawn.filter((each) => each.checkVisibility({ visibilityProperty: true })).length === 5
+    // A still lets clicks through while it fades.
+    const cover = document.querySelector('#first-frame, #lesson-frame:not([inert])')
+    const hasApp = hasServers && cover === null
+    note('servers', hasServers)
+    note('app', hasApp)
+    note(
+      'lesson',
+      hasApp && Boolean(document.querySelector('[data-testid=lesson-text]')?.textContent),
+    )
+    note('picture', hasServers && document.querySelector('[data-sentence]:not(:empty)') !== null)
+    note('leader', document.querySelector('button[data-role=leader]') !== null)
+    requestAnimationFrame(look)
+  }
+  requestAnimationFrame(look)
+}
+
+async function untilSeen(page: Page, last: keyof Seen): Promise<Seen> {
+  await page.waitForFunction((what) => Number.isFinite(window.seen?.[what]), last)
+  return page.evaluate<Seen>('seen')
+}
+
+/**
+ * Opens the floor several times. A visitor's browser is running already, while this one still starts its parts during
+ * the first pages. Returns when the last one was drawn.
+ */
+async function openFloor(page: Page, address: string): Promise<number> {
+  await page.addInitScript(watch)
+  let drawn = Number.NaN
+  for (let i = 0; i < floorsFirst; i++) {
+    await page.goto(`${address}floor.html`)
+    drawn = (await untilSeen(page, 'servers')).servers
+  }
+  return drawn
+}
+
+/** Writes what was on the screen at these times. */
+async function takePictures(page: Page, address: string, folder: string): Promise<void> {
+  await openFloor(page, address)
+  const browser = await page.context().newCDPSession(page)
+  const frames: { readonly at: number; readonly data: string }[] = []
+  browser.on('Page.screencastFrame', ({ data, metadata, sessionId }) => {
+    frames.push({ at: (metadata.timestamp ?? 0) * 1000, data })
+    // The page may be closed by then.
+    browser.send('Page.screencastFrameAck', { sessionId }).catch(() => {})
+  })
+  await browser.send('Page.startScreencast', { format: 'png' })
+  const last = pictureAtMs.at(-1) ?? 0
+  await page.goto(address)
+  await page.waitForFunction((ms) => performance.now() > ms + 200, last)
+  const started = await page.evaluate(() => performance.timeOrigin)
+  mkdirSync(folder, { recursive: true })
+  for (const ms of pictureAtMs) {
+    const frame = frames.findLast(({ at }) => at <= started + ms)
+    if (frame !== undefined) writeFileSync(join(folder, `${ms}.png`), frame.data, 'base64')
+  }
+}
