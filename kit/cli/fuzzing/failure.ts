@@ -38,7 +38,7 @@ export async function saveFailure(
   const { what, detail } = finding ?? failed
   const first = newWorld(header)
   const fold = createCheckedFold(first, { checkers: [] })
-  const steps = records.map((record) => fold.add(record))
+  for (const record of records) fold.add(record)
   const [runFile, scenarioFile] = [`${path}.raftrun.json`, `${path}.raft`]
   const rules = Object.keys(change).join(' ')
   const command = `raft-playground fuzz --fuzzer ${failed.fuzzer} --seeds ${failed.seed}${rules && ` --rule ${rules}`}`
@@ -51,7 +51,7 @@ export async function saveFailure(
     encodeRunFile({ header, records, stood: [], beside: null, ...view, ...end }),
   )
 
-  const { text } = await scenarioOf(first, steps)
+  const { text } = await scenarioOf({ header, records, stood: [] })
   const scenario = `# ${what}, found by the ${failed.fuzzer} fuzzer with seed ${failed.seed}.\n${text.trimEnd()}\nexpect violation=none broken=none lin=true\n`
   const isReproduced = (await failureOfLastLine(scenario)) !== null
   if (isReproduced) writeFileSync(scenarioFile, scenario)

@@ -4,13 +4,13 @@ import { RequestError } from '../../core/lib/request-error'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import { queueOf } from '../../runtime/cluster/paused'
 import { drawLively } from '../../runtime/cluster/testing/lively-requests'
-import { toldCluster } from '../../runtime/cluster/testing/told-cluster'
+import { recordingOf, toldCluster } from '../../runtime/cluster/testing/told-cluster'
 import { drawInteger, randomFrom } from '../../core/lib/random'
 import { looksOf } from '../../runtime/scenario/from-run/from-run-expect'
 import { scenarioOf } from '../../runtime/scenario/from-run/run-from'
 import { parseScenario, statementParsers } from '../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
-import { runScenario } from '../../runtime/scenario/run/run'
+import { startScenario } from '../../runtime/scenario/run/run'
 import { s1, s2, s3 } from '../../core/server/testing/servers'
 import type { Request } from '../../core/world/request'
 import { plainHeader } from '../../core/world/testing/header'
@@ -26,12 +26,9 @@ async function rerun(text: string): Promise<World> {
   const parsed = parseScenario(text)
   if (parsed.type === 'bad') throw new Error(`${JSON.stringify(parsed.errors)}\n${text}`)
   const cluster = openSimulatedCluster(scenarioHeader)
-  let world: World | null = null
-  cluster.subscribe((event) => {
-    if (event.type === 'world' || event.type === 'records') world = event.world
-  })
-  expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
-  return world ?? expect.fail('a cluster tells its world at once')
+  const running = startScenario(parsed.scenario, cluster)
+  for (const line of parsed.scenario.lines) expect((await running.take(line)).failures).toEqual([])
+  return running.world() ?? expect.fail('a cluster tells its world at once')
 }
 
 const disk = { type: 'disk', delayMs: 0, isFull: true } as const
@@ -76,8 +73,10 @@ describe('what a person did at random, written down', () => {
   async function writtenLife(seed: number) {
     const { first, steps, world } = await live(seed)
     const written = await scenarioOf(
-      first,
-      steps.map(({ step }) => step),
+      recordingOf(
+        first,
+        steps.map(({ step }) => step),
+      ),
     )
     return { ...written, world }
   }
@@ -180,11 +179,24 @@ describe('the run that is shown', () => {
   })
 })
 
-it('notes a vote request that is dropped because its receiver would no longer turn it down', async () => {
-  const { first, steps } = await linkedRun('late-vote-request')
-  const { text } = await scenarioOf(first, steps)
-  expect(text).toMatch(/^drop (RV|PV) /mu)
-  expect(text.match(/^# Note: .*/gmu) ?? []).toContainEqual(
-    expect.stringMatching(/A vote request from S\d to S\d is dropped/u),
-  )
+it.each(['lossy', 'thawed-leader', 'stale-read'])(
+  'commands alone repeat the run %s',
+  async (name) => {
+    const { text, notes } = await scenarioOf(await linkedRun(name))
+    expect(notes).toEqual([])
+    expect(text).toMatch(/^expect leader=/mu)
+  },
+)
+
+it.each([
+  ['an ignored vote request is recorded late', 'late-vote-request'],
+  ['a server takes a vote before it learns of a cut', 'vote-across-cut'],
+  ['a server discards a message before it learns of the repair', 'cut-after-heal'],
+  ['a leader takes a command and a timeout at once', 'command-with-heartbeat'],
+  ['a leader commits just before it promotes a learner', 'commit-before-promotion'],
+  ['a disk is full', 'snapshot-and-full-disk'],
+])('a run on real servers comes to the same where %s', async (_, name) => {
+  const run = await linkedRun(name)
+  const end = run.steps.at(-1)?.applied.world ?? run.first
+  expect(looks(await rerun((await scenarioOf(run)).text))).toEqual(looks(end))
 })

@@ -1,13 +1,15 @@
 import { describe, expect, it } from 'vitest'
 
 import { queueOf } from '../../../runtime/cluster/paused'
-import { toldCluster } from '../../../runtime/cluster/testing/told-cluster'
+import { recordingOf, toldCluster } from '../../../runtime/cluster/testing/told-cluster'
 import { s1 } from '../../../core/server/testing/servers'
+import type { Recorded } from '../../../core/world/replay'
 import { plainHeader } from '../../../core/world/testing/header'
 import { scenarioOf } from '../../../runtime/scenario/from-run/run-from'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { disk, leader, link, put, runOf } from '../../testing/acted-run'
-import { linkedRun, type ToldRun } from '../../testing/linked-run'
+import { linkedRun } from '../../testing/linked-run'
+import { sayLine } from './lesson-lines'
 import { narrate } from './narrate'
 
 async function narrated(text: string): Promise<readonly string[]> {
@@ -41,16 +43,15 @@ it('a scenario gets the sentences of its story in each branch, and keeps its own
 })
 
 describe('a run that is written as a scenario, and then narrated,', () => {
-  async function retold({ first, steps }: Pick<ToldRun, 'first' | 'steps'>) {
-    const { text } = await scenarioOf(first, steps)
+  async function retold(run: Recorded) {
+    const { text } = await scenarioOf(run)
     return { text, said: (await narrated(text)).filter((line) => line.startsWith('say ')) }
   }
   const matching = (lines: readonly string[], words: RegExp) =>
     lines.filter((line) => words.test(line))
 
   it('tells of a full disk, and not of held writes', async () => {
-    const { text, said } = await retold(await runOf([disk(leader, 0, true), put('1')]))
-    expect(text).toMatch(/^opt disk=hand/mu)
+    const { said } = await retold(await runOf([disk(leader, 0, true), put('1')]))
     expect(matching(said, /held/u)).toEqual([])
     expect(matching(said, /crashes.*full/u)).toHaveLength(1)
   })
@@ -61,13 +62,13 @@ describe('a run that is written as a scenario, and then narrated,', () => {
     expect(matching(said, /by hand|fault/u)).toEqual([])
   })
 
-  it('tells of no repair where a message arrived just as its link was cut', async () => {
+  it('tells the steps of its recording from where the commands end', async () => {
     const run = await linkedRun('vote-across-cut')
-    const { text } = await scenarioOf(run.first, run.steps)
-    const [around = ''] = /^heal S.*\ndeliver .*\ncut .*/mu.exec(text) ?? []
-    expect(around).not.toBe('')
-    const lesson = (await narrated(text)).join('\n')
-    expect(lesson).not.toContain(`${around.split('\n')[0]}\nsay `)
+    const { text, said } = await retold(run)
+    const end = Number(/^event (\d+)$/mu.exec(text)?.[1])
+    const rest = run.story.filter(({ event }) => event > end).map((step) => sayLine(step.sentence))
+    expect(rest).not.toEqual([])
+    expect(said.slice(-rest.length)).toEqual(rest)
   })
 
   it('tells what the user did to writes and messages, and no more', async () => {
@@ -79,7 +80,12 @@ describe('a run that is written as a scenario, and then narrated,', () => {
       { type: 'drop', message },
       { type: 'setDisk', disk: 'hand' },
     )
-    const { said } = await retold({ first: told.first, steps: told.steps.map(({ step }) => step) })
+    const { said } = await retold(
+      recordingOf(
+        told.first,
+        told.steps.map(({ step }) => step),
+      ),
+    )
     expect(said.slice(2)).toEqual([
       expect.stringContaining('is held back by hand'),
       expect.stringContaining('is dropped by hand'),

@@ -20,6 +20,15 @@ export function looksOf(world: World): readonly Look[] {
   return [new Map([['leader', leadersText(world)]]), ...servers]
 }
 
+/** Whether the same `expect` lines hold in two worlds. */
+export function looksAlike(a: World, b: World): boolean {
+  const textOf = (world: World) =>
+    looksOf(world)
+      .flatMap((look) => [...look])
+      .join()
+  return textOf(a) === textOf(b)
+}
+
 function ofServer(world: World, slot: ServerSlot): Look {
   const text = (field: ServerFieldName) => fieldText(world, slot, field)
   const [log, si] = [text('logTerms'), text('snapshot')]

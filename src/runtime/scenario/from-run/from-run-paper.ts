@@ -4,7 +4,7 @@ import { grouped } from '../../../core/explain/words'
 import { utf8Length } from '../../../core/lib/utf8'
 import { printLine } from '../language/print'
 import type { Statement } from '../language/syntax'
-import { limits } from '../language/words'
+import { isTooLong, limits } from '../language/words'
 import { standInComment } from './stand-in'
 
 /** Collects the lines of the scenario, and knows how many more fit. */
@@ -25,7 +25,19 @@ export interface Paper {
   differ(words: string): void
   length(): number
   isFull(): boolean
-  written(): { readonly text: string; readonly notes: readonly string[] }
+  /** Whether the language could say everything so far. */
+  isExact(): boolean
+  /** Remembers that the lines so far lead to the state that the run has after this event. */
+  repeatsUpTo(event: number): void
+  written(): WrittenScenario
+  /** The lines as far as they repeat the run and leave room, and then its recording up to `last`. Null if that is too long. */
+  withRecording(recording: readonly string[], last: number): WrittenScenario | null
+}
+
+/** A run as a scenario file, with notes on what the language cannot express. */
+export interface WrittenScenario {
+  readonly text: string
+  readonly notes: readonly string[]
 }
 
 /** Room for the lines at the beginning and the end. */
@@ -43,6 +55,8 @@ export function createPaper(): Paper {
   const renamed: string[] = []
   const passed = new Map<string, number>()
   const differences: string[] = []
+  /** For each number of lines that repeats the run: the last event that they repeat. */
+  const repeated = new Map<number, number>()
   let length = 0
   let isFull = false
 
@@ -73,14 +87,9 @@ export function createPaper(): Paper {
       isFull = texts.length > limits.lines - spareLines || length > limits.bytes - spareBytes
     },
     comment(step) {
-      // The lines for links, disks and messages already say what happened.
-      const isOfServer = step.record.type === 'step' || step.record.type === 'boot'
-      const worth = isOfServer
-        ? sentencesOf(step).find(({ isMilestone }) => isMilestone)
-        : undefined
       const last = texts.pop()
       if (last === undefined) return
-      const says = worth === undefined ? '' : sentenceText(worth).replace(/\s+/g, ' ').slice(0, 200)
+      const says = milestoneOf(step)
       length -= utf8Length(last) + 1
       push(says === '' ? last : withComment(last, says))
     },
@@ -94,12 +103,46 @@ export function createPaper(): Paper {
     differ: (words) => void differences.push(words),
     length: () => texts.length,
     isFull: () => isFull,
-    written() {
-      const said = allNotes()
-      const all = ['# What was done in a run', ...said.map((note) => `# Note: ${note}`), ...texts]
-      return { text: all.map((text) => `${text}\n`).join(''), notes: said }
-    },
+    isExact: () => notes.size === 0,
+    repeatsUpTo: (event) => void repeated.set(texts.length, event),
+    written: () => scenarioWith(allNotes(), texts),
+    withRecording: (recording, last) =>
+      withRecording([...repeated], { texts, notes: [...notes, ...renamed], recording, last }),
   }
+}
+
+function scenarioWith(notes: readonly string[], lines: readonly string[]): WrittenScenario {
+  const all = ['# What was done in a run', ...notes.map((note) => `# Note: ${note}`), ...lines]
+  return { text: all.map((text) => `${text}\n`).join(''), notes }
+}
+
+interface RecordedRest {
+  readonly texts: readonly string[]
+  readonly notes: readonly string[]
+  readonly recording: readonly string[]
+  readonly last: number
+}
+
+/** Ends the commands at the last of `ends`. If the text is too long then, it tries the first half of them. */
+function withRecording(
+  ends: readonly (readonly [lines: number, event: number])[],
+  rest: RecordedRest,
+): WrittenScenario | null {
+  const end = ends.at(-1)
+  if (end === undefined) return null
+  const [lines, event] = end
+  const { texts, notes, recording, last } = rest
+  const note = `The commands repeat the run up to event ${event}. Its recording has the rest.`
+  const all = [...texts.slice(0, lines), '', `event ${event}`, `event ${last}`, '', ...recording]
+  const written = scenarioWith([note, ...notes].slice(0, mostNotes), all)
+  return isTooLong(written.text) ? withRecording(ends.slice(0, ends.length >> 1), rest) : written
+}
+
+/** Empty unless a server has done something notable. The lines for links, disks and messages already say what happened. */
+function milestoneOf(step: RecordedStep): string {
+  const isOfServer = step.record.type === 'step' || step.record.type === 'boot'
+  const worth = isOfServer ? sentencesOf(step).find(({ isMilestone }) => isMilestone) : undefined
+  return worth === undefined ? '' : sentenceText(worth).replace(/\s+/g, ' ').slice(0, 200)
 }
 
 function withComment(text: string, comment: string): string {

@@ -1,5 +1,4 @@
 import { withTexts, type Operation } from '../../../core/kv/operation'
-import { get } from '../../../core/lib/persistent-map'
 import type { ReadMode } from '../../../core/raft/index'
 import { addressOf } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
@@ -91,24 +90,6 @@ export function createRequestWriter(texts: TextWriter): RequestWriter {
       return seq === null ? read : { ...read, seq }
     },
   }
-}
-
-/**
- * Whether a server only redirects the retry of a write whose earlier try got no answer. That tells the client nothing
- * about its write, but a scenario would show the redirect as the result, so the retry gets no line.
- */
-export function isRedirectInDoubt(request: Request, step: RecordedStep, before: World): boolean {
-  const asked = request.type === 'deliver' ? get(before.inFlight, request.message)?.message : null
-  if (asked?.type !== 'ClientRequest') return false
-  const pending = before.clients[asked.from]?.pending.find(({ serial }) => serial === asked.serial)
-  if (pending?.isInDoubt !== true) return false
-  return step.applied.sent.some(
-    ({ to, message }) =>
-      to === asked.from &&
-      message.type === 'ClientResponse' &&
-      message.serial === asked.serial &&
-      message.outcome.type === 'redirect',
-  )
 }
 
 /** A line names its mode, unless both it and the option send the read through the log. */

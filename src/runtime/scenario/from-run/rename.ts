@@ -1,5 +1,5 @@
 import { digest } from '../../../core/lib/digest'
-import { entries, get, remove } from '../../../core/lib/persistent-map'
+import { entries, get } from '../../../core/lib/persistent-map'
 import { isServer } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
 import type { Request } from '../../../core/world/request'
@@ -41,18 +41,6 @@ export function piecesOf(meant: InFlight, to: World): readonly InFlight[] {
     reached = span.last
   }
   return reached === whole.last ? pieces : []
-}
-
-/** The messages in flight in `to` that are left once each message of `meant` has found its counterpart. */
-export function unmatchedIn(to: World, meant: readonly InFlight[]): World['inFlight'] {
-  let left = to
-  for (const flying of meant) {
-    const pieces = piecesOf(flying, left)
-    const found = pieces.length > 0 ? pieces : [namesake(flying, left) ?? alike(flying, left)]
-    for (const each of found)
-      if (each !== null) left = { ...left, inFlight: remove(left.inFlight, each.id) }
-  }
-  return left.inFlight
 }
 
 function alike(meant: InFlight, to: World): InFlight | null {

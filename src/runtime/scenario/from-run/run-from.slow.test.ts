@@ -7,6 +7,7 @@ import { defaultClientOptions } from '../../../core/client/client'
 import type { RecordedStep } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { queueOf } from '../../cluster/paused'
+import { recordingOf } from '../../cluster/testing/told-cluster'
 import {
   allRules,
   defaultRaftOptions,
@@ -27,7 +28,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
 import { parseScenario } from '../language/parse'
 import { scenarioHeader } from '../run/first-world'
-import { runScenario } from '../run/run'
+import { runScenario, startScenario } from '../run/run'
 import { lessons } from '../testing/scenario-files'
 import { looksOf } from './from-run-expect'
 import { scenarioOf } from './run-from'
@@ -71,13 +72,9 @@ async function rerun(text: string): Promise<World> {
   const parsed = parseScenario(text)
   if (parsed.type === 'bad') throw new Error(`${JSON.stringify(parsed.errors)}\n${text}`)
   const cluster = openSimulatedCluster(scenarioHeader)
-  let world: World | null = null
-  cluster.subscribe((event) => {
-    if (event.type === 'world' || event.type === 'records') world = event.world
-  })
-  const { failures } = await runScenario(parsed.scenario, cluster)
-  expect(failures).toEqual([])
-  return world ?? expect.fail('a cluster tells its world at once')
+  const running = startScenario(parsed.scenario, cluster)
+  for (const line of parsed.scenario.lines) expect((await running.take(line)).failures).toEqual([])
+  return running.world() ?? expect.fail('a cluster tells its world at once')
 }
 
 describe('a run of a scenario, written down and run', () => {
@@ -90,7 +87,7 @@ describe('a run of a scenario, written down and run', () => {
     const branches = await branchesOf(text)
     expect(branches.length).toBeGreaterThan(0)
     for (const branch of branches) {
-      const written = await scenarioOf(branch.first, branch.steps)
+      const written = await scenarioOf(recordingOf(branch.first, branch.steps))
       expect(written.notes).toEqual([])
       expect(looks(await rerun(written.text))).toEqual(looks(endOf(branch)))
     }
@@ -152,7 +149,7 @@ describe('any run with any options, written down and run', () => {
         // A move that is not possible at its turn is refused, and leaves no record.
         await cluster.request(request as Request).catch(() => {})
       }
-      const { text, notes } = await scenarioOf(run.first, run.steps)
+      const { text, notes } = await scenarioOf(recordingOf(run.first, run.steps))
       const [again, end] = [await rerun(text), endOf(run)]
       expect(notes).toEqual([])
       expect(looks(again)).toEqual(looks(end))
@@ -171,7 +168,7 @@ describe('any run with any options, written down and run', () => {
       wait 70
       timeout S2
       settle`)
-    const { text, notes } = await scenarioOf(branch.first, branch.steps)
+    const { text, notes } = await scenarioOf(recordingOf(branch.first, branch.steps))
     expect(notes).toEqual([])
     expect(text).toContain('opt electionTimeoutMin=60 sticky=true')
     expect(text).toContain('leader=S2')
@@ -189,8 +186,9 @@ describe('a run by hand, written down', () => {
   async function lived(...requests: readonly ((world: World) => Request)[]): Promise<Lived> {
     const cluster = openSimulatedCluster(plainHeader)
     const steps: RecordedStep[] = []
-    const first = newWorld(plainHeader)
+    let first = newWorld(plainHeader)
     cluster.subscribe((event) => {
+      if (event.type === 'world') first = event.world
       if (event.type === 'records') steps.push(...event.steps)
     })
     for (const request of requests)
@@ -200,7 +198,7 @@ describe('a run by hand, written down', () => {
 
   async function written(...requests: readonly ((world: World) => Request)[]) {
     const run = await lived(...requests)
-    const { text, notes } = await scenarioOf(run.first, run.steps)
+    const { text, notes } = await scenarioOf(recordingOf(run.first, run.steps))
     const lines = text.split('\n').map((line) => line.replace(/ *#.*/, ''))
     return { run, text, notes, lines }
   }
@@ -319,14 +317,18 @@ describe('a run by hand, written down', () => {
     expect(lines).toContain('get A x @S1 mode=log')
   })
 
-  it('says what cannot be said', async () => {
-    const { text, notes } = await written(
+  it('says what cannot be said, and carries the recording from there', async () => {
+    const { run, text, notes } = await written(
       () => campaign(s1),
       () => ({ type: 'crash', server: s2, fault: { type: 'flipBit', record: 0, bit: 1 } }),
     )
-    expect(notes).toEqual(['The disk of S2 is damaged in a way that a scenario cannot say.'])
+    expect(notes).toEqual([
+      expect.stringMatching(/^The commands repeat the run up to event \d+\. Its recording has/u),
+      'The disk of S2 is damaged in a way that a scenario cannot say.',
+    ])
+    expect(text).toMatch(/^timeout S1.*\n\nevent \d+\nevent \d+\n\nrecording /mu)
     for (const note of notes) expect(text).toContain(`# Note: ${note}`)
-    await rerun(text)
+    expect(worldHash(await rerun(text))).toBe(worldHash(endOf(run)))
   })
 })
 
@@ -353,7 +355,7 @@ describe('a run of servers that ran by themselves', () => {
       simulation.submit(clientId('C1.sim'), { type: 'put', key: 'x', value }, null, () => {})
     for (let i = 0; i < 5; i++) simulation.later(400 + 100 * i, () => submit(String(i)))
     simulation.run(1000)
-    const { text, notes } = await scenarioOf(first, steps)
+    const { text, notes } = await scenarioOf(recordingOf(first, steps))
     expect(notes).toEqual([])
     expect(text).toMatch(/^register C1 @S\d/m)
     expect(text).toMatch(/S1\.log=1,1,1,1/)
@@ -363,22 +365,18 @@ describe('a run of servers that ran by themselves', () => {
   it('keeps a write that reached the disk just before a crash', async () => {
     const steps = simulatedSteps(15, 1500)
     const first = newWorld(headerOf(drawPlan(15)))
-    const { text } = await scenarioOf(first, steps)
+    const { text } = await scenarioOf(recordingOf(first, steps))
     expect(looks(await rerun(text))).toEqual(looks(endOf({ first, steps })))
   })
 
-  /** Here, batches are taken one by one, and disk faults differ in detail. Notes mention the differences. */
+  /** Here, batches are taken one by one, and disk faults differ in detail. The recording covers the differences. */
   it.each(Array.from({ length: 6 }, (_, i) => ({ seed: i + 5 })))(
-    'under faults comes to the same, or says where it does not: seed $seed',
+    'under faults comes to the same: seed $seed',
     async ({ seed }) => {
       const steps = simulatedSteps(seed, 800)
       const first = newWorld(headerOf(drawPlan(seed)))
-      const { text, notes } = await scenarioOf(first, steps)
-      const [there, here] = [looks(await rerun(text)), looks(endOf({ first, steps }))]
-      const isSame = JSON.stringify(there) === JSON.stringify(here)
-      expect(notes.some((note) => note.startsWith('The end is not that of the recording.'))).toBe(
-        !isSame,
-      )
+      const { text } = await scenarioOf(recordingOf(first, steps))
+      expect(looks(await rerun(text))).toEqual(looks(endOf({ first, steps })))
     },
   )
 })

@@ -4,45 +4,51 @@ import { queueOf } from '../../cluster/paused'
 import { shortened } from '../../../core/explain/words'
 import { emptyMap, entries, get, set } from '../../../core/lib/persistent-map'
 import { micros, serverId, type ServerId } from '../../../core/raft/index'
-import { isCut, isServer } from '../../../core/server/links'
+import { isServer } from '../../../core/server/links'
 import type { MessageId } from '../../../core/server/messages'
+import { newWorld } from '../../../core/world/new-world'
+import type { Recorded } from '../../../core/world/replay'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
+import { inSlices } from '../../recording/in-slices'
+import { lastEventOf } from '../../recording/run-codec'
 import { settingsBetween } from '../language/options'
 import type { ScenarioLine, Statement } from '../language/syntax'
 import { scenarioHeader } from '../run/first-world'
+import { recordingLines, replayTo } from '../run/recording'
 import { startScenario, type RunningScenario } from '../run/run'
-import { looksOf } from './from-run-expect'
+import { looksAlike, looksOf } from './from-run-expect'
 import { headOf } from './from-run-head'
 import { isUnsaidFault, lineOf } from './from-run-lines'
-import { createPaper, type Paper } from './from-run-paper'
-import { createRequestWriter, isRedirectInDoubt, type RequestWriter } from './from-run-requests'
+import { createPaper, type Paper, type WrittenScenario } from './from-run-paper'
+import { createRequestWriter, type RequestWriter } from './from-run-requests'
 import { createTextWriter } from './from-run-texts'
-import { failedWrites, type FailedWrite } from './failed-writes'
-import { voteWithheldFor, wasVoteWithheld } from './leader-contact'
 import { piecesOf, rename } from './rename'
-import { askedWith, isCommandCutOff, requestReader } from './requests-in'
+import { isCommandCutOff, requestReader } from './requests-in'
 import { asksForSnapshot, isStandIn } from './stand-in'
-import { surplusIn } from './surplus'
 
-/** A run as a scenario file, with notes on what the language cannot express. */
-export interface WrittenScenario {
-  readonly text: string
-  readonly notes: readonly string[]
-}
+/** A scenario has at most five thousand lines, and few events become less than one. */
+const maxEvents = 40_000
 
 /**
  * Writes a run as a scenario. The simulator carries out each line as it is written, so that
  * messages have the ids that they get there, and the file ends with `expect` lines that hold when
- * it is run. Notes say where the result differs from the recording. A long run takes a while, so
- * `breathe` is awaited every few steps.
+ * it is run. Where commands can't repeat the run, they end, and the scenario goes on with the run's
+ * recording. If that is too long too, notes say how the commands differ. A long run takes a while,
+ * so `breathe` is awaited every few steps, with the progress from 0 to 1.
  */
 export async function scenarioOf(
-  first: World,
-  steps: readonly RecordedStep[],
-  breathe: (done: number) => Promise<void> = async () => {},
+  run: Recorded,
+  breathe: (part: number) => Promise<void> = async () => {},
 ): Promise<WrittenScenario> {
+  const [first, last] = [newWorld(run.header), lastEventOf(run)]
+  const steps: RecordedStep[] = []
+  await inSlices(replayTo(run, first, first.count + maxEvents, (step) => steps.push(step)))
   const { paper, world, recorded } = await repeatRun(first, steps, breathe)
+  const isRepeated = recorded.count === last && paper.isExact() && looksAlike(world, recorded)
+  const recording = isRepeated ? null : await recordingLines(run)
+  const carried = recording && paper.withRecording(recording, last)
+  if (carried !== null) return carried
   expectAll(paper, world, recorded)
   return paper.written()
 }
@@ -58,7 +64,7 @@ interface Repeated {
 async function repeatRun(
   first: World,
   steps: readonly RecordedStep[],
-  breathe: (done: number) => Promise<void>,
+  breathe: (part: number) => Promise<void>,
 ): Promise<Repeated> {
   const paper = createPaper()
   const texts = createTextWriter(paper.noteRenamed)
@@ -73,32 +79,28 @@ async function repeatRun(
     running,
     requests,
     taken: new Set(steps.flatMap(({ applied }) => applied.taken.map(({ id }) => id))),
-    stalled: new Map(),
     record: null,
     before: first,
     passed: 0,
   }
-  const repeated = () => ({ paper, world: stageWorld(running), recorded: writing.before })
   const read = requestReader()
-  const failed = failedWrites(first, steps)
   try {
     for (const statement of head.statements) await write(writing, statement)
+    paper.repeatsUpTo(first.count)
     for (const [i, step] of steps.entries()) {
       if (paper.isFull()) break
-      if (i % stepsABreath === 0) await breathe(i)
+      if (i % stepsABreath === 0) await breathe(i / steps.length)
       writing.record = step.record
       const length = paper.length()
-      await stall(writing, failed.get(i))
-      for (const request of inLogOrder(read(step, writing.before), step, writing.before))
-        await writeRequest(writing, request, step)
+      for (const request of read(step, writing.before)) await writeRequest(writing, request, step)
       await writeFates(writing, step)
-      if (paper.length() > length) paper.comment(step)
-      await endStall(writing, step)
-      const surplus = surplusIn(stageWorld(running), step, writing.taken)
-      await writeEach(writing, 'drop', surplus)
       writing.before = step.applied.world
+      if (paper.length() > length) paper.comment(step)
+      // A recorded server's state may be ahead of its disk, so the two may agree again a few events later.
+      if (paper.isExact() && looksAlike(stageWorld(running), writing.before))
+        paper.repeatsUpTo(step.event)
     }
-    return repeated()
+    return { paper, world: stageWorld(running), recorded: writing.before }
   } finally {
     running.end()
     await cluster.close()
@@ -112,30 +114,12 @@ interface Writing {
   readonly requests: RequestWriter
   /** The messages that arrive or are discarded at some step of the run. */
   readonly taken: ReadonlySet<MessageId>
-  /** The servers that wait for a write which is slow, or will never reach their disk. */
-  readonly stalled: Map<ServerId, FailedWrite>
   /** The record of the step that is written now; null during the declarations. */
   record: RecordedStep['record'] | null
   /** The recorded world before the step that is written now. */
   before: World
   /** Microseconds that have passed in the recording since the last line. Negative if the scenario is ahead. */
   passed: number
-}
-
-/** A leader promotes a learner at the end of a batch, so that entry follows those of the batch's commands. */
-function inLogOrder(
-  requests: readonly Request[],
-  { applied }: RecordedStep,
-  before: World,
-): readonly Request[] {
-  if (!applied.decisions.some(({ type }) => type === 'configurationTaken')) return requests
-  const isReply = (request: Request) =>
-    request.type === 'deliver' &&
-    get(before.inFlight, request.message)?.message.type === 'AppendEntriesResponse'
-  const hasCommand = requests.some((request) => askedWith(request, before) !== null)
-  return hasCommand
-    ? requests.toSorted((a, b) => Number(isReply(a)) - Number(isReply(b)))
-    : requests
 }
 
 /** Writes a line if it can be carried out. */
@@ -145,35 +129,6 @@ async function write(writing: Writing, statement: Statement, wasRefused = false)
   const { paper, record } = writing
   if (failure === undefined) paper.line(statement, record !== null && isStandIn(statement, record))
   else if (!wasRefused) paper.pass(failure.sentence)
-  if (failure === undefined && writing.stalled.size > 0) await completeOtherWrites(writing)
-}
-
-/** A scenario's writes are complete at once. One that never completes needs `disk=hand` until its server crashes. */
-async function stall(writing: Writing, failed: FailedWrite | undefined): Promise<void> {
-  if (failed === undefined) return
-  const { server, isFull } = failed
-  if (isFull) await write(writing, { type: 'disk', server, isFull })
-  if (writing.before.disk === 'hand') return
-  if (writing.stalled.size === 0) await writeDiskMode(writing, 'hand')
-  writing.stalled.set(server, failed)
-}
-
-async function completeOtherWrites(writing: Writing): Promise<void> {
-  const waiting = Object.values(stageWorld(writing.running).servers).find(
-    (slot) => slot.status === 'up' && slot.writing !== null && !writing.stalled.has(slot.id),
-  )
-  if (waiting !== undefined) await write(writing, { type: 'complete', server: waiting.id })
-}
-
-async function endStall(writing: Writing, { record, applied }: RecordedStep): Promise<void> {
-  if (record.type !== 'crash' || !writing.stalled.delete(record.server)) return
-  if (writing.stalled.size === 0) await writeDiskMode(writing, applied.world.disk)
-}
-
-async function writeDiskMode(writing: Writing, disk: World['disk']): Promise<void> {
-  const world = stageWorld(writing.running)
-  const settings = settingsBetween(world, { ...world, disk })
-  if (settings.length > 0) await write(writing, { type: 'opt', settings })
 }
 
 async function writeRequest(writing: Writing, request: Request, step: RecordedStep): Promise<void> {
@@ -181,46 +136,6 @@ async function writeRequest(writing: Writing, request: Request, step: RecordedSt
     writing.passed += Math.round(request.ms * 1000)
     return
   }
-  const flying = request.type === 'deliver' && get(writing.before.inFlight, request.message)
-  if (flying && isBetweenServers(flying)) return writeDelivery(writing, flying, step)
-  return writeLines(writing, request, step)
-}
-
-/**
- * Real servers run in parallel, so a recording's order is not quite that of their clocks, and each learns of a cut a
- * little later. A message must have the effect that it had in the run all the same.
- */
-async function writeDelivery(
-  writing: Writing,
-  flying: InFlight,
-  step: RecordedStep,
-): Promise<void> {
-  const { id: message, from, to } = flying
-  const writeAs = (type: 'deliver' | 'drop') => writeLines(writing, { type, message }, step)
-  const isCutHere = isCut(stageWorld(writing.running).links, from, to)
-  const { record } = step
-  if (record.type === 'discard')
-    return writeAs(record.reason === 'cut' && !isCutHere ? 'drop' : 'deliver')
-  await writeWait(writing, step)
-  const wasWithheld = wasVoteWithheld(flying, step)
-  const left = voteWithheldFor(flying, stageWorld(writing.running))
-  // Here the server would vote, and time can't go back.
-  if (wasWithheld && left === 0) {
-    writing.paper.note(
-      `A vote request from ${from} to ${to} is dropped. In the run, ${to} got it too soon after a leader’s message or a restart to vote. Here it would arrive later.`,
-    )
-    return writeAs('drop')
-  }
-  if (!wasWithheld && left !== null && left > 0) {
-    writing.passed -= left
-    await write(writing, { type: 'wait', duration: micros(left) })
-  }
-  if (isCutHere) await writeFor(writing, { type: 'heal', from, to })
-  await writeAs('deliver')
-  if (isCutHere) await writeFor(writing, { type: 'cut', from, to })
-}
-
-async function writeLines(writing: Writing, request: Request, step: RecordedStep): Promise<void> {
   if (request.type === 'deliver' || request.type === 'drop') {
     const meant = get(writing.before.inFlight, request.message)
     const pieces =
@@ -230,7 +145,7 @@ async function writeLines(writing: Writing, request: Request, step: RecordedStep
       return writeEach(writing, request.type, pieces)
     }
   }
-  if (isCommandCutOff(step) || isRedirectInDoubt(request, step, writing.before)) return
+  if (isCommandCutOff(step)) return
   const isHeld = await letGo(writing, request)
   const statement = statementFor(writing, request, step)
   if (statement === null) return
@@ -281,20 +196,18 @@ function statementFor(writing: Writing, request: Request, step: RecordedStep): S
     case 'setOptions':
     case 'setRule':
     case 'setDisk': {
-      const disk = writing.stalled.size > 0 ? 'hand' : step.applied.world.disk
-      const settings = settingsBetween(world, { ...step.applied.world, disk })
+      const settings = settingsBetween(world, step.applied.world)
       return settings.length === 0 ? null : { type: 'opt', settings }
+    }
+    case 'disk': {
+      // A scenario's writes take no time, so a slow disk gets no line.
+      const { server, isFull } = request
+      const wasFull = world.servers[server]?.diskSetting?.isFull === true
+      return isFull === wasFull ? null : { type: 'disk', server, isFull }
     }
     case 'crash':
       // The server failed in the recording, and has already failed here too.
       if (isByItself(step) && world.servers[request.server]?.server === null) return null
-      // A full disk refuses the write, and that ends the server.
-      if (
-        isByItself(step) &&
-        writing.stalled.get(request.server)?.isFull === true &&
-        world.servers[request.server]?.writing != null
-      )
-        return { type: 'complete', server: request.server }
       if (isUnsaidFault(request.fault))
         writing.paper.note(
           `The disk of ${request.server} is damaged in a way that a scenario cannot say.`,

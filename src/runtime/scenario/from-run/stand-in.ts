@@ -17,11 +17,6 @@ export function isStandIn({ type }: Statement, record: WorldRecord): boolean {
     case 'hold':
     case 'release':
       return record.type !== type
-    case 'cut':
-    case 'heal':
-      return record.type !== 'links'
-    case 'opt':
-      return record.type !== 'options' && record.type !== 'setDisk'
     case 'snapshot':
       return !asksForSnapshot(record)
     default:

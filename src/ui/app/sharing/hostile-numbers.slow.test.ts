@@ -92,9 +92,7 @@ async function useIt(opened: Opened | null): Promise<void> {
   const { moment } = debug.state()
   if (moment === null) throw new Error('a moment is shown')
   draw(moment.world)
-  const { base, length } = debug.state().branches.at(-1) ?? { base: 0, length: 0 }
-  const steps = await debug.events(base + 1, length)
-  if (steps[0] !== undefined) await scenarioOf(steps[0].applied.world, steps).catch(unlessEndless)
+  await scenarioOf(run).catch(unlessEndless)
   await debug.fork().catch(unlessEndless)
   for (let i = 0; i < 5; i++) await debug.request({ type: 'step' }).catch(unlessEndless)
   await debug.close()
