@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 
 import fc from 'fast-check'
-import { describe, expect, it, vi } from 'vitest'
+import { afterAll, describe, expect, it, vi } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { openDebugger } from '../../../playground/debug/open-debugger'
@@ -25,6 +25,9 @@ vi.mock(import('../../../core/lib/persistent-list'), async (load) => {
     },
   }
 })
+
+// Test files share their modules, so later files may get this mock too.
+afterAll(() => void (looks.left = Infinity))
 
 const names = ['format-1-image', 'format-2']
 const files = names.map((name) =>
