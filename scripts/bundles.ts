@@ -58,7 +58,11 @@ const bundles = {
   ],
   offer: ['ui/app/ReloadOffer.tsx'],
   // Links and the workshop read runs, and need none of the services.
-  recordings: ['runtime/recording/run-file.ts'],
+  recordings: [
+    'runtime/recording/run-file.ts',
+    'runtime/recording/cut-run.ts',
+    'runtime/recording/quiet-stretches.ts',
+  ],
   window: ['ui/playground/window/open-server-window.tsx'],
   // The editor and frames need these, and little else of the later bundles.
   scenario: [
@@ -68,6 +72,7 @@ const bundles = {
   ],
   services: [
     'playground/api/serve-api.ts',
+    'playground/debug/branches/branch-recording.ts',
     'playground/debug/verdicts/watch-clients.ts',
     'playground/store/keep-runs.ts',
     'runtime/adapters/disk/disk-indexeddb.ts',

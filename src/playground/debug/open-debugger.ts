@@ -8,15 +8,13 @@ import type {
 import { loadOnce } from '../../runtime/cluster/task-queue'
 import type { Request } from '../../core/world/request'
 import { givenName, nextName } from './branches/branch-names'
-import type { BranchTree } from './branches/branch-tree'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
 import type { Breakpoint } from '../../runtime/recording/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
-import { recordedFrom, type Recorded } from '../../core/world/replay'
 import type { Debugger, Moment, OpenedBranches } from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
 import type { Moves } from './moves/moves'
-import { firstEventOf, type SharedRun } from '../../runtime/recording/shared-run'
+import type { SharedRun } from '../../runtime/recording/shared-run'
 
 /**
  * Gives a cluster a past. It remembers the cluster's runs as branches, shows any moment of them,
@@ -60,8 +58,8 @@ export function openDebugger(cluster: Cluster): Debugger {
     runUntil: (breakpoint) => runUntil(parts, breakpoint),
     stopRunning: context.abort,
     events: (from, to, branch = context.state().shown) => tree.events(branch, from, to),
-    recording: (until, branch = context.state().shown, most = Infinity) =>
-      recordingOf(tree, branch, until, most),
+    recording: async (until, branch = context.state().shown, most = Infinity) =>
+      (await import('./branches/branch-recording')).recordingOf(tree, branch, until, most),
     open: (run) => open(parts, run),
     async addFork(...fork) {
       const id = await (await import('./branches/open-branches')).addFork(tree, ...fork)
@@ -260,21 +258,6 @@ async function runUntil(
   // Events that the page skipped may contain a hit, and come first.
   const now = context.state().stop
   if (now === null || now === stop) await moves.runUntil(breakpoint)
-}
-
-async function recordingOf(
-  tree: BranchTree,
-  branch: string,
-  until: number,
-  most: number,
-): Promise<Recorded> {
-  const { header, length, earliest } = tree.branch(branch)
-  const last = Math.min(until, length)
-  const first = most === Infinity ? 0 : Math.max(earliest, last - most)
-  const stood = await tree.stood(branch, last)
-  const records = await tree.records(branch, first, last)
-  if (first <= firstEventOf(header)) return { header, records, stood }
-  return recordedFrom(header, await tree.worldAt(branch, first), { records, stood })
 }
 
 async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {

@@ -27,7 +27,7 @@ import {
   type Progress,
 } from '../../runtime/recording/shared-run'
 import { withoutQuiet } from '../../runtime/recording/quiet-stretches'
-import { recordedFrom } from '../../core/world/replay'
+import { recordedFrom } from '../../runtime/recording/cut-run'
 import { verifyRun, type Verified } from '../../runtime/recording/verify-run'
 import { inSlices } from '../../runtime/recording/in-slices'
 import { parseScenarioLink, type LinkWords } from './scenario-link'

@@ -5,6 +5,7 @@ import type { Assignable, Shape } from '../../core/lib/shape'
 import type { RecordedInput } from '../../core/server/report'
 import type { WorldRecord } from '../../core/world/record'
 import * as part from './schema-parts'
+import type { SharedRun } from './shared-run'
 import { clientOptions, diskSetting, role } from './state-schemas'
 
 const { client, count, incarnation, messageId, server, text, time } = part
@@ -165,4 +166,15 @@ export function readRecord(value: unknown): WorldRecord | null {
   const parsed = v.safeParse(schema, value)
   if (!parsed.success) return null
   return parsed.output as SchemasMatch as WorldRecord
+}
+
+/** Whether a run leaves heartbeats out, or has a slow or full disk. Links have these from version 4 on, and files from 3. */
+export function hasSkipsOrDisks(run: Pick<SharedRun, 'header' | 'records' | 'beside'>): boolean {
+  const isNew = ({ type }: WorldRecord): boolean => type === 'skip' || type === 'disk'
+  const slots = Object.values(run.header.image?.servers ?? {})
+  return (
+    slots.some(({ diskSetting }) => diskSetting !== undefined) ||
+    run.records.some(isNew) ||
+    (run.beside?.records.some(isNew) ?? false)
+  )
 }

@@ -18,15 +18,9 @@ import {
 import { codeHeader, codeBranches, type CodedBranches } from './codec-header'
 import { codeAsJson, codeRecord, writeByItself } from './codec-record'
 import { firstScene, sceneAfter, type Scene } from './codec-scene'
-import { readRecord } from './record-schemas'
+import { hasSkipsOrDisks, readRecord } from './record-schemas'
 import { packed } from './schema-parts'
-import {
-  firstEventOf,
-  hasSkipsOrDisks,
-  type BesideBranch,
-  type SharedRun,
-  type Progress,
-} from './shared-run'
+import { firstEventOf, type BesideBranch, type SharedRun, type Progress } from './shared-run'
 import { readHeader } from './state-schemas'
 
 /**

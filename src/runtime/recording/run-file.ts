@@ -2,14 +2,13 @@ import { endOfString, parseJson } from '../../core/lib/json'
 import { ellipsize } from '../../core/lib/printable'
 import { hashText } from '../../core/world/hash'
 import type { RunHeader, WorldRecord } from '../../core/world/record'
-import { readRecord } from './record-schemas'
+import { hasSkipsOrDisks, readRecord } from './record-schemas'
 import { packed, unknownFields } from './schema-parts'
 import {
   readName,
   lastOf,
   finish,
   firstEventOf,
-  hasSkipsOrDisks,
   refused,
   type BesideBranch,
   type SharedRun,

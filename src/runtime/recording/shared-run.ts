@@ -95,17 +95,6 @@ export function finish<T>(work: Generator<Progress, T>): T {
   }
 }
 
-/** Whether a run leaves heartbeats out, or has a slow or full disk. Links have these from version 4 on, and files from 3. */
-export function hasSkipsOrDisks(run: Pick<SharedRun, 'header' | 'records' | 'beside'>): boolean {
-  const isNew = ({ type }: WorldRecord): boolean => type === 'skip' || type === 'disk'
-  const slots = Object.values(run.header.image?.servers ?? {})
-  return (
-    slots.some(({ diskSetting }) => diskSetting !== undefined) ||
-    run.records.some(isNew) ||
-    (run.beside?.records.some(isNew) ?? false)
-  )
-}
-
 /** The event after which a run begins: that of its image, if it has one. */
 export function firstEventOf({ image }: SharedRun['header']): number {
   return image?.count ?? 0
