@@ -132,6 +132,7 @@ export interface DiskChange {
   readonly branch: string
   readonly event: number
   readonly request: Extract<Request, { readonly type: 'disk' }>
+  /** The run and the server's incarnation at that time. */
   readonly run: string
   readonly incarnation: number | undefined
 }

@@ -114,7 +114,7 @@ it('goes back to an older branch that was shown, if the page has opened it again
   expect(cluster.state().moment).toMatchObject({ branch: older, event: 12 })
 })
 
-it('keeps what was done before a long idle time, unless a later moment matters', async () => {
+it('keeps what was done before a long idle time, also if a later moment is shown or something happens', async () => {
   const { cluster, leave } = openPage('first')
   await write(cluster, '1')
   const length = () => cluster.state().branches[0]?.length ?? 0
@@ -125,10 +125,13 @@ it('keeps what was done before a long idle time, unless a later moment matters',
   expect((await liveWorld(next)).committed).toEqual((await liveWorld(cluster)).committed)
 
   await cluster.goTo(10_500)
-  expect(last(leave())).toMatchObject({ shown: 10_500, length: length() })
+  const looking = openPage('third').cluster
+  await continueRun(looking, last(leave()))
+  expect(looking.state().branches[1]?.earliest).toBe(0)
+  expect(looking.state().moment?.world.committed).toEqual((await liveWorld(cluster)).committed)
   await cluster.backToPresent()
   await cluster.request({ type: 'crash', server: s3, fault: null })
-  const after = openPage('third').cluster
+  const after = openPage('fourth').cluster
   await continueRun(after, last(leave()))
   expect(after.state().branches[1]).toMatchObject({ earliest: 0, divergence: null })
   expect((await liveWorld(after)).servers[s3]?.status).toBe('down')
@@ -159,12 +162,11 @@ it('keeps a fork that runs, with the run that it left', async () => {
   await cluster.goTo(8)
   await cluster.fork()
   await cluster.request({ type: 'crash', server: s2, fault: null })
+  await expect
+    .poll(() => decodeRunFile(last(leave()).text))
+    .toMatchObject({ complaints: [], run: { header: { image: null } } })
   const left = leave()
   expect(left.map(({ name }) => name)).toEqual(['before reload', 'fork 1'])
-  expect(decodeRunFile(last(left).text)).toMatchObject({
-    complaints: [],
-    run: { header: { image: null } },
-  })
 
   const next = openPage('second').cluster
   await continueRun(next, last(left))

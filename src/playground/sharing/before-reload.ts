@@ -1,12 +1,19 @@
 import type { KeptBranch } from '../../runtime/adapters/branches-indexeddb'
-import { createQuietFilter, type QuietFilter } from '../../runtime/recording/quiet-stretches'
+import {
+  isQuiet,
+  withoutQuiet,
+  type QuietFilter,
+  type Shortened,
+} from '../../runtime/recording/quiet-stretches'
+import { micros } from '../../core/raft/index'
 import type { WorldRecord } from '../../core/world/record'
 import type { World } from '../../core/world/world'
 import type { RecordedStep } from '../../core/world/recorded-step'
-import type { Recorded } from '../../core/world/replay'
+import { replayFrom, type Recorded } from '../../core/world/replay'
 import { recordedFrom } from '../../runtime/recording/cut-run'
 import type { Debugger } from '../debug/debugger'
 import { firstEventOf } from '../../runtime/recording/shared-run'
+import { inSlices } from '../../runtime/recording/in-slices'
 import { encodeRunFile } from '../../runtime/recording/run-file'
 import { keptRun, maxEvents, sizeOf } from '../debug/branches/kept-branches'
 import { beforeReload } from '../debug/branches/branch-names'
@@ -26,6 +33,8 @@ const maxLength = 2_000_000
 const refillDelayMs = 1000
 /** The records of a whole run are given up beyond this number, because they would not fit. */
 const maxWholeRecords = 20_000
+/** The most earlier events that are read again when a branch begins: three hours in the sandbox. */
+const maxReread = 100_000
 
 /** Records, and the world before them. */
 interface Part {
@@ -40,8 +49,8 @@ interface Tape {
   earlier: Recorded | null
   /** Every one of the latest events, oldest part first. */
   parts: (Part & { readonly records: WorldRecord[] })[]
-  /** All events since `first`, without quiet stretches. */
-  whole: QuietFilter | null
+  /** All events without the quiet stretches, once the earlier ones are read, and as long as they fit. */
+  whole: Shortened | null
   last: World
 }
 
@@ -63,11 +72,24 @@ export function recordForReload(
   }
 
   async function refill(id: string, tape: Tape, first: World): Promise<void> {
-    const { header, records, stood } = await cluster.recording(first.count, id, maxEvents)
-    // A fork begins with time paused, which no record says.
-    const stops = first.perMille === 0 && first.count > 0 ? [...stood, first.count] : stood
-    tape.earlier = { header, records, stood: stops }
-    touch(id, records)
+    async function read(most: number): Promise<Recorded> {
+      const { stood, ...run } = await cluster.recording(first.count, id, most)
+      // A fork begins with time paused, which no record says.
+      return {
+        ...run,
+        stood: first.perMille === 0 && first.count > 0 ? [...stood, first.count] : stood,
+      }
+    }
+    tape.earlier = await read(maxEvents)
+    touch(id, tape.earlier.records)
+    const isInVain = (filter: QuietFilter) =>
+      tapes.get(id) !== tape || filter.records.length > maxWholeRecords
+    const all = first.count > maxEvents ? await read(maxReread) : tape.earlier
+    const whole = await inSlices(withoutQuiet(all, [], isInVain))
+    if (isInVain(whole.filter) || tape.parts[0]?.first !== first) return
+    for (const step of replayFrom(first, { records: recordsOf(tape.parts), stood: [] }))
+      whole.filter.add(step)
+    tape.whole = whole
   }
 
   /** The world of a run that has begun. The state names its branch only after the event. */
@@ -79,7 +101,7 @@ export function recordForReload(
       first: world,
       earlier: null,
       parts,
-      whole: createQuietFilter(world),
+      whole: null,
       last: world,
     }
     for (const other of tapes.keys()) if (other !== cluster.state().own) tapes.delete(other)
@@ -115,18 +137,31 @@ function append(tape: Tape | undefined, steps: readonly RecordedStep[], world: W
   if (tape === undefined || part === undefined) return
   for (const step of steps) {
     part.records.push(step.record)
-    tape.whole?.add(step)
+    extendWhole(tape, step)
+    tape.last = step.applied.world
   }
-  tape.last = world
-  if ((tape.whole?.records.length ?? 0) > maxWholeRecords) tape.whole = null
   if (part.records.length >= maxEvents)
     tape.parts = [...(sizeOf(world) > maxLength ? [] : [part]), { first: world, records: [] }]
+}
+
+/** An idle end that can't be shortened, as with a frozen server, is left out until something happens. */
+function extendWhole(tape: Tape, step: RecordedStep): void {
+  const filter = tape.whole?.filter
+  if (filter === undefined) return
+  if (filter.quietRecords() < maxEvents) filter.add(step)
+  else if (step.record.type !== 'speed' && !isQuiet(tape.last, step)) tape.whole = null
+  if (filter.records.length > maxWholeRecords) tape.whole = null
+}
+
+function recordsOf(parts: readonly Part[]): readonly WorldRecord[] {
+  return parts.flatMap(({ records }) => records)
 }
 
 /** A recording of a branch up to its end, and the number that the shown event has in it. */
 interface Version {
   readonly recorded: Recorded
   readonly shown: number | undefined
+  readonly isRenumbered?: true
 }
 
 /**
@@ -137,16 +172,17 @@ function* versionsOf(tape: Tape, shown: number | undefined): Generator<Version> 
   const { first, earlier, parts, whole, last } = tape
   const from = (world: World, records: readonly WorldRecord[]): Recorded =>
     recordedFrom(world.header, world, { records, stood: [] })
-  const withEarlier = (records: readonly WorldRecord[]): Recorded =>
-    earlier === null
-      ? from(first, records)
-      : { ...earlier, records: [...earlier.records, ...records] }
-  const recordsOf = (some: readonly Part[]) => some.flatMap(({ records }) => records)
-  if (parts[0]?.first === first) yield { recorded: withEarlier(recordsOf(parts)), shown }
-  whole?.keepLast()
-  const renumbered = shown === undefined ? shown : whole?.renumber(shown)
-  if (whole !== null && renumbered !== null)
-    yield { recorded: withEarlier(whole.records), shown: renumbered }
+  const hasAllParts = parts[0]?.first === first
+  const records = recordsOf(parts)
+  const latest = earlier && { ...earlier, records: [...earlier.records, ...records] }
+  const isComplete = hasAllParts && first.count <= maxEvents
+  if (isComplete && latest !== null) yield { recorded: latest, shown }
+  if (whole !== null) {
+    const speed = { type: 'speed', perMille: last.perMille, at: micros(0) } as const
+    const recorded = { ...whole, records: [...whole.records, speed] }
+    yield { recorded, shown: shown && whole.filter.renumber(shown), isRenumbered: true }
+  }
+  if (!isComplete && hasAllParts && latest !== null) yield { recorded: latest, shown }
   for (const [i, part] of [...parts, { first: last, records: [] }].entries())
     yield { recorded: from(part.first, recordsOf(parts.slice(i))), shown }
 }
@@ -188,11 +224,10 @@ function leftRuns(
     if (tape === undefined || branch === undefined || sizeOf(tape.last) > maxLength) return []
     const name = id === own ? beforeReload : branch.name
     for (const version of versionsOf(tape, moment?.branch === id ? moment.event : undefined)) {
-      const kept = {
-        id,
-        name,
-        length: firstEventOf(version.recorded.header) + version.recorded.records.length,
-      }
+      const { header, records } = version.recorded
+      // The branch may also be stored with its own numbers.
+      const keptId = version.isRenumbered ? `${id}-short` : id
+      const kept = { id: keptId, name, length: firstEventOf(header) + records.length }
       const text = encodeRunFile({ ...keptRun(version.recorded, kept), breakpoints })
       const past = version.shown === undefined ? elsewhere : { shown: version.shown }
       if (text.length <= maxLength) return [{ ...kept, ...past, at: Date.now(), text }]

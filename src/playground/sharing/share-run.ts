@@ -66,11 +66,11 @@ export async function shareWithoutQuiet(
 function* shorten(run: SharedRun): Generator<Progress, SharedRun> {
   if (run.beside !== null) return run
   const selected = run.selection?.type === 'event' ? run.selection.event : null
-  const { renumber, ...recorded } = yield* withoutQuiet(run, [run.moment, selected ?? run.moment])
+  const { filter, ...recorded } = yield* withoutQuiet(run, [run.moment, selected ?? run.moment])
   if (recorded.records.length === run.records.length) return run
-  const moment = renumber(run.moment) ?? run.moment
-  const event = selected === null ? null : renumber(selected)
-  const selection = event === null ? run.selection : ({ type: 'event', event } as const)
+  const moment = filter.renumber(run.moment)
+  const selection: SharedRun['selection'] =
+    selected === null ? run.selection : { type: 'event', event: filter.renumber(selected) }
   const checked = yield* verifyRun({ ...run, ...recorded, moment, selection, hash: NaN })
   return checked.divergences.length === 0 ? checked.run : run
 }

@@ -107,11 +107,40 @@ describe('a run without its quiet stretches', () => {
     expect(first?.sentence).toContain('the servers differ after a stretch that is left out')
   })
 
-  it('keeps its whole story across a reload, and returns to the step that was shown', async () => {
-    const played = playedCluster(long.header, long.records)
+  it('keeps its whole story across a reload of a fork', async () => {
+    const run = lecture(30)
+    const first = openDebugger(openSimulatedCluster(plainHeader))
+    const leave = recordForReload(first, () => false)
+    await first.open(run)
+    await first.fork()
+    const sentences = () => {
+      const opened = decodeRunFile(leave().at(-1)?.text ?? '')
+      return (
+        opened.type === 'opened' && opened.run.header.image === null && tell(opened.run).sentences
+      )
+    }
+    await expect.poll(sentences, { timeout: 120_000, interval: 500 }).toEqual(tell(run).sentences)
+  })
+
+  async function play({ header, records }: Recorded) {
+    const played = playedCluster(header, records)
     const first = openDebugger(played)
     const leave = recordForReload(first, () => false)
-    while (played.world().count < long.records.length) played.tell(500)
+    while (played.world().count < records.length) {
+      await first.recording(0)
+      played.tell(500)
+    }
+    return { first, leave }
+  }
+
+  it('keeps its story across a reload although a frozen server has had no quiet moment for long', async () => {
+    const run = lecture(1, 30)
+    const opened = decodeRunFile((await play(run)).leave().at(-1)?.text ?? '')
+    expect(opened.type === 'opened' && tell(opened.run).sentences).toEqual(tell(run).sentences)
+  })
+
+  it('keeps its whole story across a reload, and returns to the step that was shown', async () => {
+    const { first, leave } = await play(long)
     await first.goTo(whole.story[2]?.event ?? 0)
     const debug = openDebugger(openSimulatedCluster(plainHeader))
     await continueRun(debug, leave().at(-1) ?? expect.fail('a run is left'))

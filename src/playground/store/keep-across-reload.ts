@@ -2,6 +2,7 @@ import { sectionOf } from '../../route'
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
 import { recordForReload, type LeftRun } from '../sharing/before-reload'
+import { beforeReload } from '../debug/branches/branch-names'
 import type { Debugger } from '../debug/debugger'
 import { bringsItsRun } from './navigate'
 import type { ViewStore } from './selection-store'
@@ -28,7 +29,7 @@ export function keepAcrossReload(
   const isIntroduction = () => sectionOf(view.getState().route) === null
   const isRunRemade = () => isIntroduction() || bringsItsRun(view.getState().route)
   const left = recordForReload(cluster, isIntroduction)
-  const current = () => left().filter(({ id }) => id === cluster.state().own || !isRunRemade())
+  const current = () => left().filter((run) => run.name === beforeReload || !isRunRemade())
   reloadStore.setState({ offer: earlier.at(-1) ?? null, next: earlier.at(-2) ?? null })
   const { own } = cluster.state()
   // The user has asked for a new cluster.

@@ -11,8 +11,8 @@ import { sharedRun } from './shared-runs'
 /** World time runs at a twentieth of real time, as it does in the sandbox. */
 const worldMsPerMinute = 3000
 
-/** Writes, a crash, a restart, a follower that is cut off and a heal, spread over so many minutes of talking. */
-export function lecture(minutes: number): SharedRun {
+/** Writes, a crash, a restart, a follower that is cut off and a heal, spread over so many minutes of talking. A server may then be frozen. */
+export function lecture(minutes: number, frozenMinutes = 0): SharedRun {
   const records: WorldRecord[] = [{ type: 'speed', perMille: 50, at: micros(0) }]
   const client = clientId('C1.k3f9')
   const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
@@ -54,6 +54,8 @@ export function lecture(minutes: number): SharedRun {
     act()
     simulation.run((minutes * worldMsPerMinute) / acts.length)
   }
+  if (frozenMinutes > 0) simulation.order(crashed, (host) => host.freeze())
+  simulation.run(frozenMinutes * worldMsPerMinute)
   simulation.hashAll()
   records.push({ type: 'speed', perMille: 0, at: simulation.world().at })
   return sharedRun(headerOf(made), records)

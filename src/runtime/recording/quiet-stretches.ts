@@ -16,8 +16,10 @@ export interface QuietFilter {
   /** Ends the current stretch, so that the event added last is kept. */
   keepLast(): void
   readonly records: readonly WorldRecord[]
-  /** The number that an event has among these records. Null if it was left out. */
-  renumber(event: number): number | null
+  /** How many of the last records are quiet, and could not be left out so far. */
+  quietRecords(): number
+  /** The number that an event has among these records. One that was left out gets that of the last event before its gap. */
+  renumber(event: number): number
 }
 
 /** In a link, a `skip` record takes about as much room as this many events. */
@@ -39,6 +41,7 @@ interface Lull {
 export function createQuietFilter(first: World): QuietFilter {
   const records: WorldRecord[] = []
   let last = first
+  let stretchBegin = 0
   /** Those of the current stretch. */
   let lulls: Lull[] = []
   /** One record stands for the events after `from` up to `to`. */
@@ -65,6 +68,7 @@ export function createQuietFilter(first: World): QuietFilter {
   function keepLast(): void {
     shorten()
     lulls = []
+    stretchBegin = records.length
   }
 
   return {
@@ -78,21 +82,25 @@ export function createQuietFilter(first: World): QuietFilter {
     },
     keepLast,
     records,
-    renumber(event) {
-      if (skips.some(({ from, to }) => from < event && event < to)) return null
+    quietRecords: () => records.length - stretchBegin,
+    renumber(wanted) {
+      const event = skips.find(({ from, to }) => from < wanted && wanted < to)?.from ?? wanted
       const before = skips.filter(({ to }) => to <= event)
       return before.reduce((number, { from, to }) => number - (to - from - 1), event)
     },
   }
 }
 
-/** A shorter recording of the same run, and the new numbers of its events. */
-export interface Shortened extends Recorded, Pick<QuietFilter, 'renumber'> {}
+/** A shorter recording of the same run. What is added to `filter` is added to its records. */
+export interface Shortened extends Recorded {
+  readonly filter: QuietFilter
+}
 
-/** Leaves the quiet stretches of a recording out, in slices. The `kept` events stay. */
+/** Leaves the quiet stretches of a recording out, in slices. The `kept` events stay. It ends early if `isInVain` says so. */
 export function* withoutQuiet(
   run: Recorded,
   kept: readonly number[] = [],
+  isInVain: (filter: QuietFilter) => boolean = () => false,
 ): Generator<Progress, Shortened> {
   const filter = createQuietFilter(newWorld(run.header))
   const pinned = new Set([...kept, ...run.stood])
@@ -102,18 +110,19 @@ export function* withoutQuiet(
     if (isPinned) filter.keepLast()
     filter.add(step)
     if (isPinned) filter.keepLast()
-    if (++done % sliceLength === 0) yield done / run.records.length
+    if (++done % sliceLength !== 0) continue
+    if (isInVain(filter)) break
+    yield done / run.records.length
   }
   filter.keepLast()
-  const { records, renumber } = filter
-  const stood = run.stood.flatMap((event) => renumber(event) ?? [])
-  return { header: run.header, records, stood, renumber }
+  const stood = run.stood.map(filter.renumber)
+  return { header: run.header, records: filter.records, stood, filter }
 }
 
 const sliceLength = 250
 
 /** Whether an event is a heartbeat, a request for pre-votes or a reply that changes nothing but timers. */
-function isQuiet(before: World, { record, applied }: AppliedRecord): boolean {
+export function isQuiet(before: World, { record, applied }: AppliedRecord): boolean {
   const { world, sent, taken } = applied
   if (record.type === 'hash' || record.type === 'advance') return true
   if ([...sent, ...taken].some(({ from, to }) => !isServer(from) || !isServer(to))) return false

@@ -2,7 +2,7 @@ import type { ClientStepReport, RecordedClientInput } from '../../../core/client
 import { unreachable } from '../../../core/lib/assert'
 import { digest } from '../../../core/lib/digest'
 import { entries, get } from '../../../core/lib/persistent-map'
-import type { Micros } from '../../../core/raft/index'
+import type { Micros, Timer } from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { isServer, lossOnDelivery } from '../../../core/server/links'
 import type { MessageId } from '../../../core/server/messages'
@@ -84,7 +84,12 @@ export function repeatRecord(again: Repetition): readonly WorldRecord[] {
       return [{ ...record, options, rules, at }]
     }
     case 'skip':
-      return [isSame(before.servers, world.servers) ? { ...record, at } : { type: 'advance', at }]
+      if (isSame(before.servers, world.servers)) return [{ ...record, at }]
+      skip('the heartbeats that are left out here can’t be repeated.', {
+        type: 'advance',
+        ms: Math.round((record.at - before.at) / 1000),
+      })
+      return [{ type: 'advance', at }]
     case 'advance':
     case 'clientBoot':
     case 'newServer':
@@ -138,7 +143,9 @@ function repeatStep(
         // Timeouts are drawn at random, so the recorded ones fire even if this run has drawn others.
         if (isSame(was?.server?.raft.role, slot.server?.raft.role)) return [input]
         return requestsIn(step, step.before).flatMap((request) =>
-          request.type === 'timeout' ? { type: 'timeout', timer: request.timer } : [],
+          request.type === 'timeout' && mayFire(request.timer, slot, at)
+            ? { type: 'timeout', timer: request.timer }
+            : [],
         )
       case 'links':
         return input.version in world.linkHistory ? [input] : []
@@ -164,6 +171,17 @@ function repeatStep(
     ? record.inputs[0]?.type === 'storeFailed'
     : slot.diskSetting?.isFull === true
   return [stepOf(slot, at, inputs, isFull)]
+}
+
+/** An election timer that was started less than the shortest timeout ago can't have run out. */
+function mayFire(timer: Timer, { server, clock }: ServerSlot, at: Micros): boolean {
+  if (timer !== 'election' || server === null) return true
+  const { role, options } = server.raft
+  if (role.type === 'leader') return false
+  const startedAt = role.electionDeadline - role.electionTimeout
+  return (
+    ownTime(clock, at) >= Math.min(role.electionDeadline, startedAt + options.electionTimeoutMin)
+  )
 }
 
 /**
@@ -232,7 +250,7 @@ function lossIn({ links, servers }: World, flying: InFlight): 'cut' | 'down' | n
 }
 
 /** A message that the first run lost arrives in this one. */
-function deliver(again: Repetition, { id, to }: InFlight): readonly WorldRecord[] {
+export function deliver(again: Repetition, { id, to }: InFlight): readonly WorldRecord[] {
   const inputs = [{ type: 'receive', message: id }] as const
   if (!isServer(to)) return [clientStepOf(again, to, inputs)]
   return whileRunning(again, to, (slot) =>
@@ -242,7 +260,7 @@ function deliver(again: Repetition, { id, to }: InFlight): readonly WorldRecord[
 
 /**
  * A message of the first run in this one, where it may have another id. Among those of its type on its link, it is the
- * one with its id, or else with its content, or else the oldest.
+ * one with its id, or else with its content, or else the one that was sent at the nearest time.
  */
 function counterpartOf(
   { step, world }: Repetition,
@@ -259,9 +277,10 @@ function counterpartOf(
     !taken?.has(flying.id)
   const namesake = get(world.inFlight, id)
   if (namesake !== undefined && isAlike(namesake)) return namesake
+  const distance = ({ sentAt }: InFlight): number => Math.abs(sentAt - meant.sentAt)
   const alike = Array.from(entries(world.inFlight), ([, flying]) => flying)
     .filter((flying) => isAlike(flying) && flying.isStray === meant.isStray)
-    .sort((a, b) => a.place - b.place)
+    .sort((a, b) => distance(a) - distance(b) || a.place - b.place)
   return alike.find(({ message }) => isSame(message, meant.message)) ?? alike[0] ?? null
 }
 

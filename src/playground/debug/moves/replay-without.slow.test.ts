@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { queueOf } from '../../../runtime/cluster/paused'
 import { toldCluster, type ToldCluster } from '../../../runtime/cluster/testing/told-cluster'
+import { entries } from '../../../core/lib/persistent-map'
 import { digest } from '../../../core/lib/digest'
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
 import type { RecordedStep } from '../../../core/world/recorded-step'
@@ -10,6 +11,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
 import { replay, replayFrom, type ReplayedStep } from '../../../core/world/replay'
 import { finish } from '../../../runtime/recording/shared-run'
+import { lecture } from '../../testing/lecture'
 import { liveRuns, openWhole, storedLink } from '../../testing/stored-runs'
 import { replayWithout } from './replay-without'
 
@@ -162,6 +164,33 @@ describe('a run without one of its events', () => {
     expect([without(run, hasCuts(1)), without(run, hasCuts(0))].map(lengths)).toEqual([4, 2])
   })
 })
+
+it.each(['crash', 'links'])(
+  'a server keeps up while time runs, once its fault is left out: %s',
+  (type) => {
+    const steps = [...replay(lecture(2))]
+    const left =
+      steps.find(({ record }) => record.type === type) ?? expect.fail('there is such a fault')
+    const end = steps.findIndex(
+      ({ record, event }) => event > left.event && ['boot', 'links'].includes(record.type),
+    )
+    const later = steps.slice(left.event, end)
+    const { world, records } = finish(
+      replayWithout({ left, before: left.before, later, isStopped: () => false }),
+    )
+    const behind = ({ servers, committed }: World) =>
+      Object.values(servers).filter(({ server }) => server?.raft.commitIndex !== committed.index)
+        .length
+    expect([behind(steps[end - 1]?.applied.world ?? world), behind(world)]).toEqual([1, 0])
+    expect([...entries(world.inFlight)].filter(([, { isStray }]) => !isStray).length).toBeLessThan(
+      12,
+    )
+    const decisions = [...replayFrom(left.before, { records, stood: [] })].flatMap(
+      ({ applied }) => applied.decisions,
+    )
+    expect(decisions.map((decision) => decision.type)).not.toContain('timedOut')
+  },
+)
 
 describe.each(liveRuns)('the live run %s', (name) => {
   async function open() {

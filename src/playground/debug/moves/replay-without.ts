@@ -1,14 +1,17 @@
 import { describeStep } from '../../../core/explain/sentences'
+import { entries } from '../../../core/lib/persistent-map'
+import { isServer, lossOnDelivery } from '../../../core/server/links'
+import type { Peer } from '../../../core/server/messages'
 import { micros, type Micros } from '../../../core/raft/index'
 import { apply } from '../../../core/world/apply'
 import type { WorldRecord } from '../../../core/world/record'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { ReplayedStep } from '../../../core/world/replay'
 import type { Request } from '../../../core/world/request'
-import type { World } from '../../../core/world/world'
+import type { InFlight, World } from '../../../core/world/world'
 import { requestsIn } from '../../../runtime/scenario/from-run/requests-in'
 import type { ReplayReport } from '../debugger'
-import { clientStepOf, repeatRecord, stepOf, type Repetition } from './repeat-record'
+import { clientStepOf, deliver, repeatRecord, stepOf, type Repetition } from './repeat-record'
 import { requestWords } from './request-words'
 
 export interface ReplayOrders {
@@ -60,8 +63,12 @@ export function* replayWithout(orders: ReplayOrders): Generator<number, Replayed
     for (const each of recordsOf({ step, world, at, skip })) add(each)
     if (step.event > left.event && skipped.length === known && choicesIn(step).length > 0)
       replayed++
-    for (let next = aftermath(world, step, at); next !== null; next = aftermath(world, step, at))
+    for (;;) {
+      const again = { step, world, at, skip }
+      const next = aftermath(world, step, at) ?? surplusArrival(again, left.applied.taken)
+      if (next === null) break
       add(next)
+    }
   }
 
   const first = { ...left, before }
@@ -96,6 +103,40 @@ function aftermath(world: World, { applied }: RecordedStep, at: Micros): WorldRe
       return stepOf(slot, at, [])
   }
   return null
+}
+
+/**
+ * While time runs, a message arrives when it is due, also if the first run had no such message or no receiver for it.
+ * `leftOut` are the messages of the event that is left out.
+ */
+function surplusArrival(again: Repetition, leftOut: readonly InFlight[]): WorldRecord | null {
+  const { step, world, at } = again
+  if (world.perMille === 0) return null
+  const kindOf = ({ from, to, message }: InFlight): string => `${from} ${to} ${message.type}`
+  const awaited = onTheirWay(step.applied.world).map(kindOf)
+  // Messages wait in the inbox of a frozen server.
+  const here = onTheirWay(world).filter(
+    ({ id, to }) =>
+      !leftOut.some((each) => each.id === id) &&
+      !(isServer(to) && world.servers[to]?.status === 'frozen'),
+  )
+  for (const first of here.filter(({ due }) => due <= at).sort((a, b) => a.due - b.due)) {
+    const isAlike = (kind: string): boolean => kind === kindOf(first)
+    if (here.map(kindOf).filter(isAlike).length <= awaited.filter(isAlike).length) continue
+    if (lossOnDelivery(world.links, first) !== null)
+      return { type: 'discard', message: first.id, at, reason: 'cut' }
+    const [arrival] = deliver(again, first)
+    if (arrival !== undefined) return arrival
+  }
+  return null
+}
+
+function onTheirWay({ inFlight, servers }: World): readonly InFlight[] {
+  const isRunning = (to: Peer): boolean =>
+    !isServer(to) || (servers[to]?.server != null && servers[to].failure === null)
+  return Array.from(entries(inFlight), ([, flying]) => flying).filter(
+    ({ isHeld, isStray, to }) => !isHeld && !isStray && isRunning(to),
+  )
 }
 
 /** What the user, the network or a timer did in an event. */

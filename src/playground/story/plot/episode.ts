@@ -1,4 +1,3 @@
-import type { DiskSetting } from '../../../core/server/disk-fault'
 import type { ClientResult } from '../../../core/client/client'
 import type { Contact } from '../../../core/explain/contact'
 import type { Operation, Reply } from '../../../core/kv/operation'
@@ -10,7 +9,7 @@ import type {
   StepDown,
   VoteRefusal,
 } from '../../../core/raft/index'
-import type { DiskFault } from '../../../core/server/disk-fault'
+import type { DiskSetting, DiskFault } from '../../../core/server/disk-fault'
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { WorldRecord } from '../../../core/world/record'

@@ -46,7 +46,7 @@ export interface Plot {
   readonly hasAllRules: boolean
   readonly minorityCommits: readonly MinorityCommit[]
   readonly causes: readonly ViolationCause[]
-  /** The disks that are slow or full, each with the run in which it was set. */
+  /** The servers whose disks are slow or full. */
   readonly faultyDisks: readonly ServerId[]
   readonly diskMode: World['disk']
   readonly links: LinkRules

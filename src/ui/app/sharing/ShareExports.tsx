@@ -122,7 +122,9 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
   const [still] = useState(() => stillOf(stores, selection))
   const last = lastEventOf(shown, extent)
   const name = fileNameOf(shown.header)
-  const steps = () => stores.cluster.events(Math.max(1, last - maxEvents + 1), last, shown.branch)
+  const first =
+    last - Math.min(maxEvents, typeof extent === 'object' ? last - extent.after : last) + 1
+  const steps = () => stores.cluster.events(first, last, shown.branch)
   const source: ExportSource = {
     name,
     run: () => sharedFrom(stores, shown, extent),

@@ -24,11 +24,12 @@ export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps
   const range = typeof extent === 'object' ? extent : null
   const place = placeWords(momentOf(shown, extent), steps)
   const hasRange = steps.length > 1 && !shown.compared?.roles
+  const what = range === null ? 'this run as you see it' : `${rangeWords(range)} of this run`
   const alone = aloneWords(shown)
   return (
     <>
       <p className={styles.text}>
-        The link opens this run as you see it, paused {place}.{alone !== null && ` ${alone}`}
+        The link opens {what}, paused {place}.{alone !== null && ` ${alone}`}
       </p>
       {(choices.length > 1 || hasRange) && (
         <fieldset className={styles.set}>
@@ -91,6 +92,10 @@ function RangeFields({ steps, range: { first, last }, onChange }: RangeFieldsPro
       </label>
     </div>
   )
+}
+
+function rangeWords({ first, last }: StepRange): string {
+  return first === last ? `step ${first + 1}` : `steps ${first + 1} to ${last + 1}`
 }
 
 function placeWords(event: number, steps: readonly StoryStep[]): string {

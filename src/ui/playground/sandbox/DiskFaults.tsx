@@ -1,9 +1,8 @@
 import { useState } from 'react'
 
 import { count } from '../../../core/explain/words'
-import type { DiskFault } from '../../../core/server/disk-fault'
 import { sufferedFault } from '../../../core/world/suffered-fault'
-import { normalDisk } from '../../../core/server/disk-fault'
+import { type DiskFault, normalDisk } from '../../../core/server/disk-fault'
 import type { ServerSlot } from '../../../core/world/world'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
