@@ -1,4 +1,4 @@
-import type { Move, Outcome, Progress, Schedule } from './reports'
+import type { ScheduleMove, Outcome, Progress, Schedule } from './reports'
 
 /** 1 election, 2 replication, 3 commit, 4 persistence. Each stage includes those before it. */
 export type Stage = 1 | 2 | 3 | 4
@@ -18,7 +18,7 @@ export interface Job {
   readonly reportsMoves?: boolean | undefined
 }
 
-export function describeMove(move: Move): string {
+export function describeMove(move: ScheduleMove): string {
   const { server, crashAfter: calls } = move
   const action = describeAction(move)
   if (calls === undefined || move.type === 'restart') return action
@@ -27,7 +27,7 @@ export function describeMove(move: Move): string {
   return `${action}, and ${server} crashes ${when} of send, persist or apply`
 }
 
-function describeAction(move: Move): string {
+function describeAction(move: ScheduleMove): string {
   const { server } = move
   if (move.type === 'restart') return `${server} crashes and starts again`
   if (move.type === 'deliver') return `${server} gets ${move.message} from ${move.from}`

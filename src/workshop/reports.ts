@@ -31,7 +31,7 @@ const moveFields = {
 }
 
 /** One call of the learner's code. A loss or a partition is no move: it is a message that no move delivers. */
-export type Move = v.InferOutput<typeof move>
+export type ScheduleMove = v.InferOutput<typeof move>
 const move = v.variant('type', [
   v.object({
     ...moveFields,
@@ -49,7 +49,9 @@ const move = v.variant('type', [
 ])
 
 /** What a move does, without where and when. */
-export type Action<Each = Move> = Each extends Move ? Omit<Each, keyof typeof moveFields> : never
+export type Action<Each = ScheduleMove> = Each extends ScheduleMove
+  ? Omit<Each, keyof typeof moveFields>
+  : never
 
 /** All that is needed to repeat a run. */
 export type Schedule = v.InferOutput<typeof schedule>

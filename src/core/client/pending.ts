@@ -74,10 +74,10 @@ export function newRegistration(now: Micros): Registration {
 }
 
 /** A mutable copy, for use within a step. */
-export type Draft<T extends Pending> = { -readonly [K in keyof T]: T[K] }
+export type DraftPending<T extends Pending> = { -readonly [K in keyof T]: T[K] }
 
 /** Makes a mutable copy. Listing the fields is much faster in V8 than a spread. */
-export function draftOf(one: Pending): Draft<PendingOperation> | Draft<Registration> {
+export function draftOf(one: Pending): DraftPending<PendingOperation> | DraftPending<Registration> {
   if (one.type === 'operation') return draftOfOperation(one)
   return {
     type: one.type,
@@ -94,7 +94,7 @@ export function draftOf(one: Pending): Draft<PendingOperation> | Draft<Registrat
   }
 }
 
-export function draftOfOperation(one: PendingOperation): Draft<PendingOperation> {
+export function draftOfOperation(one: PendingOperation): DraftPending<PendingOperation> {
   return {
     type: one.type,
     serial: one.serial,

@@ -6,11 +6,11 @@ import { leaderAppendOnly } from './leader-append-only'
 import { leaderCompleteness } from './leader-completeness'
 import { logMatching } from './log-matching'
 import { stateMachineSafety } from './state-machine-safety'
-import { became, boot, violationsOf, lead, step, type Move } from './testing/moves'
+import { became, boot, violationsOf, lead, step, type RecordMaker } from './testing/moves'
 
 interface Row {
   readonly why: string
-  readonly moves: readonly Move[]
+  readonly moves: readonly RecordMaker[]
   readonly isBroken: boolean
   /** The number of moves before the recording begins. */
   readonly begins?: number

@@ -21,12 +21,12 @@ import {
   lead,
   settle,
   step,
-  type Move,
+  type RecordMaker,
 } from './testing/moves'
 
 interface Row {
   readonly why: string
-  readonly moves: readonly Move[]
+  readonly moves: readonly RecordMaker[]
   readonly isBroken: boolean
   /** The number of moves before the recording begins. */
   readonly begins?: number

@@ -14,7 +14,7 @@ import type { AppendEntriesRefused } from './messages'
 import { beginRound } from './reads'
 import {
   others,
-  type Draft,
+  type DraftNode,
   type DraftLeader,
   type DraftProgress,
   type Transition,
@@ -155,7 +155,7 @@ function probeForLoss(
   else sendEmpty(t, leader, to, logIndex(progress.nextIndex - 1))
 }
 
-function isCutOff({ log }: Draft, { nextIndex }: DraftProgress): boolean {
+function isCutOff({ log }: DraftNode, { nextIndex }: DraftProgress): boolean {
   return nextIndex <= log.baseIndex
 }
 
@@ -163,13 +163,13 @@ function sendEmpty(t: Transition, leader: DraftLeader, to: ServerId, prev: LogIn
   send(t, leader, to, prev, emptyBatch.entries, t.node.commitIndex)
 }
 
-function canSend(node: Draft, progress: DraftProgress): boolean {
+function canSend(node: DraftNode, progress: DraftProgress): boolean {
   if (progress.state === 'snapshot') return false
   if (progress.state === 'probe') return !progress.isPaused
   return progress.nextIndex <= lastIndex(node.log) && hasRoom(node, progress)
 }
 
-function hasRoom({ options }: Draft, { inflight }: DraftProgress): boolean {
+function hasRoom({ options }: DraftNode, { inflight }: DraftProgress): boolean {
   if (inflight.length >= options.maxInflight) return false
   let bytes = 0
   for (const append of inflight) bytes += append.bytes
@@ -301,7 +301,7 @@ export function newProgress(nextIndex: LogIndex, sinceRound: number): DraftProgr
  * A follower's log matches up to an index, so everything sent up to there is acknowledged. A probe ends once
  * the follower accepted entries or has them all. If it only accepted a heartbeat, the entries are sent again.
  */
-export function onMatched(node: Draft, progress: DraftProgress, matchIndex: LogIndex): void {
+export function onMatched(node: DraftNode, progress: DraftProgress, matchIndex: LogIndex): void {
   progress.matchIndex = matchIndex
   const { nextIndex } = progress
   if (matchIndex >= nextIndex) progress.nextIndex = logIndex(matchIndex + 1)
@@ -329,7 +329,7 @@ export function probeFrom(progress: DraftProgress, nextIndex: LogIndex): void {
  * hint (§5.3), and never forward. In `replicate`, it restarts from the last match.
  */
 export function backtrack(
-  node: Draft,
+  node: DraftNode,
   progress: DraftProgress,
   refused: AppendEntriesRefused,
 ): void {
@@ -347,7 +347,7 @@ export function backtrack(
 
 /** Whether a refusal is outdated, because a later answer overtook it. */
 export function isSettled(
-  { rules, options }: Draft,
+  { rules, options }: DraftNode,
   { state, matchIndex, nextIndex }: DraftProgress,
   { prevLogIndex }: AppendEntriesRefused,
 ): boolean {
@@ -363,7 +363,7 @@ export function isSettled(
  * The index after the leader's own last entry of the conflicting term; if it has none, the first index of
  * that term in the follower's log.
  */
-function hintOf({ log }: Draft, refused: AppendEntriesRefused): LogIndex {
+function hintOf({ log }: DraftNode, refused: AppendEntriesRefused): LogIndex {
   if (refused.conflictTerm === null) return refused.conflictIndex
   const last = lastIndexOfTerm(log, refused.conflictTerm)
   const isBefore = last !== null && last < refused.prevLogIndex

@@ -22,7 +22,7 @@ import type { Snapshot } from './snapshot'
  * Only the step itself sees the intermediate states.
  */
 export interface Transition {
-  readonly node: Draft
+  readonly node: DraftNode
   readonly now: Micros
   readonly messages: RaftMessage[]
   readonly proposals: Proposal[]
@@ -40,7 +40,7 @@ export interface Transition {
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
 /** A mutable node. Its log is still immutable and is replaced as a whole. */
-export type Draft = Mutable<Omit<RaftNode, 'role'>> & { role: DraftRole }
+export type DraftNode = Mutable<Omit<RaftNode, 'role'>> & { role: DraftRole }
 type DraftRole = Mutable<Follower> | DraftPreCandidate | DraftCandidate | DraftLeader
 export type DraftPreCandidate = Mutable<Omit<PreCandidate, 'votes'>> & {
   readonly votes: DraftVotes
@@ -109,7 +109,7 @@ export function others(node: Pick<RaftNode, 'id' | 'configurations'>): ServerId[
 }
 
 /** Listing the fields is much faster in V8 than a spread followed by overwriting one field. */
-function draftOf(before: RaftNode): Draft {
+function draftOf(before: RaftNode): DraftNode {
   return {
     id: before.id,
     options: before.options,

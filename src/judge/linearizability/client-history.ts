@@ -151,16 +151,16 @@ export interface RequestedOperation extends HistoryOperation, RequestId {
   readonly isLocal: boolean
 }
 
-type Draft = { -readonly [K in keyof RequestedOperation]: RequestedOperation[K] } & {
+type DraftOperation = { -readonly [K in keyof RequestedOperation]: RequestedOperation[K] } & {
   /** How many copies of the request were sent and not refused. */
   copies: number
 }
 
 interface Drafts {
   readonly store: Store
-  readonly all: Set<Draft>
+  readonly all: Set<DraftOperation>
   /** The latest operation of each client and serial number. */
-  readonly byId: Map<string, Draft>
+  readonly byId: Map<string, DraftOperation>
 }
 
 /** Like `historyOf`, with serial numbers. */
@@ -199,7 +199,11 @@ function cachedState(first: World, log: readonly Logged[]): InitialState {
 }
 
 /** Adds the writes that were under way when the run began. A read from before may rightly see older values. */
-function inherit(drafts: Drafts, first: World, { store, undecided }: InitialState): Draft[] {
+function inherit(
+  drafts: Drafts,
+  first: World,
+  { store, undecided }: InitialState,
+): DraftOperation[] {
   const commands = undecided.map(({ client: session, serial, operation }): Invoked => {
     return { type: 'invoked', client: addressOf(session), serial, operation, session }
   })
@@ -228,7 +232,7 @@ function isExecuted({ sessions }: Store, { session, serial, operation }: Invoked
   return serial < known.lowest || known.replies.some((reply) => reply.serial === serial)
 }
 
-function addDraft(drafts: Drafts, invoked: Invoked, invokedAt: number): Draft {
+function addDraft(drafts: Drafts, invoked: Invoked, invokedAt: number): DraftOperation {
   const { client, serial, operation } = invoked
   const draft = { client, serial, operation, invokedAt, response: null, isLocal: false, copies: 0 }
   drafts.all.add(draft)

@@ -90,7 +90,7 @@ interface Use {
   isCurrent: boolean
 }
 
-interface Move {
+interface SearchMove {
   readonly call: Answered | WriteGroup
   readonly after: KeyState
 }
@@ -98,13 +98,13 @@ interface Move {
 /** The end of an order. */
 interface Node {
   readonly parent: Node | null
-  readonly call: Move['call'] | null
+  readonly call: SearchMove['call'] | null
   readonly state: KeyState
   readonly uses: Use | null
   /** What to try when `moves` is used up. */
   stage: 'answered' | 'unanswered' | 'back'
   /** The moves that were not tried yet, the best one last. */
-  moves: Move[] | null
+  moves: SearchMove[] | null
   /** How many moves of this stage were put into `moves` so far. */
   listed: number
 }
@@ -172,7 +172,7 @@ function isLater(a: Answered, b: Answered): boolean {
 }
 
 function listAnswered({ node, model }: Search, { due, open }: Frontier): void {
-  const moves: (Move & { readonly call: Answered })[] = []
+  const moves: (SearchMove & { readonly call: Answered })[] = []
   for (const call of open) {
     const after = erasesUnanswered(node, call) ? undefined : model.next(node.state, call)
     if (after === undefined) continue
@@ -201,7 +201,7 @@ function listUnanswered(search: Search, { due, open }: Frontier): void {
   const { node, model } = search
   const groups = search.unanswered(node.state, due.answeredAt, open)
   search.steps -= groups.length / callsPerStep
-  const moves = groups.flatMap((call): Move | [] => {
+  const moves = groups.flatMap((call): SearchMove | [] => {
     const after = erasesUnanswered(node, call) ? undefined : model.next(node.state, call)
     if (after === undefined || isCircle(node, after)) return []
     return model.isUseless(after) || model.isPast(after, due) ? [] : { call, after }
@@ -213,7 +213,7 @@ function listUnanswered(search: Search, { due, open }: Frontier): void {
  * Every node of the order holds its moves, and most need only the first. So a node keeps few of them, and lists
  * them again if those fail.
  */
-function keepMoves(node: Node, all: readonly Move[], nextStage: Node['stage']): void {
+function keepMoves(node: Node, all: readonly SearchMove[], nextStage: Node['stage']): void {
   const end = movesGrowth * (node.listed + 1)
   node.moves = all.slice(node.listed, end).reverse()
   node.listed = end < all.length ? end : 0
@@ -221,9 +221,9 @@ function keepMoves(node: Node, all: readonly Move[], nextStage: Node['stage']): 
 }
 
 /** The best moves let the operation that is due come next. */
-function bestFirst(moves: readonly Move[], due: Answered, model: KeyModel): Move[] {
-  const best: Move[] = []
-  const others: Move[] = []
+function bestFirst(moves: readonly SearchMove[], due: Answered, model: KeyModel): SearchMove[] {
+  const best: SearchMove[] = []
+  const others: SearchMove[] = []
   for (const move of moves) {
     const helps = move.call === due || model.next(move.after, due) !== undefined
     if (helps) best.push(move)
@@ -249,7 +249,7 @@ function newNode(parent: Node | null, call: Node['call'], state: KeyState, uses:
   return { parent, call, state, uses, stage: 'answered', moves: null, listed: 0 }
 }
 
-function take(search: Search, { call, after }: Move): void {
+function take(search: Search, { call, after }: SearchMove): void {
   let { uses } = search.node
   if (call.seen !== null) search.events.lift(call)
   else {

@@ -22,7 +22,7 @@ import { shareAsLink } from './share-run'
 export async function testOfRun(run: SharedRun): Promise<string> {
   const read = requestReader()
   let world = newWorld(run.header)
-  const draft: Draft = {
+  const draft: DraftTest = {
     run,
     lines: [],
     leader: null,
@@ -57,7 +57,7 @@ export async function testOfRun(run: SharedRun): Promise<string> {
 }
 
 /** A test that is being written, and the state in which its lines leave the cluster. */
-interface Draft {
+interface DraftTest {
   readonly run: SharedRun
   readonly lines: string[]
   leader: string | null
@@ -77,7 +77,11 @@ interface PendingCommand {
 }
 
 /** Writes the lines that bring the test's cluster to where the recorded one is. */
-async function prepare(draft: Draft, world: World, isPaused = world.perMille === 0): Promise<void> {
+async function prepare(
+  draft: DraftTest,
+  world: World,
+  isPaused = world.perMille === 0,
+): Promise<void> {
   const { run, lines, mode } = draft
   const leader = leaderOf(world)
   if (isPaused ? mode !== 'paused' : mode === 'new' && !beginsEmpty(run)) {
@@ -129,7 +133,7 @@ async function sourceOf(run: SharedRun, world: World): Promise<string> {
 }
 
 function writeRequests(
-  draft: Draft,
+  draft: DraftTest,
   requests: readonly Request[],
   { record }: RecordedStep,
   before: World,
@@ -171,7 +175,7 @@ function writeRequests(
  * The test waits for a command where the recorded client got its result, and expects the same kind of reply. A read
  * must also return the same value, unless timing alone may change it.
  */
-function writeAnswers({ lines, pending }: Draft, { record, applied }: RecordedStep): void {
+function writeAnswers({ lines, pending }: DraftTest, { record, applied }: RecordedStep): void {
   if (record.type !== 'clientStep') return
   for (const { serial, result } of applied.settled) {
     const command = pending.get(`${record.client}/${serial}`)
@@ -247,7 +251,7 @@ function callOf(request: Request): string {
 }
 
 /** What holds at the end: the leader, some values that all running servers have, and some keys that none of them has. */
-function expectations({ keys, pending }: Draft, world: World): readonly string[] {
+function expectations({ keys, pending }: DraftTest, world: World): readonly string[] {
   const leader = leaderOf(world)
   const [first, ...others] = Object.values(world.servers).flatMap(({ server }) => server ?? [])
   const values = first === undefined ? [] : [...entries(first.store.values)]

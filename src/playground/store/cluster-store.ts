@@ -37,7 +37,7 @@ export interface ClusterState {
    */
   readonly lost: readonly InFlight[]
   /** The present while the past is shown; null while the present is shown. */
-  readonly present: Scene | null
+  readonly present: RecentState | null
   readonly audit: Audit | null
   /** Messages to the user, newest last. They are dismissed by id. */
   readonly notices: readonly Notice[]
@@ -45,9 +45,9 @@ export interface ClusterState {
 }
 
 /** The data for one view of the cluster. */
-type Scene = Pick<ClusterState, 'world' | 'recent' | 'recentBytes' | 'lately' | 'lost'>
+type RecentState = Pick<ClusterState, 'world' | 'recent' | 'recentBytes' | 'lately' | 'lost'>
 
-const emptyScene: Scene = { world: null, recent: [], recentBytes: 0, lately: [], lost: [] }
+const emptyScene: RecentState = { world: null, recent: [], recentBytes: 0, lately: [], lost: [] }
 
 export type ClusterStore = StoreApi<ClusterState>
 
@@ -146,17 +146,21 @@ function leftRunsAfter(state: ClusterState): ClusterState['leftRuns'] {
   return keepLast(maxLeftRuns, state.leftRuns, [{ run: world.header.run, recent }])
 }
 
-function presentOf({ present, ...shown }: ClusterState): Scene {
+function presentOf({ present, ...shown }: ClusterState): RecentState {
   const { world, recent, recentBytes, lately, lost } = shown
   return present ?? { world, recent, recentBytes, lately, lost }
 }
 
 /** Updates the present, whether it is shown or not. */
-function withPresent(state: ClusterState, scene: Scene): ClusterState {
+function withPresent(state: ClusterState, scene: RecentState): ClusterState {
   return state.present === null ? { ...state, ...scene } : { ...state, present: scene }
 }
 
-function sceneAfter(world: World, steps: readonly RecordedStep[], before: Scene): Scene {
+function sceneAfter(
+  world: World,
+  steps: readonly RecordedStep[],
+  before: RecentState,
+): RecentState {
   const told = steps.filter(isWorthASentence)
   return {
     world,
@@ -250,7 +254,7 @@ function keepLast<T>(most: number, old: readonly T[], added: readonly T[]): read
 function withoutExcess(
   steps: readonly RecordedStep[],
   bytes: number,
-): Pick<Scene, 'recent' | 'recentBytes'> {
+): Pick<RecentState, 'recent' | 'recentBytes'> {
   if (bytes <= maxRecentBytes) return { recent: steps, recentBytes: bytes }
   let kept = 0
   const last = steps.findLastIndex(({ record }) => (kept += recordBytes(record)) > maxRecentBytes)

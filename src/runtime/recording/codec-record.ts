@@ -16,7 +16,7 @@ import {
   EncodeError,
   type Coder,
 } from './codec-bytes'
-import { nextDue, waitingFor, type Scene } from './codec-scene'
+import { nextDue, waitingFor, type CodecState } from './codec-scene'
 import { codeSkip } from './codec-skip'
 import { codeClientStep, codeHash, codeStep, shapeOf, shapes } from './codec-steps'
 import { readRecord } from './record-schemas'
@@ -27,7 +27,11 @@ import { packed } from './schema-parts'
  * record are different from what follows, it does not come back unchanged. Then it must be written
  * with `codeAsJson`.
  */
-export function codeRecord(coder: Coder, scene: Scene, record: WorldRecord | null): WorldRecord {
+export function codeRecord(
+  coder: Coder,
+  scene: CodecState,
+  record: WorldRecord | null,
+): WorldRecord {
   const { world } = scene
   const head = coder.count(record === null ? null : headOf(scene, record))
   if (head === byItself) return happeningNext(scene)
@@ -45,7 +49,7 @@ export function codeRecord(coder: Coder, scene: Scene, record: WorldRecord | nul
 }
 
 /** Writes a record that would also happen by itself; false if it is another one. */
-export function writeByItself(coder: Coder, scene: Scene, record: WorldRecord): boolean {
+export function writeByItself(coder: Coder, scene: CodecState, record: WorldRecord): boolean {
   // The message that is due next may be for a crashed server.
   if (record.type !== 'step' || nextDue(scene.world).who !== record.server) return false
   if (!isSame(happeningNext(scene), record)) return false
@@ -54,7 +58,7 @@ export function writeByItself(coder: Coder, scene: Scene, record: WorldRecord): 
 }
 
 /** The step that comes next if nobody does anything and every thread is on time. */
-function happeningNext(scene: Scene): WorldRecord {
+function happeningNext(scene: CodecState): WorldRecord {
   const { who, isTimer } = nextDue(scene.world)
   const slot = who === null ? undefined : slotOf(scene.world, who)
   if (slot === undefined) throw new DecodeError('no event is due')
@@ -100,7 +104,7 @@ const others = [
 ] as const
 type Other = (typeof others)[number]
 
-function headOf(scene: Scene, record: WorldRecord): number {
+function headOf(scene: CodecState, record: WorldRecord): number {
   if (record.type === 'step' || record.type === 'hash' || record.type === 'clientStep') {
     const who = record.type === 'clientStep' ? record.client : record.server
     const place = peersOf(scene.world).indexOf(who)

@@ -11,7 +11,7 @@ import type { InFlight, World } from '../../core/world/world'
  * The state that the writer and the reader of a link both know before a record. Both derive the same
  * expectations from it.
  */
-export interface Scene {
+export interface CodecState {
   readonly world: World
   /**
    * Whether time has lately advanced to the next due event by itself, and not by the user's hand.
@@ -19,12 +19,12 @@ export interface Scene {
   readonly isOnTime: boolean
 }
 
-export function firstScene(world: World): Scene {
+export function firstScene(world: World): CodecState {
   return { world, isOnTime: true }
 }
 
 /** The scene after a record that was coded in this one. */
-export function sceneAfter(scene: Scene, record: WorldRecord, world: World): Scene {
+export function sceneAfter(scene: CodecState, record: WorldRecord, world: World): CodecState {
   const { at } = scene.world
   if (record.type !== 'step' && record.type !== 'clientStep') return { ...scene, world }
   const who = record.type === 'step' ? record.server : record.client
@@ -34,14 +34,14 @@ export function sceneAfter(scene: Scene, record: WorldRecord, world: World): Sce
 }
 
 /** The time at which a step with these inputs probably happens. */
-export function expectedAt(scene: Scene, who: Peer, inputs: readonly Cause[]): Micros {
+export function expectedAt(scene: CodecState, who: Peer, inputs: readonly Cause[]): Micros {
   const { at } = scene.world
   const due = scene.isOnTime ? causeOf(scene, who, inputs) : null
   return due === null ? at : micros(Math.max(at, due))
 }
 
 /** When the message or the timer that caused a step was due; null if it had another cause. */
-function causeOf({ world }: Scene, who: Peer, inputs: readonly Cause[]): Micros | null {
+function causeOf({ world }: CodecState, who: Peer, inputs: readonly Cause[]): Micros | null {
   const [first] = inputs
   if (first?.type === 'wake') {
     const client = world.clients[who]

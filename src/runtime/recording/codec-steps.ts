@@ -9,14 +9,17 @@ import type { HashReport, StepReport, RecordedInput } from '../../core/server/re
 import type { ManualRequest } from '../../core/server/server'
 import type { ServerSlot, InFlight, World } from '../../core/world/world'
 import { DecodeError, EncodeError, type Coder } from './codec-bytes'
-import { expectedAt, waitingFor, type Scene } from './codec-scene'
+import { expectedAt, waitingFor, type CodecState } from './codec-scene'
 
 /** The usual combinations of a step's inputs. The record's first byte contains the combination. */
 export const shapes = ['any', 'first', 'wake', 'stored', 'one', 'election', 'two', 'hash'] as const
 type Shape = (typeof shapes)[number]
 
 /** The combination that a record is written with. */
-export function shapeOf(scene: Scene, record: StepReport | HashReport | ClientStepReport): Shape {
+export function shapeOf(
+  scene: CodecState,
+  record: StepReport | HashReport | ClientStepReport,
+): Shape {
   if (record.type === 'hash') return 'hash'
   const who = record.type === 'step' ? record.server : record.client
   const [first, second] = record.inputs
@@ -43,7 +46,7 @@ export function shapeOf(scene: Scene, record: StepReport | HashReport | ClientSt
 
 export function codeStep(
   coder: Coder,
-  scene: Scene,
+  scene: CodecState,
   slot: ServerSlot,
   shape: Shape,
   record: StepReport | null,
@@ -59,7 +62,7 @@ export function codeStep(
 
 export function codeClientStep(
   coder: Coder,
-  scene: Scene,
+  scene: CodecState,
   client: Client,
   shape: Shape,
   record: ClientStepReport | null,
@@ -112,7 +115,7 @@ function codeInputs(
 
 const maxInputs = 100_000
 
-function givenTo({ world }: Scene, who: Peer, serial: number): Given {
+function givenTo({ world }: CodecState, who: Peer, serial: number): Given {
   return { world, waiting: [...waitingFor(world, who)], serial }
 }
 

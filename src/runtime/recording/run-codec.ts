@@ -17,7 +17,7 @@ import {
 } from './codec-bytes'
 import { codeHeader, codeBranches, type CodedBranches } from './codec-header'
 import { codeAsJson, codeRecord, writeByItself } from './codec-record'
-import { firstScene, sceneAfter, type Scene } from './codec-scene'
+import { firstScene, sceneAfter, type CodecState } from './codec-scene'
 import { hasSkipsOrDisks, readRecord } from './record-schemas'
 import { packed } from './schema-parts'
 import { firstEventOf, type BesideBranch, type SharedRun, type Progress } from './shared-run'
@@ -112,9 +112,9 @@ interface RecordSequence {
 function* writeRecords(
   writer: Writer,
   bytes: number[],
-  begin: Scene,
+  begin: CodecState,
   { records, stood, parting, done, whole, most, isLong }: RecordSequence,
-): Generator<Progress, Scene | null> {
+): Generator<Progress, CodecState | null> {
   writer.count(records.length)
   bytes.push(...writer.take())
   let scene = begin
@@ -203,12 +203,12 @@ interface ReadLine {
   readonly records: readonly WorldRecord[]
   readonly ending: Ending | null
   /** Null: the run is not that long. */
-  readonly parted: Scene | null
+  readonly parted: CodecState | null
 }
 
 function* readRecords(
   reader: Reader,
-  begin: Scene,
+  begin: CodecState,
   { stood, parting }: Pick<RecordSequence, 'stood' | 'parting'>,
 ): Generator<Progress, ReadLine> {
   const records: WorldRecord[] = []
@@ -241,7 +241,7 @@ function* readRecords(
   return read(null)
 }
 
-function withRecordedPause(scene: Scene, stood: readonly number[]): Scene {
+function withRecordedPause(scene: CodecState, stood: readonly number[]): CodecState {
   const world = pausedIfForked(scene.world, stood)
   return world === scene.world ? scene : { ...scene, world }
 }
@@ -264,7 +264,7 @@ function checkOf(world: World): number {
 /** In short form if that can be read back unchanged, else as JSON. */
 function recordBytes(
   writer: Writer,
-  scene: Scene,
+  scene: CodecState,
   record: WorldRecord,
   isLong: boolean,
 ): readonly number[] {

@@ -6,23 +6,23 @@ import type { workshopDraft } from '../../runtime/storage/schemas'
 import { openStored } from '../../runtime/storage/stored'
 import { digestText } from '../../core/lib/digest'
 
-export type Draft = Readonly<v.InferOutput<typeof workshopDraft>> & {
+export type CodeDraft = Readonly<v.InferOutput<typeof workshopDraft>> & {
   /** False if the browser's storage is blocked or full. */
   readonly isSaved: boolean
 }
 
-type DraftContent = Pick<Draft, 'task' | 'id' | 'origin' | 'text'>
+type DraftContent = Pick<CodeDraft, 'task' | 'id' | 'origin' | 'text'>
 
 /** The workshop's code. Each draft has its own key in the storage, and none is ever dropped. The store follows other tabs. */
 export interface Drafts {
-  readonly store: StoreApi<Readonly<Record<string, Draft>>>
+  readonly store: StoreApi<Readonly<Record<string, CodeDraft>>>
   /**
    * Saves at once. What another tab has saved under this key unnoticed becomes an earlier version. The stored text is
    * overwritten only once the earlier versions are saved.
    */
   save(draft: DraftContent): void
   /** Keeps a text as a separate draft, and returns its id. The same text is kept only once. */
-  add(task: string, origin: Draft['origin'], text: string): string
+  add(task: string, origin: CodeDraft['origin'], text: string): string
   /** Replaces the learner's own code, which becomes an earlier version. */
   replaceOwn(task: string, text: string): void
 }
@@ -33,13 +33,13 @@ export function draftKey(task: string, id: string | null): string {
 
 export function openDrafts(): Drafts {
   const storage = openStored(storageKeys.workshopDrafts)
-  const store = createStore<Readonly<Record<string, Draft>>>(() => ({}))
+  const store = createStore<Readonly<Record<string, CodeDraft>>>(() => ({}))
   /** For each key, the text that this tab last saved or loaded. */
   const seenTexts = new Map<string, string>()
   /** For each key, the replaced texts that are not yet saved as earlier versions. */
   const replacedTexts = new Map<string, readonly string[]>()
 
-  function load(key: string): Draft | undefined {
+  function load(key: string): CodeDraft | undefined {
     const found = storage.readSaved(key)
     return found === null ? undefined : { ...found, isSaved: true }
   }
@@ -68,7 +68,7 @@ export function openDrafts(): Drafts {
     return store.getState()[draftKey(task, id)]?.isSaved === true
   }
 
-  function add(task: string, origin: Draft['origin'], text: string): string {
+  function add(task: string, origin: CodeDraft['origin'], text: string): string {
     // The draft with this text's id may have been edited since.
     for (let number = digestText(text) >>> 0; ; number++) {
       const id = number.toString(36)

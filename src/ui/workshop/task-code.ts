@@ -1,13 +1,13 @@
 import { defaultSeeds, type Job, type Stage } from '../../workshop/protocol'
-import { draftKey, type Draft } from './drafts'
+import { draftKey, type CodeDraft } from './drafts'
 import { tasks, type Task, type TaskCode } from './tasks'
 
 type TaskTab = 'code' | 'result' | 'task' | 'api'
 
-type AllDrafts = Readonly<Record<string, Draft>>
+type AllDrafts = Readonly<Record<string, CodeDraft>>
 
 /** The code that the learner wrote in a stage. */
-type StageDraft = Draft & { readonly stage: Stage }
+type StageDraft = CodeDraft & { readonly stage: Stage }
 
 export interface OpenedCode {
   readonly code: TaskCode

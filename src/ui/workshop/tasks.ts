@@ -5,7 +5,7 @@ import { exercises } from '../../workshop/exercises'
 import type { Stage } from '../../workshop/protocol'
 import { correctRaft, stages } from '../../workshop/stages'
 import { readCodeFile } from './code-transfer'
-import { openDrafts, type Draft } from './drafts'
+import { openDrafts, type CodeDraft } from './drafts'
 
 /** The parts of the workshop. The address of a part leads to its first task that is not done. */
 export const parts = {
@@ -85,11 +85,11 @@ export function markDone(view: ViewStore, { name, part }: Task): void {
 export const drafts = openDrafts()
 
 /** The code in the editor. */
-export interface TaskCode extends Pick<Draft, 'id' | 'origin' | 'text'> {
+export interface TaskCode extends Pick<CodeDraft, 'id' | 'origin' | 'text'> {
   readonly task: Task
 }
 
-export const originWords: Readonly<Record<Draft['origin'], string>> = {
+export const originWords: Readonly<Record<CodeDraft['origin'], string>> = {
   own: 'Your code',
   earlier: 'Your earlier code',
   link: 'Code from a link',

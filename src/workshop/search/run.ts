@@ -5,7 +5,7 @@ import { Facts } from '../checks/facts'
 import type { Finding } from '../checks/finding'
 import { limits } from '../limits'
 import { describeMove, firstStageWith, type Program, type Stage } from '../protocol'
-import type { Move, Progress } from '../reports'
+import type { ScheduleMove, Progress } from '../reports'
 import { codeLinesOf } from '../server/code-line'
 import { blankState, copyOf, Limit, Misuse, show } from '../server/learner-values'
 import type { Reading } from '../server/messages'
@@ -42,7 +42,7 @@ export class Run implements Host {
   readonly ids: readonly string[]
   readonly servers: readonly Server[]
   readonly sent: Envelope[] = []
-  readonly moves: Move[] = []
+  readonly moves: ScheduleMove[] = []
   /** The list begins with one step for each server's start. */
   readonly steps: Step[] = []
   /** By the id of a command. */
@@ -119,7 +119,7 @@ export class Run implements Host {
   }
 
   /** Does nothing if the move is impossible, which happens when shrinking has left out an earlier move. */
-  perform(planned: Move): void {
+  perform(planned: ScheduleMove): void {
     const server = this.servers[this.ids.indexOf(planned.server)]
     if (server === undefined || this.isOver || !this.isInStage(planned)) return
     if (planned.type === 'timeout' && !server.timers.has(planned.timer)) return
@@ -221,7 +221,7 @@ export class Run implements Host {
   }
 
   /** A schedule of a later stage may be replayed in an earlier one. */
-  private isInStage(move: Move): boolean {
+  private isInStage(move: ScheduleMove): boolean {
     if (move.type === 'command' && this.stage < firstStageWith.commands) return false
     return !crashes(move) || this.stage >= firstStageWith.crashes
   }
@@ -238,7 +238,7 @@ export class Run implements Host {
   }
 
   /** The message that a move names. If shrinking has left out its cause, the latest of its type on that link stands in. */
-  private findMessage(move: Move & { type: 'deliver' }): Envelope | undefined {
+  private findMessage(move: ScheduleMove & { type: 'deliver' }): Envelope | undefined {
     const isSimilar = ({ from, to, name }: Envelope): boolean =>
       from === move.from && to === move.server && name === move.message
     const isNamed = (envelope: Envelope): boolean =>
@@ -246,7 +246,12 @@ export class Run implements Host {
     return this.sent.findLast(isNamed) ?? this.sent.findLast(isSimilar)
   }
 
-  private step(server: Server, move: Move, received: Envelope | null, isBoot: boolean): void {
+  private step(
+    server: Server,
+    move: ScheduleMove,
+    received: Envelope | null,
+    isBoot: boolean,
+  ): void {
     const step = this.newStep(server, move, received, isBoot)
     const { inspector } = server
     this.steps.push(step)
@@ -278,7 +283,12 @@ export class Run implements Host {
     else this.mistake ??= checkStep(this.facts, step)
   }
 
-  private newStep(server: Server, move: Move, received: Envelope | null, isBoot: boolean): Step {
+  private newStep(
+    server: Server,
+    move: ScheduleMove,
+    received: Envelope | null,
+    isBoot: boolean,
+  ): Step {
     const { shown } = this.setting
     const index = this.steps.length
     const isShown = shown !== undefined && (isBoot || shown.from <= index) && index <= shown.to
@@ -348,4 +358,5 @@ export class Run implements Host {
   }
 }
 
-const crashes = (move: Move): boolean => move.type === 'restart' || move.crashAfter !== undefined
+const crashes = (move: ScheduleMove): boolean =>
+  move.type === 'restart' || move.crashAfter !== undefined

@@ -1,7 +1,7 @@
 import { createDice } from '../../core/lib/dice'
 import { findWrongRead } from '../checks/client-history'
 import type { Finding } from '../checks/finding'
-import type { Move, Schedule } from '../reports'
+import type { ScheduleMove, Schedule } from '../reports'
 import { playAimedFaults } from './aimed-faults'
 import { type MissedGoal, playCalm } from './calm'
 import { playRandomFaults } from './random-faults'
@@ -40,7 +40,7 @@ function tryDoubt(setting: Setting, { run, schedule }: Result): Result | null {
   const [{ from, to, name, cause, nth }, { step, clue }] = doubt
   const calls = step.effects.filter(({ type }) => type !== 'timer' && type !== 'print')
   const crash = { ...step.move, crashAfter: calls.findIndex((each) => each === clue.effect) + 1 }
-  const delivery: Move = {
+  const delivery: ScheduleMove = {
     id: crash.id + 1,
     at: crash.at,
     server: to,

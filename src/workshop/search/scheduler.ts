@@ -1,4 +1,4 @@
-import type { Action, Move } from '../reports'
+import type { Action, ScheduleMove } from '../reports'
 import type { Run } from './run'
 import type { Envelope } from '../server/step'
 
@@ -49,7 +49,7 @@ export class Scheduler {
 
   /** Performs an action at a server now. Returns the id of the move. */
   act(server: string, action: Action, envelope?: Envelope): number {
-    const move: Move = { id: ++this.lastMoveId, at: this.now, server, ...action }
+    const move: ScheduleMove = { id: ++this.lastMoveId, at: this.now, server, ...action }
     const crashAfter = action.type === 'restart' ? undefined : this.network.crashAfter(envelope)
     this.run.perform(crashAfter === undefined ? move : { ...move, crashAfter })
     return move.id

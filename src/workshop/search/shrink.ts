@@ -1,5 +1,5 @@
 import { dropParts } from '../../core/lib/delta-debug'
-import type { Move, Schedule } from '../reports'
+import type { ScheduleMove, Schedule } from '../reports'
 import type { Setting } from './run'
 import { replay, type Result } from './schedule'
 
@@ -22,7 +22,7 @@ export function shrink(
   let movesSpent = 0
 
   /** Replays a changed schedule, and keeps it as `best` if it still fails in the same way. */
-  function tryMoves(moves: readonly Move[], changes: Partial<Schedule> = {}): boolean {
+  function tryMoves(moves: readonly ScheduleMove[], changes: Partial<Schedule> = {}): boolean {
     if (movesSpent > maxMoves) return false
     onRun()
     const result = replay(setting, { ...best, ...changes, moves })
@@ -80,13 +80,16 @@ export function shrink(
 }
 
 /** Leaves out a move, the deliveries of the messages that it sent, and so on. */
-function withoutConsequences(moves: readonly Move[], first: Move): readonly Move[] {
+function withoutConsequences(
+  moves: readonly ScheduleMove[],
+  first: ScheduleMove,
+): readonly ScheduleMove[] {
   const dropped = new Set([first.id])
   for (const move of moves)
     if (move.type === 'deliver' && dropped.has(move.cause)) dropped.add(move.id)
   return moves.filter(({ id }) => !dropped.has(id))
 }
 
-function withoutCrash(moves: readonly Move[], id: number): readonly Move[] {
+function withoutCrash(moves: readonly ScheduleMove[], id: number): readonly ScheduleMove[] {
   return moves.map((move) => (move.id === id ? { ...move, crashAfter: undefined } : move))
 }

@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../judge/traces/trace'
-import type { Move } from '../reports'
+import type { ScheduleMove } from '../reports'
 import type { Command, Saved, State } from './learner-values'
 import type { Reading } from './messages'
 
@@ -7,7 +7,7 @@ import type { Reading } from './messages'
 export interface Step {
   /** Its place among the run's steps. */
   readonly index: number
-  readonly move: Move
+  readonly move: ScheduleMove
   /** The number of its move as the learner sees it. The servers' first starts are move 0. */
   readonly number: number
   /** The top-level code runs. */

@@ -31,7 +31,7 @@ import type { World } from '../../world/world'
 import type { Checker, FoldedRecord, Violation } from '../checker'
 
 /** Makes a record: takes the world before it, and returns the record with its result. */
-export type Move = (world: World) => FoldedRecord
+export type RecordMaker = (world: World) => FoldedRecord
 
 export interface State {
   readonly term?: number
@@ -60,7 +60,7 @@ export const client = clientId('C1.test')
 /** The violations that the checkers find, starting with the move at which the recording begins. */
 export function violationsOf(
   checkersOf: (first: World) => readonly Checker[],
-  moves: readonly Move[],
+  moves: readonly RecordMaker[],
   begins = 0,
 ): readonly Violation[] {
   let world = moves
@@ -79,7 +79,7 @@ const emptyWorld = newWorld({
   servers: ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId),
 })
 
-export function step(name: string, state: State, outcome: StepResult = {}): Move {
+export function step(name: string, state: State, outcome: StepResult = {}): RecordMaker {
   return (world) => moved(world, serverId(name), state, outcome, 'step')
 }
 
@@ -89,7 +89,7 @@ export function lead(
   inTerm: number,
   state: State = {},
   outcome: StepResult = {},
-): Move {
+): RecordMaker {
   return (world) => {
     const before = world.servers[serverId(name)]?.server?.raft
     const hasLed = before?.role.type === 'leader' && before.currentTerm === inTerm
@@ -99,18 +99,18 @@ export function lead(
   }
 }
 
-export function boot(name: string, state: State): Move {
+export function boot(name: string, state: State): RecordMaker {
   return (world) => moved(world, serverId(name), state, {}, 'boot')
 }
 
-export function crash(name: string): Move {
+export function crash(name: string): RecordMaker {
   const end = { incarnation: 1, lastN: 1, at: micros(0), failure: null, fault: null }
   const record = { type: 'crash', server: serverId(name), ...end } as const
   return (world) => ({ record, applied: apply(world, record) })
 }
 
 /** The client gets the result of its first command. */
-export function settle(value: string): Move {
+export function settle(value: string): RecordMaker {
   return (world) => ({
     record: { type: 'clientStep', client, n: 1, at: micros(0), inputs: [] },
     applied: {

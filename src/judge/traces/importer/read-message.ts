@@ -29,7 +29,7 @@ interface Context {
 }
 
 /** One view of a message while it is read. */
-interface Draft extends Context, View {
+interface DraftReading extends Context, View {
   readonly fields: Fields
   readonly named: NameKind
   readonly omitsZero: boolean
@@ -93,11 +93,11 @@ function readView(view: View, context: Context): Reading {
   const repeated: Field[] = []
   const fields = fieldsOf(body, mapping, root, repeated)
   const omitsZero = named.isEtcd || mapping.omitsZero
-  const states: Draft['states'] = {}
+  const states: DraftReading['states'] = {}
   const missing: string[] = []
   const entries: TraceEntry[] = []
   // prettier-ignore
-  const draft: Draft = { name, body, inner, hasTwoTerms, root, request, mapping, noEntry, fields, named, omitsZero, states, missing, entries }
+  const draft: DraftReading = { name, body, inner, hasTwoTerms, root, request, mapping, noEntry, fields, named, omitsZero, states, missing, entries }
   let message = readKind(draft, kindOf(draft))
   if (hasTwoTerms && !mapping.fields.has('term') && 'term' in message)
     markMissing(draft, 'term', null)
@@ -135,7 +135,7 @@ const replyKinds: Partial<Record<Message['kind'], Kind>> = {
   Heartbeat: 'HeartbeatReply',
 }
 
-function kindOf(draft: Draft): Kind {
+function kindOf(draft: DraftReading): Kind {
   const { name, fields, named, request, mapping } = draft
   const { family, isReply, isEtcd } = named
   const has = (field: Field): boolean => fields[field] !== undefined
@@ -184,7 +184,7 @@ function kindOf(draft: Draft): Kind {
 }
 
 /** The mapping's `types` calls the message a request. That decides, unless it is a reply that has its request's name. */
-function mappedKindOf(draft: Draft, named: Kind, hasAnswer: boolean): Kind {
+function mappedKindOf(draft: DraftReading, named: Kind, hasAnswer: boolean): Kind {
   const { name, body, fields, request, mapping } = draft
   const hasEntries = Array.isArray(fields.entries) && fields.entries.length > 0
   const kind = named === 'Heartbeat' && hasEntries ? 'AppendEntries' : named
@@ -207,7 +207,7 @@ function mappedKindOf(draft: Draft, named: Kind, hasAnswer: boolean): Kind {
   return isBareTerm ? 'InstallSnapshotReply' : kind
 }
 
-function hasRequestFields(draft: Draft, kind: Kind): boolean {
+function hasRequestFields(draft: DraftReading, kind: Kind): boolean {
   const { body, fields } = draft
   if (kind === 'Heartbeat' && answerIn(draft, kind) !== true) return true
   const positions = [fields.lastLogTerm, fields.prevLogIndex, fields.prevLogTerm]
@@ -217,7 +217,7 @@ function hasRequestFields(draft: Draft, kind: Kind): boolean {
 }
 
 /** What the message would answer if it were the reply to a request of this kind. A zero is no yes, since it may only fill the field. */
-function answerIn(draft: Draft, kind: Message['kind']): boolean | null {
+function answerIn(draft: DraftReading, kind: Message['kind']): boolean | null {
   const { fields, mapping } = draft
   const field =
     kind === 'RequestVote' && fields.voteGranted !== undefined ? 'voteGranted' : 'success'
@@ -227,7 +227,7 @@ function answerIn(draft: Draft, kind: Message['kind']): boolean | null {
   return !isAccepted && isInName(draft, field) ? null : isAccepted
 }
 
-function requestKindOf({ body, fields, named: { family }, request }: Draft): Kind {
+function requestKindOf({ body, fields, named: { family }, request }: DraftReading): Kind {
   const has = (field: Field): boolean => fields[field] !== undefined
   const hasPrevious = has('prevLogIndex') || has('prevLogTerm')
   if (family === 'snapshot') {
@@ -248,7 +248,7 @@ function requestKindOf({ body, fields, named: { family }, request }: Draft): Kin
   return has('term') && !isNotice ? 'unreadable' : 'other'
 }
 
-function isPreVote(draft: Draft): boolean {
+function isPreVote(draft: DraftReading): boolean {
   const { fields, mapping } = draft
   const { yes } = mapping.fields.get('preVote') ?? {}
   if (yes !== undefined) return isYes(fields.preVote, yes)
@@ -258,7 +258,7 @@ function isPreVote(draft: Draft): boolean {
 }
 
 /** A request for votes that says in some other way that it may be a pre-vote must not count as a real one. */
-function readVoteRequest(draft: Draft): Message {
+function readVoteRequest(draft: DraftReading): Message {
   const { root, fields, mapping } = draft
   const isSettled =
     fields.preVote !== undefined || mapping.fields.get('preVote')?.paths.length === 0
@@ -277,7 +277,7 @@ function readVoteRequest(draft: Draft): Message {
 }
 
 /** Whether the mapping takes an answer from the message's name. */
-function isInName({ mapping }: Draft, field: Field): boolean {
+function isInName({ mapping }: DraftReading, field: Field): boolean {
   const paths = mapping.fields.get(field)?.paths
   return paths?.length === 1 && paths[0]?.join('.') === (mapping.typePath?.join('.') ?? 'type')
 }
@@ -287,7 +287,7 @@ const isYes = (value: unknown, yes: unknown): boolean =>
     ? value.toLowerCase() === yes.toLowerCase()
     : value === yes
 
-function readKind(draft: Draft, kind: Kind): Message {
+function readKind(draft: DraftReading, kind: Kind): Message {
   const { fields } = draft
   switch (kind) {
     case 'RequestVote':
@@ -317,7 +317,7 @@ function readKind(draft: Draft, kind: Kind): Message {
   }
 }
 
-function readAppend(draft: Draft): Message {
+function readAppend(draft: DraftReading): Message {
   const prevLogIndex = required(draft, 'prevLogIndex', 'index')
   return {
     kind: 'AppendEntries',
@@ -329,7 +329,7 @@ function readAppend(draft: Draft): Message {
   }
 }
 
-function readEntries(draft: Draft, prevLogIndex: number): number {
+function readEntries(draft: DraftReading, prevLogIndex: number): number {
   const { inner, fields, mapping, states, missing, entries } = draft
   if (fields.entries === undefined) {
     // A heartbeat may leave the field out, but any list or object beside it could be the entries.
@@ -372,7 +372,7 @@ function readEntries(draft: Draft, prevLogIndex: number): number {
   return entries.length
 }
 
-function readAppendReply(draft: Draft): Message {
+function readAppendReply(draft: DraftReading): Message {
   const { body, fields, named, mapping } = draft
   const term = integer(fields.term)
   const success = answer(draft, 'success')
@@ -396,13 +396,13 @@ function readAppendReply(draft: Draft): Message {
 }
 
 /** The index that a reply acknowledges in a field that the mapping names. A nextIndex of 0 was not filled in. */
-function mappedMatchIndex({ fields, mapping }: Draft): number | null {
+function mappedMatchIndex({ fields, mapping }: DraftReading): number | null {
   const matchIndex = mapping.fields.has('matchIndex') ? integer(fields.matchIndex) : null
   const nextIndex = integer(fields.nextIndex) ?? 0
   return !matchIndex && nextIndex > 0 ? nextIndex - 1 : matchIndex
 }
 
-function readSnapshot(draft: Draft): Message {
+function readSnapshot(draft: DraftReading): Message {
   const { body, fields, mapping } = draft
   const snapshot = valueAt(body, ['snapshot', 'metadata']) ?? valueAt(body, ['snapshot'])
   const inner = fieldsOf(snapshot, mapping)
@@ -418,7 +418,7 @@ function readSnapshot(draft: Draft): Message {
 type AnswerField = 'success' | 'voteGranted'
 
 /** Reads the yes or no of a reply. A number is no answer without a mapping: some implementations write 0 for yes, others 1. */
-function answer(draft: Draft, field: AnswerField): boolean {
+function answer(draft: DraftReading, field: AnswerField): boolean {
   const { paths = [], yes } = draft.mapping.fields.get(field) ?? {}
   const isMapped = paths.length > 0 && yes !== undefined
   return isMapped ? mappedAnswer(draft, field, paths, yes) : booleanAnswer(draft, field)
@@ -426,7 +426,7 @@ function answer(draft: Draft, field: AnswerField): boolean {
 
 /** The mapping says where the answer is, and which value means yes. */
 function mappedAnswer(
-  draft: Draft,
+  draft: DraftReading,
   field: AnswerField,
   paths: readonly (readonly string[])[],
   yes: unknown,
@@ -441,7 +441,7 @@ function mappedAnswer(
   return markLeftOutAnswer(draft, field, !yes)
 }
 
-function booleanAnswer(draft: Draft, field: AnswerField): boolean {
+function booleanAnswer(draft: DraftReading, field: AnswerField): boolean {
   const { fields, named, mapping } = draft
   // A vote may be answered with `success`.
   const value = fields[field] ?? (isInName(draft, 'success') ? undefined : fields.success)
@@ -453,18 +453,22 @@ function booleanAnswer(draft: Draft, field: AnswerField): boolean {
   return markLeftOutAnswer(draft, field, named.isEtcd || mapping.fields.has('reject'))
 }
 
-function markAnswer({ states }: Draft, field: AnswerField, isAccepted: boolean): boolean {
+function markAnswer({ states }: DraftReading, field: AnswerField, isAccepted: boolean): boolean {
   states[field] = isAccepted ? 'set' : 'zero'
   return isAccepted
 }
 
-function markLeftOutAnswer({ states }: Draft, field: AnswerField, isAccepted: boolean): boolean {
+function markLeftOutAnswer(
+  { states }: DraftReading,
+  field: AnswerField,
+  isAccepted: boolean,
+): boolean {
   states[field] = isAccepted ? 'implied' : 'absent'
   return isAccepted
 }
 
 /** Reads a number that the message must have. If it has none, the field is marked as missing, and the result is 0. */
-function required(draft: Draft, field: Field, etcdName?: string): number {
+function required(draft: DraftReading, field: Field, etcdName?: string): number {
   const { body, fields, omitsZero, states } = draft
   let value = fields[field]
   if (value === undefined && etcdName !== undefined) value = valueAt(body, [etcdName])
@@ -483,10 +487,10 @@ function required(draft: Draft, field: Field, etcdName?: string): number {
   return number ?? 0
 }
 
-const positionTerm = (draft: Draft, field: Field): number =>
+const positionTerm = (draft: DraftReading, field: Field): number =>
   Math.max(0, required(draft, field, 'logterm'))
 
-function markMissing({ states, missing }: Draft, field: Field, value: unknown): false {
+function markMissing({ states, missing }: DraftReading, field: Field, value: unknown): false {
   states[field] = value === undefined ? 'absent' : 'invalid'
   missing.push(field)
   return false

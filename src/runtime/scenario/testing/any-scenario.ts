@@ -39,7 +39,7 @@ function anyBeginning(
 }
 
 /** A line that still needs its name, or the name that it refers to. */
-type Draft =
+type DraftLine =
   | { readonly type: 'plain'; readonly statement: Statement }
   | { readonly type: 'request'; readonly statement: Read | Write }
   | { readonly type: 'question'; readonly lines: readonly Statement[] }
@@ -49,9 +49,9 @@ type Draft =
   | { readonly type: 'fork'; readonly which: number }
   | { readonly type: 'expect'; readonly expectations: readonly Expectation[] }
 
-function anyDraft(servers: readonly ServerId[]): fc.Arbitrary<Draft> {
+function anyDraft(servers: readonly ServerId[]): fc.Arbitrary<DraftLine> {
   const expectation = anyExpectation(servers)
-  return fc.oneof<fc.Arbitrary<Draft>[]>(
+  return fc.oneof<fc.Arbitrary<DraftLine>[]>(
     fc.record({ type: fc.constant('plain'), statement: anyPlainStatement(servers) }),
     fc.record({ type: fc.constant('request'), statement: anyRequest('?', servers) }),
     fc.record({ type: fc.constant('question'), lines: anyQuestion(servers) }),
@@ -68,7 +68,7 @@ function anyDraft(servers: readonly ServerId[]): fc.Arbitrary<Draft> {
 
 /** Gives requests and marks unique names, and makes other lines refer to existing ones. */
 function named(
-  drafts: readonly Draft[],
+  drafts: readonly DraftLine[],
   names: readonly string[],
   first: readonly ServerId[],
 ): readonly Statement[] {

@@ -13,13 +13,13 @@ import type { World } from '../../../core/world/world'
 import { leaderOf } from '../target'
 import { drawChangedOptions } from './draw-world'
 import type { Execution } from './execution'
-import type { Move, MoveInput, Receive, Write } from './moves'
+import type { FuzzMove, MoveInput, Receive, Write } from './moves'
 
 /**
  * Returns a function that draws the next move from the state of a run. Each seed has its own weights, many of
  * them 0: if everything goes wrong at once, a run seldom gets far (swarm testing).
  */
-export function createScheduler(execution: Execution, first: World, seed: number): () => Move {
+export function createScheduler(execution: Execution, first: World, seed: number): () => FuzzMove {
   const dice = createDice(seed, 'moves')
   const scheduler: Scheduler = {
     execution,
@@ -98,7 +98,7 @@ interface Kind {
   /** A seed picks one of these. */
   readonly weights: readonly [number, ...number[]]
   /** null if it is not possible now, or changes only the scheduler. */
-  readonly draw: (scheduler: Scheduler) => Move | null
+  readonly draw: (scheduler: Scheduler) => FuzzMove | null
 }
 
 const kinds: Readonly<Record<string, Kind>> = {
@@ -152,7 +152,7 @@ function stepOf(
   { execution, dice, deferPercent }: Scheduler,
   server: ServerId,
   inputs: readonly MoveInput[],
-): Move | null {
+): FuzzMove | null {
   if (execution.world.servers[server]?.server == null) return null
   return {
     id: nextId(execution),
@@ -197,7 +197,7 @@ function likelyCandidate(s: Scheduler): ServerId {
   return isFavored ? first : anyServer(s)
 }
 
-function atLeader(s: Scheduler, input: MoveInput | undefined): Move | null {
+function atLeader(s: Scheduler, input: MoveInput | undefined): FuzzMove | null {
   if (input === undefined) return null
   const server = likelyLeader(s)
   if (isPaused(s, server)) return null
@@ -216,7 +216,7 @@ function dequeue({ queue, dice, reorderPercent }: Scheduler): Receive | undefine
   return queue.splice(dice.integer(0, queue.length - 1), 1)[0]
 }
 
-function drawDelivery(s: Scheduler): Move | null {
+function drawDelivery(s: Scheduler): FuzzMove | null {
   const message = dequeue(s)
   if (message === undefined || isCut(s, message)) return null
   return stepOf(s, message.to, batchWith(s, message.to, message))
@@ -238,7 +238,7 @@ function dropMessage(s: Scheduler): null {
 }
 
 /** Any message ever sent. It may have crossed before the partition began. */
-function drawOldMessage(s: Scheduler): Move | null {
+function drawOldMessage(s: Scheduler): FuzzMove | null {
   const { sent } = s.execution
   const oldest = s.dice.chance(30) ? Math.max(0, sent.length - 30) : 0
   const message = sent[s.dice.integer(oldest, sent.length - 1)]?.receive
@@ -253,7 +253,7 @@ function repartition(s: Scheduler): null {
   return null
 }
 
-function drawTimeout(s: Scheduler, id: ServerId): Move | null {
+function drawTimeout(s: Scheduler, id: ServerId): FuzzMove | null {
   const raft = s.execution.world.servers[id]?.server?.raft
   if (raft === undefined || isPaused(s, id)) return null
   const timer = s.dice.oneOf(runningTimers(raft))?.timer
@@ -262,7 +262,7 @@ function drawTimeout(s: Scheduler, id: ServerId): Move | null {
 }
 
 /** Cuts off the leader once it has committed an entry, and lets another server time out. */
-function drawFailover(s: Scheduler): Move | null {
+function drawFailover(s: Scheduler): FuzzMove | null {
   const { world } = s.execution
   const leader = leaderOf(world)
   if (leader?.raft.currentTerm !== world.committed.term) return null
@@ -271,7 +271,7 @@ function drawFailover(s: Scheduler): Move | null {
 }
 
 /** A read at a leader that has missed a write of its successor, and has none waiting. */
-function drawReadAtDeposedLeader(s: Scheduler): Move | null {
+function drawReadAtDeposedLeader(s: Scheduler): FuzzMove | null {
   const { world } = s.execution
   const id = anyServer(s)
   const server = world.servers[id]?.server
@@ -280,7 +280,7 @@ function drawReadAtDeposedLeader(s: Scheduler): Move | null {
   return isBehind ? stepOf(s, id, [drawRead(s)]) : null
 }
 
-function drawRestart(s: Scheduler): Move | null {
+function drawRestart(s: Scheduler): FuzzMove | null {
   const server = anyServer(s)
   const isDown = s.execution.world.servers[server]?.server === null
   return isDown
@@ -288,7 +288,7 @@ function drawRestart(s: Scheduler): Move | null {
     : null
 }
 
-function drawCompletion(s: Scheduler): Move | null {
+function drawCompletion(s: Scheduler): FuzzMove | null {
   const id = anyServer(s)
   return s.execution.world.servers[id]?.server?.writing == null ? null : stepOf(s, id, [])
 }

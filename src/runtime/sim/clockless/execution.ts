@@ -15,7 +15,7 @@ import { storeStep } from '../../../core/world/apply-server'
 import { diskOf } from '../../../core/world/disk-of'
 import type { WorldRecord } from '../../../core/world/record'
 import { draftOf, type InFlight, type ServerSlot, type World } from '../../../core/world/world'
-import type { Move, MoveInput, Receive, Write } from './moves'
+import type { FuzzMove, MoveInput, Receive, Write } from './moves'
 
 /**
  * A clockless run under way. It calls the pure `step` directly. Messages are not in the world but in `sent`,
@@ -30,7 +30,7 @@ export interface Execution {
   readonly sessions: Map<ClientId, string>
   /** The command of each write, by its serial number. */
   readonly commands: Map<number, string>
-  moveId: Move['id']
+  moveId: FuzzMove['id']
   /** How often `step` was called. */
   steps: number
   readonly watch: (folded: FoldedRecord) => void
@@ -68,7 +68,7 @@ export function takeControl(execution: Execution): void {
 }
 
 /** Carries out a move, as far as it is possible. Throws if `step` does. */
-export function execute(execution: Execution, move: Move): void {
+export function execute(execution: Execution, move: FuzzMove): void {
   const { servers, options, rules, at } = execution.world
   execution.moveId = move.id
   if (move.type === 'configure') {

@@ -6,7 +6,7 @@ import type { ClientId, Message, Peer } from '../../../core/server/messages'
  * One choice of a clockless schedule, as plain data. Any list of moves can be run: a move or input that is not
  * possible at its turn is skipped. Moves refer to each other by `id`, so a shrinker can leave some out.
  */
-export type Move = MoveBody & { readonly id: number }
+export type FuzzMove = MoveBody & { readonly id: number }
 
 type MoveBody =
   | {
@@ -41,7 +41,7 @@ export interface Receive {
   readonly type: 'receive'
   /** The position among all messages of the run, which is only a hint once moves were left out. */
   readonly index: number
-  readonly sentBy: Move['id']
+  readonly sentBy: FuzzMove['id']
   readonly messageType: Message['type']
   readonly from: Peer
   readonly to: ServerId

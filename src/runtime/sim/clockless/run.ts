@@ -8,11 +8,11 @@ import { checkHistory, checkLocalInvariants, createReadIndexCheck, type Found } 
 import { clientOf, createScheduler } from './draw-moves'
 import { execute, newExecution, takeControl } from './execution'
 import { heal } from './heal'
-import type { Move } from './moves'
+import type { FuzzMove } from './moves'
 
 export interface Schedule {
   /** These come first. */
-  readonly moves?: readonly Move[]
+  readonly moves?: readonly FuzzMove[]
   /** Further moves are drawn from this seed; without it, none are. */
   readonly seed?: number
   /** How many moves are drawn. */
@@ -24,7 +24,7 @@ export interface Schedule {
 export interface ClocklessRun {
   readonly first: World
   readonly last: World
-  readonly moves: readonly Move[]
+  readonly moves: readonly FuzzMove[]
   /** The gravest failure, or null. */
   readonly finding: Found | null
   /** If only a look inside the servers shows the failure: after how many moves. Otherwise null. */
@@ -40,7 +40,7 @@ export interface ClocklessRun {
  */
 export function runClockless(first: World, schedule: Schedule): ClocklessRun {
   const { moves: given = [], seed, length = 400, watch } = schedule
-  const moves: Move[] = []
+  const moves: FuzzMove[] = []
   const checked = createCheckedFold(first)
   const checkReadIndex = createReadIndexCheck()
   let history = clientHistoryFrom(first, 'leftOut')

@@ -2,7 +2,7 @@ import { dropParts } from '../../../core/lib/delta-debug'
 import { defaultRaftOptions } from '../../../core/raft/index'
 import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/world'
-import type { Move } from './moves'
+import type { FuzzMove } from './moves'
 import { runClockless, type ClocklessRun } from './run'
 
 /**
@@ -25,7 +25,7 @@ export function shrinkClockless(failing: ClocklessRun, maxRuns = 5000): Clockles
   let best = failing
   let runs = 0
 
-  function accept(moves: readonly Move[], first = best.first): boolean {
+  function accept(moves: readonly FuzzMove[], first = best.first): boolean {
     if (runs++ >= maxRuns) return false
     const tried = runClockless(first, { moves })
     if (tried.finding?.what !== failing.finding?.what) return false
@@ -46,7 +46,7 @@ export function shrinkClockless(failing: ClocklessRun, maxRuns = 5000): Clockles
 }
 
 /** Replacements for a move that are easier to follow, and that a scenario can express. */
-function simplerMoves(move: Move | undefined): readonly (readonly Move[])[] {
+function simplerMoves(move: FuzzMove | undefined): readonly (readonly FuzzMove[])[] {
   if (move?.type === 'restart' && move.keepsWrite) return [[{ ...move, keepsWrite: false }]]
   if (move?.type !== 'step' || (!move.defersWrite && move.inputs.length < 2)) return []
   const single = move.inputs.map((input) => ({ ...move, inputs: [input], defersWrite: false }))

@@ -6,7 +6,7 @@ import type { World } from '../../../core/world/world'
 import { clientOf, createScheduler } from '../clockless/draw-moves'
 import { execute, newExecution, takeControl, type Execution } from '../clockless/execution'
 import { heal } from '../clockless/heal'
-import type { Move } from '../clockless/moves'
+import type { FuzzMove } from '../clockless/moves'
 import { recordingOf } from '../clockless/recording'
 import { leaderOf } from '../target'
 
@@ -56,12 +56,12 @@ export function recordLoss(first: World, entry: Position, seed: number): readonl
 
 interface Future {
   readonly outcome: 'survived' | 'lost' | 'undecided'
-  readonly moves: readonly Move[]
+  readonly moves: readonly FuzzMove[]
   readonly execution: Execution
 }
 
 /** Carries out the given moves, or those of a seed, and heals the cluster. */
-function runFuture(first: World, entry: Position, schedule: number | readonly Move[]): Future {
+function runFuture(first: World, entry: Position, schedule: number | readonly FuzzMove[]): Future {
   const { index, term } = entry
   /** The terms that were seen committed at the entry's index, or later terms before it. */
   const committed = new Set<number | null>()
@@ -81,7 +81,7 @@ function runFuture(first: World, entry: Position, schedule: number | readonly Mo
     }
     before = world
   })
-  const moves: Move[] = []
+  const moves: FuzzMove[] = []
   let isHealed = false
   try {
     takeControl(execution)
@@ -106,7 +106,7 @@ function runFuture(first: World, entry: Position, schedule: number | readonly Mo
  * Crashes some servers first, since a leader that is left alone just commits. The fuzzer's moves follow, without
  * those of an administrator.
  */
-function* draw(execution: Execution, first: World, seed: number): Generator<Move> {
+function* draw(execution: Execution, first: World, seed: number): Generator<FuzzMove> {
   const dice = createDice(seed, 'crashes')
   for (const { id: server } of Object.values(first.servers))
     if (dice.chance(crashPercent)) yield { id: execution.moveId + 1, type: 'crash', server }

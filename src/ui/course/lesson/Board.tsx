@@ -35,7 +35,7 @@ import styles from './Puzzle.module.css'
 import { Question } from './Question'
 import { pointShown } from './lesson-run'
 import { restBefore, restMs, type MotionClock } from './pace'
-import type { Move } from './use-move-queue'
+import type { QueuedMove } from './use-move-queue'
 import { readRun } from './use-progress'
 
 interface BoardProps {
@@ -158,7 +158,7 @@ function Moves({ puzzle, world }: MovesProps) {
   const { cluster, clusterStore, viewStore } = useStores()
   const selected = useFrameStore(viewStore, ({ selection }) => JSON.stringify(selection))
   const { run, problem } = useRequest()
-  const press = (button: string, move: Move) => run(() => puzzle.queue.press(button, move))
+  const press = (button: string, move: QueuedMove) => run(() => puzzle.queue.press(button, move))
   const messages = boardMessages(world)
   const pieces = piecesIn(world, lesson)
   const piece = pieces.find(({ selection }) => JSON.stringify(selection) === selected)
@@ -221,7 +221,7 @@ function Moves({ puzzle, world }: MovesProps) {
 }
 
 /** The goal may be reached while the move waits. It is not made then. */
-function moveOf(request: Request, { player, goal }: PuzzleState, cluster: Debugger): Move {
+function moveOf(request: Request, { player, goal }: PuzzleState, cluster: Debugger): QueuedMove {
   return async (begin, clock) => {
     await restBefore(request, 0, clock)
     const played = await readRun(player, cluster)

@@ -6,13 +6,13 @@ import type { LessonPlayer } from './lesson-player'
 import { MotionClock } from './pace'
 
 /** A move calls `begin` right before each of its requests, and stops if the result is false. */
-export type Move = (begin: () => boolean, clock: MotionClock) => Promise<void>
+export type QueuedMove = (begin: () => boolean, clock: MotionClock) => Promise<void>
 
 export interface MoveQueue {
   /** The button of the latest move that is not finished. */
   readonly waiting: string | undefined
   /** A double click is one press. */
-  readonly press: (button: string, move: Move) => Promise<void>
+  readonly press: (button: string, move: QueuedMove) => Promise<void>
   /** Runs a task after the moves that wait. */
   readonly after: (task: () => Promise<void>) => void
   /** Stops the latest unfinished move. Returns true if there is one, and it has changed nothing yet. */
@@ -31,7 +31,7 @@ export function useMoveQueue(player: LessonPlayer): MoveQueue {
   const [presses, setPresses] = useState<readonly Press[]>([])
   const last = presses.at(-1)
 
-  async function press(button: string, move: Move): Promise<void> {
+  async function press(button: string, move: QueuedMove): Promise<void> {
     if (last?.button === button) return
     const isTheirTurn = player.learnersTurn()
     const clock = new MotionClock()

@@ -10,7 +10,7 @@ export interface FlightBox extends Size {
 }
 
 /** What is on the stage before the messages. */
-export interface Scene {
+export interface Obstacles {
   readonly size: Size
   /** Names, terms and labels. A message covers them only if it has no other place. */
   readonly words: readonly Box[]
@@ -52,7 +52,7 @@ const detours = offsets
   .toSorted((a, b) => a.cost - b.cost || b.aside - a.aside || b.along - a.along)
 
 /** Puts each message on the stage, as near to its true place as it can be without covering words or an earlier one. */
-export function placeFlights(flights: readonly FlightBox[], scene: Scene): readonly Placed[] {
+export function placeFlights(flights: readonly FlightBox[], scene: Obstacles): readonly Placed[] {
   const earlier: Box[] = []
   return flights.map((flight) => {
     const { box, cost } = bestPlace(flight, scene, earlier)
@@ -68,7 +68,7 @@ export function sceneOf(
   { size, disc, servers }: StageLayout,
   labels: readonly Box[],
   divide: readonly Point[],
-): Scene {
+): Obstacles {
   const inDiscs = ({ width, height }: Size) =>
     [...servers.values()].map((at) => ({ ...at, width: width * disc, height: height * disc }))
   const words = [...inDiscs(wordsInDisc), ...labels]
@@ -77,7 +77,7 @@ export function sceneOf(
 
 function bestPlace(
   flight: FlightBox,
-  scene: Scene,
+  scene: Obstacles,
   earlier: readonly Box[],
 ): { box: Box; cost: number } {
   const { lane, part, width, height } = flight
@@ -110,7 +110,7 @@ function bestPlace(
   return best
 }
 
-function coveringCost(box: Box, { words, discs }: Scene, earlier: readonly Box[]): number {
+function coveringCost(box: Box, { words, discs }: Obstacles, earlier: readonly Box[]): number {
   let cost = 0
   for (const other of words) {
     // One pixel more, because places are rounded.

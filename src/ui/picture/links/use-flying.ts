@@ -9,7 +9,7 @@ import { cutPart, isSwallowed, partGone, shownPerMille } from '../layout/detail'
 import { pointAt, type Lane, type Point } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
-import { crossingOf, placeFlights, sceneOf, type Scene } from './place-flights'
+import { crossingOf, placeFlights, sceneOf, type Obstacles } from './place-flights'
 import { leadOf, sizeOf, standingPart, translation } from './standing'
 
 /** While time stands still, a message glides to its new place in this time. */
@@ -27,7 +27,7 @@ interface Body {
 
 /** Messages whose names have found no room in this scene. */
 interface Cramped {
-  readonly scene: Scene
+  readonly scene: Obstacles
   readonly flights: readonly InFlight[]
 }
 
@@ -111,7 +111,7 @@ function bodiesOf(
 }
 
 /** What standing messages keep clear of. While time runs, labels change too often to be among it. */
-export function useScene(perMille: number): Scene {
+export function useScene(perMille: number): Obstacles {
   const { layout, notes, divide } = useStage()
   const labels = useFrameStore(notes, (boxes) => (perMille === 0 ? boxes : null))
   return useMemo(
