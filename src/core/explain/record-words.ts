@@ -44,10 +44,6 @@ export function describeRecord(
     }
     case 'disk':
       return [ofServer(record.server, diskWords(record), true)]
-    case 'skip': {
-      const text = `moves on to ${record.at / 1000} ms. The heartbeats until then are left out`
-      return [{ ...network('Time', text), isMilestone: false }]
-    }
     case 'hash':
       return [ofServer(record.server, `reports the hash of its state after step ${record.n}`)]
     case 'clientBoot':
@@ -65,8 +61,10 @@ export function describeRecord(
     case 'duplicate':
       return describeHandled(record, applied, isTranscript)
     case 'advance':
+    case 'skip':
+    case 'speed':
       // Each step by hand advances the time, and the event after it matters more.
-      return [{ ...network('Time', `moves on to ${record.at / 1000} ms`), isMilestone: false }]
+      return [{ ...network('Time', timeWords(record)), isMilestone: false }]
     case 'setDisk':
       return [
         network(
@@ -75,16 +73,6 @@ export function describeRecord(
             ? 'hold each write until it is completed by hand'
             : 'write automatically',
         ),
-      ]
-    case 'speed':
-      return [
-        {
-          ...network(
-            'Time',
-            record.perMille === 0 ? 'is paused' : `runs at ${speed(record.perMille)}`,
-          ),
-          isMilestone: false,
-        },
       ]
     default:
       return unreachable(record)
@@ -97,6 +85,13 @@ function crashWords({ failure, fault }: RecordOf<'crash'>): string {
   return failure === null
     ? `crashes: its memory is lost, its disk ${sufferedBy(fault)}`
     : `crashes: ${withoutStop(failure)}`
+}
+
+function timeWords(record: RecordOf<'advance' | 'skip' | 'speed'>): string {
+  if (record.type === 'speed')
+    return record.perMille === 0 ? 'is paused' : `runs at ${speed(record.perMille)}`
+  const movesOn = `moves on to ${record.at / 1000} ms`
+  return record.type === 'skip' ? `${movesOn}. The heartbeats until then are left out` : movesOn
 }
 
 function diskWords({ delayMs, isFull }: RecordOf<'disk'>): string {

@@ -71,25 +71,10 @@ export function recordForReload(
     if (!touched.has(id) && !isScripted() && records.some(isByUser)) touched.add(id)
   }
 
-  async function refill(id: string, tape: Tape, first: World): Promise<void> {
-    async function read(most: number): Promise<Recorded> {
-      const { stood, ...run } = await cluster.recording(first.count, id, most)
-      // A fork begins with time paused, which no record says.
-      return {
-        ...run,
-        stood: first.perMille === 0 && first.count > 0 ? [...stood, first.count] : stood,
-      }
-    }
-    tape.earlier = await read(maxEvents)
+  async function refill(id: string, tape: Tape): Promise<void> {
+    tape.earlier = await readEarlier(cluster, id, tape.first, maxEvents)
     touch(id, tape.earlier.records)
-    const isInVain = (filter: QuietFilter) =>
-      tapes.get(id) !== tape || filter.records.length > maxWholeRecords
-    const all = first.count > maxEvents ? await read(maxReread) : tape.earlier
-    const whole = await inSlices(withoutQuiet(all, [], isInVain))
-    if (isInVain(whole.filter) || tape.parts[0]?.first !== first) return
-    for (const step of replayFrom(first, { records: recordsOf(tape.parts), stood: [] }))
-      whole.filter.add(step)
-    tape.whole = whole
+    await readWhole(cluster, id, tape, () => tapes.get(id) !== tape)
   }
 
   /** The world of a run that has begun. The state names its branch only after the event. */
@@ -108,7 +93,7 @@ export function recordForReload(
     tapes.set(id, tape)
     clearTimeout(timer)
     // Without the earlier events, the run begins at this world.
-    const read = () => void refill(id, tape, world).catch(() => undefined)
+    const read = () => void refill(id, tape).catch(() => undefined)
     if (delayMs === 0) read()
     else timer = setTimeout(read, delayMs)
   }
@@ -130,6 +115,39 @@ export function recordForReload(
     begun = null
   })
   return () => leftRuns(cluster, tapes, touched)
+}
+
+/** At most so many events of a branch, up to the world at which its tape begins. */
+async function readEarlier(
+  cluster: Debugger,
+  id: string,
+  first: World,
+  most: number,
+): Promise<Recorded> {
+  const { stood, ...run } = await cluster.recording(first.count, id, most)
+  // A fork begins with time paused, which no record says.
+  const isFork = first.perMille === 0 && first.count > 0
+  return { ...run, stood: isFork ? [...stood, first.count] : stood }
+}
+
+/** Gives a tape its shortened run, unless that is too long or the tape has been replaced meanwhile. */
+async function readWhole(
+  cluster: Debugger,
+  id: string,
+  tape: Tape,
+  isReplaced: () => boolean,
+): Promise<void> {
+  const { first, earlier } = tape
+  const isInVain = (filter: QuietFilter) => isReplaced() || filter.records.length > maxWholeRecords
+  const all =
+    earlier !== null && first.count <= maxEvents
+      ? earlier
+      : await readEarlier(cluster, id, first, maxReread)
+  const whole = await inSlices(withoutQuiet(all, [], isInVain))
+  if (isInVain(whole.filter) || tape.parts[0]?.first !== first) return
+  const records = recordsOf(tape.parts)
+  for (const step of replayFrom(first, { records, stood: [] })) whole.filter.add(step)
+  tape.whole = whole
 }
 
 function append(tape: Tape | undefined, steps: readonly RecordedStep[], world: World): void {

@@ -5,6 +5,7 @@ import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
 import type { LeftRun } from '../sharing/before-reload'
 import { keepBranches, keepOwnName, putBranch } from '../debug/branches/kept-branches'
+import { beforeReload } from '../debug/branches/branch-names'
 import type { Debugger } from '../debug/debugger'
 import type { KeptAcrossReload } from './keep-across-reload'
 
@@ -52,8 +53,7 @@ export async function startKeepingBranches(
   document.addEventListener('visibilitychange', () => {
     if (!document.hidden) return
     void flush()
-    const { own } = cluster.state()
-    put(reload?.current().filter(({ id }) => id === own) ?? []).catch(() => undefined)
+    put(reload?.current().filter((run) => run.name === beforeReload) ?? []).catch(() => undefined)
   })
   return flush
 }

@@ -37,7 +37,7 @@ export function ReloadOffer() {
   return (
     <div className={styles.notice}>
       <p>
-        {recording === offer.id
+        {recording !== null && offer.id.startsWith(recording)
           ? 'This is a recording from before the reload. Its servers don’t run.'
           : 'The reload restarted all servers from their disks, and removed any partition or network fault.'}
       </p>

@@ -4,7 +4,6 @@ import { grouped } from '../../core/explain/words'
 import { pageLimits } from '../../judge/trace-run/read-trace'
 import { formatRoute, tracePage } from '../../route'
 import type { KeptBranch } from '../../runtime/adapters/branches-indexeddb'
-import sampleHistory from './sample-history.edn?raw'
 import styles from './Trace.module.css'
 import { storedTraces } from './trace-source'
 
@@ -17,7 +16,6 @@ interface CheckStartProps {
 
 /** The first page of Check: what a trace and a history are, a sample of each, and the ways to bring one's own. */
 export function CheckStart({ problem, onOpen, onPick }: CheckStartProps) {
-  const openSample = () => onOpen(new File([sampleHistory], 'sample.edn'))
   return (
     <main className={styles.start}>
       <div className={styles.prose}>
@@ -47,9 +45,9 @@ export function CheckStart({ problem, onOpen, onPick }: CheckStartProps) {
               whether one correct store could have given those answers.
             </p>
             <div className={styles.buttons}>
-              <button type="button" className="btn" onClick={openSample}>
+              <a className="btn" href={formatRoute(tracePage('history'))}>
                 Try a sample history
-              </button>
+              </a>
             </div>
           </section>
         </div>

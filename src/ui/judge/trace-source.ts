@@ -16,6 +16,7 @@ import { navigate } from '../../playground/store/navigate'
 import { tracePage, type TracePage } from '../../route'
 import type { ViewStore } from '../../playground/store/selection-store'
 import { fetchFile } from '../parts/fetch-file'
+import sampleHistory from './sample-history.edn?raw'
 
 /** How many opened files the browser stores, for reloads and Back. */
 const maxStored = 3
@@ -39,11 +40,12 @@ export async function openInCheck(file: File, view: ViewStore): Promise<void> {
   navigate(view, tracePage(id))
 }
 
-/** The file that an address names: `#/trace/sample`, `#/trace/ID` or `#/trace?file=URL`. Null if it names none. */
+/** The file that an address names: `#/trace/sample`, `#/trace/history`, `#/trace/ID` or `#/trace?file=URL`. Null if it names none. */
 export async function loadFile({ id, file }: Pick<TracePage, 'id' | 'file'>): Promise<File | null> {
   if (file !== null) return fetchFile(file)
   if (id === null) return null
   if (id === 'sample') return new File([sample], 'sample.jsonl')
+  if (id === 'history') return new File([sampleHistory], 'sample.edn')
   if (id === latest?.id) return latest.file
   const stored = await withStore(async (store) => ({
     name: (await store.list()).find((each) => each.id === id)?.name ?? '',

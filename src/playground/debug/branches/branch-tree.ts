@@ -62,19 +62,12 @@ export interface BranchTree {
    * At most `count` records of the branch's own events from `first` on, as far as they are kept.
    */
   read(id: string, first: number, count: number): Promise<readonly WorldRecord[]>
-  /**
-   * All records after one event up to another. If there are none before it, they begin with the
-   * first input.
-   */
-  records(id: string, after: number, until: number): Promise<readonly WorldRecord[]>
   /** The events up to `until` after which time was paused although no record says so. */
   stood(id: string, until: number): Promise<readonly number[]>
   rename(id: string, name: string): void
   setWatched(id: string, isWatched: boolean): void
   /** The number of worlds kept of a branch. */
   checkpoints(id: string): number
-  /** The branches that share an event with this one, itself included. */
-  sharing(id: string, event: number): readonly Branch[]
 }
 
 interface AddedBranch {
@@ -94,9 +87,6 @@ interface StoredBranch {
   readonly read: ReadRecords
   readonly stood: readonly number[]
 }
-
-/** The number of records read at a time. */
-const readSlice = 4096
 
 /** By id, oldest first. */
 type Branches = Map<string, StoredBranch>
@@ -146,7 +136,6 @@ export function createBranchTree(): BranchTree {
     worldAt: (id, event) => worldAt(branches, id, event),
     events: (id, from, to) => events(branches, id, from, to),
     read: (id, first, count) => stored(branches, id).read(first, count),
-    records: (id, after, until) => records(branches, id, after, until),
     stood: (id, until) => stood(branches, id, until),
     rename(id, name) {
       const found = stored(branches, id)
@@ -154,7 +143,6 @@ export function createBranchTree(): BranchTree {
     },
     setWatched: (id, isWatched) => setWatched(stored(branches, id), isWatched),
     checkpoints: (id) => stored(branches, id).log.checkpoints.count(),
-    sharing: (id, event) => sharing(branches, id, event),
   }
 }
 
@@ -272,13 +260,6 @@ function owner(branches: Branches, id: string, event: number): StoredBranch {
   return parent === null || event >= base ? found : owner(branches, parent.branch, event)
 }
 
-/** The branch in which an event happened: this one or an ancestor. */
-function happenedIn(branches: Branches, id: string, event: number): StoredBranch {
-  const found = stored(branches, id)
-  const { parent, base } = found.branch
-  return parent === null || event > base ? found : happenedIn(branches, parent.branch, event)
-}
-
 /** The branch to which a parent's event belongs, which may be an ancestor of the named parent. */
 function ownPlace(branches: Branches, parent: AddedBranch['parent']): AddedBranch['parent'] {
   if (parent === null) return null
@@ -320,25 +301,6 @@ async function events(
   return [...(await events(branches, parent.branch, from, Math.min(to, base))), ...own]
 }
 
-async function records(
-  branches: Branches,
-  id: string,
-  after: number,
-  until: number,
-): Promise<WorldRecord[]> {
-  const { branch, read } = stored(branches, id)
-  const { parent, base } = branch
-  const isOwn = parent === null || after >= base
-  const found = isOwn ? [] : await records(branches, parent.branch, after, Math.min(until, base))
-  for (let first = Math.max(base, after) + 1; first <= until;) {
-    const slice = await read(first, Math.min(readSlice, until - first + 1))
-    if (slice.length === 0) throw new RequestError(`Event ${first} is no longer stored.`)
-    for (const record of slice) found.push(record)
-    first += slice.length
-  }
-  return found
-}
-
 async function stood(branches: Branches, id: string, until: number): Promise<readonly number[]> {
   const { branch, log, stood: own } = stored(branches, id)
   const { parent, base } = branch
@@ -354,12 +316,4 @@ async function worldAt(branches: Branches, id: string, event: number): Promise<W
   const world = worldAfter(await segmentOf(branches, id, event), event)
   if (world === null) throw new RequestError(`Event ${event} is no longer stored.`)
   return world
-}
-
-function sharing(branches: Branches, id: string, event: number): readonly Branch[] {
-  const { branch } = happenedIn(branches, id, event)
-  const all = [...branches.values()].map((each) => each.branch)
-  return all.filter(
-    (each) => each.length >= event && happenedIn(branches, each.id, event).branch === branch,
-  )
 }

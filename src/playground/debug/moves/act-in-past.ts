@@ -64,13 +64,25 @@ async function branchesWithRequest(tree: BranchTree, moment: Moment, asked: Requ
   const foreseen = await foresee(moment.world, asked).catch(ifRefused)
   if (foreseen === null || foreseen.length === 0) return null
   const { event } = moment
-  const others = tree.sharing(moment.branch, event).map(({ id }) => id)
+  const others = tree
+    .branches()
+    .filter(
+      ({ id, length }) =>
+        length >= event && happenedIn(tree, id, event) === happenedIn(tree, moment.branch, event),
+    )
+    .map(({ id }) => id)
   for (const branch of new Set([moment.branch, ...others])) {
     const after = await tree.events(branch, event + 1, event + foreseen.length + asideEvents)
     const length = lengthOfSame(foreseen, after)
     if (length !== null) return { branch, event: event + length }
   }
   return null
+}
+
+/** The branch in which an event happened: this one or an ancestor. */
+function happenedIn(tree: BranchTree, id: string, event: number): string {
+  const { parent, base } = tree.branch(id)
+  return parent === null || event > base ? id : happenedIn(tree, parent.branch, event)
 }
 
 /** Continues the servers from the moment that is shown, in a new branch. */

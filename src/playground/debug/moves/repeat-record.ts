@@ -7,8 +7,13 @@ import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { isServer, lossOnDelivery } from '../../../core/server/links'
 import type { MessageId } from '../../../core/server/messages'
 import { ownTime } from '../../../core/server/own-clock'
-import type { BootReport, RecordedInput, StepReport } from '../../../core/server/report'
-import type { WorldRecord } from '../../../core/world/record'
+import type {
+  BootReport,
+  DiscardReport,
+  RecordedInput,
+  StepReport,
+} from '../../../core/server/report'
+import type { DuplicateRecord, HandledRecord, WorldRecord } from '../../../core/world/record'
 import type { ReplayedStep } from '../../../core/world/replay'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, ServerSlot, World } from '../../../core/world/world'
@@ -57,20 +62,8 @@ export function repeatRecord(again: Repetition): readonly WorldRecord[] {
     case 'discard':
     case 'hold':
     case 'release':
-    case 'duplicate': {
-      const flying = counterpartOf(again, record.message)
-      if (flying === null) {
-        if (get(before.inFlight, record.message) !== undefined) skip(noMessage)
-        return []
-      }
-      const message = flying.id
-      if (record.type === 'duplicate')
-        return [{ ...record, message, copy: copyOf(message, record.copy), at }]
-      const isLoss = record.type === 'discard' && ['cut', 'down'].includes(record.reason)
-      if (isLoss && lossIn(before, flying) !== null && lossIn(world, flying) === null)
-        return deliver(again, flying)
-      return [{ ...record, message, at }]
-    }
+    case 'duplicate':
+      return repeatHandling(again, record)
     case 'links': {
       const changes = requestsIn(step, before).filter(isLinkRequest)
       const links = isSame(before.links, world.links)
@@ -99,6 +92,26 @@ export function repeatRecord(again: Repetition): readonly WorldRecord[] {
     default:
       return unreachable(record)
   }
+}
+
+function repeatHandling(
+  again: Repetition,
+  record: DiscardReport | HandledRecord | DuplicateRecord,
+): readonly WorldRecord[] {
+  const { step, world, at, skip } = again
+  const { before } = step
+  const flying = counterpartOf(again, record.message)
+  if (flying === null) {
+    if (get(before.inFlight, record.message) !== undefined) skip(noMessage)
+    return []
+  }
+  const message = flying.id
+  if (record.type === 'duplicate')
+    return [{ ...record, message, copy: copyOf(message, record.copy), at }]
+  const isLoss = record.type === 'discard' && ['cut', 'down'].includes(record.reason)
+  if (isLoss && lossIn(before, flying) !== null && lossIn(world, flying) === null)
+    return deliver(again, flying)
+  return [{ ...record, message, at }]
 }
 
 const noMessage = 'there is no such message in flight.'
