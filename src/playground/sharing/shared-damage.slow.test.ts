@@ -200,7 +200,7 @@ describe('the limits hold for both together', () => {
     const refusal =
       'This link was made by another version of the playground; this page cannot read it.'
     expect(found).toEqual({ type: 'refused', refusal })
-    const bytes = await withBytes((all) => all.with(0, 4))
+    const bytes = await withBytes((all) => all.with(0, 5))
     expect(await openLink(bytes)).toEqual({ type: 'refused', refusal })
   })
 
