@@ -38,7 +38,7 @@ interface Lull {
   readonly length: number
 }
 
-export function createQuietFilter(first: World): QuietFilter {
+function createQuietFilter(first: World): QuietFilter {
   const records: WorldRecord[] = []
   let last = first
   let stretchBegin = 0
