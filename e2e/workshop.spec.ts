@@ -129,8 +129,7 @@ test('simulate --open shows the longest code with its failure, and runs it only 
   const printed = { stdout: '', stderr: '' }
   for (const name of ['stdout', 'stderr'] as const)
     command[name].setEncoding('utf8').on('data', (text: string) => (printed[name] += text))
-  // Quotes double in JSON. Empty lines would too, but among 97,000 of them the editor can fail to scroll to a line.
-  command.stdin.end(code.padEnd(100_000, `\n//${'"'.repeat(200)}`))
+  command.stdin.end(code.padEnd(100_000, '\n'))
   try {
     await expect.poll(() => printed.stderr).toContain('Ctrl C')
     await expect.poll(() => printed.stdout).toMatch(/\n\}\n$/)

@@ -47,10 +47,21 @@ export function keepInSight(view: EditorView, line: number): void {
   if (!isSeen) view.scrollDOM.scrollTop = Math.max(0, top - clientHeight / 2)
 }
 
-/** Scrolls a line to the middle. The editor does this once it has measured the wrapped lines above it. */
+let centeringFrame = 0
+
+/**
+ * Scrolls a line to the middle. The editor does this once it has measured the wrapped lines above it. If lines differ
+ * much in length, it gives up before that, so it is asked again until the line is drawn.
+ */
 export function centerLine(view: EditorView, line: number): void {
   const place = offsetOf(view.state.doc, line, 1)
   view.dispatch({ effects: EditorView.scrollIntoView(place, { y: 'center' }) })
+  cancelAnimationFrame(centeringFrame)
+  centeringFrame = requestAnimationFrame(() => {
+    const isHidden = view.scrollDOM.clientHeight === 0
+    if (!isHidden && view.coordsAtPos(offsetOf(view.state.doc, line, 1)) === null)
+      centerLine(view, line)
+  })
 }
 
 interface MarkedLines {
