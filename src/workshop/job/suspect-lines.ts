@@ -16,12 +16,9 @@ export function suspectLines(program: Program, step: Step, clue: Clue): readonly
   const { variable = '', effect, pattern, stack = [], isOmission } = clue
   const code = new RanCode(program, step)
   const earlyReturn = isOmission && step.inspection?.earlyReturn
-  // At a start, the first change is only the declaration.
-  const changes = changesOf(variable, step)
-    .filter((each) => each.step === step)
-    .slice(step.isBoot ? 1 : 0)
+  const changes = changesOf(variable, step).filter((each) => each.step === step)
   // A handler changes the log in parts, and any of them may be the wrong one.
-  const wrong = variable === 'log' ? changes : changes.slice(-1)
+  const wrong = variable === 'log' && !step.isBoot ? changes : changes.slice(-1)
   const lines = new Set([
     ...wrong.flatMap((each) =>
       variable === 'role' ? code.deciderOf(each.stack) : code.authorOf(each.stack),

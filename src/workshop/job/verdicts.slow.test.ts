@@ -5,6 +5,7 @@ import { type Edit, edited, readIndexRaft } from '../exercise-rafts'
 import type { Stage } from '../protocol'
 import { runSeed } from '../search/schedule'
 import { correctRaft, raftUpTo, stages } from '../stages'
+import textbook from '../testing/rafts/textbook.js?raw'
 import { compile, runCode } from '../testing/run-code'
 import { correctRafts, mistakes } from '../testing/variations'
 import { verdictLines, verdictOf } from '../verdict'
@@ -66,6 +67,16 @@ describe('the line that last set the wrong value', () => {
     const verdict = failureOf(code, stage)
     expect(verdict.text).toMatch(text)
     expect(lineAt(code, verdict.codeLine)).toBe(wrong)
+  })
+
+  it.each([
+    ['currentTerm', '0'],
+    ['votedFor', 'null'],
+    ['log', '[{ term: 0 }]'],
+  ])('is the declaration of %s, if that is not restored', (name, first) => {
+    const wrong = `let ${name} = ${first}`
+    const code = textbook.replace(new RegExp(`var ${name} = saved.*`, 'u'), wrong)
+    expect(lineAt(code, failureOf(code, 4).codeLine)).toBe(wrong)
   })
 
   // prettier-ignore
