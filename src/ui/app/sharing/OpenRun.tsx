@@ -1,15 +1,25 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 
+import { addNotice } from '../../../playground/store/cluster-store'
+import { useStores } from '../../parts/stores'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './OpenRun.module.css'
 import { openAnyFile } from './open-any-file'
 import { useOpenRun } from '../../playground/sharing/use-open-run'
 
+/** A verdict on one of the files would be taken for a verdict on all. */
+const severalFiles =
+  'Nothing was opened: drop one file at a time. For a trace or a history, all servers or clients write into one file.'
+
 /** Opens files that are dropped on the page. Shows something only while one is dragged over it or is being opened. */
 export function OpenRun() {
   const { opening, open } = useOpenRun(openAnyFile)
   useSpoken(opening === null ? '' : `Opening ${opening.name}`)
-  const isOver = useDroppedFile((file) => void open(file))
+  const { clusterStore } = useStores()
+  const isOver = useDroppedFiles(([file, ...others]) => {
+    if (others.length > 0) addNotice(clusterStore, severalFiles)
+    else if (file !== undefined) void open(file)
+  })
 
   return (
     <>
@@ -31,12 +41,12 @@ export function OpenRun() {
   )
 }
 
-/** Whether files are dragged over the page. Calls back with a file that is dropped. */
-function useDroppedFile(open: (file: File) => void): boolean {
+/** Whether files are dragged over the page. Calls back with those that are dropped. */
+function useDroppedFiles(open: (files: readonly File[]) => void): boolean {
   const [isOver, setIsOver] = useState(false)
-  const onDrop = useEffectEvent((file: File | undefined) => {
+  const onDrop = useEffectEvent((files: readonly File[]) => {
     setIsOver(false)
-    if (file !== undefined) open(file)
+    open(files)
   })
   useEffect(() => {
     const over = (event: DragEvent) => {
@@ -52,7 +62,7 @@ function useDroppedFile(open: (file: File) => void): boolean {
     const drop = (event: DragEvent) => {
       if (!hasFiles(event)) return
       event.preventDefault()
-      onDrop(event.dataTransfer?.files[0])
+      onDrop(Array.from(event.dataTransfer?.files ?? []))
     }
     addEventListener('dragover', over)
     addEventListener('dragleave', leave)

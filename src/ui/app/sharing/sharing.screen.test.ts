@@ -82,11 +82,11 @@ async function sharedRun() {
   return opened.run
 }
 
-function drag(type: string, file: File | null, relatedTarget: Element | null = null): Event {
-  const dataTransfer = { types: file === null ? ['text/plain'] : ['Files'], files: [file] }
+function drag(type: string, ...files: File[]): Event {
+  const dataTransfer = { types: files.length === 0 ? ['text/plain'] : ['Files'], files }
   const event = Object.assign(new Event(type, { cancelable: true }), {
     dataTransfer,
-    relatedTarget,
+    relatedTarget: null,
   })
   dispatchEvent(event)
   return event
@@ -348,8 +348,8 @@ describe('a file', () => {
     const file = new File([election], 'a.raft')
     await waitFor(() => expect(drag('dragover', file).defaultPrevented).toBe(true))
     await sees('Drop a run')
-    expect(drag('dragover', null).defaultPrevented).toBe(false)
-    expect(drag('drop', null).defaultPrevented).toBe(false)
+    expect(drag('dragover').defaultPrevented).toBe(false)
+    expect(drag('drop').defaultPrevented).toBe(false)
     drag('dragleave', file)
     await waitFor(() => expect(textOf()).toBe(''))
   })
@@ -379,6 +379,14 @@ describe('a file', () => {
   ])('with %s leads to its page', async (_, name, text, address) => {
     await drop(name, text)
     await arrivesAt(address)
+  })
+
+  it('together with others is not opened, and a notice says so', async () => {
+    const app = await openSharing()
+    const files = ['n1', 'n2'].map((node) => new File([`{"ev":"start","node":"${node}"}`], node))
+    await waitFor(() => expect(drag('drop', ...files).defaultPrevented).toBe(true))
+    expect(noticesOf(app)).toEqual([expect.stringContaining('drop one file at a time')])
+    expect(location.hash).toBe('#/sandbox')
   })
 
   it('that is refused leaves the page and its dialog as they are', async () => {
