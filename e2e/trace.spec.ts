@@ -23,9 +23,7 @@ test('the sample trace opens at its verdict, and leaves the cluster alone', asyn
   await trace.press('Ring')
   await expect(trace.servers.first()).toHaveAccessibleName('n1, crashed, term unknown')
   await expect(trace.body).not.toContainText(/S1|invariants|replay|Fork/, { useInnerText: true })
-  await expect(page.evaluate(() => window.raft.state())).rejects.toThrow(
-    'A trace or a history is shown',
-  )
+  await expect(page.evaluate(() => window.raft.state())).rejects.toThrow('A trace is shown')
 
   await trace.press('Sandbox')
   await expect(view.servers).toHaveCount(5)

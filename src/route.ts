@@ -74,7 +74,7 @@ export interface ExamRoute {
 /** Check, with the trace or the history of a foreign Raft. Without `id` and `file` it asks for one. */
 export interface TracePage {
   readonly page: 'trace'
-  /** A file that the browser has stored, or `sample`. */
+  /** A file that the browser has stored, or a sample. The id of a history begins with `history`. */
   readonly id: string | null
   /** The address of a file on this site. */
   readonly file: string | null

@@ -11,8 +11,7 @@ import { exactly, required, rounded, runParts, timed, type Part } from './runner
  * `correct`, and 5,000 by default. Times are processor time.
  */
 const args = process.argv.slice(2)
-const isNumber = (arg: string): boolean => /^\d+$/.test(arg)
-const seedCount = Number(args.find(isNumber) ?? 5000)
+const seedCount = Number(args.find((arg) => /^\d+$/.test(arg)) ?? 5000)
 
 function judge(
   code: string,
@@ -93,5 +92,5 @@ const parts: Readonly<Record<string, Part>> = {
   },
 }
 
-const words = args.filter((arg) => !isNumber(arg))
+const words = args.filter((arg) => Object.hasOwn(parts, arg))
 await runParts(parts, words)

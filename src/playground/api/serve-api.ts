@@ -1,3 +1,4 @@
+import type { Route } from '../../route'
 import { acquireServerLock } from '../../runtime/adapters/lock-web'
 import type { Debugger } from '../debug/debugger'
 import type { ClusterStore } from '../store/cluster-store'
@@ -19,21 +20,24 @@ const refusal = new Proxy(
   {
     get() {
       throw new Error(
-        'A trace or a history is shown, and its servers do not run here. Close it to use your cluster.',
+        'A trace is shown, and its servers do not run here. Close it to use your cluster.',
       )
     },
   },
 )
 
+/** A history has no servers that could be mistaken for the cluster's. */
+function showsTrace(route: Route): boolean {
+  return route.page === 'trace' && route.id?.startsWith('history') !== true
+}
+
 /** Sets `window.raft`, and answers the HTTP requests that the service worker forwards to this page. */
 export function serveApi(cluster: Debugger, store: ClusterStore, view: ViewStore): void {
   const api = createRaftApi(cluster, store)
   const expose = () =>
-    Object.assign(window, { raft: view.getState().route.page === 'trace' ? refusal : api })
+    Object.assign(window, { raft: showsTrace(view.getState().route) ? refusal : api })
   expose()
-  view.subscribe(
-    ({ route }, before) => (route.page === 'trace') === (before.route.page === 'trace') || expose(),
-  )
+  view.subscribe(({ route }, before) => showsTrace(route) === showsTrace(before.route) || expose())
   if (origin === 'null' || !('serviceWorker' in navigator)) return
   const http = createHttp(cluster, store)
   const answer = async ({ url, body, ...rest }: Forwarded, port: MessagePort | undefined) => {

@@ -28,7 +28,7 @@ let latest: { readonly id: string; readonly file: File } | null = null
 export async function openInCheck(file: File, view: ViewStore): Promise<void> {
   const { name } = file
   const at = Date.now()
-  const id = at.toString(36)
+  const id = ((await isHistory(file)) ? 'history_' : '') + at.toString(36)
   const text = await readText(file, pageLimits.megabytes).catch(() => null)
   // A copy stays readable when the next test run overwrites the file.
   latest = { id, file: text === null ? file : new File([text], name) }
