@@ -26,7 +26,7 @@ const bundles = {
     'ui/playground/sharing/LinkTitle.tsx',
     'ui/parts/CopyLink.tsx',
     'ui/parts/printing-context.ts',
-    'ui/parts/save-file.ts',
+    'ui/parts/files/save-file.ts',
     'ui/parts/use-polled.ts',
   ],
   // A trace is judged by these too, and must not wait for the course.

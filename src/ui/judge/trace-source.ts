@@ -15,7 +15,7 @@ import { saveInEntry, savedInEntry } from '../../playground/store/address'
 import { navigate } from '../../playground/store/navigate'
 import { tracePage, type TracePage } from '../../route'
 import type { ViewStore } from '../../playground/store/selection-store'
-import { fetchFile } from '../parts/fetch-file'
+import { fetchFile } from '../parts/files/fetch-file'
 import sampleHistory from './sample-history.edn?raw'
 
 /** How many opened files the browser stores, for reloads and Back. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
-import { tintOf } from './server-view'
+import { tintOf } from './server/server-view'
 
 type Colour = readonly number[]
 type Matrix = readonly (readonly number[])[]

@@ -1,8 +1,8 @@
 import type { ComponentProps } from 'react'
 
 import styles from '../../parts/Dialog.module.css'
-import { MarkGlyph, type MarkKind } from '../../parts/MarkGlyph'
-import { RoleGlyph, type GlyphRole } from '../../parts/RoleGlyph'
+import { MarkGlyph, type MarkKind } from '../../parts/server/MarkGlyph'
+import { RoleGlyph, type GlyphRole } from '../../parts/server/RoleGlyph'
 import { TaggedShape } from '../../picture/links/MessageShape'
 import { briefTitles, emptyTag } from '../../picture/links/tag'
 

@@ -10,15 +10,15 @@ import { isLinked, type StepLabel } from '../../../route'
 import { useLesson } from '../../course/lesson/LessonPage'
 import { PuzzleButtons } from '../../course/lesson/Puzzle'
 import { StepButtons } from '../../course/lesson/StepButtons'
-import { isMoving } from '../../course/lesson/lesson-player'
+import { isMoving } from '../../course/player/lesson-player'
 import {
   setStepLabel,
   usePosition,
   useStepLabel,
   type PositionStore,
-} from '../../course/lesson/position'
+} from '../../course/player/position'
 import { useLessonSlide } from '../../course/lesson/use-lesson-slide'
-import { usePlayer, usePlayerState } from '../../course/lesson/use-player'
+import { usePlayer, usePlayerState } from '../../course/player/use-player'
 import { useStores } from '../../parts/stores'
 import { lessonText } from '../../playground/sharing/lesson-text'
 import { Notices } from '../Notices'

@@ -44,7 +44,7 @@ async function load(
       return debugPage('branches', link)
     }
     case 'file': {
-      const { fetchFile } = await import('../../parts/fetch-file')
+      const { fetchFile } = await import('../../parts/files/fetch-file')
       await openAnyFile(await fetchFile(fieldOf(link, 'file') ?? ''), stores, onProgress)
       return pageOfRun(link)
     }

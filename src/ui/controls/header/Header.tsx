@@ -9,7 +9,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useIsPhone } from '../../parts/use-media'
 import styles from './Header.module.css'
-import menuStyles from '../../parts/Menu.module.css'
+import menuStyles from '../../parts/menu/Menu.module.css'
 
 /** Loaded later, because the first page doesn't show them. */
 const Verdicts = lazy(async () => ({

@@ -5,7 +5,7 @@ import { pageActions } from '../../actions/page-actions'
 import { usePerform } from '../../actions/use-perform'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import styles from '../../parts/Menu.module.css'
+import styles from '../../parts/menu/Menu.module.css'
 import { themeWords } from '../../parts/use-theme'
 import ownStyles from './Header.module.css'
 

@@ -5,7 +5,7 @@ import { minGapEvents } from '../../../playground/story/timeline/quiet-lookup'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import { at, emptyList, slice, type List } from '../../../core/lib/persistent-list'
-import { tintOf } from '../../parts/server-view'
+import { tintOf } from '../../parts/server/server-view'
 import { axisEvents, eventsIn, exactEventAtX, xOf, eventAtX, type View } from './timeline-view'
 
 /** The timeline as rectangles: a row for each server, the role by height, the term by colour. */

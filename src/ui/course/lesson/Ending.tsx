@@ -10,10 +10,10 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import styles from './Lesson.module.css'
-import type { LessonPlayer } from './lesson-player'
+import type { LessonPlayer } from '../player/lesson-player'
 import { taskIn } from './own-task'
 import { StepText } from './use-lesson-slide'
-import { usePlayerState } from './use-player'
+import { usePlayerState } from '../player/use-player'
 
 interface EndingTextProps {
   readonly player: LessonPlayer

@@ -11,7 +11,7 @@ import { StepCode } from './StepCode'
 import styles from './Handout.module.css'
 import { Interlude } from './Interlude'
 import { AnswerText, Reasons } from './QuestionReasons'
-import { rehearse, type RehearsedStep } from './rehearsal'
+import { rehearse, type RehearsedStep } from '../player/rehearsal'
 
 /** Prints a lesson: a picture for each step, its sentences and its question, and all reasons at the end. */
 export async function printLesson(lesson: Lesson): Promise<void> {

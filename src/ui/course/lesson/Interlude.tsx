@@ -1,6 +1,6 @@
 import type { Lesson } from '../../../course/lesson/lesson'
 import styles from './Interlude.module.css'
-import { isRewind } from './lesson-run'
+import { isRewind } from '../player/lesson-run'
 
 /** What happened unseen on the way to a step, counted from 0. It stands before the step's sentence. */
 export function Interlude({ lesson, index }: { readonly lesson: Lesson; readonly index: number }) {

@@ -4,13 +4,13 @@ import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
 import { practiceOf } from '../../../course/practice/practice'
 import { navigate } from '../../../playground/store/navigate'
 import { ending, formatRoute, lessonPage, type StepLabel } from '../../../route'
-import menuStyles from '../../parts/Menu.module.css'
+import menuStyles from '../../parts/menu/Menu.module.css'
 import { Dialog } from '../../parts/Dialog'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { GlossaryDialog } from './Glossary'
-import { positionIn } from './position'
+import { positionIn } from '../player/position'
 
 const EmbedCode = lazy(async () => ({
   default: (await import('../../playground/sharing/EmbedCode')).EmbedCode,

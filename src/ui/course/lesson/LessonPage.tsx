@@ -21,12 +21,12 @@ import { EndingButtons, EndingText, chapterSummary, unsolvedSteps } from './Endi
 import { LessonMenu } from './LessonMenu'
 import { PuzzleButtons, ResumeButton } from './Puzzle'
 import { StepButtons } from './StepButtons'
-import type { LessonPlayer } from './lesson-player'
+import type { LessonPlayer } from '../player/lesson-player'
 import { earlyText } from './early-text'
-import { usePosition } from './position'
-import { returnToOwnAfterLessons } from './return-to-own'
+import { usePosition } from '../player/position'
+import { returnToOwnAfterLessons } from '../player/return-to-own'
 import { useLessonSlide } from './use-lesson-slide'
-import { usePlayer, usePlayerState } from './use-player'
+import { usePlayer, usePlayerState } from '../player/use-player'
 import { useIsFinished, useSolvedSteps } from './use-solved-steps'
 
 /** Finds a lesson's text by its name. */

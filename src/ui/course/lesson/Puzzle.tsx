@@ -8,12 +8,12 @@ import type { World } from '../../../core/world/world'
 import type { Overwrites } from '../../parts/picture-context'
 import { useOpenLesson, useStores, type Stores } from '../../parts/stores'
 import styles from './Puzzle.module.css'
-import type { LessonPlayer } from './lesson-player'
-import { pointShown } from './lesson-run'
-import { useKeptMoves, type KeptMoves } from './use-kept-moves'
-import { useMoveQueue, type MoveQueue } from './use-move-queue'
-import { usePlayerState } from './use-player'
-import { keepUpTo, leadsTo, readRun, useProgress, type ShownRun } from './use-progress'
+import type { LessonPlayer } from '../player/lesson-player'
+import { pointShown } from '../player/lesson-run'
+import { useKeptMoves, type KeptMoves } from '../player/use-kept-moves'
+import { useMoveQueue, type MoveQueue } from '../player/use-move-queue'
+import { usePlayerState } from '../player/use-player'
+import { keepUpTo, leadsTo, readRun, useProgress, type ShownRun } from '../player/use-progress'
 
 export interface PuzzleState extends Travel {
   readonly goal: Goal

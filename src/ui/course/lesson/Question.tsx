@@ -1,9 +1,9 @@
 import type { Question as LessonQuestion } from '../../../course/lesson/lesson'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { isMoving, type LessonPlayer } from './lesson-player'
+import { isMoving, type LessonPlayer } from '../player/lesson-player'
 import { QuestionForm } from './QuestionForm'
-import { usePlayerState } from './use-player'
+import { usePlayerState } from '../player/use-player'
 
 interface QuestionProps {
   readonly player: LessonPlayer

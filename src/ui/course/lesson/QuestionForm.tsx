@@ -12,7 +12,7 @@ import { Icon } from '../../parts/Icon'
 import type { Stores } from '../../parts/stores'
 import styles from './Question.module.css'
 import { AnswerText, Reasons } from './QuestionReasons'
-import { useMarks, usePictureAnswers } from './targets'
+import { useMarks, usePictureAnswers } from '../player/targets'
 
 interface QuestionFormProps {
   readonly question: Question

@@ -1,9 +1,9 @@
 import { useEffect, useState, type ReactNode } from 'react'
 
 import { Icon } from '../../parts/Icon'
-import { isMoving, isPausable, type LessonPlayer } from './lesson-player'
-import { motionLabels } from './pace'
-import { usePlayerState } from './use-player'
+import { isMoving, isPausable, type LessonPlayer } from '../player/lesson-player'
+import { motionLabels } from '../player/pace'
+import { usePlayerState } from '../player/use-player'
 
 interface StepButtonsProps {
   readonly player: LessonPlayer

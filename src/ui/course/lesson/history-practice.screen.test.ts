@@ -10,7 +10,7 @@ import { initialClient } from '../../../judge/linearizability/history'
 import { valueAfter } from '../../../judge/linearizability/contradiction'
 import { historyAt } from '../../picture/history/use-history'
 import { WholeHistory } from '../../picture/history/WholeHistory'
-import { rehearse } from './rehearsal'
+import { rehearse } from '../player/rehearsal'
 
 const seeds = Array.from({ length: Number(process.env['PRACTICE_SEEDS'] ?? 20) }, (_, i) => i + 1)
 

@@ -18,8 +18,8 @@ import styles from './Lesson.module.css'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
 import { Question } from './Question'
 import { StepCode } from './StepCode'
-import type { LessonPlayer } from './lesson-player'
-import { usePlayerState } from './use-player'
+import type { LessonPlayer } from '../player/lesson-player'
+import { usePlayerState } from '../player/use-player'
 
 // Most lessons have no puzzle.
 const Board = lazy(async () => ({ default: (await import('./Board')).Board }))

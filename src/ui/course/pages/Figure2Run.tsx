@@ -17,7 +17,7 @@ import { StoresContext, openStores, useStores, type Stores } from '../../parts/s
 import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { SlidePage } from '../../playground/present/SlidePage'
 import { Sentence } from '../lesson/Sentence'
-import { MotionClock, motionLabels, restMs } from '../lesson/pace'
+import { MotionClock, motionLabels, restMs } from '../player/pace'
 import { StepText } from '../lesson/use-lesson-slide'
 import styles from './Figure2Run.module.css'
 

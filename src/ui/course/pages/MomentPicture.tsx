@@ -6,10 +6,10 @@ import { isLinked } from '../../../core/world/partition'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { HistoryOperation } from '../../../judge/linearizability/history'
-import { drawnRole } from '../../parts/server-view'
+import { drawnRole } from '../../parts/server/server-view'
 import { MessageShape } from '../../picture/links/MessageShape'
 import { EntryCell } from '../../picture/logs/EntryCell'
-import { Disc } from '../../picture/stage/ServerDisc'
+import { Disc } from '../../picture/stage/server/ServerDisc'
 import styles from './MomentPicture.module.css'
 
 const width = 210

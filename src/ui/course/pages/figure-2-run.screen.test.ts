@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest'
 
 import { openApp, sees, textOf, waitFor } from '../../app/testing/open-app'
 import { all, arrivesAt, find } from '../../app/testing/read-page'
-import { MotionClock } from '../lesson/pace'
+import { MotionClock } from '../player/pace'
 
 const showsLeaders = (count: number) =>
   waitFor(() => expect(all('[data-server][data-role=leader]')).toHaveLength(count))

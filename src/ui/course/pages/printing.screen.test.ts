@@ -7,7 +7,7 @@ import { StoresContext } from '../../parts/stores'
 import { SlideHistory } from '../../picture/history/SlideHistory'
 import { drawAside } from '../../picture/slide/still'
 import { ElectionTiming } from '../../picture/timing/ElectionTiming'
-import { rehearse } from '../lesson/rehearsal'
+import { rehearse } from '../player/rehearsal'
 
 it.each([
   {

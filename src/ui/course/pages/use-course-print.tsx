@@ -9,7 +9,7 @@ import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { drawAside, untilDrawn, type Aside } from '../../picture/slide/still'
 import { PaperSteps } from '../lesson/Handout'
 import styles from '../lesson/Handout.module.css'
-import { rehearse } from '../lesson/rehearsal'
+import { rehearse } from '../player/rehearsal'
 
 interface CoursePrint {
   /** From 0 to 1 while the pictures are being drawn, and null otherwise. */

@@ -8,7 +8,7 @@ import { mixedActs, randomActs, runOf } from '../../../playground/testing/acted-
 import { linkedRun, type ToldRun } from '../../../playground/testing/linked-run'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
-import { startLessonRun } from '../../course/lesson/lesson-run'
+import { startLessonRun } from '../../course/player/lesson-run'
 import { usualSpec } from '../../parts/picture-context'
 import { cardOf, type CommandCard } from './command-card'
 import { pageCommandReader } from './page-commands'

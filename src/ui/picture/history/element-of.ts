@@ -1,6 +1,6 @@
 import { createElement, type ReactNode } from 'react'
 
-import type { Shape } from '../../parts/svg-file'
+import type { Shape } from '../../parts/files/svg-file'
 
 /** A shape on the page, as `xmlOf` writes it into a file. */
 export function elementOf(node: Shape | string, key: number): ReactNode {

@@ -7,7 +7,7 @@ import {
   type ExplainedHistory,
 } from '../../../judge/linearizability/explain-history'
 import type { Recorded } from '../../../core/world/replay'
-import { fileColours } from '../../parts/svg-file'
+import { fileColours } from '../../parts/files/svg-file'
 import { diverged, historySvg, runHistorySvg } from './history-svg'
 
 function svgOf(length: number, contradiction: readonly number[]): string {

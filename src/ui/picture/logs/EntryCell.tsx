@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import { tintOf } from '../../parts/server-view'
+import { tintOf } from '../../parts/server/server-view'
 import styles from './EntryCell.module.css'
 import { isQuiet as isQuietText } from './log-texts'
 

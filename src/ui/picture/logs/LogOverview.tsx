@@ -1,7 +1,7 @@
 import type { KeyboardEvent, PointerEvent } from 'react'
 
 import { firstIndex, type Log } from '../../../core/raft/index'
-import { tintOf } from '../../parts/server-view'
+import { tintOf } from '../../parts/server/server-view'
 import styles from './LogGrid.module.css'
 import { termRuns } from './log-view'
 

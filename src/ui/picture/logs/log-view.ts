@@ -24,7 +24,7 @@ import {
   serversOf,
 } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
-import { drawnRole, type DrawnRole } from '../../parts/server-view'
+import { drawnRole, type DrawnRole } from '../../parts/server/server-view'
 
 /** What all rows of the log grid have in common. If no field changes, nothing is drawn again. */
 export interface LogsView {

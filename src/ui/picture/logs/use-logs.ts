@@ -3,7 +3,7 @@ import { shallow } from 'zustand/vanilla/shallow'
 
 import type { ServerId } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
-import { drawnRole } from '../../parts/server-view'
+import { drawnRole } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { logRestMs } from './log-view'

@@ -8,7 +8,7 @@ import {
 } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import type { Supposition } from '../../../runtime/scenario/language/syntax'
-import { RoleGlyph } from '../../parts/RoleGlyph'
+import { RoleGlyph } from '../../parts/server/RoleGlyph'
 import type { PictureSpec } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'

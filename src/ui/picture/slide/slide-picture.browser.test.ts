@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { expect, it, onTestFinished } from 'vitest'
 
 import { parseLesson } from '../../../course/lesson/lesson'
-import { rehearse } from '../../course/lesson/rehearsal'
+import { rehearse } from '../../course/player/rehearsal'
 import '../../parts/tokens.css'
 import { StoresContext } from '../../parts/stores'
 import { SlidePicture } from './SlidePicture'

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest'
 
 import { courseText } from '../../../course/lesson/course-text'
 import { findStep, parseLesson } from '../../../course/lesson/lesson'
-import { rehearse } from '../../course/lesson/rehearsal'
+import { rehearse } from '../../course/player/rehearsal'
 import { sees, textOf } from '../../app/testing/open-app'
 import { find, textsOf } from '../../app/testing/read-page'
 import { StoresContext } from '../../parts/stores'

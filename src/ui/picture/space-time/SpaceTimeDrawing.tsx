@@ -1,7 +1,7 @@
 import { sentenceText, sentencesOf } from '../../../core/explain/sentences'
 import { count, peerName } from '../../../core/explain/words'
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import { tintOf } from '../../parts/server-view'
+import { tintOf } from '../../parts/server/server-view'
 import type { Point } from './space-time'
 import type { Lit } from './space-time-cone'
 import { chipWidth, type PlacedLabel } from './space-time-labels'

@@ -2,7 +2,7 @@ import { isValidElement, type PropsWithChildren, type ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import { type Shape, xmlOf } from '../../parts/svg-file'
+import { type Shape, xmlOf } from '../../parts/files/svg-file'
 import {
   SpaceTimeLabels,
   SpaceTimeLanes,

@@ -1,9 +1,9 @@
 import { serverId } from '../../../core/raft/index'
 import { usePicture } from '../../parts/picture-context'
-import { serverView } from '../../parts/server-view'
+import { serverView } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { ServerButton, type ServerNodeProps } from './ServerNode'
+import { ServerButton, type ServerNodeProps } from './server/ServerNode'
 import { spokenOnSlide, viewWith } from './slide-labels'
 
 /** A server with the parts that a slide draws. */

@@ -1,7 +1,7 @@
 import type { ComponentProps, ComponentType } from 'react'
 
 import { useStage } from '../layout/stage-context'
-import { ServerNode } from './ServerNode'
+import { ServerNode } from './server/ServerNode'
 import styles from './Stage.module.css'
 
 /** The servers at their places, where nothing is dragged. */

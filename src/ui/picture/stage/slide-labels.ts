@@ -17,9 +17,9 @@ import {
   serverView,
   tallyOf,
   type ServerView,
-} from '../../parts/server-view'
-import { voteText } from '../../parts/vote-text'
-import { isNewVoter } from './new-member'
+} from '../../parts/server/server-view'
+import { voteText } from '../../parts/server/vote-text'
+import { isNewVoter } from './server/new-member'
 
 /** Without roles, every running server is drawn as a follower is. */
 export function viewWith(view: ServerView, parts: Parts): ServerView {

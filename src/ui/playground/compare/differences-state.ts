@@ -14,7 +14,7 @@ import {
 import { committedThrough } from '../../../core/world/committed'
 import { diskOf } from '../../../core/world/disk-of'
 import type { ServerSlot, World } from '../../../core/world/world'
-import { drawnRole, roleWord, serverView, type ServerView } from '../../parts/server-view'
+import { drawnRole, roleWord, serverView, type ServerView } from '../../parts/server/server-view'
 
 /** One server's state in two worlds. */
 export interface ServerDifference {

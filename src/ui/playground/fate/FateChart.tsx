@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 
 import { grouped } from '../../../core/explain/words'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { tintOf } from '../../parts/server-view'
+import { tintOf } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'

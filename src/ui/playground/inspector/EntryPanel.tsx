@@ -21,7 +21,7 @@ import { usePerform } from '../../actions/use-perform'
 import { entryWords } from '../../picture/logs/entry-words'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields, PanelHead } from '../../parts/Section'
-import { tintOf } from '../../parts/server-view'
+import { tintOf } from '../../parts/server/server-view'
 import { useSteadyWorld } from './use-steady-world'
 
 /** One log entry: its command and client, which servers have it, and whether it can still be lost. */

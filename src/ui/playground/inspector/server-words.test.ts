@@ -5,7 +5,7 @@ import { serverId } from '../../../core/raft/index'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
-import { serverView } from '../../parts/server-view'
+import { serverView } from '../../parts/server/server-view'
 import { openStores } from '../../parts/stores'
 import { electionTimerText, serverWhy } from './server-words'
 

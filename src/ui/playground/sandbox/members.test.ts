@@ -18,7 +18,7 @@ import { serverWhy } from '../inspector/server-words'
 import { entryWords } from '../../picture/logs/entry-words'
 import { cellOf, disksOf, logsView, rowView, storedOn, termRuns } from '../../picture/logs/log-view'
 import { headlineOf } from '../../picture/stage/stage-words'
-import { serverView, spokenServer } from '../../parts/server-view'
+import { serverView, spokenServer } from '../../parts/server/server-view'
 
 const world = sampleChange()
 

@@ -15,7 +15,7 @@ import {
 import controls from '../../parts/Controls.module.css'
 import { CopyLink } from '../../parts/CopyLink'
 import { Problem } from '../../parts/Section'
-import { saveFile } from '../../parts/save-file'
+import { saveFile } from '../../parts/files/save-file'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../runtime/scenario/language/syntax'
 import { startSteppedScenario } from '../../../runtime/scenario/run/stepped-scenario'
 import { moveScenario, scenarioRunStore } from '../../../playground/store/scenario-run-store'
 import { problemText } from '../../parts/use-request'
-import { runOutTimer } from '../../picture/stage/timer-run-out'
+import { runOutTimer } from '../../picture/stage/server/timer-run-out'
 
 /** Continues the paused run, or starts a new one that pauses after its first line or runs to the end. */
 export function runScenarioHere(

@@ -1,8 +1,8 @@
-import { entries } from '../../core/lib/persistent-map'
-import type { ServerId } from '../../core/raft/index'
-import { isLinked } from '../../core/world/partition'
-import { serversOf } from '../../core/world/queries'
-import type { World } from '../../core/world/world'
+import { entries } from '../../../core/lib/persistent-map'
+import type { ServerId } from '../../../core/raft/index'
+import { isLinked } from '../../../core/world/partition'
+import { serversOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
 import { serverView } from './server-view'
 
 /** A candidate's votes, or a voter's vote. Those of an election that is over need `hasTally`. */

@@ -1,4 +1,4 @@
-import { withoutIllegalXml } from '../../core/lib/xml-text'
+import { withoutIllegalXml } from '../../../core/lib/xml-text'
 
 /** An SVG element as data, for the page and for files. It is no JSX, which Playwright would compile its own way. */
 export interface Shape {

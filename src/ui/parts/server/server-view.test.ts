@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
-import { serverId, type ServerId } from '../../core/raft/index'
-import { sampleWorld } from '../../core/world/testing/sample-world'
-import type { ServerSlot } from '../../core/world/world'
+import { serverId, type ServerId } from '../../../core/raft/index'
+import { sampleWorld } from '../../../core/world/testing/sample-world'
+import type { ServerSlot } from '../../../core/world/world'
 import { serverView, spokenServer } from './server-view'
 import { isCampaign } from './vote-text'
 

@@ -1,5 +1,5 @@
 import type { Request } from '../../../core/world/request'
-import { runOutMs, runOutTimer } from '../../picture/stage/timer-run-out'
+import { runOutMs, runOutTimer } from '../../picture/stage/server/timer-run-out'
 
 /** How long the picture rests, in milliseconds. */
 export const restMs = {

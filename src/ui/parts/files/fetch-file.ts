@@ -1,4 +1,4 @@
-import { RequestError } from '../../core/lib/request-error'
+import { RequestError } from '../../../core/lib/request-error'
 
 /** The file that a link names. Rejects with a sentence if it is missing, or on another site. */
 export async function fetchFile(address: string): Promise<File> {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import { Note } from '../layout/Notes'
+import { Note } from '../../layout/Notes'
 import styles from './ServerNode.module.css'
 
 interface ServerLabelProps {

@@ -6,13 +6,13 @@ import {
   logIndex,
   serverId,
   type Log,
-} from '../../../core/raft/index'
-import { logOf } from '../../../core/world/queries'
-import type { World } from '../../../core/world/world'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
-import { EntryCell } from '../logs/EntryCell'
-import { cellText, fitText } from '../logs/log-texts'
+} from '../../../../core/raft/index'
+import { logOf } from '../../../../core/world/queries'
+import type { World } from '../../../../core/world/world'
+import { useStores } from '../../../parts/stores'
+import { useFrameStore } from '../../../parts/use-frame-store'
+import { EntryCell } from '../../logs/EntryCell'
+import { cellText, fitText } from '../../logs/log-texts'
 import styles from './MiniLog.module.css'
 
 interface MiniLogProps {

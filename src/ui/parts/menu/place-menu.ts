@@ -1,4 +1,4 @@
-import type { Size } from './use-size'
+import type { Size } from '../use-size'
 
 /** The pixels between a menu and its button, and between a menu and the edge of the window. */
 const gap = 8

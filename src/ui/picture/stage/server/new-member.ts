@@ -1,6 +1,6 @@
-import { lastIndex, type ServerId } from '../../../core/raft/index'
-import { logOf, membersOf, placedOf, standingOf } from '../../../core/world/queries'
-import type { World } from '../../../core/world/world'
+import { lastIndex, type ServerId } from '../../../../core/raft/index'
+import { logOf, membersOf, placedOf, standingOf } from '../../../../core/world/queries'
+import type { World } from '../../../../core/world/world'
 
 /** Whether the newest entry of the cluster made this server a voter, and it knows that. It stays marked until the next entry. */
 export function isNewVoter(world: World | null, id: ServerId): boolean {

@@ -1,5 +1,5 @@
-import { count } from '../../core/explain/words'
-import { entries } from '../../core/lib/persistent-map'
+import { count } from '../../../core/explain/words'
+import { entries } from '../../../core/lib/persistent-map'
 import {
   hasQuorum,
   lastPosition,
@@ -7,8 +7,8 @@ import {
   micros,
   termAt,
   type ServerId,
-} from '../../core/raft/index'
-import { ownTime } from '../../core/server/own-clock'
+} from '../../../core/raft/index'
+import { ownTime } from '../../../core/server/own-clock'
 import {
   currentTermOf,
   halvesOf,
@@ -17,9 +17,9 @@ import {
   placedOf,
   standingOf,
   type Standing,
-} from '../../core/world/queries'
-import { isLeftToRecovery } from '../../core/server/disk-fault'
-import type { ServerSlot, World } from '../../core/world/world'
+} from '../../../core/world/queries'
+import { isLeftToRecovery } from '../../../core/server/disk-fault'
+import type { ServerSlot, World } from '../../../core/world/world'
 
 /**
  * How a server is drawn: its role in Raft, but a follower that is not a voter is drawn as a learner or a

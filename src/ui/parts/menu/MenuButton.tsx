@@ -2,7 +2,7 @@ import { useId, useLayoutEffect, useRef, useState, type KeyboardEvent, type Reac
 
 import styles from './MenuButton.module.css'
 import { placeMenu } from './place-menu'
-import { rove } from './roving'
+import { rove } from '../roving'
 
 interface MenuButtonProps {
   /** The name of the menu, and the text of its button unless `text` is given. */

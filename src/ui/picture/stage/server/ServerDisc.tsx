@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 
-import { micros, type ServerId } from '../../../core/raft/index'
-import { ownTime } from '../../../core/server/own-clock'
-import type { World } from '../../../core/world/world'
-import { leaseLeft, tintOf, type ServerView } from '../../parts/server-view'
-import { usePicture } from '../../parts/picture-context'
-import { useStores } from '../../parts/stores'
-import { useMedia } from '../../parts/use-media'
+import { micros, type ServerId } from '../../../../core/raft/index'
+import { ownTime } from '../../../../core/server/own-clock'
+import type { World } from '../../../../core/world/world'
+import { leaseLeft, tintOf, type ServerView } from '../../../parts/server/server-view'
+import { usePicture } from '../../../parts/picture-context'
+import { useStores } from '../../../parts/stores'
+import { useMedia } from '../../../parts/use-media'
 import styles from './ServerDisc.module.css'
-import { fullDisc, haloRoom } from '../layout/ring'
-import { useStage } from '../layout/stage-context'
+import { fullDisc, haloRoom } from '../../layout/ring'
+import { useStage } from '../../layout/stage-context'
 
 /**
  * What the arc around a disc shows. timeout: the part of the server's election timeout that is left. time: the same
