@@ -38,6 +38,15 @@ it.each([
   )
 })
 
+it('does not trust the outcome of a call that is open at a cut', () => {
+  const text = `{:process 0 :type :invoke :f :write :value 1 :index 0}
+    {:process 1 :type :invoke :f :read :value nil :index 1}
+    {:process 1 :type :ok :f :read :value 1 :index 2}
+    ; 2 lines omitted
+    {:process 0 :type :fail :f :write :value 1 :index 5}`
+  expect(explainHistory(readHistory(text)).verdict).toBe('unknown')
+})
+
 it('names a hole that a failed call spans', () => {
   const text = `{:process 0 :type :invoke :f :write :value 1 :index 0}
     {:process 1 :type :invoke :f :read :value nil :index 1}
@@ -52,6 +61,7 @@ it.each(['read', 'write'])('does not let a %s that hangs excuse an answer before
     {:process 0 :type :ok :f :write :value 1 :index 2}
     {:process 1 :type :invoke :f :read :value nil :index 3}
     {:process 1 :type :ok :f :read :value nil :index 4}
+    ; 15 lines omitted
     {:process 9 :type :info :f :${f} :value 7 :index 20}`
   expect(explainHistory(readHistory(text)).verdict).toBe('illegal')
 })
@@ -84,6 +94,7 @@ it('does not let a swap that fails after the gap excuse an answer that it can’
   const text = `{:process 9 :type :invoke :f :cas :value [7 8] :index 0}
     {:process 1 :type :invoke :f :read :value nil :index 1}
     {:process 1 :type :ok :f :read :value 3 :index 2}
+    ; 2 lines omitted
     {:process 9 :type :fail :f :cas :value [7 8] :index 5}`
   expect(explainHistory(readHistory(text)).verdict).toBe('illegal')
 })

@@ -37,7 +37,10 @@ export class MissingLines {
     const text = this.describeCut()
     if (text === undefined) return { ...history, assumes, hole: this.describeHole() }
     const from = this.areLinesInOrder ? this.rowsBeforeCut + 1 : 0
-    return { ...history, assumes, gaps: [{ text, from, to: Infinity }] }
+    const failedAcross = history.failed?.filter(
+      ({ invokedAt, failure }) => invokedAt < from && (failure?.at ?? 0) >= from,
+    )
+    return { ...history, assumes, gaps: [{ text, from, to: Infinity, failedAcross }] }
   }
 
   /** A sentence about missing lines among the rows so far. They may be why a row is refused. */

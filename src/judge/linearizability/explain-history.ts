@@ -9,6 +9,7 @@ import { isBlind, kindOf } from './kv-model'
 import { checkKeys, type Verdict } from './linearizability'
 import { describeKeys, describeVerdict, shorten } from './linearizability-words'
 import {
+  mayBeExplainedBy,
   findValueOrigin,
   hasFailed,
   tryAsFirstValue,
@@ -162,7 +163,11 @@ function explainPass(history: History): Pick<ExplainedHistory, 'verdict' | 'sent
 /** The sign of missing lines that may excuse a wrong answer. */
 function gapBefore(history: History, answer: HistoryOperation | null): string | undefined {
   const at = answer === null ? Infinity : endOf(answer)
-  return history.gaps?.find(({ from, to }) => at >= from && at <= to)?.text
+  const gap = history.gaps?.find(({ from, to, failedAcross = [] }) => {
+    if (at >= from) return at <= to
+    return answer !== null && mayBeExplainedBy(history, answer, failedAcross)
+  })
+  return gap?.text
 }
 
 export function isAnswered({ client, response }: HistoryOperation): boolean {

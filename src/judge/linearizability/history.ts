@@ -28,7 +28,13 @@ interface HistorySource extends Assuming {
   /** The same about an answer. Its call counts as unanswered, so other answers can still be shown to be wrong. */
   readonly unreadAnswer?: string
   /** Signs that lines are missing. No answer between these positions is called wrong. */
-  readonly gaps?: readonly { readonly text: string; readonly from: number; readonly to: number }[]
+  readonly gaps?: readonly {
+    readonly text: string
+    readonly from: number
+    readonly to: number
+    /** The calls that begin before the gap and fail after it. The failure may be another call's, so they may have happened. */
+    readonly failedAcross?: readonly HistoryOperation[] | undefined
+  }[]
   /** The calls that were reported to have had no effect. They explain and are drawn, but the search leaves them out. */
   readonly failed?: readonly HistoryOperation[]
   /** How many more calls have failed than `failed` has room for. */

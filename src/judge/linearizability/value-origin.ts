@@ -145,6 +145,24 @@ export function tryEarlyValues(history: History, wrong: HistoryOperation): First
   return value === undefined ? null : { value, fits: true }
 }
 
+/** Whether an answer may be right if these failed calls have an unknown outcome instead. */
+export function mayBeExplainedBy(
+  history: History,
+  wrong: HistoryOperation,
+  failed: readonly HistoryOperation[],
+): boolean {
+  const { key } = wrong.operation
+  const unknown = failed
+    .filter(({ operation }) => operation.key === key)
+    .map(({ client, operation, invokedAt }) => ({ client, operation, invokedAt, response: null }))
+    .filter(mayWrite)
+  if (unknown.length === 0) return false
+  const operations = history.operations
+    .filter(({ operation }) => operation.key === key)
+    .concat(unknown)
+  return searchUpTo({ ...history, operations }, wrong, initialValueOf(history, key)) !== 'illegal'
+}
+
 /** The shortest beginnings of a value that are followed by the text of an append. */
 function beginningsOf({ operations }: History, wrong: HistoryOperation, value: string): string[] {
   const lengths = new Set<number>()
