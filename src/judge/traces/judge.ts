@@ -65,6 +65,7 @@ export class TraceJudge {
           undermines: 'no-missing-lines',
         })
       this.run.hasGap = true
+      this.signs.order.takeGap()
     },
   }
   private run = new Knowledge({}, this.reporter)

@@ -538,6 +538,14 @@ describe('the first line names the cause', () => {
     expect(judgeLines([...own, { ev: 'recv' }])).toMatchObject(refused("one server's own log"))
   })
 
+  it.each([
+    ['"ev":"sent"', 'needs "ev":"send"'],
+    ['"ev":send', 'not valid JSON'],
+  ])('of send lines that all have %s', (slip, cause) => {
+    const verdict = judgeTrace(replicated().text().replaceAll('"ev":"send"', slip))
+    expect(verdictLines(verdict)[0]).toContain(cause)
+  })
+
   it('of a damaged line after the first message', () => {
     const [start, request, ...rest] = replicated().text().split('\n')
     const verdict = judgeTrace([start, request, '{"ev":"send","id":}', rest[0]].join('\n'))

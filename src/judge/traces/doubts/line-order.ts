@@ -52,6 +52,8 @@ export class LineOrder {
   private readonly speakers = new Set<string>()
   /** A line shows that a server has got a message. */
   private hasReceived = false
+  /** A line was unreadable before any message arrived, so send lines may be there. */
+  private beginsWithGap = false
 
   take(event: TraceEvent): void {
     const { t, line } = event
@@ -85,6 +87,10 @@ export class LineOrder {
     if (reachesReceiver && receiver === accused?.node && t < accused.t) this.misplaced ??= line
   }
 
+  takeGap(): void {
+    this.beginsWithGap ||= !this.hasReceived
+  }
+
   /** The event that was just taken has a finding that depends on the order. Only the run's first is watched. */
   accuse(node: string, t: number | null, line: number): void {
     if (this.accused !== null) return
@@ -105,6 +111,7 @@ export class LineOrder {
     const [server, second] = this.speakers
     const leads = leaders.size > 0 && (this.messages >= manyMessages || !late)
     if (second !== undefined || isSimulated || !(leads || (hasGap && this.hasReceived))) return []
+    if (server === undefined && this.beginsWithGap) return []
     const sign =
       server === undefined
         ? 'the messages that it gets have no send line'
