@@ -231,7 +231,8 @@ export function checkStored(facts: Facts, step: Step, effect: EffectOf<'send'>):
   }
   if (disk !== null && lacks(disk.log, promised)) {
     const text = `${saysYes} before it has saved entry ${firstDifference(leaderLog, disk.log)}`
-    return facts.unlessExcused(envelope, accuse(step, 'unsaved', text, { effect, pattern: saving }))
+    const clue = { effect, variable: 'log', pattern: saving }
+    return facts.unlessExcused(envelope, accuse(step, 'unsaved', text, clue))
   }
   // A Raft may count its matchIndex in another way, or never read it.
   if (lacks(log, stated)) {

@@ -107,6 +107,11 @@ describe('the line that last set the wrong value', () => {
     expect(verdict.codeLine).not.toBeNull()
   })
 
+  it('is the one that appends an entry which is not saved', () => {
+    const { code = '' } = mistakes.find(({ name }) => name === 'entries not saved') ?? {}
+    expect(lineAt(code, failureOf(code, 4).codeLine)).toContain('log.push(entry)')
+  })
+
   it('is not a later assignment that changes nothing', () => {
     const wrong = 'currentTerm = message.term + 1'
     const harmless = 'currentTerm = Math.max(currentTerm, message.term)'
