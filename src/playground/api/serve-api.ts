@@ -20,7 +20,7 @@ const refusal = new Proxy(
   {
     get() {
       throw new Error(
-        'A trace is shown, and its servers do not run here. Close it to use your cluster.',
+        'A trace is shown, and its servers do not run here. Go to the Sandbox to use your cluster.',
       )
     },
   },
