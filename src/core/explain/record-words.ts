@@ -91,7 +91,9 @@ function timeWords(record: RecordOf<'advance' | 'skip' | 'speed'>): string {
   if (record.type === 'speed')
     return record.perMille === 0 ? 'is paused' : `runs at ${speed(record.perMille)}`
   const movesOn = `moves on to ${record.at / 1000} ms`
-  return record.type === 'skip' ? `${movesOn}. The heartbeats until then are left out` : movesOn
+  if (record.type === 'advance') return movesOn
+  const hasVotes = record.servers.some(({ hardState }) => hardState)
+  return `${movesOn}. The heartbeats${hasVotes ? ' and failed elections' : ''} until then are left out`
 }
 
 function diskWords({ delayMs, isFull }: RecordOf<'disk'>): string {

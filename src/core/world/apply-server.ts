@@ -15,7 +15,7 @@ import { laterCommitted, noteCommitted } from './committed'
 import { land, sendAll, stray } from './flight'
 import { writtenBy } from './last-write'
 import { emptyDisk } from './new-world'
-import type { CrashRecord, SkipRecord } from './record'
+import type { CrashRecord, HardState, SkipRecord } from './record'
 import type { DraftWorld, InFlight, ServerSlot, World } from './world'
 
 /** Runs a server's step with the recorded inputs, unless its result is known. */
@@ -140,19 +140,33 @@ export function withDiskSetting(
   return { ...world, servers: { ...world.servers, [id]: changed } }
 }
 
-/** Moves the servers to the end of a stretch of heartbeats, and compares them with those of the whole run. */
+/** Moves the servers to the end of a stretch that was left out, and compares them with those of the whole run. */
 export function applySkip(before: World, record: SkipRecord): Applied {
   let world = { ...before, placed: record.placed }
-  for (const { id, n, role, random } of record.servers) {
+  for (const { id, n, role, random, hardState } of record.servers) {
     const server = world.servers[id]?.server
-    if (server?.raft.role.type !== role.type)
+    if (server == null || (server.raft.role.type === 'leader') !== (role.type === 'leader'))
       return quietly(before, `${id} changes its role in a stretch that is left out`)
     world = withSlot(world, id, {
       server: { ...server, n, raft: { ...server.raft, role, random } },
     })
+    if (hardState !== undefined) world = withHardState(world, id, hardState)
   }
   const isSame = digest(world.servers) === record.hash
   return quietly(world, isSame ? null : 'the servers differ after a stretch that is left out')
+}
+
+/** A server after a completed write of its term and its vote. */
+function withHardState(world: World, id: ServerId, hardState: HardState): World {
+  const slot = world.servers[id]
+  if (slot?.server == null) return world
+  const { serial, currentTerm, votedFor } = hardState
+  const raft = { ...slot.server.raft, currentTerm, votedFor }
+  const write = { compaction: null, change: null }
+  return withSlot(world, id, {
+    server: { ...slot.server, raft, lastSerial: serial },
+    disk: writtenBy({ ...slot.disk, ...hardState }, write, slot.disk.log),
+  })
 }
 
 /** Compares the server's own digest with that of the fold. */

@@ -12,7 +12,11 @@ export interface LastWrite {
 const lastWrites = new WeakMap<Disk, LastWrite>()
 
 /** Returns `disk`, and remembers the write that made it. */
-export function writtenBy(disk: Disk, { compaction, change }: Persist, logBefore: Log): Disk {
+export function writtenBy(
+  disk: Disk,
+  { compaction, change }: Pick<Persist, 'compaction' | 'change'>,
+  logBefore: Log,
+): Disk {
   const record = compaction !== null ? 'snapshot' : change !== null ? 'entries' : 'hardState'
   lastWrites.set(disk, { record, logBefore })
   return disk

@@ -1,5 +1,6 @@
 import type { ClientReport } from '../client/report'
 import type { Micros, RaftNode, RaftOptions, Rules, ServerId } from '../raft/index'
+import type { Disk } from '../server/disk'
 import type { DiskFault, DiskSetting } from '../server/disk-fault'
 import type { LinkRules } from '../server/links'
 import type { MessageId } from '../server/messages'
@@ -63,19 +64,26 @@ export interface DiskRecord extends DiskSetting {
   readonly at: Micros
 }
 
+export type HardState = Pick<Disk, 'serial' | 'currentTerm' | 'votedFor'>
+
+/** What a stretch that is left out has changed of a server. */
+export interface SkippedServer extends Pick<RaftNode, 'role' | 'random'> {
+  readonly id: ServerId
+  readonly n: number
+  /** Its last write, if it has taken part in elections. */
+  readonly hardState?: HardState
+}
+
 /**
- * Stands for a stretch of heartbeats that was left out. It has only what heartbeats change, so it can't hide a change of
- * a term, a log or a value.
+ * Stands for a stretch that was left out: heartbeats, and elections in a minority. It has only what these change, so it
+ * can't hide a change of a leader, a log or a value.
  */
 export interface SkipRecord {
   readonly type: 'skip'
   /** The end of the stretch. */
   readonly at: Micros
   /** The running servers at that time. */
-  readonly servers: readonly ({ readonly id: ServerId; readonly n: number } & Pick<
-    RaftNode,
-    'role' | 'random'
-  >)[]
+  readonly servers: readonly SkippedServer[]
   /** As in `World`. */
   readonly placed: number
   /** The hash of all servers and their disks at that time, in the whole run. */

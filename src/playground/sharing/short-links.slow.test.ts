@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { digest } from '../../core/lib/digest'
-import { serverId } from '../../core/raft/index'
+import { paperOptions, serverId } from '../../core/raft/index'
 import { worldHash } from '../../core/world/hash'
 import { newWorld } from '../../core/world/new-world'
 import { replay, type Recorded } from '../../core/world/replay'
@@ -57,16 +57,25 @@ describe('a run without its quiet stretches', () => {
   const long = lecture(90)
   const whole = tell(long)
 
-  it('has a link of at most twice the size after 90 minutes as after one', async () => {
-    expect(long.records.length).toBeGreaterThan(40_000)
-    expect(whole.story.length).toBeGreaterThanOrEqual(10)
-    const link = (await shareWithoutQuiet(long)) ?? ''
-    const short = (await shareWithoutQuiet(lecture(1))) ?? ''
-    expect(link.length).toBeLessThanOrEqual(2 * short.length)
-    const opened = tell(await openWhole(link))
-    expect(opened.sentences).toEqual(whole.sentences)
-    expect(digest(opened.world.servers)).toBe(digest(whole.world.servers))
-  })
+  it.each([
+    ['with pre-votes', {}],
+    ['while a follower raises its term', { options: paperOptions }],
+    ['while two followers vote for each other', { options: paperOptions, minority: 2 }],
+  ])(
+    'has a link of at most twice the size after 90 minutes as after one, %s',
+    async (_, setting) => {
+      const long = lecture(90, setting)
+      const whole = tell(long)
+      expect(long.records.length).toBeGreaterThan(40_000)
+      expect(whole.story.length).toBeGreaterThanOrEqual(10)
+      const link = (await shareWithoutQuiet(long)) ?? ''
+      const short = (await shareWithoutQuiet(lecture(1, setting))) ?? ''
+      expect(link.length).toBeLessThanOrEqual(2 * short.length)
+      const opened = tell(await openWhole(link))
+      expect(opened.sentences).toEqual(whole.sentences)
+      expect(digest(opened.world.servers)).toBe(digest(whole.world.servers))
+    },
+  )
 
   it('is a lesson with every step', async () => {
     const { text, leftOut } = await lessonOf(long)
@@ -134,7 +143,7 @@ describe('a run without its quiet stretches', () => {
   }
 
   it('keeps its story across a reload although a frozen server has had no quiet moment for long', async () => {
-    const run = lecture(1, 30)
+    const run = lecture(1, { frozenMinutes: 30 })
     const opened = decodeRunFile((await play(run)).leave().at(-1)?.text ?? '')
     expect(opened.type === 'opened' && tell(opened.run).sentences).toEqual(tell(run).sentences)
   })

@@ -1,5 +1,11 @@
 import { pageClientOptions } from '../../core/client/client'
-import { allRules, defaultRaftOptions, micros, serverId } from '../../core/raft/index'
+import {
+  allRules,
+  defaultRaftOptions,
+  micros,
+  serverId,
+  type RaftOptions,
+} from '../../core/raft/index'
 import { defaultLinks, linkKey } from '../../core/server/links'
 import { clientId } from '../../core/server/messages'
 import { currentLeaderOf } from '../../core/world/queries'
@@ -11,15 +17,24 @@ import { sharedRun } from './shared-runs'
 /** World time runs at a twentieth of real time, as it does in the sandbox. */
 const worldMsPerMinute = 3000
 
-/** Writes, a crash, a restart, a follower that is cut off and a heal, spread over so many minutes of talking. A server may then be frozen. */
-export function lecture(minutes: number, frozenMinutes = 0): SharedRun {
+interface Setting {
+  /** How many followers are cut off together. */
+  readonly minority?: number
+  readonly options?: RaftOptions
+  /** How long a server is frozen at the end. */
+  readonly frozenMinutes?: number
+}
+
+/** Writes, a crash, a restart, a partition and a heal, spread over so many minutes of talking. */
+export function lecture(minutes: number, setting: Setting = {}): SharedRun {
+  const { minority = 1, options = defaultRaftOptions, frozenMinutes = 0 } = setting
   const records: WorldRecord[] = [{ type: 'speed', perMille: 50, at: micros(0) }]
   const client = clientId('C1.k3f9')
   const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
   const made = {
     seed: 7,
     servers,
-    options: defaultRaftOptions,
+    options,
     rules: allRules,
     links: defaultLinks,
   }
@@ -32,11 +47,12 @@ export function lecture(minutes: number, frozenMinutes = 0): SharedRun {
     watch: ({ record }) => records.push(record),
   })
   simulation.runUntil(() => currentLeaderOf(simulation.world()) !== null, 2000)
-  const [crashed, isolated] = servers.filter((id) => id !== currentLeaderOf(simulation.world()))
-  if (crashed === undefined || isolated === undefined) throw new Error('there are followers')
-  const cuts = servers.flatMap((id) =>
-    id === isolated ? [] : [linkKey(id, isolated), linkKey(isolated, id)],
-  )
+  const [crashed, ...others] = servers.filter((id) => id !== currentLeaderOf(simulation.world()))
+  if (crashed === undefined) throw new Error('there are followers')
+  const isolated = others.slice(0, minority)
+  const cuts = servers
+    .filter((id) => !isolated.includes(id))
+    .flatMap((a) => isolated.flatMap((b) => [linkKey(a, b), linkKey(b, a)]))
   const put = (value: string) => () =>
     simulation.submit(client, { type: 'put', key: 'x', value }, null, () => {})
   const acts = [

@@ -2,6 +2,7 @@ import type { ClientBootReport } from '../../core/client/report'
 import { unreachable } from '../../core/lib/assert'
 import { seedOf } from '../../core/lib/seed-of'
 import { micros, serverId, type ServerId } from '../../core/raft/index'
+import type { LinkRules } from '../../core/server/links'
 import { clientId, type MessageId, type Peer } from '../../core/server/messages'
 import type { BootReport, DiscardReason } from '../../core/server/report'
 import { formatDefaults } from '../../core/world/format-defaults'
@@ -101,6 +102,7 @@ const others = [
   'speed',
   'options',
   'skip',
+  'skipWithVotes',
 ] as const
 type Other = (typeof others)[number]
 
@@ -110,8 +112,10 @@ function headOf(scene: CodecState, record: WorldRecord): number {
     const place = peersOf(scene.world).indexOf(who)
     return steps + place * shapes.length + shapes.indexOf(shapeOf(scene, record))
   }
+  const hasVotes = record.type === 'skip' && record.servers.some(({ hardState }) => hardState)
+  const wanted = hasVotes ? 'skipWithVotes' : record.type
   // A type that is not in the list has number 0, for JSON.
-  return 1 + others.findIndex((type) => type === record.type)
+  return 1 + others.findIndex((type) => type === wanted)
 }
 
 function peersOf({ servers, clients }: World): readonly Peer[] {
@@ -172,16 +176,14 @@ function codeOther(
       return { type, message, copy: codeCopy(coder, message, same(type)?.copy ?? null), at }
     }
     case 'skip':
-      return codeSkip(coder, world, at, same(type))
+    case 'skipWithVotes':
+      return codeSkip(coder, world, at, same('skip'), type === 'skipWithVotes')
     case 'advance':
       return { type, at }
     case 'setDisk':
       return { type, disk: coder.oneOf(same(type)?.disk ?? null, ['auto', 'hand']), at }
-    case 'links': {
-      const version = coder.near(same(type)?.links.version ?? null, world.links.version + 1)
-      const links = coder.changes(same(type)?.links ?? null, { ...world.links, version })
-      return { type, links, at }
-    }
+    case 'links':
+      return { type, links: codeLinks(coder, world, same(type)?.links ?? null), at }
     case 'speed':
       return { type, perMille: coder.count(same(type)?.perMille ?? null), at }
     case 'options': {
@@ -273,4 +275,9 @@ function isOf<T extends WorldRecord['type']>(
   type: T,
 ): record is Extract<WorldRecord, { readonly type: T }> {
   return record.type === type
+}
+
+function codeLinks(coder: Coder, { links }: World, given: LinkRules | null): LinkRules {
+  const version = coder.near(given?.version ?? null, links.version + 1)
+  return coder.changes(given, { ...links, version })
 }

@@ -1,22 +1,31 @@
 import { drawInteger, drawsBetween, skipDraws } from '../../core/lib/random'
-import { micros, type Micros, type RaftNode, type Role } from '../../core/raft/index'
+import {
+  micros,
+  term,
+  type ServerId,
+  type Micros,
+  type RaftNode,
+  type Role,
+} from '../../core/raft/index'
 import { ownTime } from '../../core/server/own-clock'
-import type { SkipRecord } from '../../core/world/record'
+import type { Disk } from '../../core/server/disk'
+import type { HardState, SkippedServer, SkipRecord } from '../../core/world/record'
 import type { World } from '../../core/world/world'
 import type { Coder } from './codec-bytes'
 
 type LeaderRole = Extract<Role, { readonly type: 'leader' }>
 type OtherRole = Exclude<Role, LeaderRole>
 
-/** Codes the end of a stretch of heartbeats by how far each server's counters and timers have moved. */
+/** Codes the end of a stretch that is left out by how far each server's counters and timers have moved. */
 export function codeSkip(
   coder: Coder,
   world: World,
   at: Micros,
   skip: SkipRecord | null,
+  hasVotes: boolean,
 ): SkipRecord {
   let steps = 0
-  const servers = Object.values(world.servers).flatMap(({ id, server, clock }) => {
+  const servers = Object.values(world.servers).flatMap(({ id, server, clock, disk }) => {
     if (server === null) return []
     const { raft } = server
     const given = skip?.servers.find((each) => each.id === id) ?? null
@@ -29,20 +38,45 @@ export function codeSkip(
       raft.role.type === 'leader' ? 0 : steps,
     )
     const random = skipDraws(raft.random, draws)
-    const role =
-      raft.role.type === 'leader'
-        ? codeLeader(coder, raft, raft.role, now, given?.role.type === 'leader' ? given.role : null)
-        : codeOther(
-            coder,
-            { ...raft, random },
-            raft.role,
-            now,
-            given?.role.type === 'leader' ? null : (given?.role ?? null),
-          )
-    return { id, n, role, random }
+    if (raft.role.type === 'leader') {
+      const givenRole = given?.role.type === 'leader' ? given.role : null
+      return { id, n, random, role: codeLeader(coder, raft, raft.role, now, givenRole) }
+    }
+    const givenRole = given?.role.type === 'leader' ? null : (given?.role ?? null)
+    const hardState = hasVotes ? codeHardState(coder, world, disk, given) : null
+    const before = hardState === null ? raft.role : roleAfterVote(id, hardState, raft.role)
+    const role = codeOther(coder, { ...raft, random }, before, now, givenRole)
+    return { id, n, random, role, ...(hardState && { hardState }) }
   })
   const placed = coder.near(skip?.placed ?? null, world.placed)
   return { type: 'skip', at, servers, placed, hash: coder.count(skip?.hash ?? null) }
+}
+
+/** Null if the server has written nothing. */
+function codeHardState(
+  coder: Coder,
+  { servers }: World,
+  disk: Disk,
+  given: SkippedServer | null,
+): HardState | null {
+  const after = given && (given.hardState ?? disk)
+  const writes = coder.count(after && after.serial - disk.serial)
+  if (writes === 0) return null
+  const currentTerm = term(coder.near(after?.currentTerm ?? null, disk.currentTerm + writes))
+  const candidates = [null, ...Object.values(servers).map(({ id }) => id)]
+  const votedFor = coder.oneOf(after?.votedFor ?? null, candidates)
+  return { serial: disk.serial + writes, currentTerm, votedFor }
+}
+
+function roleAfterVote(
+  id: ServerId,
+  { votedFor }: HardState,
+  { electionDeadline, electionTimeout }: OtherRole,
+): OtherRole {
+  const timer = { electionDeadline, electionTimeout }
+  return votedFor === id
+    ? { type: 'candidate', votes: { [id]: true }, ...timer }
+    : { type: 'follower', leaderId: null, heardAt: null, ...timer }
 }
 
 /** `random` is the state after the stretch, whose last draw was the timeout. */

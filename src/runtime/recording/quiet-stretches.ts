@@ -1,7 +1,16 @@
+import { isInContact } from '../../core/explain/contact'
 import { digest } from '../../core/lib/digest'
 import { entries } from '../../core/lib/persistent-map'
+import {
+  currentConfiguration,
+  hasQuorum,
+  obeysAll,
+  type Role,
+  type ServerId,
+} from '../../core/raft/index'
 import { isServer } from '../../core/server/links'
 import type { Server } from '../../core/server/server'
+import type { Applied } from '../../core/world/applied'
 import { applySkip } from '../../core/world/apply-server'
 import { newWorld } from '../../core/world/new-world'
 import type { SkipRecord, WorldRecord } from '../../core/world/record'
@@ -10,7 +19,7 @@ import { replay, type Recorded } from '../../core/world/replay'
 import type { World } from '../../core/world/world'
 import type { Progress } from './shared-run'
 
-/** Collects the records of a run, and replaces each long stretch of heartbeats by one `skip` record. */
+/** Collects the records of a run, and replaces each long stretch of heartbeats and futile elections by one `skip` record. */
 export interface QuietFilter {
   add(step: AppliedRecord): void
   /** Ends the current stretch, so that the event added last is kept. */
@@ -26,13 +35,15 @@ export interface QuietFilter {
 const minSkipped = 50
 /** A long stretch is shortened as it grows, so that it needs no memory. */
 const maxWaiting = 1000
+/** So many events are kept after a `skip`. With fewer, the story would tell the acts before and after it as one. */
+const usualMargin = 16
 /**
- * So many events are kept after a `skip` while a server is down. Its latest messages may still reach it if it restarts,
+ * And so many while a server is down. Its latest messages may still reach it if it restarts,
  * so the events that sent them are needed.
  */
 const marginWhileDown = 100
 
-/** A moment at which no message is on its way, and the number of records until then. */
+/** A moment at which no message is on its way and no disk writes, and the number of records until then. */
 interface Lull {
   readonly world: World
   readonly length: number
@@ -44,13 +55,15 @@ function createQuietFilter(first: World): QuietFilter {
   let stretchBegin = 0
   /** Those of the current stretch. */
   let lulls: Lull[] = []
+  /** The servers that have begun an election since the last event that was not quiet. */
+  const candidates = new Set<ServerId>()
   /** One record stands for the events after `from` up to `to`. */
   const skips: { readonly from: number; readonly to: number }[] = []
 
   function shorten(): void {
     const margin = Object.values(last.servers).some(({ server }) => server === null)
       ? marginWhileDown
-      : 0
+      : usualMargin
     const [from] = lulls
     const to = lulls.findLast(({ world }) => world.count + margin <= last.count)
     if (from === undefined || to === undefined) return
@@ -73,7 +86,16 @@ function createQuietFilter(first: World): QuietFilter {
 
   return {
     add(step) {
-      if (!isQuiet(last, step)) keepLast()
+      if (!isQuiet(last, step) && !isFutileElection(last, step)) {
+        keepLast()
+        candidates.clear()
+      }
+      // The story tells of a server's first try.
+      const candidate = candidateIn(step)
+      if (candidate !== null && !candidates.has(candidate)) {
+        keepLast()
+        candidates.add(candidate)
+      }
       records.push(step.record)
       last = step.applied.world
       if (!isLull(last)) return
@@ -123,9 +145,9 @@ const sliceLength = 250
 
 /** Whether an event is a heartbeat, a request for pre-votes or a reply that changes nothing but timers. */
 export function isQuiet(before: World, { record, applied }: AppliedRecord): boolean {
-  const { world, sent, taken } = applied
+  const { world } = applied
   if (record.type === 'hash' || record.type === 'advance') return true
-  if ([...sent, ...taken].some(({ from, to }) => !isServer(from) || !isServer(to))) return false
+  if (involvesClient(applied)) return false
   if (record.type === 'discard') return record.reason !== 'byHand'
   if (record.type !== 'step') return false
   const isRoutine = record.inputs.every((input) =>
@@ -137,10 +159,39 @@ export function isQuiet(before: World, { record, applied }: AppliedRecord): bool
   return isRoutine && was != null && is != null && summaryOf(was) === summaryOf(is)
 }
 
+/** Whether an event belongs to an election among servers that have no leader and can't reach a majority. */
+function isFutileElection(before: World, { record, applied }: AppliedRecord): boolean {
+  if (record.type !== 'step' || !obeysAll(before.rules) || involvesClient(applied)) return false
+  const [was, is] = [before, applied.world].map(
+    ({ servers }) => servers[record.server]?.server?.raft,
+  )
+  if (was === undefined || is === undefined || was.log !== is.log) return false
+  const isInReach = (id: ServerId) => isInContact(before, record.server, id)
+  return (
+    record.inputs.every(({ type }) => type === 'wake' || type === 'receive' || type === 'stored') &&
+    [was, is].every(({ role }) => role.type !== 'leader' && leaderKnownTo(role) === null) &&
+    !hasQuorum(currentConfiguration(is), isInReach)
+  )
+}
+
+function candidateIn({ record, applied }: AppliedRecord): ServerId | null {
+  const campaigns = applied.decisions.some(
+    ({ type }) => type === 'becameCandidate' || type === 'becamePreCandidate',
+  )
+  return campaigns && record.type === 'step' ? record.server : null
+}
+
+function involvesClient({ sent, taken }: Applied): boolean {
+  return [...sent, ...taken].some(({ from, to }) => !isServer(from) || !isServer(to))
+}
+
+function leaderKnownTo(role: Role): ServerId | null {
+  return role.type === 'follower' ? role.leaderId : null
+}
+
 function summaryOf({ raft, lastSerial, reads }: Server): string {
   const { role, commitIndex } = raft
-  const leader = role.type === 'follower' ? role.leaderId : null
-  return `${role.type} ${leader} ${commitIndex} ${lastSerial} ${reads.length}`
+  return `${role.type} ${leaderKnownTo(role)} ${commitIndex} ${lastSerial} ${reads.length}`
 }
 
 /** Messages that are held, and those that a crashed server misses while time runs, are not on their way. */
@@ -149,14 +200,19 @@ function isLull({ inFlight, servers, perMille }: World): boolean {
     const isMissed = perMille > 0 && isServer(to) && servers[to]?.server === null
     if (!isHeld && !isStray && !isMissed) return false
   }
-  return true
+  return Object.values(servers).every(({ server }) => server?.writing == null)
 }
 
 /** Null if more has changed between the two worlds than such a record can say. */
 function skipBetween(from: World, to: World): SkipRecord | null {
-  const servers = Object.values(to.servers).flatMap(({ id, server }) =>
-    server === null ? [] : { id, n: server.n, role: server.raft.role, random: server.raft.random },
-  )
+  const servers = Object.values(to.servers).flatMap(({ id, server, disk }) => {
+    if (server === null) return []
+    const { role, random } = server.raft
+    const { serial, currentTerm, votedFor } = disk
+    const hasWritten = serial !== from.servers[id]?.disk.serial
+    const written = hasWritten && { hardState: { serial, currentTerm, votedFor } }
+    return { id, n: server.n, role, random, ...written }
+  })
   const skip = {
     type: 'skip',
     at: to.at,

@@ -69,6 +69,8 @@ const at = time
 const life = { server, incarnation }
 
 /** The schemas of all records. */
+const hardState = v.pick(part.diskContent, ['serial', 'currentTerm', 'votedFor'])
+
 const schemas = {
   step: v.object({
     type: v.literal('step'),
@@ -144,7 +146,15 @@ const schemas = {
   skip: v.object({
     type: v.literal('skip'),
     at,
-    servers: v.array(v.object({ id: server, n: count, role, random: part.uint32 })),
+    servers: v.array(
+      v.object({
+        id: server,
+        n: count,
+        role,
+        random: part.uint32,
+        hardState: v.exactOptional(hardState),
+      }),
+    ),
     placed: count,
     hash: part.uint32,
   }),

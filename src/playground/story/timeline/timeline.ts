@@ -58,6 +58,8 @@ export function extendTimeline(before: Timeline, step: RecordedStep): Timeline {
     case 'clientStep':
       if (record.inputs.some(({ type }) => type === 'submit')) timeline = addTick(timeline, 'asked')
       return settled.length > 0 ? addTick(timeline, 'answered') : timeline
+    case 'skip':
+      return withStateOf(timeline, world, timeline.plot)
     case 'links':
       timeline = addCuts(timeline, world, 'recorded')
       if (timeline.cuts !== before.cuts) return timeline
