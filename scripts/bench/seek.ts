@@ -1,11 +1,14 @@
-import { createBranchTree, type BranchTree } from '../../src/playground/debug/branches/branch-tree'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+import { median, quantile } from '../../src/bench/closed-loop'
+import { inMs, table } from '../../src/bench/report'
 import { createDice } from '../../src/core/lib/dice'
 import { newWorld } from '../../src/core/world/new-world'
-import { median, quantile } from '../../src/bench/closed-loop'
+import { createBranchTree, type BranchTree } from '../../src/playground/debug/branches/branch-tree'
+import type { SpillStore } from '../../src/runtime/adapters/spill-indexeddb'
 import { openLongRun } from './long-run'
-import { inMs, table } from '../../src/bench/report'
-import { createFileChunks } from './file-chunks'
-import { atMost, type Result } from './runner'
+import { atMost, temporaryFolder, type Result } from './runner'
 
 const lengthsMin = [1, 10, 60]
 const seeks = 60
@@ -64,4 +67,34 @@ async function seekAround(tree: BranchTree, run: string): Promise<readonly numbe
     times.push(performance.now() - from)
   }
   return times
+}
+
+/** Stores chunks of recordings as files, so that they don't count when memory is measured. */
+function createFileChunks(): SpillStore {
+  const folder = temporaryFolder()
+  const chunks: { readonly run: string; readonly first: number; readonly count: number }[] = []
+  const fileOf = (run: string, first: number) => join(folder, `${run}-${first}.json`)
+
+  return {
+    write(run, first, records) {
+      writeFileSync(fileOf(run, first), JSON.stringify(records))
+      chunks.push({ run, first, count: records.length })
+    },
+    read(run, first, count) {
+      const wanted = chunks.filter(
+        (chunk) =>
+          chunk.run === run && chunk.first < first + count && first < chunk.first + chunk.count,
+      )
+      const found = wanted.flatMap((chunk) => {
+        const records: readonly unknown[] = JSON.parse(
+          readFileSync(fileOf(run, chunk.first), 'utf8'),
+        )
+        const from = Math.max(0, first - chunk.first)
+        return records.slice(from, first + count - chunk.first)
+      })
+      return Promise.resolve(found)
+    },
+    earliest: (run) => chunks.find((chunk) => chunk.run === run)?.first ?? null,
+    close: () => rmSync(folder, { recursive: true, force: true }),
+  }
 }

@@ -1,4 +1,10 @@
-import type { Subject } from './subject'
+/** A store to measure. */
+export interface Subject {
+  /** Resolves once a majority has the value on disk. Rejects if that isn't certain. */
+  put(key: string, value: string): Promise<void>
+  /** Ends its threads and deletes its databases. */
+  close(): Promise<void>
+}
 
 export interface Load {
   /** The number of puts in flight. Each answer is followed by the next put. */

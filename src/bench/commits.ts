@@ -1,8 +1,7 @@
-import { measureLoop, median, type Measured } from './closed-loop'
+import { measureLoop, median, type Measured, type Subject } from './closed-loop'
 import { openFloor } from './floor'
 import { openRaftWithoutDelay } from './raft-subject'
 import { inMs, table, type Report } from './report'
-import type { Subject } from './subject'
 
 /** Latency is measured with one command in flight, throughput with 64. */
 interface Round {

@@ -2,7 +2,7 @@ import type { FloorStart } from '../../workers/floor.worker'
 import { databaseName, deleteDatabases } from '../runtime/adapters/disk/database-indexeddb'
 import { serverNames } from '../core/world/bounds'
 import type { FloorRequest } from './floor-server'
-import type { Subject } from './subject'
+import type { Subject } from './closed-loop'
 
 const cluster = 'bench-floor'
 

@@ -6,7 +6,7 @@ import { openDebugger } from '../playground/debug/open-debugger'
 import { defaultLinkRule, type LinkRule } from '../core/server/links'
 import { createClusterStore } from '../playground/store/cluster-store'
 import { serverNames } from '../core/world/bounds'
-import type { Subject } from './subject'
+import type { Subject } from './closed-loop'
 
 const cluster = 'bench-raft'
 

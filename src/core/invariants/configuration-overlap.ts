@@ -1,16 +1,18 @@
 import {
   asText,
+  hasQuorum,
   sameConfiguration,
   termAt,
+  votersOf,
   type Configuration,
   type PlacedConfiguration,
   type RaftNode,
+  type Rules,
   type ServerId,
   type Term,
 } from '../raft/index'
 import type { World } from '../world/world'
 import { movedServer, runningServers, type Checker, type Violation } from './checker'
-import { overlaps } from './overlap'
 
 /** A committed configuration, and the term of the server that first knew that it was committed. */
 interface Committed extends PlacedConfiguration {
@@ -154,3 +156,20 @@ function violation(id: ServerId, used: Configuration, other: Configuration): Vio
 /** How many terms and leaders are remembered. */
 const mostTerms = 64
 const mostLeaders = 8
+
+/**
+ * Whether every quorum of one configuration has a server in common with every quorum of the other. Otherwise
+ * two separate groups of servers could each decide. A configuration without voters decides nothing.
+ */
+function overlaps(a: Configuration, b: Configuration, rules: Rules): boolean {
+  if (a.voters.length === 0 || b.voters.length === 0) return true
+  const voters = [...new Set([...votersOf(a), ...votersOf(b)])]
+  const quorums = { isMajorityNeeded: true, areBothHalvesNeeded: rules.bothHalvesDecide }
+  for (let set = 0; set < 2 ** voters.length; set++) {
+    const isIn = (id: ServerId) => ((set >> voters.indexOf(id)) & 1) === 1
+    const isApart =
+      hasQuorum(a, isIn, quorums) && hasQuorum(b, (id) => voters.includes(id) && !isIn(id), quorums)
+    if (isApart) return false
+  }
+  return true
+}

@@ -1,4 +1,14 @@
-import { hasQuorum, type ServerId } from '../raft/index'
+import {
+  entryAt,
+  hasQuorum,
+  lastIndex,
+  termAt,
+  type Log,
+  type LogIndex,
+  type ServerId,
+  type Term,
+} from '../raft/index'
+import type { Disk } from '../server/disk'
 import type { Server } from '../server/server'
 import type { Applied } from '../world/apply'
 import type { World } from '../world/world'
@@ -11,7 +21,7 @@ import {
   type FoldedRecord,
   type Violation,
 } from './checker'
-import { copyAt, isOnDisk, type Copy } from './disk-copies'
+import { entryDigest } from './entry-digest'
 
 /**
  * The answers that a server still holds back, by client and serial number, with the entries that must be
@@ -137,4 +147,27 @@ function named(disks: ReadonlySet<ServerId>): string {
 
 function violation(detail: string): Violation {
   return { invariant: 'Durability', detail }
+}
+
+/** An entry that a disk must hold, as far as it was known when it mattered. */
+interface Copy {
+  readonly index: LogIndex
+  /** null if the entry was already compacted. */
+  readonly term: Term | null
+  readonly digest: number | null
+}
+
+function copyAt(log: Log, index: LogIndex): Copy {
+  const entry = entryAt(log, index)
+  const digest = entry === undefined ? null : entryDigest(entry)
+  return { index, term: termAt(log, index), digest }
+}
+
+/** Whether a disk holds an entry, in its log or covered by its snapshot (§7). */
+function isOnDisk({ log }: Disk, { index, term, digest }: Copy): boolean {
+  if (index > lastIndex(log)) return false
+  if (index <= log.baseIndex || term === null) return true
+  const entry = entryAt(log, index)
+  const isSameTerm = entry?.term === term
+  return isSameTerm && (digest === null || entryDigest(entry) === digest)
 }

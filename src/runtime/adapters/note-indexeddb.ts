@@ -1,5 +1,4 @@
-import { begin, databaseName, open, sentenceFor } from './disk/database-indexeddb'
-import { hardStateKey } from './disk/store-names'
+import { begin, databaseName, hardStateKey, open, sentenceFor } from './disk/database-indexeddb'
 
 /** A single value that a cluster keeps about itself, beside the disks of its servers. */
 export interface NoteStore {

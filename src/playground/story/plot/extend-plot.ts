@@ -9,17 +9,19 @@ import type { AppliedRecord } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { afterClientStep, afterReplies, afterRequest, countWrite, followCommands } from './commands'
 import { changesAfterCommit } from './copies'
-import { afterDiskChange, afterDiskMode, withFaultyDisks } from './disks'
-import { afterLoss, afterUnseenElection, followElections, withUnseenTerms } from './elections'
-import { afterCompaction, followEntries, withCommitted } from './entries'
 import {
   afterBoot,
   afterCrash,
+  afterDiskChange,
+  afterDiskMode,
   afterHandling,
   afterLinks,
   afterOptions,
   afterReturn,
+  withFaultyDisks,
 } from './faults'
+import { afterLoss, afterUnseenElection, followElections, withUnseenTerms } from './elections'
+import { afterCompaction, followEntries, withCommitted } from './entries'
 import { followMinorityCommits } from './minority-commits'
 import { begin, emptyPlot, tally, type Plot } from './plot'
 import { latestLeader } from './reach'

@@ -10,10 +10,10 @@ import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { BootReport } from '../../../core/server/report'
-import { sufferedFault } from '../../../core/world/suffered-fault'
 import { isLinked, partitionOf } from '../../../core/world/partition'
 import { configurationIn, serversOf } from '../../../core/world/queries'
-import type { CrashRecord } from '../../../core/world/record'
+import type { CrashRecord, DiskRecord } from '../../../core/world/record'
+import { sufferedFault } from '../../../core/world/suffered-fault'
 import type { World } from '../../../core/world/world'
 import { commandAt } from './commands'
 import { closeNeedlessElection } from './elections'
@@ -153,4 +153,25 @@ export function afterOptions(told: Plot, { count: event, options, rules }: World
   return last?.type === 'options' && digest(last.before) !== digest(after)
     ? advance(plot, { ...last, after }, event)
     : begin(plot, event, { type: 'options', before, after })
+}
+
+/** The user has made a disk slow, full or normal. */
+export function afterDiskChange(before: Plot, world: World, record: DiskRecord): Plot {
+  const { server, delayMs, isFull } = record
+  const slot = world.servers[server]
+  if (slot?.diskSetting === undefined && !before.faultyDisks.includes(server)) return before
+  const isFrozen = slot?.status === 'frozen'
+  const plot = withFaultyDisks(before, world)
+  return begin(plot, world.count, { type: 'disk', server, delayMs, isFull, isFrozen })
+}
+
+export function withFaultyDisks(plot: Plot, { servers }: World): Plot {
+  const faulty = Object.values(servers).filter(({ diskSetting }) => diskSetting !== undefined)
+  return { ...plot, faultyDisks: faulty.map(({ id }) => id) }
+}
+
+/** All writes wait for the user from now on, or no longer do. */
+export function afterDiskMode(plot: Plot, { count, disk: mode }: World): Plot {
+  if (mode === plot.diskMode) return plot
+  return begin({ ...plot, diskMode: mode }, count, { type: 'diskMode', mode })
 }

@@ -1,7 +1,12 @@
 import { reasonOf } from '../../../core/lib/reason-of'
 import { abortIfCached } from '../abort-if-cached'
 import type { StoredRecord, StoredRecords } from './recover'
-import { hardStateKey, storeNames } from './store-names'
+
+/** The stores of a server's database: one hard state, and snapshots and segments by serial number. */
+export const storeNames = ['hardState', 'snapshots', 'segments'] as const
+
+/** The key of the only record in the store `hardState`. */
+export const hardStateKey = 'current'
 
 /** The name of one server's database. */
 export function databaseName(cluster: string, server: string): string {

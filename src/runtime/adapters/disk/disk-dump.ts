@@ -8,7 +8,7 @@ import {
   type Segment,
   type SnapshotRecord,
 } from './segment-codec'
-import { hardStateKey } from './store-names'
+import { hardStateKey } from './database-indexeddb'
 
 /** The content of a server's database, in a form that people can read. */
 export interface DiskDump {

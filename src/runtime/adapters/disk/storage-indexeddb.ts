@@ -2,14 +2,15 @@ import type { Persist } from '../../../core/server/disk'
 import type { Loaded, Storage } from '../../../core/server/ports'
 import {
   begin,
+  hardStateKey,
   open,
   readRecords,
   segmentsOf,
   sentenceFor,
   snapshotsOf,
+  storeNames,
 } from './database-indexeddb'
 import { encodeWrite, recover, replacingSerial, type StoredRecords } from './recover'
-import { hardStateKey, storeNames } from './store-names'
 
 /**
  * A server's disk in IndexedDB: one database for each server, one transaction for each write. An ordinary

@@ -1,23 +1,25 @@
 import { useState } from 'react'
 
-import { storyOf } from '../../../playground/story/story'
+import { digestText } from '../../../core/lib/digest'
+import { wordsIn, type LinkWords } from '../../../playground/sharing/scenario-link'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { storyOf } from '../../../playground/story/story'
 import { formatRoute } from '../../../route'
-import { EmbedCode } from '../../playground/sharing/EmbedCode'
+import { storageKeys } from '../../../runtime/storage/keys'
+import { openStored } from '../../../runtime/storage/stored'
 import { CopyLink } from '../../parts/CopyLink'
 import { Dialog } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
-import { MakeLesson } from './MakeLesson'
+import { EmbedCode } from '../../playground/sharing/EmbedCode'
+import { firstExtent, shownNow, type Extent } from '../../playground/sharing/shared-from'
 import { OpenButton } from './OpenButton'
 import own from './ShareDialog.module.css'
 import { ShareExports } from './ShareExports'
 import { ShareExtent } from './ShareExtent'
-import { ShareLinkRow } from './ShareLinkRow'
-import { firstExtent, shownNow, type Extent } from '../../playground/sharing/shared-from'
-import { useLinkWords } from './use-link-words'
+import { ShareLinkRow, type TypedWords } from './ShareLinkRow'
 
 interface ShareDialogProps {
   readonly isOpen: boolean
@@ -89,4 +91,51 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
       <OpenButton onOpened={onClose} />
     </>
   )
+}
+
+/** Opens the run as a lesson in the editor. That takes a while if the run is long. */
+function MakeLesson({ words }: { readonly words: TypedWords }) {
+  const stores = useStores()
+  const { run, problem } = useRequest()
+  const [done, setDone] = useState<number | null>(null)
+  async function make(): Promise<void> {
+    setDone(0)
+    const typed = { title: words.title.trim() || null, note: words.note.trim() || null }
+    try {
+      await (await import('../../actions/make-lesson')).makeLesson(stores, setDone, typed)
+    } finally {
+      setDone(null)
+    }
+  }
+  return (
+    <div className={own.exports}>
+      <button type="button" className="btn" disabled={done !== null} onClick={() => run(make)}>
+        {done === null ? 'Make it a lesson' : `Writing ${Math.round(done * 100)} %`}
+      </button>
+      <span>The whole story as slides that you can edit.</span>
+      <Problem text={problem} />
+    </div>
+  )
+}
+
+type Words = Readonly<Record<keyof LinkWords, string>>
+
+const drafts = openStored(storageKeys.linkWords)
+
+/** The title and note for the reader. They begin as those of the open link, and outlast the dialog and a reload. */
+function useLinkWords(): readonly [Words, (words: Words) => void] {
+  const { viewStore } = useStores()
+  const { route } = viewStore.getState()
+  const link = route.page === 'debug' ? (route.link ?? '') : ''
+  const cluster = new URLSearchParams(location.search).get('cluster') ?? 'main'
+  const draftName = String(digestText(`${location.pathname} ${cluster} ${link}`))
+  const [words, setWords] = useState((): Words => {
+    const { title, note } = wordsIn(link)
+    return drafts.read(draftName) ?? { title: title ?? '', note: note ?? '' }
+  })
+  function change(typed: Words): void {
+    drafts.write(draftName, typed)
+    setWords(typed)
+  }
+  return [words, change]
 }

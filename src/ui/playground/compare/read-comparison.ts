@@ -1,12 +1,12 @@
 import { RequestError } from '../../../core/lib/request-error'
 import type { Micros } from '../../../core/raft/index'
+import { worldHash } from '../../../core/world/hash'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { partingOf } from '../../../playground/debug/branches/branch-relations'
 import type { Branch, Debugger } from '../../../playground/debug/debugger'
 import { compare, type Comparison } from './differences'
 import { stateDifferences, type ServerDifference } from './differences-state'
-import { findParting } from './find-parting'
 import { outcomeOf, type Outcome } from './outcome'
 
 type Side = 'a' | 'b'
@@ -173,4 +173,29 @@ function branchOf(cluster: Debugger, id: string): Branch {
   const branch = cluster.state().branches.find((each) => each.id === id)
   if (branch === undefined) throw new RequestError('That branch is not kept any more.')
   return branch
+}
+
+/**
+ * Finds where two branches part by their states, for those that don't know each other: a fork that was stored or
+ * shared by itself has no parent. Returns the last event after which both have the same state, or null.
+ */
+async function findParting(
+  cluster: Pick<Debugger, 'worldAt'>,
+  a: Branch,
+  b: Branch,
+): Promise<{ readonly branch: string; readonly event: number } | null> {
+  const first = Math.max(a.earliest, b.earliest)
+  let same = first
+  let differing = Math.min(a.length, b.length) + 1
+  while (differing - same > 1) {
+    const event = Math.floor((same + differing) / 2)
+    const hashOf = async ({ id }: Branch) => worldHash(await cluster.worldAt(event, id))
+    if ((await hashOf(a)) === (await hashOf(b))) same = event
+    else differing = event
+  }
+  if (same === first) return null
+  // All runs look alike until their servers have read their disks.
+  const { servers } = await cluster.worldAt(same, a.id)
+  const isStarting = Object.values(servers).some(({ status }) => status === 'starting')
+  return isStarting ? null : { branch: a.id, event: same }
 }

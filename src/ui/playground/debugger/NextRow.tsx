@@ -1,15 +1,18 @@
 import { fromMs } from '../../../core/raft/index'
 import type { NextEvent } from '../../../core/world/next-events'
 import type { World } from '../../../core/world/world'
+import { ActionButton } from '../../actions/ActionButton'
 import { offerOf } from '../../actions/action'
 import { clusterActions } from '../../actions/cluster-actions'
+import { nextEventOffers } from '../../actions/next-event-actions'
 import type { Perform } from '../../actions/use-perform'
+import controls from '../../parts/Controls.module.css'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
 import { isQuiet } from '../../picture/layout/detail'
 import { MessageShape } from '../../picture/links/MessageShape'
-import { NextActions, type NextActionsProps } from './NextActions'
 import styles from './NextSection.module.css'
 import { eventWords, untilWords } from './next-words'
+import { useForeseen } from './use-foreseen'
 
 interface NextRowProps extends NextActionsProps {
   /** Whether this is the event that a step would take. */
@@ -129,5 +132,31 @@ function Arc({ part }: { readonly part: number }) {
         transform="rotate(-90)"
       />
     </>
+  )
+}
+
+interface NextActionsProps {
+  readonly choice: NextEvent
+  readonly world: World
+  readonly act: Perform
+}
+
+/** All that the user can do with one possible event, and the expected result. */
+function NextActions({ choice, world, act }: NextActionsProps) {
+  const foreseen = useForeseen(choice, world)
+  return (
+    <div className={styles.opened}>
+      <div className={styles.actions}>
+        {nextEventOffers(choice, world).map((offer, i) => (
+          <ActionButton
+            key={offer.label}
+            className={i === 0 ? `btn ink ${controls.small}` : `btn ${controls.small}`}
+            offer={offer}
+            perform={act}
+          />
+        ))}
+      </div>
+      <p className={styles.foreseen}>{foreseen ?? ' '}</p>
+    </div>
   )
 }

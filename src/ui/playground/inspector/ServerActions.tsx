@@ -1,7 +1,10 @@
-import { hasWindows } from '../../../runtime/cluster/windows/switchboard'
+import type { ReactNode } from 'react'
+
 import type { Request } from '../../../core/world/request'
-import { offerOf, type Action } from '../../actions/action'
+import type { FoldId } from '../../../playground/store/selection-store'
+import { hasWindows } from '../../../runtime/cluster/windows/switchboard'
 import { ActionButton } from '../../actions/ActionButton'
+import { offerOf, type Action } from '../../actions/action'
 import {
   isLeader,
   serverActions,
@@ -9,9 +12,11 @@ import {
   type ServerSubject,
 } from '../../actions/server-actions'
 import type { Perform } from '../../actions/use-perform'
+import styles from '../../parts/Controls.module.css'
 import { Dial } from '../../parts/Dial'
 import panel from '../../parts/Panel.module.css'
-import { Fold } from './Fold'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
 
 interface ServerActionsProps {
   readonly subject: ServerSubject
@@ -71,5 +76,31 @@ function Buttons({ actions, subject, perform }: ButtonsProps) {
         <ActionButton key={place} offer={offerOf(action, subject)} perform={perform} />
       ))}
     </div>
+  )
+}
+
+interface FoldProps {
+  readonly id: FoldId
+  readonly title: string
+  readonly children: ReactNode
+}
+
+/** A section that is folded at first, and stays as the user left it. */
+function Fold({ id, title, children }: FoldProps) {
+  const { viewStore } = useStores()
+  const isOpen = useFrameStore(viewStore, ({ unfolded }) => unfolded.includes(id))
+  const setOpen = (isNowOpen: boolean) =>
+    viewStore.setState(({ unfolded }) => ({
+      unfolded: [...unfolded.filter((other) => other !== id), ...(isNowOpen ? [id] : [])],
+    }))
+  return (
+    <details
+      className={styles.folded}
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>{title}</summary>
+      {children}
+    </details>
   )
 }

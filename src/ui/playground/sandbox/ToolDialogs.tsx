@@ -1,17 +1,22 @@
 import { useState } from 'react'
 
 import { serverId, type ServerId } from '../../../core/raft/index'
+import { defaultLinks, type LinkRule } from '../../../core/server/links'
 import { serversOf } from '../../../core/world/queries'
+import { clusterActions } from '../../actions/cluster-actions'
 import { usePerform, type Perform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
+import styles from '../../parts/Controls.module.css'
 import { Dialog } from '../../parts/Dialog'
+import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { logRestMs } from '../../picture/logs/log-view'
+import { ClusterButton } from './ClusterButton'
 import { DiskFaults } from './DiskFaults'
 import { LoadSection } from './LoadSection'
 import { MembersSection } from './MembersSection'
-import { NetworkSection } from './NetworkSection'
+import { RuleDials } from './RuleDials'
 import { SettingsSection } from './SettingsSection'
 import { SideChooser } from './SideChooser'
 
@@ -101,6 +106,28 @@ function DiskForm({ onCrash }: { readonly onCrash: () => void }) {
         </select>
       </label>
       <DiskFaults slot={slot} perform={performAndShow} />
+    </div>
+  )
+}
+
+/** The delay, loss and copies of messages, for the links between servers and for those of clients. */
+function NetworkSection() {
+  const { clusterStore } = useStores()
+  const { perform, send, problem } = usePerform()
+  const links = useFrameStore(clusterStore, ({ world }) => world?.links ?? defaultLinks)
+  const set = (type: 'servers' | 'clients') => (rule: LinkRule) =>
+    send({ type: 'link', which: { type }, rule })
+  return (
+    <div className={styles.form}>
+      <h3>Links between servers</h3>
+      <RuleDials rule={links.servers} onChange={set('servers')} />
+      <h3>Links to clients</h3>
+      <RuleDials rule={links.clients} onChange={set('clients')} />
+      <div className={styles.row}>
+        <ClusterButton action={clusterActions.unreliableNetwork} perform={perform} />
+        <ClusterButton action={clusterActions.resetNetwork} perform={perform} />
+      </div>
+      <Problem text={problem} />
     </div>
   )
 }
