@@ -6,7 +6,6 @@ import { serversOf } from '../../../core/world/queries'
 import { clusterActions } from '../../actions/cluster-actions'
 import { usePerform, type Perform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
-import styles from '../../parts/Controls.module.css'
 import { Dialog } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -118,12 +117,12 @@ function NetworkSection() {
   const set = (type: 'servers' | 'clients') => (rule: LinkRule) =>
     send({ type: 'link', which: { type }, rule })
   return (
-    <div className={styles.form}>
+    <div className={controls.form}>
       <h3>Links between servers</h3>
       <RuleDials rule={links.servers} onChange={set('servers')} />
       <h3>Links to clients</h3>
       <RuleDials rule={links.clients} onChange={set('clients')} />
-      <div className={styles.row}>
+      <div className={controls.row}>
         <ClusterButton action={clusterActions.unreliableNetwork} perform={perform} />
         <ClusterButton action={clusterActions.resetNetwork} perform={perform} />
       </div>
