@@ -121,7 +121,7 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
   figure2Run: {
     canPresent: true,
     part: Figure2Run,
-    draw: ({ line, step }) => <Figure2Run key={line} line={line} step={step} />,
+    draw: ({ line }) => <Figure2Run key={line} line={line} />,
   },
   wholeCourse: { part: WholeCourse, draw: () => <WholeCourse /> },
   solution: {

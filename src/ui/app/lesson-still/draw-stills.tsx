@@ -14,6 +14,7 @@ import { Header } from '../../controls/header/Header'
 import { LessonSlidePage } from '../../course/lesson/LessonPage'
 import { LessonPlayer } from '../../course/player/lesson-player'
 import { positionIn } from '../../course/player/position'
+import { rehearse } from '../../course/player/rehearsal'
 import { DialogContext } from '../../parts/Dialog'
 import { StoresContext, type Stores } from '../../parts/stores'
 import { FirstSizeContext, type Size } from '../../parts/use-size'
@@ -45,7 +46,11 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
   const lesson = readLesson(file)
   const { markup, add } = createMarkup()
   const viewStore = createViewStore({ route: { ...lessonPage(file.name), isPresenting: false } })
-  const player = new LessonPlayer(lesson, positionIn(viewStore, file.name, lesson))
+  const player = new LessonPlayer(
+    lesson,
+    positionIn(viewStore, file.name, lesson),
+    rehearse(lesson),
+  )
   const steps: StepStill[] = []
   // A puzzle's later steps are its solution, which is reached from the puzzle.
   const count = lesson.goal === null ? lesson.steps.length : 1

@@ -1,12 +1,11 @@
 import { useEffect, useState, type ReactNode } from 'react'
 
 import { Icon } from '../../parts/Icon'
-import { isMoving, isPausable, type LessonPlayer } from '../player/lesson-player'
-import { motionLabels } from '../player/pace'
+import { isMoving, isPausable, type LessonPlayer, type Playable } from '../player/lesson-player'
 import { usePlayerState } from '../player/use-player'
 
 interface StepButtonsProps {
-  readonly player: LessonPlayer
+  readonly player: LessonPlayer<Playable>
   readonly onNext: () => void
   /** The label of Next while a question is open. */
   readonly skipLabel?: string
@@ -78,12 +77,15 @@ function useHasJustEnded(isOn: boolean): boolean {
   return wasOn && !isOn
 }
 
+/** The labels of the button that controls a motion, by its icon. */
+const motionLabels = { pause: 'Pause', play: 'Continue', replay: 'Replay' } as const
+
 /** Pauses a step while it moves, and replays it afterwards. */
 function MotionButton({
   player,
   onlyReplays,
 }: {
-  readonly player: LessonPlayer
+  readonly player: LessonPlayer<Playable>
   readonly onlyReplays: boolean
 }) {
   const { phase, hasMotion, isPaused, isAhead } = usePlayerState(player)

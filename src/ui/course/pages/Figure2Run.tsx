@@ -1,35 +1,31 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { createStore } from 'zustand/vanilla'
 
 import type { World } from '../../../core/world/world'
-import { scenesOf, type Recording, type Scene } from '../../../course/figure-2/recording'
+import { scenesOf, type Recording } from '../../../course/figure-2/recording'
 import recorded from '../../../course/figure-2/recordings.json?raw'
 import { figure2Lines, verdictOf, type Figure2Line } from '../../../course/lesson/figure-2'
-import { emptyClusterState, type ClusterState } from '../../../playground/store/cluster-store'
+import { emptyClusterState } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
-import { select } from '../../../playground/store/selection-store'
-import { formatRoute, type StepLabel } from '../../../route'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { emptyHeader } from '../../../runtime/scenario/run/first-world'
-import { Icon } from '../../parts/Icon'
+import { select, type ViewStore } from '../../../playground/store/selection-store'
+import { firstPosition, formatRoute } from '../../../route'
 import { usualSpec, type PictureSpec } from '../../parts/picture-context'
-import { StoresContext, openStores, useStores, type Stores } from '../../parts/stores'
+import { StoresContext, useStores, type Stores } from '../../parts/stores'
 import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { SlidePage } from '../../playground/present/SlidePage'
 import { Sentence } from '../lesson/Sentence'
-import { MotionClock, motionLabels, restMs } from '../player/pace'
+import { StepButtons } from '../lesson/StepButtons'
 import { StepText } from '../lesson/use-lesson-slide'
+import { LessonPlayer, isMoving } from '../player/lesson-player'
+import type { LessonRun } from '../player/lesson-run'
+import type { PositionStore } from '../player/position'
+import { usePlayerState } from '../player/use-player'
 import styles from './Figure2Run.module.css'
 
 const recordings: Readonly<Record<string, Recording>> = JSON.parse(recorded)
 
-interface Figure2RunProps {
-  readonly line: string
-  readonly step: StepLabel | null
-}
-
 /** The story of one changed line of Figure 2. It is a recording, so it leaves the page's servers alone. */
-export function Figure2Run({ line: id, step }: Figure2RunProps) {
+export function Figure2Run({ line: id }: { readonly line: string }) {
   useEffect(() => preloadPictures(), [])
   const line = figure2Lines.find((each) => each.id === id)
   const recording = line && recordings[id]
@@ -39,30 +35,26 @@ export function Figure2Run({ line: id, step }: Figure2RunProps) {
         <a href={formatRoute({ page: 'figure2', line: line?.id ?? null })}>Back to Figure 2</a>
       </SlidePage>
     )
-  const index = Math.min(Number(step ?? 1), recording.steps.length) - 1
-  return <Story line={line} recording={recording} index={index} />
+  return <Story line={line} recording={recording} />
 }
 
 interface StoryProps {
   readonly line: Figure2Line
   readonly recording: Recording
-  readonly index: number
 }
 
-function Story({ line: { id, claim }, recording, index }: StoryProps) {
-  const { viewStore } = useStores()
-  const scenes = useMemo(() => scenesOf(recording), [recording])
-  const { stores, isMoving, action, toggleMotion } = useMotion(scenes, index)
+function Story({ line: { id, claim }, recording }: StoryProps) {
+  const page = useStores()
+  const [{ stores, player, run }] = useState(() => openStory(page, id, recording))
+  useLayoutEffect(() => player.attach(stores.cluster, run), [stores, player, run])
+  const { index, text, phase, still } = usePlayerState(player)
+  useEffect(() => select(page.viewStore, null), [page, index])
   const spec = useMemo(
-    () => specOf(recording, index, scenes[index - 1]?.at(-1)?.world ?? null),
-    [recording, scenes, index],
+    () => specOf(recording, index, run.picture(index)?.before ?? null),
+    [recording, run, index],
   )
-  const text = recording.steps[index]?.text ?? ''
-  const isLast = index === scenes.length - 1
-  const leave = () => navigate(viewStore, { page: 'figure2', line: id })
-  const goTo = (to: number) => navigate(viewStore, { page: 'figure2Run', line: id, step: to + 1 })
-  const previous = () => goTo(Math.max(0, index - 1))
-  const next = () => (isLast ? leave() : goTo(index + 1))
+  const leave = () => navigate(page.viewStore, { page: 'figure2', line: id })
+  const next = () => player.next() || leave()
   const hasLogs = recording.steps.some(({ frames }) =>
     frames.some(({ servers }) => Object.values(servers).some(({ log }) => log.length > 0)),
   )
@@ -71,15 +63,15 @@ function Story({ line: { id, claim }, recording, index }: StoryProps) {
       <p className={styles.note}>
         <b>Change:</b> {claim.change}
       </p>
-      <StepText text={text} isBusy={isMoving} onEnter={next}>
+      <StepText text={text} isBusy={phase !== 'ready'} onEnter={next}>
         <Sentence text={text} level={3} />
       </StepText>
       <p
         className={styles.note}
         data-verdict={claim.withLaterRules ?? claim.breaks}
-        data-moving={isMoving}
+        data-moving={isMoving({ phase })}
       >
-        {isLast && <b>{verdictOf(claim)}</b>}
+        {index === recording.steps.length - 1 && <b>{verdictOf(claim)}</b>}
       </p>
     </>
   )
@@ -93,28 +85,18 @@ function Story({ line: { id, claim }, recording, index }: StoryProps) {
           </button>
         )}
         text={words}
-        view={hasLogs ? 'both' : 'ring'}
+        view={text === '' ? 'none' : hasLogs ? 'both' : 'ring'}
         spec={spec}
-        progress={(index + 1) / scenes.length}
-        keys={{ next, previous, toggleMotion, isWatched: true }}
+        still={still}
+        progress={(index + 1) / recording.steps.length}
+        keys={{
+          next,
+          previous: () => player.previous(),
+          toggleMotion: () => player.toggleMotion(),
+          isWatched: true,
+        }}
       >
-        <button type="button" className="btn" disabled={index === 0} onClick={previous}>
-          Back
-        </button>
-        <button type="button" className="btn ink" data-next onClick={next}>
-          {isLast ? 'Finish' : 'Next'}
-        </button>
-        <button
-          type="button"
-          className="btn"
-          aria-label={motionLabels[action]}
-          title={`${motionLabels[action]} (K)`}
-          disabled={index === 0}
-          onClick={toggleMotion}
-        >
-          <Icon name={action} />
-        </button>
-        <span>{`${index + 1} of ${scenes.length}`}</span>
+        <StepButtons player={player} onNext={next} lastLabel="Finish" />
       </SlidePage>
     </StoresContext>
   )
@@ -140,62 +122,58 @@ function specOf(
   return { ...spec, parts: new Set([...spec.parts, 'fields']), look, isAsking: true }
 }
 
-/** The frames of a long step share this time. */
-const longestMotionMs = 4000
+/** The frames of a long step share this many seconds. */
+const pace = 4
 
-interface Motion {
-  /** Their world is the current frame. */
-  readonly stores: Stores
-  readonly isMoving: boolean
-  /** What `toggleMotion` does now. */
-  readonly action: keyof typeof motionLabels
-  readonly toggleMotion: () => void
+/** A lesson's player for a recording. Its run puts the frames into stores of their own, and asks no cluster. */
+function openStory(page: Stores, line: string, recording: Recording) {
+  const scenes = scenesOf(recording)
+  const steps = recording.steps.map(({ text }, step) => {
+    const [from, end] = [scenes[step - 1]?.at(-1), scenes[step]?.at(-1)]
+    const shown = { text, world: end?.world ?? null, before: from?.world ?? null }
+    return { ...shown, branch: line, event: step, keyframes: [], question: null }
+  })
+  const storesAt = (step: number): Stores => ({
+    ...page,
+    cluster: { ...page.cluster, worldNow: () => 0 },
+    clusterStore: createStore(() => ({ ...emptyClusterState, ...scenes[step]?.at(-1) })),
+  })
+  const stores = storesAt(0)
+  const run: LessonRun = {
+    async show(step, pacer) {
+      stores.clusterStore.setState({ ...scenes[step - 1]?.at(-1) })
+      await pacer?.begin()
+      for (const scene of scenes[step] ?? []) {
+        if (pacer !== undefined) await pacer.before({ type: 'step' })
+        stores.clusterStore.setState(scene)
+      }
+      return steps[step]?.text ?? ''
+    },
+    picture: (step) => steps[step] ?? null,
+    close() {},
+  }
+  const position = positionIn(page.viewStore, line, steps.length)
+  const player = new LessonPlayer({ steps, pace, goal: null }, position, async (step) => ({
+    text: steps[step]?.text ?? '',
+    stores: storesAt(step),
+    events: step === 0 ? 0 : (scenes[step]?.length ?? 0),
+    banner: null,
+  }))
+  return { stores, player, run }
 }
 
-/** Plays the frames of a step that is reached from the step before. Any other step is shown at its end. */
-function useMotion(scenes: readonly (readonly Scene[])[], index: number): Motion {
-  const { viewStore } = useStores()
-  const [stores] = useState((): Stores => ({
-    ...openStores(openSimulatedCluster(emptyHeader), {}),
-    clusterStore: createStore<ClusterState>(() => ({
-      ...emptyClusterState,
-      ...scenes[index]?.at(-1),
-    })),
-    viewStore,
-  }))
-  const [shown, setShown] = useState<{ index: number; clock: MotionClock | null }>({
-    index,
-    clock: null,
-  })
-  const [paused, setPaused] = useState<MotionClock | null>(null)
-  if (shown.index !== index)
-    setShown({ index, clock: index === shown.index + 1 ? new MotionClock() : null })
-  useEffect(() => {
-    const frames = scenes[shown.index] ?? []
-    const show = (scene: Scene | undefined) => scene && stores.clusterStore.setState(scene)
-    select(stores.viewStore, null)
-    if (shown.clock === null) return show(frames.at(-1))
-    let isStale = false
-    async function playFrames(clock: MotionClock): Promise<void> {
-      show(scenes[shown.index - 1]?.at(-1))
-      for (const scene of frames) {
-        await clock.rest(Math.min(restMs.sentence, longestMotionMs / frames.length))
-        if (isStale) return
-        show(scene)
-      }
-      setShown({ ...shown, clock: null })
-    }
-    void playFrames(shown.clock)
-    return () => {
-      isStale = true
-    }
-  }, [stores, scenes, shown])
-  const { clock } = shown
-  const action = clock === null ? 'replay' : clock === paused ? 'play' : 'pause'
-  function toggleMotion(): void {
-    if (clock === null) return setShown({ index, clock: new MotionClock(true) })
-    clock.setPaused(action === 'pause')
-    setPaused(action === 'pause' ? clock : null)
+/** The step in the page's address. It stands still once another page is open. */
+function positionIn(view: ViewStore, line: string, count: number): PositionStore {
+  let last = firstPosition
+  return {
+    getState() {
+      const { route } = view.getState()
+      if (route.page !== 'figure2Run' || route.line !== line) return last
+      const step = typeof route.step === 'number' ? Math.min(route.step, count) : 1
+      if (step !== last.step) last = { ...last, step }
+      return last
+    },
+    setState: ({ step = last.step }) => navigate(view, { page: 'figure2Run', line, step }),
+    subscribe: view.subscribe,
   }
-  return { stores, isMoving: clock !== null, action, toggleMotion }
 }

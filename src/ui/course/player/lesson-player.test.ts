@@ -8,6 +8,8 @@ import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { firstPosition, type LessonPosition } from '../../../route'
 import { openStores } from '../../parts/stores'
 import { LessonPlayer } from './lesson-player'
+import { startLessonRun } from './lesson-run'
+import { rehearse } from './rehearsal'
 
 const text = `cluster S1 S2 S3
 mark start
@@ -30,9 +32,11 @@ afterEach(() => void vi.unstubAllGlobals())
 /** `screens` lists each phase with its text and the terms of the servers at that time. */
 function play(position: Partial<LessonPosition> = {}, lesson = text) {
   const { cluster, clusterStore } = openStores(openSimulatedCluster(scenarioHeader), {})
+  const read = readLesson({ name: 'test', text: lesson })
   const player = new LessonPlayer(
-    readLesson({ name: 'test', text: lesson }),
+    read,
     createStore(() => ({ ...firstPosition, ...position })),
+    rehearse(read),
   )
   const screens: string[] = []
   player.playback.subscribe((shown) => {
@@ -41,7 +45,7 @@ function play(position: Partial<LessonPosition> = {}, lesson = text) {
     const screen = `${shown.phase} ${terms} ${shown.problem ?? shown.text}`
     if (screen !== screens.at(-1)) screens.push(screen)
   })
-  player.attach(cluster)
+  player.attach(cluster, startLessonRun(read, cluster))
   const until = (screen: string) =>
     expect.poll(() => screens.at(-1), { interval: 1 }).toContain(screen)
   const events = () => clusterStore.getState().world?.count

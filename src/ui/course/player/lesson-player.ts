@@ -5,14 +5,14 @@ import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { RequestError } from '../../../core/lib/request-error'
 import type { Debugger, Point } from '../../../playground/debug/debugger'
-import type { Answer, Lesson, Question } from '../../../course/lesson/lesson'
+import type { Answer, Lesson, LessonStep, Question } from '../../../course/lesson/lesson'
 import { ending } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
-import { bannerOf, pointShown, startLessonRun, type LessonRun, type Pacer } from './lesson-run'
+import { pointShown, type LessonRun, type Pacer } from './lesson-run'
 import { MotionClock, bannerMs, restBefore, restMs, restWithin } from './pace'
 import type { PositionStore } from './position'
-import { rehearse, type RehearsedStep } from './rehearsal'
+import type { Rehearsal, RehearsedStep } from './rehearsal'
 
 /** What is on the screen. It follows the position. */
 export interface Playback {
@@ -44,12 +44,17 @@ export interface Playback {
   readonly deliveredAll?: { readonly from: number; readonly to: number } | null
 }
 
+/** What the player reads of a lesson. A run of Figure 2 has no more than this. */
+export interface Playable extends Pick<Lesson, 'pace' | 'goal'> {
+  readonly steps: readonly Pick<LessonStep, 'question'>[]
+}
+
 /** Makes sentences and servers follow a position in a lesson. The position may change at any time. */
-export class LessonPlayer {
-  readonly lesson: Lesson
+export class LessonPlayer<Played extends Playable = Lesson> {
+  readonly lesson: Played
   readonly position: PositionStore
   readonly playback: StoreApi<Playback> = createStore<Playback>(() => nothingShown)
-  private readonly rehearsed: ReturnType<typeof rehearse>
+  private readonly rehearsed: Rehearsal
   /** Null while the player is not attached. */
   private live: { readonly cluster: Debugger; readonly run: LessonRun } | null = null
   /** The clock of the latest call of `show`. Those of earlier calls are hurried. */
@@ -57,15 +62,14 @@ export class LessonPlayer {
   /** Identifies the learner's turn at the servers. Null while the player moves them. */
   private turn: symbol | null = null
 
-  constructor(lesson: Lesson, position: PositionStore) {
+  constructor(lesson: Played, position: PositionStore, rehearsed: Rehearsal) {
     this.lesson = lesson
     this.position = position
-    this.rehearsed = rehearse(lesson)
+    this.rehearsed = rehearsed
   }
 
-  /** Plays on a cluster from now on. Returns a function that stops it. */
-  attach(cluster: Debugger): () => void {
-    const run = startLessonRun(this.lesson, cluster)
+  /** Plays a run on its cluster from now on. Returns a function that stops it. */
+  attach(cluster: Debugger, run: LessonRun): () => void {
     this.live = { cluster, run }
     let index = this.index()
     const unsubscribe = this.position.subscribe(() => {
@@ -272,7 +276,7 @@ export class LessonPlayer {
 
   /** What is shown of a step before the servers move. Only the step after the shown one, and a replay, are played. */
   async startOf(index: number, isReplay: boolean): Promise<Playback> {
-    const { text, stores, events } = await this.rehearsed(index)
+    const { text, stores, events, banner } = await this.rehearsed(index)
     const hasMotion = events > 0
     const before = this.playback.getState()
     const isSolved = this.position.getState().solved.includes(index + 1)
@@ -287,7 +291,6 @@ export class LessonPlayer {
       return { ...start, phase: 'loading', still: isRecorded ? null : stores }
     }
     const { stores: still } = await this.rehearsed(index - 1)
-    const banner = bannerOf(this.lesson, index)
     return banner === null
       ? {
           ...start,

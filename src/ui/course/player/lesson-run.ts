@@ -86,13 +86,6 @@ export function isRewind({ steps }: Lesson, step: number): boolean {
   return steps[step - 1]?.lines.some(isFork) === true
 }
 
-/** The words that cover the picture while the way to a step is taken unseen; null if all of it is played. */
-export function bannerOf(lesson: Lesson, step: number): string | null {
-  const skip = lesson.steps[step]?.skip ?? null
-  if (!isRewind(lesson, step)) return skip && `Skipped: ${skip}`
-  return `↺ Back in time${skip === null ? ', for another ending' : `. ${skip}`}`
-}
-
 function isFork({ statement }: ScenarioLine): boolean {
   return statement?.type === 'fork'
 }

@@ -11,9 +11,6 @@ export const restMs = {
   delivery: 160,
 } as const
 
-/** The labels of the button that controls a motion, by its icon. */
-export const motionLabels = { pause: 'Pause', play: 'Continue', replay: 'Replay' } as const
-
 /** The time of one motion. It can be paused, and once it is hurried, no rest takes any time. */
 export class MotionClock {
   /** Whether rests take no time, because the user prefers less motion. */

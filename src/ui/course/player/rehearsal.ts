@@ -3,7 +3,7 @@ import type { Lesson } from '../../../course/lesson/lesson'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { openStores, type Stores } from '../../parts/stores'
 import { stillOf } from '../../picture/slide/still'
-import { startLessonRun } from './lesson-run'
+import { isRewind, startLessonRun } from './lesson-run'
 import { selectionOf } from './targets'
 
 /** The sentences of a step, and stores that draw its picture and never change. */
@@ -12,13 +12,17 @@ export interface RehearsedStep {
   readonly stores: Stores
   /** How many events are played on the way to it. */
   readonly events: number
+  /** The words that cover the picture while the way to it is taken unseen; null if all of it is played. */
+  readonly banner: string | null
 }
+
+export type Rehearsal = (step: number) => Promise<RehearsedStep>
 
 /**
  * Plays a lesson on a simulated cluster, as far as it is asked for. So a step's sentences, whose values such as
  * `{S1.term}` are those after its motion, are known before the page's servers move. Steps are counted from 0.
  */
-export function rehearse(lesson: Lesson): (step: number) => Promise<RehearsedStep> {
+export function rehearse(lesson: Lesson): Rehearsal {
   const stores = openStores(openSimulatedCluster(emptyHeader), {})
   const run = startLessonRun(lesson, stores.cluster)
   const cache: Promise<RehearsedStep>[] = []
@@ -33,8 +37,15 @@ export function rehearse(lesson: Lesson): (step: number) => Promise<RehearsedSte
     return {
       text,
       events,
+      banner: bannerOf(lesson, step),
       stores: { ...still, before: run.picture(step)?.before ?? null },
     }
   }
   return stepAt
+}
+
+function bannerOf(lesson: Lesson, step: number): string | null {
+  const skip = lesson.steps[step]?.skip ?? null
+  if (!isRewind(lesson, step)) return skip && `Skipped: ${skip}`
+  return `↺ Back in time${skip === null ? ', for another ending' : `. ${skip}`}`
 }

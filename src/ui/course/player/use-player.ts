@@ -4,15 +4,23 @@ import type { Lesson } from '../../../course/lesson/lesson'
 import type { LessonPosition } from '../../../route'
 import { select } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
-import { LessonPlayer, type Playback } from './lesson-player'
+import { LessonPlayer, type Playable, type Playback } from './lesson-player'
+import { startLessonRun } from './lesson-run'
 import type { PositionStore } from './position'
+import { rehearse } from './rehearsal'
 import { selectionOf } from './targets'
 
 /** Plays a lesson on the cluster of the stores, and highlights what each step speaks of. */
 export function usePlayer(lesson: Lesson, position: PositionStore): LessonPlayer {
   const { cluster, clusterStore, viewStore } = useStores()
-  const player = useMemo(() => new LessonPlayer(lesson, position), [lesson, position])
-  useLayoutEffect(() => player.attach(cluster), [player, cluster])
+  const player = useMemo(
+    () => new LessonPlayer(lesson, position, rehearse(lesson)),
+    [lesson, position],
+  )
+  useLayoutEffect(
+    () => player.attach(cluster, startLessonRun(player.lesson, cluster)),
+    [player, cluster],
+  )
   const { index, phase, isAsking } = usePlayerState(player)
   // The highlight could give the answer away.
   const look = isAsking || phase !== 'ready' ? null : (lesson.steps[index]?.look ?? null)
@@ -27,7 +35,7 @@ interface PlayerState extends Playback, LessonPosition {
   readonly isAsking: boolean
 }
 
-export function usePlayerState(player: LessonPlayer): PlayerState {
+export function usePlayerState(player: LessonPlayer<Playable>): PlayerState {
   const { playback, position } = player
   return {
     ...useSyncExternalStore(position.subscribe, position.getState, position.getState),
