@@ -81,10 +81,14 @@ export const timeActions = {
   },
   start: {
     label: 'Start of the run',
-    key: plainKey('Home', 'start of the run'),
+    key: { ...plainKey('Home', 'start of the run'), inLesson: 'start' },
     run: moves('start'),
   },
-  end: { label: 'End of the run', key: plainKey('End', 'end of the run'), run: moves('end') },
+  end: {
+    label: 'End of the run',
+    key: { ...plainKey('End', 'end of the run'), inLesson: 'end' },
+    run: moves('end'),
+  },
   goToEvent: {
     label: 'Go to an event…',
     key: plainKey('G', 'go to an event by its number'),

@@ -10,6 +10,8 @@ import { usePerform } from './use-perform'
 export interface StepKeys {
   readonly next: () => void
   readonly previous: () => void
+  readonly start?: () => void
+  readonly end?: () => void
   readonly toggleMotion?: () => void
   /** Whether the servers only follow the lesson's script, so that keys must not change them. */
   readonly isWatched?: boolean

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 
 import type { StoryStep } from '../../../playground/story/story-step'
-import { axisOf, partOf, placeAt, viewOfAxis } from './story-axis'
+import { axisOf, partOf, placeAt } from './StepSlider'
+import { viewOfAxis } from './story-axis'
 import { xOf } from './timeline-view'
 
 it.each([

@@ -15,7 +15,7 @@ import { controls, openApp, sees, waitFor, type OpenedApp } from '../../app/test
 import { all, attributesOf, becomes, seesTexts } from '../../app/testing/read-page'
 import { foldedPosition, foldsOf } from '../../controls/time/timeline-view'
 import styles from '../../controls/time/Timeline.module.css'
-import lineStyles from '../../controls/time/StoryLine.module.css'
+import lineStyles from '../../controls/time/StepSlider.module.css'
 import { DialogContext } from '../../parts/Dialog'
 import { Transport } from './Transport'
 

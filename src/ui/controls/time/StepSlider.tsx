@@ -1,0 +1,163 @@
+import { useRef, useState, type PointerEvent, type ReactNode } from 'react'
+
+import type { StoryStep } from '../../../playground/story/story-step'
+import type { StepKeys } from '../../actions/use-shortcuts'
+import { useSize } from '../../parts/use-size'
+import styles from './StepSlider.module.css'
+import { sliderKeys, type KeyMove } from './use-move-keys'
+
+/** Whatever is watched step by step: the story of a run, a lesson, or a run of Figure 2. Steps are counted from 0. */
+export interface Stepper {
+  readonly steps: readonly Partial<Pick<StoryStep, 'key' | 'title' | 'kind'>>[]
+  /** The last step that has happened, or -1. */
+  readonly current: number
+  /** Also takes the two ends: -1, and the number of steps. */
+  readonly goTo: (step: number) => void
+  readonly move: (to: KeyMove) => void
+  /** Pauses the motion, continues it, or plays it again. */
+  readonly toggleMotion?: () => void
+}
+
+/** What the keys do on a slide. Without steps, Home and End keep their usual meaning. */
+export function keysOf({ steps, move, toggleMotion }: Stepper): StepKeys {
+  return {
+    next: () => move('nextStep'),
+    previous: () => move('previousStep'),
+    ...(steps.length > 0 && { start: () => move('start'), end: () => move('end') }),
+    ...(toggleMotion && { toggleMotion }),
+  }
+}
+
+interface StepSliderProps {
+  readonly stepper: Stepper
+  readonly label?: string
+  /** These draw more on the same axis: above the slider, and in it. */
+  readonly above?: (axis: StoryAxis, width: number) => ReactNode
+  readonly children?: (axis: StoryAxis, width: number) => ReactNode
+}
+
+/** A dot for each step. A click or a drag goes to one. */
+export function StepSlider({ stepper, label = 'Shown step', above, children }: StepSliderProps) {
+  const { steps, current } = stepper
+  const [track, size] = useSize<HTMLDivElement>()
+  const width = size?.width ?? 0
+  const [first, setFirst] = useState(0)
+  const [isHeld, setHeld] = useState(false)
+  const wanted = axisOf(steps.length, current, width, first)
+  // The dots stay where they are under a pointer that drags.
+  const axis = isHeld ? { ...wanted, first: Math.min(first, steps.length - wanted.count) } : wanted
+  if (axis.first !== first) setFirst(axis.first)
+  const { props, hover } = usePointer(axis, stepper, setHeld)
+  const left = (place: number) => `${partOf(axis, place) * 100}%`
+  const nameOf = (place: number) =>
+    place < 0 ? 'Start' : place < steps.length ? `Step ${place + 1}` : 'End'
+  return (
+    <div className={styles.line}>
+      {above?.(axis, width)}
+      <div
+        ref={track}
+        className={styles.track}
+        role="slider"
+        tabIndex={0}
+        aria-label={label}
+        aria-valuemin={0}
+        aria-valuemax={steps.length}
+        aria-valuenow={current + 1}
+        aria-valuetext={[nameOf(current), steps[current]?.title].filter(Boolean).join(': ')}
+        data-earlier={axis.first > 0}
+        data-later={axis.first + axis.count < steps.length}
+        onKeyDown={sliderKeys(stepper.move)}
+        {...props}
+      >
+        {children?.(axis, width)}
+        {steps.slice(axis.first, axis.first + axis.count).map(({ key, kind }, i) => (
+          <i
+            key={key ?? axis.first + i}
+            className={styles.dot}
+            data-kind={kind}
+            data-current={axis.first + i === current}
+            style={{ left: left(axis.first + i) }}
+          />
+        ))}
+        {hover !== null && (
+          <span
+            className={styles.hover}
+            style={{ left: left(hover), translate: `${partOf(axis, hover) * -100}%` }}
+          >
+            {steps[hover]?.title ?? nameOf(hover)}
+          </span>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** Goes to the step under the pointer as long as its button is down, and names the step under a mouse. */
+function usePointer(axis: StoryAxis, stepper: Stepper, onHold: (is: boolean) => void) {
+  const [hover, setHover] = useState<number | null>(null)
+  const held = useRef<number | null>(null)
+
+  function placeOf({ clientX, currentTarget }: PointerEvent): number {
+    const { left, width } = currentTarget.getBoundingClientRect()
+    return placeAt(axis, (clientX - left) / width)
+  }
+
+  function goTo(place: number): void {
+    if (place === held.current) return
+    held.current = place
+    stepper.goTo(place)
+  }
+
+  function letGo(): void {
+    held.current = null
+    onHold(false)
+  }
+
+  const props = {
+    onPointerDown(pointer: PointerEvent) {
+      if (pointer.button !== 0) return
+      pointer.currentTarget.setPointerCapture(pointer.pointerId)
+      onHold(true)
+      goTo(placeOf(pointer))
+    },
+    onPointerMove(pointer: PointerEvent) {
+      if (pointer.pointerType === 'mouse') setHover(placeOf(pointer))
+      if (held.current !== null) goTo(placeOf(pointer))
+    },
+    onPointerUp: letGo,
+    onPointerCancel: letGo,
+    onPointerLeave: () => setHover(null),
+  }
+  return { props, hover }
+}
+
+/**
+ * The part of a story that the time bar draws. Steps are equally far apart, however much happened between them, so
+ * heartbeats don't change it. A place is the index of a step, or a fraction between two. The run begins at place -1.
+ */
+export interface StoryAxis {
+  /** The index of the first step that is drawn, and how many are. */
+  readonly first: number
+  readonly count: number
+}
+
+/** The least distance between two dots, in pixels. */
+const dotDistance = 26
+
+/** All steps if they have room. Otherwise a part around the current one, which stays as it was while it can. */
+export function axisOf(steps: number, current: number, width: number, before: number): StoryAxis {
+  const count = Math.min(steps, Math.max(3, Math.floor(width / dotDistance) - 1))
+  const stays = current > before && current < before + count - 1
+  const wanted = stays ? before : current - Math.floor(count / 2)
+  return { first: Math.max(0, Math.min(wanted, steps - count)), count }
+}
+
+/** The position of a place, from 0 at the left end to 1 at the right. */
+export function partOf({ first, count }: StoryAxis, place: number): number {
+  return (place - first + 1) / (count + 1)
+}
+
+/** The place that is nearest to a position: a step, or one of the two ends. */
+export function placeAt({ first, count }: StoryAxis, part: number): number {
+  return first - 1 + Math.round(Math.min(1, Math.max(0, part)) * (count + 1))
+}
