@@ -1,5 +1,7 @@
 import { useState, type MouseEvent, type ReactNode } from 'react'
 
+import { keysOf, type Stepper } from '../../controls/time/StepSlider'
+import { useMoveKeys } from '../../controls/time/use-move-keys'
 import { Icon } from '../../parts/Icon'
 import { useMedia } from '../../parts/use-media'
 import { Slide, type SlideContent } from '../../picture/slide/Slide'
@@ -18,6 +20,8 @@ interface FramePanelProps {
   readonly options: EmbedOptions
   readonly player: FramePlayer
   readonly content: SlideContent
+  /** For the keys. Null in a cluster that runs. */
+  readonly stepper: Stepper | null
   /** The pages of a small frame, besides the logs. */
   readonly pages: readonly Page[]
   /** The state and effect of the play button, where they differ from the player's. */
@@ -27,7 +31,10 @@ interface FramePanelProps {
 }
 
 /** A slide that obeys the page around the frame. */
-export function FramePanel({ options, player, content, pages, button, children }: FramePanelProps) {
+export function FramePanel(props: FramePanelProps) {
+  const { options, player, content, stepper, pages, button, children } = props
+  const hasKeys = options.hasControls && stepper !== null
+  useMoveKeys((to) => stepper?.move(to), hasKeys, hasKeys ? keysOf(stepper) : undefined)
   const stayPaused = useRest(player)
   const pause = () => {
     stayPaused()
@@ -60,8 +67,9 @@ export function FramePanel({ options, player, content, pages, button, children }
     toggle: () => (player.isPlaying ? player.pause() : player.play()),
   }
   const playLabel = isPlaying ? 'Pause' : 'Play'
+  const timeline = options.hasControls && !isSmall ? content.timeline : null
   return (
-    <Slide {...content} size="frame" view={view()} page={shown} bar={verdict}>
+    <Slide {...content} timeline={timeline} size="frame" view={view()} page={shown} bar={verdict}>
       {options.hasControls ? (
         <>
           {children}

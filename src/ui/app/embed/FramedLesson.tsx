@@ -18,7 +18,7 @@ import {
   type PositionStore,
 } from '../../course/player/position'
 import { useLessonSlide } from '../../course/lesson/use-lesson-slide'
-import { usePlayer, usePlayerState } from '../../course/player/use-player'
+import { stepperOf, usePlayer, usePlayerState } from '../../course/player/use-player'
 import { useStores } from '../../parts/stores'
 import { lessonText } from '../../playground/sharing/lesson-text'
 import { Notices } from '../Notices'
@@ -50,7 +50,7 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
   const position = usePosition(name, lesson)
   const player = usePlayer(lesson, position)
   const { step: wanted, index, text, phase, isAsking, isPaused, hasMotion } = usePlayerState(player)
-  const { content, puzzle } = useLessonSlide(player)
+  const { content, puzzle, stepper } = useLessonSlide(player)
   useEffect(() => clearMovesOnLeaving(position), [position])
   const last = lesson.steps.length
   const target = Math.min(wanted, last)
@@ -71,10 +71,8 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
       if (found !== null) player.goTo(found)
       return found !== null
     },
-    next: () => player.goTo(position.getState().step + 1),
-    previous: () => player.previous(),
-    nextStep: () => frame.next(),
-    previousStep: () => frame.previous(),
+    // Unlike a reader, the page around the frame passes questions and puzzles.
+    move: (to) => stepperOf(player, () => player.goTo(position.getState().step + 1)).move(to),
     play() {
       setAuto(true)
       player.setPaused(false)
@@ -97,10 +95,10 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
     const timer = setTimeout(() => setAuto(player.next()), timeToRead(text))
     return () => clearTimeout(timer)
   }, [isWaiting, index, text, player])
-  const common = { options, player: frame, content, button }
+  const common = { options, player: frame, content, stepper, button }
   return puzzle === null ? (
     <FramePanel {...common} pages={content.task == null ? ['Picture'] : ['Picture', 'Question']}>
-      <StepButtons player={player} hasOwnPause onNext={() => player.next() || player.reveal()} />
+      <StepButtons player={player} hasOwnPause onNext={() => player.nextOrReveal()} />
     </FramePanel>
   ) : (
     <FramePanel {...common} pages={['Goal', 'Moves']}>

@@ -12,16 +12,8 @@ interface FramedProblemProps {
 /** Says why the link could not be opened, to the reader and to the page around the frame. */
 export function FramedProblem({ text, children = text }: FramedProblemProps) {
   const fail = () => tell({ raft: 'problem', text })
-  const moves = { goTo: fail, next: fail, previous: fail, play: fail, pause: fail }
-  useCommands({
-    step: 0,
-    steps: 0,
-    text,
-    isPlaying: false,
-    ...moves,
-    nextStep: fail,
-    previousStep: fail,
-  })
+  const commands = { goTo: fail, move: fail, play: fail, pause: fail }
+  useCommands({ step: 0, steps: 0, text, isPlaying: false, ...commands })
   useEffect(() => tell({ raft: 'problem', text }), [text])
   return (
     <section className={styles.problem} aria-label="What happens" data-panel="narration">

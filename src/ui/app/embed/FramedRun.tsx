@@ -5,6 +5,7 @@ import { leaderOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { mainOf } from '../../../playground/debug/moves/stopping-places'
 import { hasEntries } from '../../course/lesson/use-lesson-slide'
+import { BackAndNext } from '../../picture/slide/Slide'
 import { StepMarks } from '../../picture/stage/StepMarks'
 import { headlineOf } from '../../picture/stage/stage-words'
 import { offerOf } from '../../actions/action'
@@ -16,7 +17,8 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { useShownSentence } from '../../controls/time/shown-sentence'
 import { usePlayback } from '../../actions/playback/use-playback'
-import { useMoveKeys } from '../../controls/time/use-move-keys'
+import { StepSlider, type Stepper } from '../../controls/time/StepSlider'
+import type { KeyMove } from '../../controls/time/use-move-keys'
 import { useReplay } from '../../controls/time/use-replay'
 import { useShown } from '../../actions/playback/use-shown'
 import { shownStoryOf, useStory } from '../../actions/playback/use-story'
@@ -57,39 +59,35 @@ const specs: Readonly<Record<EmbedOptions['look'], PictureSpec>> = {
 
 function PlayedRun({ options }: { readonly options: EmbedOptions }) {
   const { clusterStore } = useStores()
-  const { player, isLive, hasNext, hasPrevious, place } = useRunPlayer(options.hasControls)
+  const { player, stepper, hasNext, hasPrevious } = useRunPlayer()
   const hasLogs = useFrameStore(clusterStore, ({ world }) => hasEntries(world))
   const content = {
     text: <p>{player.text}</p>,
     view: hasLogs ? 'both' : 'ring',
     spec: specs[options.look],
+    timeline: stepper && <StepSlider stepper={stepper} />,
   } as const
   return (
-    <FramePanel options={options} player={player} content={content} pages={['Picture']}>
-      {isLive ? (
+    <FramePanel {...{ options, player, content, stepper }} pages={['Picture']}>
+      {stepper === null ? (
         <Crash />
       ) : (
-        <>
-          <button
-            type="button"
-            className="btn"
-            disabled={!hasPrevious}
-            onClick={player.previousStep}
-          >
-            Back
-          </button>
-          <button type="button" className="btn ink" disabled={!hasNext} onClick={player.nextStep}>
-            Next
-          </button>
-        </>
+        <BackAndNext
+          onBack={hasPrevious ? () => player.move('previousStep') : null}
+          onNext={hasNext ? () => player.move('nextStep') : null}
+        />
       )}
-      <span>{isLive ? 'Nothing is saved' : place}</span>
+      <span>
+        {stepper === null
+          ? 'Nothing is saved'
+          : `${stepper.current + 1} of ${stepper.steps.length}`}
+      </span>
     </FramePanel>
   )
 }
 
 /** Plays the shown run, for the frame's buttons and keys and for the page around it. */
-function useRunPlayer(hasKeys: boolean) {
+function useRunPlayer() {
   const { cluster, clusterStore, debugStore, viewStore } = useStores()
   const playback = usePlayback()
   useReplay(playback)
@@ -114,31 +112,40 @@ function useRunPlayer(hasKeys: boolean) {
     if (moment === null || moment.isEnd) await cluster.move('start')
     send({ type: 'toggle' })
   }
-  function move(unit: 'event' | 'step', go: () => Promise<void>): void {
-    setByEvents(unit === 'event')
-    run(go)
-  }
   const hasNext = current + 1 < steps.length
   const hasPrevious = event > (steps[0]?.event ?? Infinity)
+  function move(to: KeyMove): void {
+    if ((to === 'nextStep' && !hasNext) || (to === 'previousStep' && !hasPrevious)) return
+    setByEvents(to === 'next' || to === 'previous')
+    run(() => (to === 'nextStep' ? cluster.playNextStep() : cluster.move(to)))
+  }
+  function goTo(to: number, unit: 'event' | 'step'): void {
+    setByEvents(unit === 'event')
+    run(() => cluster.goTo(to))
+  }
   const player: FramePlayer = {
     step: event,
     steps: last,
     story: { storyStep: current + 1, storySteps: steps.length },
     text,
     isPlaying: isLive && !isPast ? state !== 'paused' : isReplaying,
-    goTo: (step) => move('event', () => cluster.goTo(step)),
-    next: () => move('event', () => cluster.move('next')),
-    previous: () => move('event', () => cluster.move('previous')),
-    nextStep: () => hasNext && move('step', () => cluster.playNextStep()),
-    previousStep: () => hasPrevious && move('step', () => cluster.move('previousStep')),
+    goTo: (to) => goTo(to, 'event'),
+    move,
     play: () => (isLive ? ask({ type: 'play' }) : run(replay)),
     pause: () => (isLive ? ask({ type: 'pause' }) : stopReplay()),
   }
-  useMoveKeys(
-    (to) => (to === 'start' || to === 'end' ? move('step', () => cluster.move(to)) : player[to]()),
-    hasKeys && !isLive,
-  )
-  return { player, isLive, hasNext, hasPrevious, place: `${current + 1} of ${steps.length}` }
+  const stepper: Stepper = {
+    steps,
+    current,
+    goTo(place) {
+      const step = steps[place]
+      if (step === undefined) move(place < 0 ? 'start' : 'end')
+      else goTo(step.event, 'step')
+    },
+    move,
+    toggleMotion: () => (player.isPlaying ? player.pause() : player.play()),
+  }
+  return { player, stepper: isLive ? null : stepper, hasNext, hasPrevious }
 }
 
 function eventSentence(recent: readonly RecordedStep[]): string {

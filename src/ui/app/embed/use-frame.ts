@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 
+import type { KeyMove } from '../../controls/time/use-move-keys'
 import {
   readCommand,
   type FrameMessage,
@@ -19,11 +20,8 @@ export interface FramePlayer {
   goTo(step: number): void
   /** Goes to the lesson's step that has this name, or this number outside the count. Returns false if there is none. */
   goToNamed?(name: string | number): boolean
-  next(): void
-  previous(): void
-  /** These move by the steps of a run's story, or of a lesson. In a run, `next` and `previous` move by events. */
-  nextStep(): void
-  previousStep(): void
+  /** In a run, `next` and `previous` move by events, and the other moves by the steps of its story. */
+  move(to: KeyMove): void
   play(): void
   pause(): void
 }
@@ -54,7 +52,8 @@ export function useCommands(player: FramePlayer): void {
     if (command.raft === 'goTo') {
       const problem = goTo(player, command.step)
       if (problem !== null) return tell({ raft: 'problem', text: problem })
-    } else if (command.raft !== 'ping' && command.raft !== 'state') player[command.raft]()
+    } else if (command.raft === 'play' || command.raft === 'pause') player[command.raft]()
+    else if (command.raft !== 'ping' && command.raft !== 'state') player.move(command.raft)
     tell(state())
   })
   useEffect(() => {

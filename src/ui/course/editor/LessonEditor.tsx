@@ -175,7 +175,7 @@ function PreviewSlide({ lesson, position }: PreviewProps) {
   return (
     <Slide {...content} size="page">
       {puzzle === null ? (
-        <StepButtons player={player} onNext={() => player.next() || player.reveal()} />
+        <StepButtons player={player} onNext={() => player.nextOrReveal()} />
       ) : (
         <PuzzleButtons player={player} puzzle={puzzle} />
       )}

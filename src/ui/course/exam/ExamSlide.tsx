@@ -8,13 +8,12 @@ import { lessonPage } from '../../../route'
 import { select } from '../../../playground/store/selection-store'
 import { QuestionForm } from '../lesson/QuestionForm'
 import { rehearse, type RehearsedStep } from '../player/rehearsal'
-import { StepCode } from '../lesson/StepCode'
-import { StepText } from '../lesson/use-lesson-slide'
+import { StepCode, StepText } from '../lesson/StepText'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
-import { Slide } from '../../picture/slide/Slide'
+import { BackAndNext, Slide } from '../../picture/slide/Slide'
 import slideStyles from '../../playground/present/SlidePage.module.css'
 import { specOf } from '../../picture/slide/picture-spec'
 import { SlideBar } from '../../playground/present/SlidePage'
@@ -67,17 +66,12 @@ export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamS
           />
         }
       >
-        <button type="button" className="btn" onClick={() => goTo(number - 1)}>
-          Back
-        </button>
-        <button
-          type="button"
-          className={given === null ? 'btn' : 'btn ink'}
-          data-next
-          onClick={next}
-        >
-          {given === null ? 'Skip for now' : number === count ? 'See the result' : 'Next'}
-        </button>
+        <BackAndNext
+          onBack={() => goTo(number - 1)}
+          onNext={next}
+          label={given === null ? 'Skip for now' : number === count ? 'See the result' : 'Next'}
+          isAsking={given === null}
+        />
         {given === null && <span>One try</span>}
         {given !== null && whatIfTexts.has(name) && (
           <button

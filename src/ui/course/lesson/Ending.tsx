@@ -9,10 +9,11 @@ import { Source } from './Source'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
+import { BackAndNext } from '../../picture/slide/Slide'
 import styles from './Lesson.module.css'
 import type { LessonPlayer } from '../player/lesson-player'
 import { taskIn } from './own-task'
-import { StepText } from './use-lesson-slide'
+import { StepText } from './StepText'
 import { usePlayerState } from '../player/use-player'
 
 interface EndingTextProps {
@@ -109,12 +110,7 @@ export function EndingButtons({ player, label = 'More lessons', onNext }: Ending
   }
   return (
     <>
-      <button type="button" className="btn" onClick={() => player.previous()}>
-        Back
-      </button>
-      <button type="button" className="btn ink" data-next onClick={onNext}>
-        {label}
-      </button>
+      <BackAndNext onBack={() => player.previous()} onNext={onNext} label={label} />
       <button type="button" className="btn" disabled={phase !== 'ready'} onClick={tryIt}>
         Try it yourself
       </button>

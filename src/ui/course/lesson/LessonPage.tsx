@@ -14,6 +14,7 @@ import { parseScenarioLink } from '../../../playground/sharing/scenario-link'
 import { saveInEntry, savedInEntry } from '../../../playground/store/address'
 import { navigate } from '../../../playground/store/navigate'
 import { ending, formatRoute, isLinked, parseRoute, sections, type Page } from '../../../route'
+import { keysOf } from '../../controls/time/StepSlider'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { SlidePage } from '../../playground/present/SlidePage'
@@ -105,9 +106,9 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
     if (lesson.goal !== null && now === 1 && !isInHall) return
     // In a lecture hall, the first press shows the answer and the next one goes on.
     if (isInHall && player.reveal()) return
-    if (!player.next() && !player.reveal()) after.go()
+    if (!player.nextOrReveal()) after.go()
   }
-  const { content, puzzle } = useLessonSlide(player, next)
+  const { content, puzzle, stepper } = useLessonSlide(player, next)
   const isLooking = puzzle !== null && puzzle.shown !== 'attempt'
   const isSolved = unsolvedSteps(lesson, solved).length === 0
   const isFinished = useIsFinished(name, lesson, step, isSolved)
@@ -117,8 +118,6 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
     text: <EndingText player={player} solved={solved} isBusy={phase !== 'ready'} onEnter={next} />,
     task: chapterSummary(name),
   }
-  const previous = puzzle?.lookBack ?? (() => player.previous())
-  const toggleMotion = () => player.toggleMotion()
   const isPractice = practiceOf(name) !== null
   const skipLabel = isPractice ? 'Show me' : 'Just show me'
   return (
@@ -130,12 +129,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
       title={lesson.title}
       tools={(inspect) => <LessonMenu name={name} lesson={lesson} onInspect={inspect} />}
       onInspected={() => isLooking && player.showMoves()}
-      keys={{
-        next: isLooking ? puzzle.lookForward : next,
-        previous,
-        toggleMotion,
-        isWatched: puzzle === null || puzzle.shown === 'solution',
-      }}
+      keys={{ ...keysOf(stepper), isWatched: puzzle === null || puzzle.shown === 'solution' }}
     >
       {step === ending ? (
         <EndingButtons player={player} label={lessonAfter(name)?.label} onNext={next} />

@@ -13,7 +13,7 @@ import { AnswerText, Reasons } from './QuestionReasons'
 import { rehearse } from '../player/rehearsal'
 import { EntryCell } from '../../picture/logs/EntryCell'
 import { showAside } from '../../picture/slide/still'
-import { StepCode } from './StepCode'
+import { StepCode } from './StepText'
 import styles from './PracticeSheet.module.css'
 
 const questionsPerSheet = 6

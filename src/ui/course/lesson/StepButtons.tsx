@@ -1,6 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react'
 
 import { Icon } from '../../parts/Icon'
+import { BackAndNext } from '../../picture/slide/Slide'
 import { isMoving, isPausable, type LessonPlayer, type Playable } from '../player/lesson-player'
 import { usePlayerState } from '../player/use-player'
 
@@ -21,7 +22,10 @@ interface StepButtonsProps {
 /** Back, Next, pause or replay, and the number of the step. */
 export function StepButtons(props: StepButtonsProps) {
   const { player, onNext, skipLabel = 'Just show me', playsAnswer = false, lastLabel } = props
-  const { index, phase, problem, isAsking } = usePlayerState(player)
+  const { hasOwnPause = false } = props
+  const { index, phase, problem, isAsking, hasMotion, isPaused, isAhead } = usePlayerState(player)
+  const canPause = !hasOwnPause && hasMotion && isPausable({ phase, isAhead })
+  const motion = !canPause ? 'replay' : isPaused ? 'play' : 'pause'
   const { steps, goal } = player.lesson
   const isLast = index === steps.length - 1
   const isGuarded = useHasJustEnded(isAsking && isMoving({ phase })) && isAsking
@@ -35,25 +39,23 @@ export function StepButtons(props: StepButtonsProps) {
   }
   return (
     <>
+      <BackAndNext
+        onBack={index === 0 ? null : () => player.previous()}
+        onNext={label() === undefined ? null : revealOrGoOn}
+        label={label()}
+        isAsking={isAsking}
+        isGuarded={isGuarded}
+      />
       <button
         type="button"
         className="btn"
-        disabled={index === 0}
-        onClick={() => player.previous()}
+        aria-label={motionLabels[motion]}
+        title={hasOwnPause ? motionLabels[motion] : `${motionLabels[motion]} (K)`}
+        disabled={!hasMotion}
+        onClick={() => (hasOwnPause ? player.replay() : player.toggleMotion())}
       >
-        Back
+        <Icon name={motion} />
       </button>
-      <button
-        type="button"
-        className={isAsking ? 'btn' : 'btn ink'}
-        data-next
-        disabled={label() === undefined}
-        aria-disabled={isGuarded || undefined}
-        onClick={isGuarded ? undefined : revealOrGoOn}
-      >
-        {label() ?? 'Next'}
-      </button>
-      <MotionButton player={player} onlyReplays={props.hasOwnPause === true} />
       {props.children}
       <span>
         {goal === null
@@ -79,33 +81,3 @@ function useHasJustEnded(isOn: boolean): boolean {
 
 /** The labels of the button that controls a motion, by its icon. */
 const motionLabels = { pause: 'Pause', play: 'Continue', replay: 'Replay' } as const
-
-/** Pauses a step while it moves, and replays it afterwards. */
-function MotionButton({
-  player,
-  onlyReplays,
-}: {
-  readonly player: LessonPlayer<Playable>
-  readonly onlyReplays: boolean
-}) {
-  const { phase, hasMotion, isPaused, isAhead } = usePlayerState(player)
-  const action =
-    onlyReplays || !hasMotion || !isPausable({ phase, isAhead })
-      ? 'replay'
-      : isPaused
-        ? 'play'
-        : 'pause'
-  const label = motionLabels[action]
-  return (
-    <button
-      type="button"
-      className="btn"
-      aria-label={label}
-      title={onlyReplays ? label : `${label} (K)`}
-      disabled={!hasMotion}
-      onClick={() => (onlyReplays ? player.replay() : player.toggleMotion())}
-    >
-      <Icon name={action} />
-    </button>
-  )
-}

@@ -1,11 +1,12 @@
-import { useEffect, useMemo, useRef, type ReactNode, type RefObject } from 'react'
+import { useMemo, type ReactNode } from 'react'
 
 import { lastIndex } from '../../../core/raft/index'
 import type { Lesson } from '../../../course/lesson/lesson'
-import { speak } from '../../../playground/store/spoken-store'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { Sentence } from './Sentence'
+import { StepSlider, type Stepper } from '../../controls/time/StepSlider'
+import type { KeyMove } from '../../controls/time/use-move-keys'
 import { Region, lazy } from '../../parts/Region'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -13,13 +14,11 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import type { SlideContent } from '../../picture/slide/Slide'
 import { viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
-import { Interlude } from './Interlude'
-import styles from './Lesson.module.css'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
 import { Question } from './Question'
-import { StepCode } from './StepCode'
+import { Interlude, StepCode, StepText } from './StepText'
 import type { LessonPlayer } from '../player/lesson-player'
-import { usePlayerState } from '../player/use-player'
+import { stepperOf, usePlayerState } from '../player/use-player'
 
 // Most lessons have no puzzle.
 const Board = lazy(async () => ({ default: (await import('./Board')).Board }))
@@ -32,14 +31,19 @@ interface LessonSlide {
   readonly content: SlideContent
   /** Null unless the learner is at a puzzle's first step. Its other steps are a solution. */
   readonly puzzle: PuzzleState | null
+  readonly stepper: Stepper
 }
 
-/** The slide of a lesson's step, wherever it is shown. With `onEnter`, each new sentence takes the focus. */
+/**
+ * The slide of a lesson's step, wherever it is shown. With `onEnter`, each new sentence takes the focus, and the keys go
+ * on by that function.
+ */
 export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): LessonSlide {
   const stores = useStores()
   const { lesson } = player
   const { index, text, phase, banner, still, before, problem, isAsking } = usePlayerState(player)
   const puzzle = usePuzzle(player)
+  const stepper = stepperIn(player, puzzle, onEnter)
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
   const hasLogs = useFrameStore((still ?? stores).clusterStore, ({ world }) => hasEntries(world))
   const earlier = puzzle === null ? before : puzzle.worldBefore
@@ -84,9 +88,23 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     futures: still == null && !isAsking && futuresOf(lesson),
     still,
     banner,
+    timeline: stepper.steps.length > 1 ? <StepSlider stepper={stepper} /> : null,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
   }
-  return { content, puzzle }
+  return { content, puzzle, stepper }
+}
+
+/** A puzzle shows no steps, because they are its solution. Its keys look through the learner's moves. */
+function stepperIn(player: LessonPlayer, puzzle: PuzzleState | null, onNext?: () => void): Stepper {
+  const stepper = stepperOf(player, onNext ?? (() => player.nextOrReveal()))
+  if (player.lesson.goal === null || stepper.current > 0) return stepper
+  function move(to: KeyMove): void {
+    if (to === 'previousStep') puzzle?.lookBack()
+    if (to !== 'nextStep') return
+    if (puzzle !== null && puzzle.shown !== 'attempt') puzzle.lookForward()
+    else onNext?.()
+  }
+  return { ...stepper, steps: [], move }
 }
 
 /** The random futures of the first entry that a lesson looks at while it shows them. */
@@ -99,54 +117,4 @@ function futuresOf({ steps }: Lesson): ReactNode {
 
 export function hasEntries(world: World | null): boolean {
   return Object.values(world?.servers ?? {}).some((slot) => lastIndex(logOf(slot)) > 0)
-}
-
-interface StepTextProps {
-  /** The children as plain text. */
-  readonly text: string
-  readonly isBusy: boolean
-  readonly isSmall?: boolean
-  readonly onEnter: (() => void) | undefined
-  readonly children: ReactNode
-}
-
-export function StepText({ text, isBusy, isSmall = false, onEnter, children }: StepTextProps) {
-  const element = useReadOut(text, onEnter !== undefined)
-  return (
-    <p
-      ref={element}
-      className={styles.say}
-      data-small={isSmall}
-      data-testid="lesson-text"
-      data-sentence
-      aria-busy={isBusy}
-      aria-live={onEnter === undefined ? 'polite' : undefined}
-      tabIndex={0}
-      onKeyDown={(event) => {
-        if (event.key !== 'Enter' || event.target !== event.currentTarget) return
-        event.preventDefault()
-        onEnter?.()
-      }}
-    >
-      {children}
-    </p>
-  )
-}
-
-/**
- * Moves the focus to each new text. Screen readers read it there, and Tab goes on to the answers. If the learner
- * types, the text is only announced.
- */
-function useReadOut(text: string, takesFocus: boolean): RefObject<HTMLParagraphElement | null> {
-  const element = useRef<HTMLParagraphElement>(null)
-  useEffect(() => {
-    if (text === '' || !takesFocus) return
-    const isTyping = document.activeElement?.matches('input, select, textarea') === true
-    // Both at once would be heard twice.
-    speak(isTyping ? text : '')
-    if (isTyping) return
-    element.current?.focus({ preventScroll: true })
-    element.current?.scrollIntoView({ block: 'nearest' })
-  }, [text, takesFocus])
-  return element
 }

@@ -9,17 +9,18 @@ import { emptyClusterState } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
 import { select, type ViewStore } from '../../../playground/store/selection-store'
 import { firstPosition, formatRoute } from '../../../route'
+import { StepSlider, keysOf } from '../../controls/time/StepSlider'
 import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { StoresContext, useStores, type Stores } from '../../parts/stores'
 import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { SlidePage } from '../../playground/present/SlidePage'
 import { Sentence } from '../lesson/Sentence'
 import { StepButtons } from '../lesson/StepButtons'
-import { StepText } from '../lesson/use-lesson-slide'
+import { StepText } from '../lesson/StepText'
 import { LessonPlayer, isMoving } from '../player/lesson-player'
 import type { LessonRun } from '../player/lesson-run'
 import type { PositionStore } from '../player/position'
-import { usePlayerState } from '../player/use-player'
+import { stepperOf, usePlayerState } from '../player/use-player'
 import styles from './Figure2Run.module.css'
 
 const recordings: Readonly<Record<string, Recording>> = JSON.parse(recorded)
@@ -55,6 +56,7 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
   )
   const leave = () => navigate(page.viewStore, { page: 'figure2', line: id })
   const next = () => player.next() || leave()
+  const stepper = stepperOf(player, next)
   const hasLogs = recording.steps.some(({ frames }) =>
     frames.some(({ servers }) => Object.values(servers).some(({ log }) => log.length > 0)),
   )
@@ -88,13 +90,8 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
         view={text === '' ? 'none' : hasLogs ? 'both' : 'ring'}
         spec={spec}
         still={still}
-        progress={(index + 1) / recording.steps.length}
-        keys={{
-          next,
-          previous: () => player.previous(),
-          toggleMotion: () => player.toggleMotion(),
-          isWatched: true,
-        }}
+        timeline={<StepSlider stepper={stepper} />}
+        keys={{ ...keysOf(stepper), isWatched: true }}
       >
         <StepButtons player={player} onNext={next} lastLabel="Finish" />
       </SlidePage>

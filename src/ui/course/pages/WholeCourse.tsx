@@ -8,7 +8,7 @@ import { Source } from '../lesson/Source'
 import type { Stores } from '../../parts/stores'
 import { StepPicture, StepWords } from '../lesson/Handout'
 import styles from './WholeCourse.module.css'
-import { rehearse } from '../player/rehearsal'
+import { rehearse, type Rehearsal } from '../player/rehearsal'
 import { GlossaryText, useCoursePrint } from './use-course-print'
 
 /** The handouts of all lessons as one page. All words are there for the browser's search; pictures only near the view. */
@@ -141,8 +141,6 @@ function ChapterText({
     </>
   )
 }
-
-type Rehearsal = ReturnType<typeof rehearse>
 
 function LessonText({ file }: { readonly file: LessonFile }) {
   const { lesson, stepAt } = useMemo(() => openLesson(file), [file])

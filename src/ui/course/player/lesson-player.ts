@@ -102,6 +102,11 @@ export class LessonPlayer<Played extends Playable = Lesson> {
     return true
   }
 
+  /** The same, but at the last step it shows the answer first. Returns false if nothing is left. */
+  nextOrReveal(): boolean {
+    return this.next() || this.reveal()
+  }
+
   previous(): void {
     this.goTo(this.index() + (this.position.getState().step === ending ? 1 : 0))
   }

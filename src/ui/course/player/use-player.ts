@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react
 import type { Lesson } from '../../../course/lesson/lesson'
 import type { LessonPosition } from '../../../route'
 import { select } from '../../../playground/store/selection-store'
+import type { Stepper } from '../../controls/time/StepSlider'
 import { useStores } from '../../parts/stores'
 import { LessonPlayer, type Playable, type Playback } from './lesson-player'
 import { startLessonRun } from './lesson-run'
@@ -41,5 +42,21 @@ export function usePlayerState(player: LessonPlayer<Playable>): PlayerState {
     ...useSyncExternalStore(position.subscribe, position.getState, position.getState),
     ...useSyncExternalStore(playback.subscribe, playback.getState, playback.getState),
     isAsking: player.openQuestion() !== null,
+  }
+}
+
+/** A player for the keys and the timeline. Its steps have no titles, because a sentence may give an answer away. */
+export function stepperOf(player: LessonPlayer<Playable>, next: () => void): Stepper {
+  const { steps } = player.lesson
+  const goTo = (step: number) => player.goTo(Math.max(1, Math.min(step + 1, steps.length)))
+  const previous = () => player.previous()
+  const [start, end] = [() => goTo(0), () => goTo(steps.length)]
+  const moves = { nextStep: next, next, previousStep: previous, previous, start, end }
+  return {
+    steps: steps.map(() => ({})),
+    current: player.playback.getState().index,
+    goTo,
+    move: (to) => moves[to](),
+    toggleMotion: () => player.toggleMotion(),
   }
 }

@@ -21,7 +21,9 @@ export interface SlideContent {
   readonly still?: Stores | null
   /** Words that cover the picture. */
   readonly banner?: string | null
-  /** From 0 to 1. */
+  /** The slider of the steps, which lies on the line above the words. */
+  readonly timeline?: ReactNode
+  /** From 0 to 1, for a slide that has no timeline. */
   readonly progress?: number
 }
 
@@ -41,7 +43,7 @@ interface SlideProps extends SlideContent {
 /** The layout of lessons, puzzles, the introduction, Present and frames: a large picture, one text, and a way on. */
 export function Slide(props: SlideProps) {
   const { size, bar, page, text, task, view, still, banner, progress = 0, children } = props
-  const { spec = usualSpec, isMoving, futures, heading } = props
+  const { spec = usualSpec, isMoving, futures, heading, timeline } = props
   const stores = useStores()
   const pictured = useMemo(
     () => (still == null ? stores : { ...still, viewStore: stores.viewStore }),
@@ -58,8 +60,11 @@ export function Slide(props: SlideProps) {
           </StoresContext>
           {banner != null && <p className={styles.banner}>{banner}</p>}
         </div>
+        {timeline != null && <div className={styles.timeline}>{timeline}</div>}
         <section className={styles.panel} aria-label="What happens" data-panel="narration">
-          <span className={styles.progress} style={{ scale: `${progress} 1` }} />
+          {timeline == null && (
+            <span className={styles.progress} style={{ scale: `${progress} 1` }} />
+          )}
           <PictureContext value={spec}>{heading}</PictureContext>
           <div className={styles.words}>
             <div className={styles.text}>
@@ -76,6 +81,39 @@ export function Slide(props: SlideProps) {
         </section>
       </div>
     </div>
+  )
+}
+
+interface BackAndNextProps {
+  /** Null disables the button. */
+  readonly onBack: (() => void) | null
+  readonly onNext: (() => void) | null
+  readonly label?: string | undefined
+  /** Whether the slide waits for an answer, so that Next is not the dark button. */
+  readonly isAsking?: boolean
+  /** Whether Next ignores clicks for a moment. It keeps the focus meanwhile. */
+  readonly isGuarded?: boolean
+}
+
+/** The first two buttons of a slide. */
+export function BackAndNext(props: BackAndNextProps) {
+  const { onBack, onNext, label = 'Next', isAsking = false, isGuarded = false } = props
+  return (
+    <>
+      <button type="button" className="btn" disabled={onBack === null} onClick={() => onBack?.()}>
+        Back
+      </button>
+      <button
+        type="button"
+        className={isAsking ? 'btn' : 'btn ink'}
+        data-next
+        disabled={onNext === null}
+        aria-disabled={isGuarded || undefined}
+        onClick={() => isGuarded || onNext?.()}
+      >
+        {label}
+      </button>
+    </>
   )
 }
 

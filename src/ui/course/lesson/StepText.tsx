@@ -1,0 +1,83 @@
+import { useEffect, useRef, type ReactNode, type RefObject } from 'react'
+
+import type { Lesson, LessonStep } from '../../../course/lesson/lesson'
+import { speak } from '../../../playground/store/spoken-store'
+import { isRewind } from '../player/lesson-run'
+import styles from './Lesson.module.css'
+
+interface StepTextProps {
+  /** The children as plain text. */
+  readonly text: string
+  readonly isBusy: boolean
+  readonly isSmall?: boolean
+  readonly onEnter: (() => void) | undefined
+  readonly children: ReactNode
+}
+
+/** The sentences of a step. With `onEnter`, each new text takes the focus. */
+export function StepText({ text, isBusy, isSmall = false, onEnter, children }: StepTextProps) {
+  const element = useReadOut(text, onEnter !== undefined)
+  return (
+    <p
+      ref={element}
+      className={styles.say}
+      data-small={isSmall}
+      data-testid="lesson-text"
+      data-sentence
+      aria-busy={isBusy}
+      aria-live={onEnter === undefined ? 'polite' : undefined}
+      tabIndex={0}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' || event.target !== event.currentTarget) return
+        event.preventDefault()
+        onEnter?.()
+      }}
+    >
+      {children}
+    </p>
+  )
+}
+
+/**
+ * Moves the focus to each new text. Screen readers read it there, and Tab goes on to the answers. If the learner
+ * types, the text is only announced.
+ */
+function useReadOut(text: string, takesFocus: boolean): RefObject<HTMLParagraphElement | null> {
+  const element = useRef<HTMLParagraphElement>(null)
+  useEffect(() => {
+    if (text === '' || !takesFocus) return
+    const isTyping = document.activeElement?.matches('input, select, textarea') === true
+    // Both at once would be heard twice.
+    speak(isTyping ? text : '')
+    if (isTyping) return
+    element.current?.focus({ preventScroll: true })
+    element.current?.scrollIntoView({ block: 'nearest' })
+  }, [text, takesFocus])
+  return element
+}
+
+/** What happened unseen on the way to a step, counted from 0. It stands before the step's sentence. */
+export function Interlude({ lesson, index }: { readonly lesson: Lesson; readonly index: number }) {
+  const skip = lesson.steps[index]?.skip ?? null
+  const rewind = isRewind(lesson, index) && <b className={styles.rewind}>Back in time. </b>
+  if (skip === null) return rewind
+  return (
+    <span className={styles.skip}>
+      {rewind}
+      <b>Skipped:</b> {skip}{' '}
+    </span>
+  )
+}
+
+/** The `code` lines of a step. Their signs stay, so that a change can be read without colours. */
+export function StepCode({ step }: { readonly step: LessonStep | undefined }) {
+  if (step === undefined || step.code.length === 0) return null
+  return (
+    <pre className={styles.code}>
+      {step.code.map((line, i) => {
+        const Line = line.startsWith('-') ? 'del' : line.startsWith('+') ? 'ins' : 'span'
+        return <Line key={i}>{line}</Line>
+      })}
+    </pre>
+  )
+}
