@@ -125,7 +125,7 @@ describe('the core', () => {
   const coreLessons = measured.filter(({ name }) => path.includes(name))
 
   it('takes the time that Learn states, with its puzzles, practice and the test', async () => {
-    const page = readFileSync('src/ui/course/pages/CourseList.tsx', 'utf8')
+    const page = readFileSync('src/ui/course/pages/LearnPage.tsx', 'utf8')
     const total = (await Promise.all(path.map(minutesFor))).reduce((sum, each) => sum + each)
     expect(page.replaceAll(/\s+/gu, ' ')).toContain('about three and a half hours')
     expect(Math.abs(total - 3.5 * 60)).toBeLessThan(15)

@@ -1,8 +1,7 @@
 import { useEffect, useRef, type ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
-import { readLesson } from '../../../course/lesson/course'
-import { courseText } from '../../../course/lesson/course-text'
+import { courseLesson } from '../../../course/lesson/course-text'
 import type { ExamQuestion, ExamSeed } from '../../../course/lesson/exam'
 import type { Answer } from '../../../course/lesson/lesson'
 import { practiceOf } from '../../../course/practice/practice'
@@ -106,7 +105,7 @@ function Results({
             {isRight === false && (
               <p>
                 <LessonLink name={teaching}>
-                  {teaching === name ? 'Break it' : 'Repeat'}: {titleOf(teaching)}
+                  {teaching === name ? 'Break it' : 'Repeat'}: {courseLesson(teaching).title}
                 </LessonLink>
                 {teaching !== name && (
                   <LessonLink name={name}>
@@ -120,10 +119,6 @@ function Results({
       })}
     </ol>
   )
-}
-
-function titleOf(name: string): string {
-  return readLesson({ name, text: courseText(name) ?? '' }).title
 }
 
 function LessonLink({ name, children }: { readonly name: string; readonly children: ReactNode }) {

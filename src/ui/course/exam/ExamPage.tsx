@@ -5,10 +5,10 @@ import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
 import { ending, type ExamRoute } from '../../../route'
 import { useStores } from '../../parts/stores'
+import { useProgressMarks } from '../lesson/course-progress'
 import { ExamOverview } from './ExamOverview'
 import { ExamSlide } from './ExamSlide'
-import { ownSeed } from './stored-responses'
-import { useResponses } from './use-responses'
+import { openResponses, ownSeed } from './stored-responses'
 
 /** The final test: its first page, a question, or the result. It leaves the page's servers alone. */
 export function ExamPage({ route }: { readonly route: ExamRoute }) {
@@ -19,13 +19,15 @@ export function ExamPage({ route }: { readonly route: ExamRoute }) {
 function Exam({ seed, step }: { readonly seed: ExamSeed; readonly step: ExamRoute['step'] }) {
   const { viewStore, clusterStore } = useStores()
   const [questions] = useState(() => examQuestions(seed))
-  const { responses, respond, clear } = useResponses(seed)
+  const [stored] = useState(() => openResponses(seed))
+  const [responses, setResponses] = useState(stored.read)
+  useEffect(() => stored.subscribe(() => setResponses(stored.read())), [stored])
+  function save(change: () => void): void {
+    change()
+    setResponses(stored.read())
+  }
   const given = questions.map((each) => answerTo(each, responses))
-  const isComplete = !given.includes(null)
-  useEffect(() => {
-    const { lessonsDone } = viewStore.getState()
-    if (isComplete) viewStore.setState({ lessonsDone: [...new Set([...lessonsDone, 'test'])] })
-  }, [viewStore, isComplete])
+  useProgressMarks(given.includes(null) ? [] : ['test'])
   const asked = typeof step === 'number' ? questions[step - 1] : undefined
   const isUnknown = asked === undefined && step !== null && step !== ending
   useEffect(() => {
@@ -39,14 +41,19 @@ function Exam({ seed, step }: { readonly seed: ExamSeed; readonly step: ExamRout
       step: number > questions.length ? ending : number || null,
     })
   if (asked === undefined || typeof step !== 'number')
-    return <ExamOverview {...{ seed, questions, given, goTo }} onClear={clear} />
+    return (
+      <ExamOverview
+        {...{ seed, questions, given, goTo }}
+        onClear={() => save(() => stored.clear())}
+      />
+    )
   return (
     <ExamSlide
       asked={asked}
       number={step}
       count={questions.length}
       given={given[step - 1] ?? null}
-      onAnswer={(answer) => respond(asked, answer)}
+      onAnswer={(answer) => save(() => stored.respond(asked, answer))}
       goTo={goTo}
     />
   )

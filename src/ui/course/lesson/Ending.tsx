@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
+import { leaderOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
 import { kindOf, outline } from '../../../course/lesson/outline'
-import type { Lesson } from '../../../course/lesson/lesson'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
 import { Source } from './Source'
@@ -12,7 +13,7 @@ import { useRequest } from '../../parts/use-request'
 import { BackAndNext } from '../../picture/slide/Slide'
 import styles from './Lesson.module.css'
 import type { LessonPlayer } from '../player/lesson-player'
-import { taskIn } from './own-task'
+import { unsolvedSteps } from './course-progress'
 import { StepText } from './StepText'
 import { usePlayerState } from '../player/use-player'
 
@@ -81,13 +82,6 @@ export function chapterSummary(name: string): ReactNode {
   )
 }
 
-/** The steps, counted from 1, whose question has not been answered correctly. */
-export function unsolvedSteps({ steps }: Lesson, solved: readonly number[]): readonly number[] {
-  return steps.flatMap(({ question }, i) =>
-    question === null || solved.includes(i + 1) ? [] : [i + 1],
-  )
-}
-
 interface EndingButtonsProps {
   readonly player: LessonPlayer
   /** Undefined if no lesson follows. */
@@ -116,4 +110,18 @@ export function EndingButtons({ player, label = 'More lessons', onNext }: Ending
       </button>
     </>
   )
+}
+
+/** Something worth trying with the servers as a lesson leaves them. */
+export function taskIn(world: World): string {
+  const servers = Object.values(world.servers)
+  const crashed = servers.find(({ status }) => status === 'down')
+  if (crashed !== undefined)
+    return `Send “put x=7”, then restart ${crashed.id}. When does its log get the write?`
+  if (world.links.cuts.length > 0)
+    return 'Send “put x=7”, then heal the network. Which logs change, and when?'
+  if (servers.length < 3)
+    return 'Send “put x=7”, crash a server, then send “get x”. What brings the answer?'
+  const first = leaderOf(world) === null ? 'Wait for a leader, send' : 'Send'
+  return `${first} “put x=7”, then crash the leader. Who takes over, and does “get x” still find 7?`
 }

@@ -1,3 +1,5 @@
+import type { ReactNode } from 'react'
+
 import { instructionOf, solutionOf } from '../../../course/lesson/answers'
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -10,7 +12,7 @@ import { showAside } from '../../picture/slide/still'
 import styles from './Handout.module.css'
 import { Interlude, StepCode } from './StepText'
 import { AnswerText, Reasons } from './QuestionReasons'
-import { rehearse, type RehearsedStep } from '../player/rehearsal'
+import { rehearse } from '../player/rehearsal'
 
 /** Prints a lesson: a picture for each step, its sentences and its question, and all reasons at the end. */
 export async function printLesson(lesson: Lesson): Promise<void> {
@@ -21,25 +23,12 @@ export async function printLesson(lesson: Lesson): Promise<void> {
 
 /** Draws the handout beside the screen. Until it is removed, it is printed instead of the page. */
 export async function showHandout(lesson: Lesson): ReturnType<typeof showAside> {
-  const rehearsed = rehearse(lesson)
-  const stills = await Promise.all(lesson.steps.map((_, i) => rehearsed(i)))
-  return showAside(styles.handout, <Handout lesson={lesson} stills={stills} />)
-}
-
-function Handout({
-  lesson,
-  stills,
-}: {
-  readonly lesson: Lesson
-  readonly stills: readonly RehearsedStep[]
-}) {
-  return (
+  const steps = await stepsOnPaper(lesson, lesson.steps.length, false)
+  return showAside(
+    styles.handout,
     <>
       <h1>{lesson.title}</h1>
-      <p>
-        {lesson.about} {lesson.source !== '' && `(${lesson.source})`}
-      </p>
-      <PaperSteps lesson={lesson} stills={stills} />
+      {steps}
       {lesson.steps.some(({ question }) => question !== null) && (
         <section>
           <h2>Answers</h2>
@@ -49,33 +38,38 @@ function Handout({
           )}
         </section>
       )}
-    </>
+    </>,
   )
 }
 
-interface PaperStepsProps {
-  readonly lesson: Lesson
-  readonly stills: readonly RehearsedStep[]
-  readonly isAnswered?: boolean
-}
-
-/** The steps on paper, each with its picture below its sentence. */
-export function PaperSteps({ lesson, stills, isAnswered = false }: PaperStepsProps) {
+/** What a lesson is about, and its first `count` steps, each with its picture below its sentence. */
+export async function stepsOnPaper(
+  lesson: Lesson,
+  count: number,
+  isAnswered: boolean,
+): Promise<ReactNode> {
+  const rehearsed = rehearse(lesson)
+  const stills = await Promise.all(Array.from({ length: count }, (_, i) => rehearsed(i)))
   return (
-    <ol>
-      {stills.map(({ text, stores }, index) => (
-        <li key={index} className={styles.step}>
-          <div className={styles.figure}>
-            <b>{index + 1}.</b>
-            <StepSentence {...{ lesson, index, text }} />
-            <PaperPicture {...{ lesson, index, stores }} />
-          </div>
-          <div className={styles.task}>
-            <StepTask {...{ lesson, index, isAnswered }} />
-          </div>
-        </li>
-      ))}
-    </ol>
+    <>
+      <p>
+        {lesson.about} {lesson.source !== '' && `(${lesson.source})`}
+      </p>
+      <ol>
+        {stills.map(({ text, stores }, index) => (
+          <li key={index} className={styles.step}>
+            <div className={styles.figure}>
+              <b>{index + 1}.</b>
+              <StepSentence {...{ lesson, index, text }} />
+              <PaperPicture {...{ lesson, index, stores }} />
+            </div>
+            <div className={styles.task}>
+              <StepTask {...{ lesson, index, isAnswered }} />
+            </div>
+          </li>
+        ))}
+      </ol>
+    </>
   )
 }
 

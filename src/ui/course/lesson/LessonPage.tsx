@@ -1,34 +1,27 @@
 import { useEffect, useMemo, useState } from 'react'
 
-import {
-  chapterAfter,
-  lessonAfter,
-  outline,
-  progressName,
-  readLesson,
-} from '../../../course/lesson/outline'
+import { chapterAfter, lessonAfter, outline, readLesson } from '../../../course/lesson/outline'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { publishedPuzzle } from '../../../course/lesson/published-goals'
 import { practiceOf } from '../../../course/practice/practice'
 import { parseScenarioLink } from '../../../playground/sharing/scenario-link'
 import { saveInEntry, savedInEntry } from '../../../playground/store/address'
 import { navigate } from '../../../playground/store/navigate'
-import { ending, formatRoute, isLinked, parseRoute, sections, type Page } from '../../../route'
+import { ending, formatRoute, parseRoute, sections, type Page } from '../../../route'
 import { keysOf } from '../../controls/time/StepSlider'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { SlidePage } from '../../playground/present/SlidePage'
-import { EndingButtons, EndingText, chapterSummary, unsolvedSteps } from './Ending'
+import { EndingButtons, EndingText, chapterSummary } from './Ending'
 import { LessonMenu } from './LessonMenu'
 import { PuzzleButtons, ResumeButton } from './Puzzle'
 import { StepButtons } from './StepButtons'
 import type { LessonPlayer } from '../player/lesson-player'
 import { earlyText } from './early-text'
 import { usePosition } from '../player/position'
-import { returnToOwnAfterLessons } from '../player/return-to-own'
 import { useLessonSlide } from './use-lesson-slide'
-import { usePlayer, usePlayerState } from '../player/use-player'
-import { useIsFinished, useSolvedSteps } from './use-solved-steps'
+import { returnToOwnAfterLessons, usePlayer, usePlayerState } from '../player/use-player'
+import { useLessonProgress } from './course-progress'
 
 /** Finds a lesson's text by its name. */
 type TextSource = (name: string) => string | undefined
@@ -94,7 +87,6 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
   const openLesson = useOpenLesson()
   const isPresenting = useFrameStore(stores.viewStore, (state) => state.route.isPresenting)
   const { step, solved: solvedNow, phase } = usePlayerState(player)
-  const solved = useSolvedSteps(name, lesson, solvedNow)
   const test = useAskingTest(name)
   const after = wayOn(name, player, openLesson)
   function next(): void {
@@ -110,9 +102,8 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
   }
   const { content, puzzle, stepper } = useLessonSlide(player, next)
   const isLooking = puzzle !== null && puzzle.shown !== 'attempt'
-  const isSolved = unsolvedSteps(lesson, solved).length === 0
-  const isFinished = useIsFinished(name, lesson, step, isSolved)
-  useDoneMark(name, lesson.goal === null ? isFinished : puzzle?.state === 'solved')
+  const isPuzzleSolved = puzzle?.state === 'solved'
+  const solved = useLessonProgress(name, lesson, { step, solved: solvedNow, isPuzzleSolved })
   useEffect(() => returnToOwnAfterLessons(stores), [stores])
   const closing = step === ending && {
     text: <EndingText player={player} solved={solved} isBusy={phase !== 'ready'} onEnter={next} />,
@@ -190,13 +181,4 @@ function wayOn(
   const another = practiceOf(name) === null ? undefined : lessonAfter(name)
   if (another !== undefined) return { label: another.label, go: () => openLesson(another.name) }
   return { label: 'Finish', go: () => player.position.setState({ step: ending }) }
-}
-
-function useDoneMark(name: string, isDone: boolean): void {
-  const { viewStore } = useStores()
-  useEffect(() => {
-    if (!isDone || isLinked(name)) return
-    const { lessonsDone } = viewStore.getState()
-    viewStore.setState({ lessonsDone: [...new Set([...lessonsDone, progressName(name)])] })
-  }, [viewStore, isDone, name])
 }

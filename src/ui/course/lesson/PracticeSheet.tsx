@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 
 import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/index'
-import { readLesson } from '../../../course/lesson/course'
-import { courseText } from '../../../course/lesson/course-text'
+import { courseLesson } from '../../../course/lesson/course-text'
 import type { Lesson, LessonStep, Question } from '../../../course/lesson/lesson'
 import { practiceName, practiceOf, practiceTitle } from '../../../course/practice/practice'
 import { formatRoute, lessonPage } from '../../../route'
@@ -41,7 +40,7 @@ export async function printPractice(first: string): Promise<void> {
   const { kind, seed } = practice
   const lessons = Array.from({ length: questionsPerSheet }, (_, i) => {
     const name = practiceName({ kind, seed: seed + i })
-    return { name, lesson: readLesson({ name, text: courseText(name) ?? '' }) }
+    return { name, lesson: courseLesson(name) }
   })
   await printSheet(`Raft, sheet ${seed}: ${practiceTitle(kind)}`, lessons)
 }

@@ -1,7 +1,6 @@
 import { useEffect, useRef } from 'react'
 
-import { readLesson } from '../../../course/lesson/course'
-import { courseText } from '../../../course/lesson/course-text'
+import { courseLesson } from '../../../course/lesson/course-text'
 import { figure2, figure2Lines, verdictOf, type Figure2Line } from '../../../course/lesson/figure-2'
 import { saveInEntry } from '../../../playground/store/address'
 import { formatRoute, lessonLink } from '../../../route'
@@ -76,7 +75,7 @@ function Line({ line, isTarget }: { readonly line: Figure2Line; readonly isTarge
           {field !== null && <code>{field}</code>} {text}
         </p>
         <p className={styles.links}>
-          <a href={lessonLink(lessonName, step)}>Lesson: {titleOf(courseText(lessonName))}</a>
+          <a href={lessonLink(lessonName, step)}>Lesson: {titleOf(lessonName)}</a>
         </p>
       </div>
       <div className={styles.links}>
@@ -85,9 +84,7 @@ function Line({ line, isTarget }: { readonly line: Figure2Line; readonly isTarge
           <Verdict line={line} />
         ) : (
           <>
-            <a href={lessonLink(claim.askedIn)}>
-              Try it first: {titleOf(courseText(claim.askedIn))}
-            </a>
+            <a href={lessonLink(claim.askedIn)}>Try it first: {titleOf(claim.askedIn)}</a>
             <details>
               <summary>Show the answer</summary>
               <Verdict line={line} />
@@ -119,8 +116,8 @@ function Verdict({ line: { id, claim } }: { readonly line: Figure2Line }) {
 
 const titleCache = new Map<string, string>()
 
-function titleOf(text = ''): string {
-  const title = titleCache.get(text) ?? readLesson({ name: 'Figure 2', text }).title
-  titleCache.set(text, title)
+function titleOf(name: string): string {
+  const title = titleCache.get(name) ?? courseLesson(name).title
+  titleCache.set(name, title)
   return title
 }

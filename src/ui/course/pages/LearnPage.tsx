@@ -1,13 +1,270 @@
-import { CourseList } from './CourseList'
-import styles from './Learn.module.css'
+import { useMemo, useState } from 'react'
+
+import { formatRoute, lessonLink } from '../../../route'
+import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
+import { kindOf, progressName } from '../../../course/lesson/outline'
+import type { Lesson } from '../../../course/lesson/lesson'
+import { practiceName, practiceTitle, type Practice } from '../../../course/practice/practice'
+import { useOpenLesson, useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import styles from './CourseList.module.css'
+import { GlossaryDialog } from '../lesson/Glossary'
+import pageStyles from './Learn.module.css'
+import { DoneMark, LessonCard } from './LessonCard'
+
+interface NamedLesson extends Lesson {
+  readonly name: string
+}
+
+interface ParsedChapter extends Chapter {
+  readonly lessons: readonly NamedLesson[]
+  readonly extraLessons: readonly NamedLesson[]
+}
+
+/** The numbers of the chapters that end a sitting. */
+const breaks = chapters.flatMap(({ endsSitting }, i) => (endsSitting ? [i + 1] : []))
 
 /** The first page of Learn. */
 export function LearnPage() {
   return (
-    <main className={styles.page}>
-      <div className={styles.middle}>
+    <main className={pageStyles.page}>
+      <div className={pageStyles.middle}>
         <CourseList />
       </div>
     </main>
+  )
+}
+
+/** The course in chapters. */
+function CourseList() {
+  const [hasGlossary, setHasGlossary] = useState(false)
+  const { viewStore } = useStores()
+  const openLesson = useOpenLesson()
+  const done = useFrameStore(viewStore, (state) => state.lessonsDone)
+  const parsed = useMemo(() => chapters.map(parseChapter), [])
+  const core = parsed
+    .flatMap(({ isCore, lessons }) => (isCore ? lessons : []))
+    .filter(({ goal }) => goal === null)
+  const finished = core.filter(({ name }) => done.includes(name)).length
+  const next = [...core.map(({ name }) => name), 'test'].find((name) => !done.includes(name))
+  const sections = (isCore: boolean) =>
+    parsed.map(
+      (chapter, i) =>
+        chapter.isCore === isCore && (
+          <ChapterSection key={i} chapter={chapter} number={i + 1} done={done} next={next} />
+        ),
+    )
+  return (
+    <div className={styles.course}>
+      <h1>Learn how Raft works</h1>
+      <p className={styles.intro}>
+        Raft lets several computers act as one that doesn’t fail when one of them does. The numbered
+        chapters start from nothing, and take about three and a half hours with their puzzles,
+        practice and the test. Plan three sittings, with breaks after chapters{' '}
+        {breaks.join(' and ')}. You predict what happens, then watch real servers do it.
+      </p>
+      <div className={styles.actions}>
+        {next !== undefined && (
+          <button type="button" className="btn ink" onClick={() => openLesson(next)}>
+            {finished === 0 ? 'Start the course' : 'Continue the course'}
+          </button>
+        )}
+        <button type="button" className="btn" onClick={() => setHasGlossary(true)}>
+          Glossary
+        </button>
+        <GlossaryDialog isOpen={hasGlossary} onClose={() => setHasGlossary(false)} />
+        {finished > 0 && (
+          <span>
+            {finished} of {core.length} lessons finished
+          </span>
+        )}
+      </div>
+      <p className={styles.links}>
+        To look things up:{' '}
+        <a href={formatRoute({ page: 'figure2', line: null })}>Figure 2: all the rules</a>
+        <a href={formatRoute({ page: 'wholeCourse' })}>The whole course as one page</a>
+      </p>
+      {sections(true)}
+      <PageSection {...finalPages} done={done} />
+      {sections(false)}
+      <PageSection {...workshopPages} done={done} />
+    </div>
+  )
+}
+
+function parseChapter(chapter: Chapter): ParsedChapter {
+  const parse = (file: LessonFile) => ({ ...readLesson(file), name: file.name })
+  return { ...chapter, lessons: chapter.files.map(parse), extraLessons: chapter.extras.map(parse) }
+}
+
+interface ChapterSectionProps {
+  readonly chapter: ParsedChapter
+  readonly number: number
+  readonly done: readonly string[]
+  readonly next: string | undefined
+}
+
+function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
+  const { title, about, isCore, lessons, extraLessons, practice, summary } = chapter
+  return (
+    <section className={styles.chapter} aria-label={title}>
+      <h2>
+        <span>{isCore ? `${number}.` : 'Optional:'}</span> {title}
+      </h2>
+      <p>
+        {about} About {lessons.reduce((sum, { minutes }) => sum + minutes, 0)} minutes.
+      </p>
+      <ol className={styles.cards}>
+        {lessons.map((lesson) => (
+          <LessonCard
+            key={lesson.name}
+            name={lesson.name}
+            title={lesson.title}
+            about={lesson.about}
+            note={`${kindOf(lesson.name)} · ${lesson.minutes} min`}
+            isDone={done.includes(lesson.name)}
+            isNext={lesson.name === next}
+          />
+        ))}
+        {practice.map((kind) => (
+          <PracticeCard key={kind} kind={kind} done={done} />
+        ))}
+      </ol>
+      {extraLessons.length > 0 && (
+        <p className={styles.links}>
+          If you want more:
+          {extraLessons.map((lesson) => (
+            <span key={lesson.name}>
+              <a href={lessonLink(lesson.name)}>
+                {kindOf(lesson.name)}: {lesson.title}
+              </a>{' '}
+              {done.includes(lesson.name) && <DoneMark />}
+            </span>
+          ))}
+        </p>
+      )}
+      {summary.length > 0 && (
+        <details className={styles.summary}>
+          <summary>What to remember from chapter {number}</summary>
+          <ul>
+            {summary.map((point) => (
+              <li key={point}>{point}</li>
+            ))}
+          </ul>
+        </details>
+      )}
+      {chapter.endsSitting && (
+        <p className={styles.break}>
+          <b>A good place to stop.</b> This ends sitting {breaks.indexOf(number) + 1} of{' '}
+          {breaks.length + 1}. This browser remembers what you have finished.
+        </p>
+      )}
+    </section>
+  )
+}
+
+/** Parts of the course that are pages of their own. `name` is in the address, and in stored progress. */
+interface Pages {
+  readonly prefix: string
+  readonly title: string
+  readonly about: string
+  readonly pages: readonly Record<'name' | 'note' | 'title' | 'about', string>[]
+}
+
+const finalPages: Pages = {
+  prefix: 'The end of the core:',
+  title: 'Test yourself',
+  about: 'Can you say what each rule is for?',
+  pages: [
+    {
+      name: 'test',
+      note: 'Test · 20 min',
+      title: 'The test',
+      about: 'Questions from all chapters, with a score and what to repeat.',
+    },
+    {
+      name: 'figure-2',
+      note: 'To look up',
+      title: 'Figure 2',
+      about: 'All of Raft on one page, and what goes wrong without each line.',
+    },
+  ],
+}
+
+const workshopPages: Pages = {
+  prefix: 'For programmers:',
+  title: 'The workshop',
+  about: 'Write Raft in JavaScript, and have it tested in this page.',
+  pages: [
+    {
+      name: 'workshop/fix',
+      note: 'Code',
+      title: 'Fix this Raft',
+      about: 'A short Raft with one wrong line, beside the run that breaks it.',
+    },
+    {
+      name: 'workshop/write',
+      note: 'Code',
+      title: 'Write your own',
+      about: 'Four stages, from an empty file.',
+    },
+    {
+      name: 'workshop/what-if',
+      note: 'Code',
+      title: 'What if?',
+      about: 'Change any line of a correct Raft, and see what breaks.',
+    },
+  ],
+}
+
+function PageSection({
+  prefix,
+  title,
+  about,
+  pages,
+  done,
+}: Pages & { readonly done: readonly string[] }) {
+  return (
+    <section className={styles.chapter} aria-label={title}>
+      <h2>
+        <span>{prefix}</span> {title}
+      </h2>
+      <p>{about}</p>
+      <ol className={styles.cards}>
+        {pages.map((page) => (
+          <li key={page.name}>
+            <a className={styles.card} href={lessonLink(page.name)}>
+              <span className={styles.note}>
+                {page.note}
+                {done.includes(page.name) && <DoneMark />}
+              </span>
+              <strong>{page.title}</strong>
+              <span>{page.about}</span>
+            </a>
+          </li>
+        ))}
+      </ol>
+    </section>
+  )
+}
+
+function PracticeCard({
+  kind,
+  done,
+}: {
+  readonly kind: Practice['kind']
+  readonly done: readonly string[]
+}) {
+  const [seed] = useState(() => Math.ceil(Math.random() * 9999))
+  const example = practiceName({ kind, seed: 2 })
+  return (
+    <LessonCard
+      name={example}
+      title={practiceTitle(kind)}
+      about="A new question each time, as many as you like."
+      note="Practice"
+      isDone={done.includes(progressName(example))}
+      opens={practiceName({ kind, seed })}
+    />
   )
 }

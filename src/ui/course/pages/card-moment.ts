@@ -1,5 +1,4 @@
-import { readLesson } from '../../../course/lesson/course'
-import { courseText } from '../../../course/lesson/course-text'
+import { courseLesson } from '../../../course/lesson/course-text'
 import { emptyStore } from '../../../core/kv/store'
 import {
   foldClients,
@@ -13,7 +12,7 @@ import type { CardMoment } from './MomentPicture'
 
 /** The moment of the first question, which gives no answer away. For a puzzle, its goal. */
 export async function cardMoment(name: string): Promise<CardMoment> {
-  const { scenario, steps } = readLesson({ name, text: courseText(name) ?? '' })
+  const { scenario, steps } = courseLesson(name)
   const asked = steps.findIndex(({ question }) => question !== null)
   const cluster = openSimulatedCluster(scenarioHeader)
   let history = newClientHistory(emptyStore().values)

@@ -7,9 +7,8 @@ import { IsPrintingContext } from '../../parts/printing-context'
 import { useRequest } from '../../parts/use-request'
 import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { drawAside, untilDrawn, type Aside } from '../../picture/slide/still'
-import { PaperSteps } from '../lesson/Handout'
+import { stepsOnPaper } from '../lesson/Handout'
 import styles from '../lesson/Handout.module.css'
-import { rehearse } from '../player/rehearsal'
 
 interface CoursePrint {
   /** From 0 to 1 while the pictures are being drawn, and null otherwise. */
@@ -129,16 +128,10 @@ function sectionsOf({ title, about, files, extras, summary }: Chapter): readonly
 /** A puzzle's solution is left to its own handout. */
 async function lessonOnPaper(file: LessonFile): Promise<ReactNode> {
   const lesson = readLesson(file)
-  const rehearsed = rehearse(lesson)
-  const steps = lesson.goal === null ? lesson.steps : lesson.steps.slice(0, 1)
-  const stills = await Promise.all(steps.map((_, i) => rehearsed(i)))
   return (
     <>
       <h2>{lesson.title}</h2>
-      <p>
-        {lesson.about} {lesson.source !== '' && `(${lesson.source})`}
-      </p>
-      <PaperSteps lesson={lesson} stills={stills} isAnswered />
+      {await stepsOnPaper(lesson, lesson.goal === null ? lesson.steps.length : 1, true)}
     </>
   )
 }

@@ -2,10 +2,13 @@ import { useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react
 
 import type { Lesson } from '../../../course/lesson/lesson'
 import type { LessonPosition } from '../../../route'
+import { addNotice } from '../../../playground/store/cluster-store'
+import { hasLesson } from '../../../playground/store/navigate'
 import { select } from '../../../playground/store/selection-store'
 import type { Stepper } from '../../controls/time/StepSlider'
-import { useStores } from '../../parts/stores'
-import { LessonPlayer, type Playable, type Playback } from './lesson-player'
+import { useStores, type Stores } from '../../parts/stores'
+import { problemText } from '../../parts/use-request'
+import { LessonPlayer, lessonQueue, type Playable, type Playback } from './lesson-player'
 import { startLessonRun } from './lesson-run'
 import type { PositionStore } from './position'
 import { rehearse } from './rehearsal'
@@ -59,4 +62,22 @@ export function stepperOf(player: LessonPlayer<Playable>, next: () => void): Ste
     move: (to) => moves[to](),
     toggleMotion: () => player.toggleMotion(),
   }
+}
+
+let unsubscribe = (): void => {}
+
+/**
+ * Brings the user's own cluster back once no lesson is open. This outlives the lesson's page, because the learner may
+ * take its servers to the sandbox or the debugger first.
+ */
+export function returnToOwnAfterLessons({ cluster, clusterStore, viewStore }: Stores): void {
+  unsubscribe()
+  unsubscribe = viewStore.subscribe((view) => {
+    if (hasLesson(view)) return
+    unsubscribe()
+    select(viewStore, null)
+    lessonQueue(cluster)
+      .run(() => cluster.backToOwn())
+      .catch((error: unknown) => addNotice(clusterStore, problemText(error)))
+  })
 }

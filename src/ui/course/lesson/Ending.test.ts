@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { World } from '../../../core/world/world'
 import { readLesson } from '../../../course/lesson/course'
 import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
-import { taskIn } from './own-task'
+import { taskIn } from './Ending'
 
 const failover = '“put x=7”, then crash the leader. Who takes over, and does “get x” still find 7?'
 

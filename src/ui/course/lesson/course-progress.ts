@@ -1,0 +1,53 @@
+import { useEffect } from 'react'
+
+import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
+import { outline, progressName } from '../../../course/lesson/outline'
+import { isLinked, type LessonPosition } from '../../../route'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+
+/**
+ * Stores the learner's progress in a lesson, and returns the steps whose question was solved in this visit or in an
+ * earlier one. The questions are still asked in each visit. A lesson is done once all are solved and its last step was
+ * reached, in either order and in any visit.
+ */
+export function useLessonProgress(
+  name: string,
+  lesson: Lesson,
+  now: Pick<LessonPosition, 'step' | 'solved'> & { readonly isPuzzleSolved: boolean },
+): readonly number[] {
+  const stored = useFrameStore(useStores().viewStore, ({ lessonsDone }) => lessonsDone)
+  const markOf = (step: number) => `${name}/${stepLabel(lesson, step)}`
+  const readMark = `${name}:read`
+  const solved = lesson.steps
+    .map((_, i) => i + 1)
+    .filter((step) => now.solved.includes(step) || stored.includes(markOf(step)))
+  const isSolved = unsolvedSteps(lesson, solved).length === 0
+  const isAtEnd = now.step >= lesson.steps.length
+  const isFinished = isSolved && (isAtEnd || stored.includes(readMark))
+  const isDone = lesson.goal === null ? isFinished : now.isPuzzleSolved
+  const keepsSteps = lesson.goal === null && outline.some(({ files }) => files.includes(name))
+  useProgressMarks([
+    ...(keepsSteps ? now.solved.map(markOf) : []),
+    ...(keepsSteps && isAtEnd && !isSolved ? [readMark] : []),
+    ...(isDone && !isLinked(name) ? [progressName(name)] : []),
+  ])
+  return solved
+}
+
+/** Adds these marks to the stored progress, unless it has them. */
+export function useProgressMarks(marks: readonly string[]): void {
+  const { viewStore } = useStores()
+  useEffect(() => {
+    const { lessonsDone } = viewStore.getState()
+    const added = marks.filter((mark) => !lessonsDone.includes(mark))
+    if (added.length > 0) viewStore.setState({ lessonsDone: [...lessonsDone, ...added] })
+  })
+}
+
+/** The steps, counted from 1, whose question has not been answered correctly. */
+export function unsolvedSteps({ steps }: Lesson, solved: readonly number[]): readonly number[] {
+  return steps.flatMap(({ question }, i) =>
+    question === null || solved.includes(i + 1) ? [] : [i + 1],
+  )
+}
