@@ -45,7 +45,7 @@ export interface ActionKey {
   /** Whether a press that doesn't apply is left to the browser, without a notice. Page Down then scrolls. */
   readonly isQuiet?: boolean
   /** What the key does instead while a lesson is shown. */
-  readonly inLesson?: 'next' | 'previous' | 'start' | 'end' | 'toggleMotion'
+  readonly inLesson?: 'nextStep' | 'previousStep' | 'start' | 'end' | 'toggleMotion'
 }
 
 /** The parts of the page that actions work on. */

@@ -1,5 +1,6 @@
 import { useEffectEvent, useLayoutEffect } from 'react'
 
+import type { Move } from '../../playground/debug/debugger'
 import { addNotice, type ClusterStore } from '../../playground/store/cluster-store'
 import { useStores } from '../parts/stores'
 import { bindingOf, pressOf, targetOf } from './shortcuts'
@@ -8,10 +9,8 @@ import { usePerform } from './use-perform'
 
 /** What the keys through time do in a lesson. */
 export interface StepKeys {
-  readonly next: () => void
-  readonly previous: () => void
-  readonly start?: () => void
-  readonly end?: () => void
+  readonly move: (to: Move) => void
+  /** Pauses the motion, continues it, or plays it again. */
   readonly toggleMotion?: () => void
   /** Whether the servers only follow the lesson's script, so that keys must not change them. */
   readonly isWatched?: boolean
@@ -35,17 +34,17 @@ export function useShortcuts(steps?: StepKeys): void {
       const binding = bindingOf(pressOf(event, hasKeys, isPointerFocus))
       if (binding === null) return
       const { inLesson, isQuiet = false, repeats = false } = binding.key
-      const step = inLesson && stepKeys()?.[inLesson]
-      if (step !== undefined) {
+      const lesson = stepKeys()
+      if (inLesson !== undefined && lesson !== undefined) {
         event.preventDefault()
         explain(null)
-        if (!event.repeat) step()
-        return
+        if (event.repeat) return
+        return inLesson === 'toggleMotion' ? lesson.toggleMotion?.() : lesson.move(inLesson)
       }
       const state = keyStateOf(stores)
       if (state.world === null) return
       const found = binding.offer(state, event.key)
-      const offer = binding.changesRun && stepKeys()?.isWatched === true ? onlyWatched : found
+      const offer = binding.changesRun && lesson?.isWatched === true ? onlyWatched : found
       const whyNot = typeof offer === 'string' ? offer : offer.whyNot
       if (whyNot !== null && isQuiet) return explain(null)
       event.preventDefault()

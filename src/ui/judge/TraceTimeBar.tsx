@@ -30,7 +30,7 @@ export function TraceTimeBar({ cursor, hasKeys }: CursorProps & { readonly hasKe
   const { unit, numberOf } = scale
   const [forbidden] = timeline.violations
   const isSmall = useMedia('(max-width: 599px), (max-height: 499px)')
-  useMoveKeys(move, hasKeys)
+  useMoveKeys(move, hasKeys, { goToEvent: () => document.getElementById('go-to-event')?.focus() })
   return (
     <footer className={barStyles.footer}>
       <div className={styles.transport}>

@@ -175,13 +175,14 @@ describe('keys', () => {
   it('step through a lesson instead of the run', async () => {
     const pressed: string[] = []
     const { keys, requests } = await openKeys(ledByS1, {
-      next: () => pressed.push('next'),
-      previous: () => pressed.push('previous'),
+      move: (to) => pressed.push(to),
       toggleMotion: () => pressed.push('motion'),
     })
-    await keys(' {ArrowRight}{PageDown}{ArrowLeft}{PageUp}k')
+    await keys(' {ArrowRight}{PageDown}{ArrowLeft}{PageUp}k{Home}{End}')
     fireEvent.keyDown(document.body, { key: 'ArrowRight', repeat: true })
-    expect(pressed).toEqual(['next', 'next', 'next', 'previous', 'previous', 'motion'])
+    expect(pressed.join(' ')).toBe(
+      'nextStep nextStep nextStep previousStep previousStep motion start end',
+    )
     expect(requests).toEqual([])
   })
 

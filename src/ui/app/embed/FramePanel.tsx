@@ -1,6 +1,6 @@
 import { useState, type MouseEvent, type ReactNode } from 'react'
 
-import { keysOf, type Stepper } from '../../controls/time/StepSlider'
+import type { Stepper } from '../../controls/time/StepSlider'
 import { useMoveKeys } from '../../controls/time/use-move-keys'
 import { Icon } from '../../parts/Icon'
 import { useMedia } from '../../parts/use-media'
@@ -33,8 +33,12 @@ interface FramePanelProps {
 /** A slide that obeys the page around the frame. */
 export function FramePanel(props: FramePanelProps) {
   const { options, player, content, stepper, pages, button, children } = props
-  const hasKeys = options.hasControls && stepper !== null
-  useMoveKeys((to) => stepper?.move(to), hasKeys, hasKeys ? keysOf(stepper) : undefined)
+  useMoveKeys((to) => stepper?.move(to), options.hasControls && stepper !== null, {
+    toggle: () => stepper?.move('nextStep'),
+    remoteNext: () => stepper?.move('nextStep'),
+    remotePrevious: () => stepper?.move('previousStep'),
+    toggleMotion: () => stepper?.toggleMotion?.(),
+  })
   const stayPaused = useRest(player)
   const pause = () => {
     stayPaused()

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import { describeStep } from '../../../core/explain/sentences'
 import { leaderOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { Move } from '../../../playground/debug/debugger'
 import { mainOf } from '../../../playground/debug/moves/stopping-places'
 import { hasEntries } from '../../course/lesson/use-lesson-slide'
 import { BackAndNext } from '../../picture/slide/Slide'
@@ -18,7 +19,6 @@ import { useRequest } from '../../parts/use-request'
 import { useShownSentence } from '../../controls/time/shown-sentence'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { StepSlider, type Stepper } from '../../controls/time/StepSlider'
-import type { KeyMove } from '../../controls/time/use-move-keys'
 import { useReplay } from '../../controls/time/use-replay'
 import { useShown } from '../../actions/playback/use-shown'
 import { shownStoryOf, useStory } from '../../actions/playback/use-story'
@@ -114,7 +114,7 @@ function useRunPlayer() {
   }
   const hasNext = current + 1 < steps.length
   const hasPrevious = event > (steps[0]?.event ?? Infinity)
-  function move(to: KeyMove): void {
+  function move(to: Move): void {
     if ((to === 'nextStep' && !hasNext) || (to === 'previousStep' && !hasPrevious)) return
     setByEvents(to === 'next' || to === 'previous')
     run(() => (to === 'nextStep' ? cluster.playNextStep() : cluster.move(to)))

@@ -4,28 +4,15 @@ import type { StoryStep } from '../../../playground/story/story-step'
 import type { StepKeys } from '../../actions/use-shortcuts'
 import { useSize } from '../../parts/use-size'
 import styles from './StepSlider.module.css'
-import { sliderKeys, type KeyMove } from './use-move-keys'
+import { sliderKeys } from './use-move-keys'
 
 /** Whatever is watched step by step: the story of a run, a lesson, or a run of Figure 2. Steps are counted from 0. */
-export interface Stepper {
+export interface Stepper extends StepKeys {
   readonly steps: readonly Partial<Pick<StoryStep, 'key' | 'title' | 'kind'>>[]
   /** The last step that has happened, or -1. */
   readonly current: number
   /** Also takes the two ends: -1, and the number of steps. */
   readonly goTo: (step: number) => void
-  readonly move: (to: KeyMove) => void
-  /** Pauses the motion, continues it, or plays it again. */
-  readonly toggleMotion?: () => void
-}
-
-/** What the keys do on a slide. Without steps, Home and End keep their usual meaning. */
-export function keysOf({ steps, move, toggleMotion }: Stepper): StepKeys {
-  return {
-    next: () => move('nextStep'),
-    previous: () => move('previousStep'),
-    ...(steps.length > 0 && { start: () => move('start'), end: () => move('end') }),
-    ...(toggleMotion && { toggleMotion }),
-  }
 }
 
 interface StepSliderProps {

@@ -3,25 +3,26 @@ import { useEffect, useEffectEvent, type KeyboardEvent as ReactKeyboardEvent } f
 import { codeOf, type ActionKey } from '../../actions/action'
 import { bindingOf, pressOf } from '../../actions/shortcuts'
 import { timeActions } from '../../actions/time-actions'
-import type { StepKeys } from '../../actions/use-shortcuts'
 
 /** The moves that have a key. Each is also the name of its action. */
 const keyMoves = ['nextStep', 'previousStep', 'next', 'previous', 'start', 'end'] as const
 
 export type KeyMove = (typeof keyMoves)[number]
 
-/** Gives the sandbox's keys through time to a page that shows a run and has none of the other keys. A slide adds its own. */
-export function useMoveKeys(move: (to: KeyMove) => void, hasKeys: boolean, slide?: StepKeys): void {
+/** Gives the sandbox's keys through time to a page that shows a run. `others` has its other keys, by the names of their actions. */
+export function useMoveKeys(
+  move: (to: KeyMove) => void,
+  hasKeys: boolean,
+  others: Readonly<Record<string, () => void>> = {},
+): void {
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
     if (event.defaultPrevented) return
-    const { id, key } = bindingOf(pressOf(event, hasKeys, false)) ?? {}
-    const onSlide = key?.inLesson && slide?.[key.inLesson]
+    const id = bindingOf(pressOf(event, hasKeys, false))?.id ?? ''
     const to = keyMoves.find((each) => each === id)
-    if (to !== undefined) move(to)
-    else if (onSlide !== undefined) onSlide()
-    else if (id === 'goToEvent') document.getElementById('go-to-event')?.focus()
-    else return
+    const act = to === undefined ? others[id] : () => move(to)
+    if (act === undefined) return
     event.preventDefault()
+    act()
   })
   useEffect(() => {
     const listener = (event: KeyboardEvent) => onKeyDown(event)

@@ -8,7 +8,6 @@ import { parseScenarioLink } from '../../../playground/sharing/scenario-link'
 import { saveInEntry, savedInEntry } from '../../../playground/store/address'
 import { navigate } from '../../../playground/store/navigate'
 import { ending, formatRoute, parseRoute, sections, type Page } from '../../../route'
-import { keysOf } from '../../controls/time/StepSlider'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { SlidePage } from '../../playground/present/SlidePage'
@@ -120,7 +119,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
       title={lesson.title}
       tools={(inspect) => <LessonMenu name={name} lesson={lesson} onInspect={inspect} />}
       onInspected={() => isLooking && player.showMoves()}
-      keys={{ ...keysOf(stepper), isWatched: puzzle === null || puzzle.shown === 'solution' }}
+      keys={{ ...stepper, isWatched: puzzle === null || puzzle.shown === 'solution' }}
     >
       {step === ending ? (
         <EndingButtons player={player} label={lessonAfter(name)?.label} onNext={next} />

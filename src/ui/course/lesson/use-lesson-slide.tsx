@@ -2,11 +2,12 @@ import { useMemo, type ReactNode } from 'react'
 
 import { lastIndex } from '../../../core/raft/index'
 import type { Lesson } from '../../../course/lesson/lesson'
+import type { Move } from '../../../playground/debug/debugger'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { Sentence } from './Sentence'
+import { useMove } from '../../actions/playback/use-move'
 import { StepSlider, type Stepper } from '../../controls/time/StepSlider'
-import type { KeyMove } from '../../controls/time/use-move-keys'
 import { Region, lazy } from '../../parts/Region'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -43,7 +44,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
   const { lesson } = player
   const { index, text, phase, banner, still, before, problem, isAsking } = usePlayerState(player)
   const puzzle = usePuzzle(player)
-  const stepper = stepperIn(player, puzzle, onEnter)
+  const stepper = useStepper(player, puzzle, onEnter)
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
   const hasLogs = useFrameStore((still ?? stores).clusterStore, ({ world }) => hasEntries(world))
   const earlier = puzzle === null ? before : puzzle.worldBefore
@@ -95,13 +96,19 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
 }
 
 /** A puzzle shows no steps, because they are its solution. Its keys look through the learner's moves. */
-function stepperIn(player: LessonPlayer, puzzle: PuzzleState | null, onNext?: () => void): Stepper {
+function useStepper(
+  player: LessonPlayer,
+  puzzle: PuzzleState | null,
+  onNext?: () => void,
+): Stepper {
+  const moveThroughRun = useMove()
   const stepper = stepperOf(player, onNext ?? (() => player.nextOrReveal()))
   if (player.lesson.goal === null || stepper.current > 0) return stepper
-  function move(to: KeyMove): void {
-    if (to === 'previousStep') puzzle?.lookBack()
-    if (to !== 'nextStep') return
-    if (puzzle !== null && puzzle.shown !== 'attempt') puzzle.lookForward()
+  function move(to: Move): void {
+    if (puzzle === null) return
+    if (to === 'previousStep') puzzle.lookBack()
+    else if (to !== 'nextStep') moveThroughRun(to)
+    else if (puzzle.shown !== 'attempt') puzzle.lookForward()
     else onNext?.()
   }
   return { ...stepper, steps: [], move }

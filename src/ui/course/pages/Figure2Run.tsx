@@ -9,7 +9,7 @@ import { emptyClusterState } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
 import { select, type ViewStore } from '../../../playground/store/selection-store'
 import { firstPosition, formatRoute } from '../../../route'
-import { StepSlider, keysOf } from '../../controls/time/StepSlider'
+import { StepSlider } from '../../controls/time/StepSlider'
 import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { StoresContext, useStores, type Stores } from '../../parts/stores'
 import { preloadPictures } from '../../picture/slide/SlidePicture'
@@ -91,7 +91,7 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
         spec={spec}
         still={still}
         timeline={<StepSlider stepper={stepper} />}
-        keys={{ ...keysOf(stepper), isWatched: true }}
+        keys={{ ...stepper, isWatched: true }}
       >
         <StepButtons player={player} onNext={next} lastLabel="Finish" />
       </SlidePage>

@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react
 
 import type { Lesson } from '../../../course/lesson/lesson'
 import type { LessonPosition } from '../../../route'
+import type { Move } from '../../../playground/debug/debugger'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { hasLesson } from '../../../playground/store/navigate'
 import { select } from '../../../playground/store/selection-store'
@@ -53,13 +54,19 @@ export function stepperOf(player: LessonPlayer<Playable>, next: () => void): Ste
   const { steps } = player.lesson
   const goTo = (step: number) => player.goTo(Math.max(1, Math.min(step + 1, steps.length)))
   const previous = () => player.previous()
-  const [start, end] = [() => goTo(0), () => goTo(steps.length)]
-  const moves = { nextStep: next, next, previousStep: previous, previous, start, end }
+  const moves: Partial<Record<Move, () => void>> = {
+    nextStep: next,
+    next,
+    previousStep: previous,
+    previous,
+    start: () => goTo(0),
+    end: () => goTo(steps.length),
+  }
   return {
     steps: steps.map(() => ({})),
     current: player.playback.getState().index,
     goTo,
-    move: (to) => moves[to](),
+    move: (to) => moves[to]?.(),
     toggleMotion: () => player.toggleMotion(),
   }
 }
