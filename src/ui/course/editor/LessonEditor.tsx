@@ -6,6 +6,7 @@ import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulat
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { count } from '../../../core/explain/words'
 import { digest } from '../../../core/lib/digest'
+import { traitsOf } from '../../../runtime/scenario/language/keywords'
 import type { ScenarioError } from '../../../runtime/scenario/language/reading'
 import { parseLesson, type Lesson } from '../../../course/lesson/lesson'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
@@ -29,7 +30,6 @@ import { Region } from '../../parts/Region'
 import { StoresContext, openStores, useStores } from '../../parts/stores'
 import { Slide } from '../../picture/slide/Slide'
 import styles from './LessonEditor.module.css'
-import { stepAtLine } from './step-at-line'
 import { ScenarioEditor } from '../../playground/scenarios/ScenarioEditor'
 import { ScenarioFiles } from '../../playground/scenarios/ScenarioFiles'
 import { ScenarioHelp } from '../../playground/scenarios/ScenarioHelp'
@@ -148,6 +148,19 @@ function useParsed(
     return () => clearTimeout(timer)
   }, [text, editor, position, first])
   return parsed
+}
+
+/**
+ * The step in which a line of a lesson is seen. Both are counted from 1. A line that moves the servers is seen at the
+ * next `say`, so the result may be one more than the number of steps.
+ */
+export function stepAtLine({ scenario }: Lesson, line: number): number {
+  const types = scenario.lines.flatMap(({ number, statement }) =>
+    number <= line && statement !== null ? [statement.type] : [],
+  )
+  const begun = types.filter((type) => type === 'say').length
+  const last = types.at(-1)
+  return last !== undefined && traitsOf(last).describesStep ? Math.max(1, begun) : begun + 1
 }
 
 function caretLine({ state }: EditorView): number {

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef } from 'react'
+import { useLayoutEffect, useRef, type ReactNode } from 'react'
 
 import { queueOf } from '../../../runtime/cluster/paused'
 import type { Debugger } from '../../../playground/debug/debugger'
@@ -32,7 +32,6 @@ import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import type { PuzzleState } from './Puzzle'
 import styles from './Puzzle.module.css'
-import { Question } from './Question'
 import { pointShown } from '../player/lesson-run'
 import { restBefore, restMs, type MotionClock } from '../player/pace'
 import type { QueuedMove } from '../player/use-move-queue'
@@ -41,6 +40,8 @@ import { readRun } from '../player/use-progress'
 interface BoardProps {
   readonly lesson: Lesson
   readonly puzzle: PuzzleState
+  /** The question that comes before the moves. */
+  readonly prediction: ReactNode
 }
 
 const titles: Partial<Record<PuzzleState['state'], string>> = {
@@ -49,12 +50,12 @@ const titles: Partial<Record<PuzzleState['state'], string>> = {
 }
 
 /** What the learner can do in a puzzle, or how it has ended. */
-export function Board({ lesson, puzzle }: BoardProps) {
-  const note = noteOn(puzzle)
+export function Board(props: BoardProps) {
+  const note = noteOn(props.puzzle)
   return (
     <div>
       <div aria-live="polite">{note !== null && <p className={styles.aside}>{note}</p>}</div>
-      <MovesOrOutcome lesson={lesson} puzzle={puzzle} />
+      <MovesOrOutcome {...props} />
     </div>
   )
 }
@@ -72,11 +73,10 @@ function noteOn({ state, shown, player }: PuzzleState): string | null {
     : null
 }
 
-function MovesOrOutcome({ lesson, puzzle }: BoardProps) {
+function MovesOrOutcome({ lesson, puzzle, prediction }: BoardProps) {
   const { clusterStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world)
   const { state, shown, obstacle, codes, player, undoLoss } = puzzle
-  const question = lesson.steps[0]?.question ?? null
   const title = titles[state] ?? ''
   const why = state === 'solved' ? (lesson.steps.at(-1)?.say.text ?? '') : (obstacle ?? '')
   useSpoken(title + why)
@@ -87,7 +87,7 @@ function MovesOrOutcome({ lesson, puzzle }: BoardProps) {
     cardStore.setState({ isOff: true })
     return () => cardStore.setState({ isOff: false })
   }, [])
-  if (state === 'predicting') return question && <Question player={player} question={question} />
+  if (state === 'predicting') return prediction
   if (state === 'loading' && player.position.getState().moves.length > 0)
     return <p className={styles.note}>The board is repeating your earlier moves…</p>
   if (state === 'loading' || state === 'elsewhere' || world === null) return null

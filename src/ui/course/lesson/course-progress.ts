@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useEffect, useEffectEvent } from 'react'
 
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
 import { outline, progressName } from '../../../course/lesson/outline'
@@ -38,11 +38,13 @@ export function useLessonProgress(
 /** Adds these marks to the stored progress, unless it has them. */
 export function useProgressMarks(marks: readonly string[]): void {
   const { viewStore } = useStores()
-  useEffect(() => {
+  const add = useEffectEvent(() => {
     const { lessonsDone } = viewStore.getState()
     const added = marks.filter((mark) => !lessonsDone.includes(mark))
     if (added.length > 0) viewStore.setState({ lessonsDone: [...lessonsDone, ...added] })
   })
+  const key = marks.join()
+  useEffect(() => add(), [key])
 }
 
 /** The steps, counted from 1, whose question has not been answered correctly. */

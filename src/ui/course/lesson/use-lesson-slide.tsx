@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react'
 
 import { lastIndex } from '../../../core/raft/index'
-import type { Lesson } from '../../../course/lesson/lesson'
+import type { Lesson, Question as LessonQuestion } from '../../../course/lesson/lesson'
 import type { Move } from '../../../playground/debug/debugger'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -16,9 +16,9 @@ import type { SlideContent } from '../../picture/slide/Slide'
 import { viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
-import { Question } from './Question'
+import { QuestionForm } from './QuestionForm'
 import { Interlude, StepCode, StepText } from './StepText'
-import type { LessonPlayer } from '../player/lesson-player'
+import { isMoving, type LessonPlayer } from '../player/lesson-player'
 import { stepperOf, usePlayerState } from '../player/use-player'
 
 // Most lessons have no puzzle.
@@ -71,15 +71,16 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
       <Problem text={problem} />
     </>
   )
+  const form = question && <Question key={index} player={player} question={question} />
   const content: SlideContent = {
     text: words,
     task:
       puzzle !== null ? (
         <Region name="The puzzle">
-          <Board lesson={lesson} puzzle={puzzle} />
+          <Board lesson={lesson} puzzle={puzzle} prediction={form} />
         </Region>
       ) : (
-        question && <Question key={index} player={player} question={question} />
+        form
       ),
     view:
       text === '' ? 'none' : view !== 'both' || spec.hasWrites === true || hasLogs ? view : 'ring',
@@ -124,4 +125,26 @@ function futuresOf({ steps }: Lesson): ReactNode {
 
 export function hasEntries(world: World | null): boolean {
   return Object.values(world?.servers ?? {}).some((slot) => lastIndex(logOf(slot)) > 0)
+}
+
+interface QuestionProps {
+  readonly player: LessonPlayer
+  readonly question: LessonQuestion
+}
+
+/** The question of a lesson's step, once the picture stands still. It is open until its right answer is known. */
+function Question({ player, question }: QuestionProps) {
+  const { chosen, isAsking, phase, still, solved, index } = usePlayerState(player)
+  // A lecture hall has given its answers aloud.
+  const isPresenting = useFrameStore(useStores().viewStore, ({ route }) => route.isPresenting)
+  return (
+    <QuestionForm
+      question={question}
+      chosen={chosen}
+      isRevealed={!isAsking && !isPresenting && !solved.includes(index + 1)}
+      state={isMoving({ phase }) ? 'waiting' : isAsking ? 'open' : 'closed'}
+      still={still}
+      onAnswer={(answer) => player.answer(answer)}
+    />
+  )
 }

@@ -1,16 +1,17 @@
-import { useMemo, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 
 import { formatRoute, lessonLink } from '../../../route'
 import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
 import { kindOf, progressName } from '../../../course/lesson/outline'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { practiceName, practiceTitle, type Practice } from '../../../course/practice/practice'
+import { Icon } from '../../parts/Icon'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './CourseList.module.css'
 import { GlossaryDialog } from '../lesson/Glossary'
 import pageStyles from './Learn.module.css'
-import { DoneMark, LessonCard } from './LessonCard'
+import { MomentPicture, type CardMoment } from './MomentPicture'
 
 interface NamedLesson extends Lesson {
   readonly name: string
@@ -116,7 +117,7 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
       </p>
       <ol className={styles.cards}>
         {lessons.map((lesson) => (
-          <LessonCard
+          <Card
             key={lesson.name}
             name={lesson.name}
             title={lesson.title}
@@ -232,16 +233,7 @@ function PageSection({
       <p>{about}</p>
       <ol className={styles.cards}>
         {pages.map((page) => (
-          <li key={page.name}>
-            <a className={styles.card} href={lessonLink(page.name)}>
-              <span className={styles.note}>
-                {page.note}
-                {done.includes(page.name) && <DoneMark />}
-              </span>
-              <strong>{page.title}</strong>
-              <span>{page.about}</span>
-            </a>
-          </li>
+          <Card key={page.name} {...page} hasPicture={false} isDone={done.includes(page.name)} />
         ))}
       </ol>
     </section>
@@ -258,7 +250,7 @@ function PracticeCard({
   const [seed] = useState(() => Math.ceil(Math.random() * 9999))
   const example = practiceName({ kind, seed: 2 })
   return (
-    <LessonCard
+    <Card
       name={example}
       title={practiceTitle(kind)}
       about="A new question each time, as many as you like."
@@ -266,5 +258,66 @@ function PracticeCard({
       isDone={done.includes(progressName(example))}
       opens={practiceName({ kind, seed })}
     />
+  )
+}
+
+interface CardProps {
+  readonly name: string
+  readonly title: string
+  readonly about: string
+  /** A few words above the title: `Lesson · 3 min`. */
+  readonly note: string
+  readonly isDone: boolean
+  readonly isNext?: boolean
+  /** False for a part of the course that is no lesson. */
+  readonly hasPicture?: boolean
+  /** The lesson that it opens, if that is not the pictured one. */
+  readonly opens?: string
+}
+
+/** A lesson in the list. It is played for its picture only when the card comes into view. */
+function Card(props: CardProps) {
+  const {
+    name,
+    title,
+    about,
+    note,
+    isDone,
+    isNext = false,
+    hasPicture = true,
+    opens = name,
+  } = props
+  const item = useRef<HTMLLIElement>(null)
+  const [moment, setMoment] = useState<CardMoment>({ world: null })
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return
+      observer.disconnect()
+      // The list needs no simulator, and a card that can't load it does without its picture.
+      import('./card-moment').then(({ cardMoment }) => cardMoment(name)).then(setMoment, () => {})
+    })
+    if (item.current !== null && hasPicture) observer.observe(item.current)
+    return () => observer.disconnect()
+  }, [name, hasPicture])
+  return (
+    <li ref={item}>
+      <a href={lessonLink(opens)} className={styles.card} data-next={isNext}>
+        {hasPicture && <MomentPicture {...moment} />}
+        <span className={styles.note}>
+          {note}
+          {isDone && <DoneMark />}
+        </span>
+        <strong>{title}</strong>
+        <span>{about}</span>
+      </a>
+    </li>
+  )
+}
+
+function DoneMark() {
+  return (
+    <span className={styles.done}>
+      <Icon name="ok" /> done
+    </span>
   )
 }

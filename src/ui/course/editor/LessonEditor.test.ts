@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { readLesson } from '../../../course/lesson/course'
-import { stepAtLine } from './step-at-line'
+import { stepAtLine } from './LessonEditor'
 
 const lines = [
   ['cluster S1 S2 S3', 1],
