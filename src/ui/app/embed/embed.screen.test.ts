@@ -9,7 +9,7 @@ import staleRead from '../../../playground/testing/stale-read.link.txt?raw'
 import { replaceGlobal, controlScrolling } from '../testing/browser-outputs'
 import { sees, textOf, waitFor, type openApp } from '../testing/open-app'
 import { all, find, one, seesTexts } from '../testing/read-page'
-import { openSlides, says, shortLesson, stepRow } from '../testing/slides'
+import { clickStep, openSlides, says, shortLesson, stepRow } from '../testing/slides'
 import { Embed } from './Embed'
 import { embedOptions } from './embed-options'
 import type { FrameMessage } from './frame-messages'
@@ -91,6 +91,39 @@ describe('a lesson in a frame', () => {
     await sees('Time is paused.')
     expect(moves()).toBe('0')
   })
+
+  it('has the keys and the timeline of a lesson', async () => {
+    const frame = await openFrame(link)
+    await says('All three wait.')
+    const presses = [
+      ['End', 3],
+      ['PageUp', 2],
+      ['Home', 1],
+      ['PageDown', 2],
+      ['ArrowLeft', 1],
+      ['ArrowRight', 2],
+    ] as const
+    for (const [key, step] of presses) {
+      await frame.user.keyboard(`{${key}}`)
+      await frame.reports({ step })
+    }
+    await says('S1 asks in round 1.')
+    await frame.user.keyboard('k')
+    await one('[data-sentence][aria-busy=true]')
+    clickStep(1)
+    await frame.reports({ step: 1 })
+  })
+
+  it.each(['?controls=off#/learn/first-leader', '#/learn/elect-s2'])(
+    'has no timeline in %s, and no key goes on',
+    async (address) => {
+      const frame = await openFrame(address)
+      await says(/./u)
+      await frame.user.keyboard('{ArrowRight}{PageDown}{End}')
+      expect(frame.viewStore.getState().route).toMatchObject({ step: null })
+      expect(all('[role=slider]')).toEqual([])
+    },
+  )
 
   it('goes on by itself to the next step while it plays', async () => {
     const frame = await openFrame(link)
@@ -181,6 +214,10 @@ describe('a run in a frame', () => {
     await frame.reports({ storyStep: 1 })
     await frame.user.keyboard('{Home}')
     await frame.reports({ storyStep: 0 })
+    await frame.user.keyboard('{PageDown}')
+    await frame.reports({ storyStep: 1 })
+    clickStep(2)
+    await frame.reports({ storyStep: 2, step: crashed?.event })
   })
 
   it.each([

@@ -1,3 +1,4 @@
+import { fireEvent } from '@testing-library/dom'
 import { expect, onTestFinished } from 'vitest'
 
 import { openApp, textOf, waitFor, type OpenedApp } from './open-app'
@@ -59,6 +60,15 @@ export function stepRow(): string {
       return part.matches(':disabled') ? `(${label})` : label
     })
     .join(' | ')
+}
+
+/** Clicks a step's dot on the slide's timeline. Steps are counted from 1. */
+export function clickStep(step: number): void {
+  const line = find('[role=slider][aria-label="Shown step"]')
+  line.getBoundingClientRect = () => new DOMRect(0, 0, 100, 24)
+  const clientX = Number.parseFloat(all('i', line)[step - 1]?.style.left ?? '')
+  fireEvent.pointerDown(line, { clientX })
+  fireEvent.pointerUp(line, { clientX })
 }
 
 export function questionForm(): HTMLElement {

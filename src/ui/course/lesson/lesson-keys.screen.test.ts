@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
 
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { openApp, sees, waitFor } from '../../app/testing/open-app'
-import { one } from '../../app/testing/read-page'
-import { openSlides, says } from '../../app/testing/slides'
+import { all, one } from '../../app/testing/read-page'
+import { clickStep, openSlides, says, shortLesson, stepRow } from '../../app/testing/slides'
 
 it('a key crashes no server under a lesson’s sentence, until Inspect is open', async () => {
   const { user, press, requests } = await openSlides('#/learn/first-leader')
@@ -14,6 +15,26 @@ it('a key crashes no server under a lesson’s sentence, until Inspect is open',
   await press('Inspect')
   await user.keyboard('c')
   await waitFor(() => expect(crashes()).toMatchObject([{ server: 'S1' }]))
+})
+
+it('End, Home and the timeline go to a step, whose question is still asked', async () => {
+  const { user } = await openSlides(scenarioLink(shortLesson))
+  await says('All three wait.')
+  await user.keyboard('{End}')
+  await says(/S3 is down/u)
+  await user.keyboard('{Home}')
+  await says('All three wait.')
+  clickStep(2)
+  await says('S1 asks in round 1.')
+  expect(stepRow()).toMatch('Just show me')
+})
+
+it('a puzzle has no timeline, and End doesn’t lead to its solution', async () => {
+  const { user, viewStore } = await openSlides('#/learn/elect-s2')
+  await sees('Time is paused.')
+  await user.keyboard('{End}{ArrowRight}')
+  expect(viewStore.getState().route).toMatchObject({ step: null })
+  expect(all('[role=slider]')).toEqual([])
 })
 
 it.each(['{Delete}', '{Enter}'])('%s without a selected message says why', async (key) => {

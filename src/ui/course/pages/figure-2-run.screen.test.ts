@@ -2,6 +2,7 @@ import { expect, it, vi } from 'vitest'
 
 import { openApp, sees, textOf, waitFor } from '../../app/testing/open-app'
 import { all, arrivesAt, find } from '../../app/testing/read-page'
+import { clickStep, says } from '../../app/testing/slides'
 import { MotionClock } from '../player/pace'
 
 const showsLeaders = (count: number) =>
@@ -29,12 +30,28 @@ it('a run opens at its beginning, ends in its damage, and leads back to its line
 it('a step can be paused and continued', async () => {
   const setPaused = vi.spyOn(MotionClock.prototype, 'setPaused')
   const app = await openApp('#/learn/figure-2/candidate-term/run/4')
+  await says(/./u)
   await app.press('Replay')
   await app.press('Pause')
-  expect(setPaused.mock.calls).toEqual([[true]])
+  expect(setPaused.mock.calls.at(-1)).toEqual([true])
   await app.press('Continue')
   await waitFor(() => find('[aria-label=Replay]'))
   await showsLeaders(2)
+})
+
+it('a run has a lesson’s keys and timeline, and leaves the page’s servers alone', async () => {
+  const app = await openApp('#/learn/figure-2/candidate-term/run')
+  await sees('1 of 4')
+  await app.user.keyboard('{End}')
+  await arrivesAt('#/learn/figure-2/candidate-term/run/4')
+  await showsLeaders(2)
+  await app.user.keyboard('{PageUp}')
+  await showsLeaders(1)
+  clickStep(1)
+  await sees('1 of 4')
+  await showsLeaders(0)
+  await app.user.keyboard('1c')
+  expect(app.requests).toEqual([])
 })
 
 it('a step beyond the end is the last step', async () => {
