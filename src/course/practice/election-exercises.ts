@@ -1,12 +1,14 @@
 import type { RaftNode, ServerId } from '../../core/raft/index'
 import { askLines, listOf, pickLines, type Choice, type Exercise, type Random } from './exercise'
-import { fiveServers, randomHistory, redeclare } from './random-history'
 import {
   declareCluster,
   elect,
+  fiveServers,
   forkCluster,
   logTerms,
   nodeOf,
+  randomHistory,
+  redeclare,
   route,
   timeout,
   write,

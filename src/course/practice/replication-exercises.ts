@@ -1,13 +1,15 @@
 import type { AppendEntries } from '../../core/raft/index'
 import { majorityOf } from '../../core/world/queries'
 import { askLines, listOf, pickLines, type Exercise, type Random } from './exercise'
-import { fiveServers, randomHistory, redeclare } from './random-history'
 import {
   declareCluster,
   elect,
+  fiveServers,
   forkCluster,
   logTerms,
   nodeOf,
+  randomHistory,
+  redeclare,
   route,
   serverIds,
   write,

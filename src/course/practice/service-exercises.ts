@@ -3,10 +3,10 @@ import { get } from '../../core/lib/persistent-map'
 import type { ServerId } from '../../core/raft/index'
 import { majorityOf } from '../../core/world/queries'
 import { askLines, listOf, pickLines, type Exercise, type Random } from './exercise'
-import { fiveServers } from './random-history'
 import {
   changeVoters,
   declareCluster,
+  fiveServers,
   forkCluster,
   heartbeat,
   nodeOf,

@@ -1,5 +1,6 @@
 import { useState, type MouseEvent, type ReactNode } from 'react'
 
+import type { Move } from '../../../playground/debug/debugger'
 import type { Stepper } from '../../controls/time/StepSlider'
 import { useMoveKeys } from '../../controls/time/use-move-keys'
 import { Icon } from '../../parts/Icon'
@@ -33,12 +34,7 @@ interface FramePanelProps {
 /** A slide that obeys the page around the frame. */
 export function FramePanel(props: FramePanelProps) {
   const { options, player, content, stepper, pages, button, children } = props
-  useMoveKeys((to) => stepper?.move(to), options.hasControls && stepper !== null, {
-    toggle: () => stepper?.move('nextStep'),
-    remoteNext: () => stepper?.move('nextStep'),
-    remotePrevious: () => stepper?.move('previousStep'),
-    toggleMotion: () => stepper?.toggleMotion?.(),
-  })
+  useKeys(options.hasControls ? stepper : null)
   const stayPaused = useRest(player)
   const pause = () => {
     stayPaused()
@@ -101,6 +97,17 @@ export function FramePanel(props: FramePanelProps) {
       ) : null}
     </Slide>
   )
+}
+
+/** A frame has the keys of a lesson, and none of those that change a cluster. */
+function useKeys(stepper: Stepper | null): void {
+  const move = (to: Move) => stepper?.move(to)
+  useMoveKeys(move, stepper !== null, {
+    toggle: () => move('nextStep'),
+    remoteNext: () => move('nextStep'),
+    remotePrevious: () => move('previousStep'),
+    toggleMotion: () => stepper?.toggleMotion?.(),
+  })
 }
 
 /** The page that is shown and the one that follows, unless there is room for everything. */

@@ -10,9 +10,9 @@ import { replaceGlobal, controlScrolling } from '../testing/browser-outputs'
 import { sees, textOf, waitFor, type openApp } from '../testing/open-app'
 import { all, find, one, seesTexts } from '../testing/read-page'
 import { clickStep, openSlides, says, shortLesson, stepRow } from '../testing/slides'
-import { Embed } from './Embed'
 import { embedOptions } from './embed-options'
 import type { FrameMessage } from './frame-messages'
+import { Embed } from './open-embed'
 
 const link = scenarioLink(shortLesson)
 const election = 'cluster S1 S2 S3\ntimeout S2\nsettle'

@@ -1,3 +1,4 @@
+import { useEffect, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 
 import { openLiveCluster } from '../../../runtime/cluster/live/live-cluster'
@@ -10,10 +11,20 @@ import { version } from '../../../core/lib/version'
 import { paperOptions } from '../../../core/raft/index'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { followAddress } from '../../../playground/store/address'
-import { isRouteLike, parseRoute } from '../../../route'
-import { StoresContext, openStores } from '../../parts/stores'
-import { Embed, preloadPlayer } from './Embed'
-import { embedOptions } from './embed-options'
+import { isRouteLike, modeOf, parseRoute, type LinkPage } from '../../../route'
+import { StoresContext, openStores, useStores } from '../../parts/stores'
+import { Notices } from '../Notices'
+import { useTheme } from '../../parts/use-theme'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { Region, lazy } from '../../parts/Region'
+import { useLink } from '../sharing/LinkPage'
+import { OpenRun } from '../sharing/OpenRun'
+import styles from './Embed.module.css'
+import { FramedProblem } from './FramedProblem'
+import { embedOptions, type EmbedOptions } from './embed-options'
+
+const FramedLesson = lazy(async () => ({ default: (await import('./FramedLesson')).FramedLesson }))
+const FramedRun = lazy(async () => ({ default: (await import('./FramedRun')).FramedRun }))
 
 /**
  * Shows the page inside another one. It stores nothing, so it works in every frame, and an article may have several:
@@ -28,7 +39,7 @@ export async function openEmbed(root: HTMLElement, address: URL): Promise<void> 
   const route = { page: isLive ? 'sandbox' : 'lessons', isPresenting: false } as const
   const stores = openStores(cluster, { theme, route })
   if (!isLive) followAddress(stores.viewStore, stores.clusterStore, true)
-  await preloadPlayer(stores.viewStore.getState().route)
+  await ('name' in stores.viewStore.getState().route ? FramedLesson : FramedRun).preload()
   createRoot(root).render(
     <StoresContext value={stores}>
       <Embed {...options} />
@@ -48,4 +59,52 @@ async function openOwn({ searchParams }: URL): Promise<Cluster> {
     build: version,
     saveSettings: () => {},
   })
+}
+
+/** The page inside other people's pages: a picture, sentences about it, and a few buttons. */
+export function Embed(options: EmbedOptions) {
+  const { clusterStore, viewStore } = useStores()
+  const route = useFrameStore(viewStore, (state) => state.route)
+  const mode = modeOf(route)
+  const name = 'name' in route ? route.name : null
+  const notice = useFrameStore(
+    clusterStore,
+    ({ notices }) => notices.findLast(({ kind }) => kind === 'problem')?.text ?? null,
+  )
+  // The frame may be given another address when the network, or this version of the site, is gone.
+  useEffect(() => {
+    for (const player of [FramedLesson, FramedRun]) void player.preload()
+  }, [])
+  useTheme()
+  return (
+    <>
+      <main className={styles.frame}>
+        <Region key={route.page === 'link' ? route.link : name} name="The player" around={reported}>
+          {route.page === 'link' ? (
+            <FramedLink link={route} />
+          ) : mode !== 'learn' ? (
+            <>
+              <Notices />
+              <FramedRun options={options} />
+            </>
+          ) : name !== null ? (
+            <FramedLesson name={name} options={options} />
+          ) : (
+            notice !== null && <FramedProblem text={notice} />
+          )}
+        </Region>
+      </main>
+      <OpenRun />
+    </>
+  )
+}
+
+function reported(failure: ReactNode): ReactNode {
+  return <FramedProblem text="The player could not be shown.">{failure}</FramedProblem>
+}
+
+function FramedLink({ link }: { readonly link: LinkPage }) {
+  const { problem } = useLink(link)
+  if (problem !== null) return <FramedProblem text={problem} />
+  return <p className={styles.problem}>Opening the link…</p>
 }

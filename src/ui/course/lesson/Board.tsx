@@ -35,7 +35,7 @@ import styles from './Puzzle.module.css'
 import { pointShown } from '../player/lesson-run'
 import { restBefore, restMs, type MotionClock } from '../player/pace'
 import type { QueuedMove } from '../player/use-move-queue'
-import { readRun } from '../player/use-progress'
+import { readRun } from '../player/puzzle-attempt'
 
 interface BoardProps {
   readonly lesson: Lesson

@@ -7,24 +7,18 @@ import { Source } from './Source'
 export function GlossaryDialog(props: { readonly isOpen: boolean; readonly onClose: () => void }) {
   return (
     <Dialog title="Glossary" {...props}>
-      <GlossaryList />
+      <dl className={styles.list}>
+        {glossary
+          .toSorted((a, b) => a.word.localeCompare(b.word, 'en'))
+          .map(({ word, meaning, source }) => (
+            <div key={word}>
+              <dt>{word}</dt>
+              <dd>
+                {meaning} <Source text={source} />
+              </dd>
+            </div>
+          ))}
+      </dl>
     </Dialog>
-  )
-}
-
-function GlossaryList() {
-  return (
-    <dl className={styles.list}>
-      {glossary
-        .toSorted((a, b) => a.word.localeCompare(b.word, 'en'))
-        .map(({ word, meaning, source }) => (
-          <div key={word}>
-            <dt>{word}</dt>
-            <dd>
-              {meaning} <Source text={source} />
-            </dd>
-          </div>
-        ))}
-    </dl>
   )
 }

@@ -87,17 +87,22 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
   const isPresenting = useFrameStore(stores.viewStore, (state) => state.route.isPresenting)
   const { step, solved: solvedNow, phase } = usePlayerState(player)
   const test = useAskingTest(name)
-  const after = wayOn(name, player, openLesson)
+  const isPractice = practiceOf(name) !== null
+  const after = lessonAfter(name)
+  // Practice has no closing slide.
+  const another = isPractice ? after : undefined
   function next(): void {
     const isInHall = stores.viewStore.getState().route.isPresenting
     const { step: now } = position.getState()
     if (now === ending && test !== null) return navigate(stores.viewStore, test)
-    if (now === ending) return openLesson(lessonAfter(name)?.name ?? null)
+    if (now === ending) return openLesson(after?.name ?? null)
     // A key must not give a puzzle's solution away.
     if (lesson.goal !== null && now === 1 && !isInHall) return
     // In a lecture hall, the first press shows the answer and the next one goes on.
     if (isInHall && player.reveal()) return
-    if (!player.nextOrReveal()) after.go()
+    if (player.nextOrReveal()) return
+    if (another === undefined) position.setState({ step: ending })
+    else openLesson(another.name)
   }
   const { content, puzzle, stepper } = useLessonSlide(player, next)
   const isLooking = puzzle !== null && puzzle.shown !== 'attempt'
@@ -108,7 +113,6 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
     text: <EndingText player={player} solved={solved} isBusy={phase !== 'ready'} onEnter={next} />,
     task: chapterSummary(name),
   }
-  const isPractice = practiceOf(name) !== null
   const skipLabel = isPractice ? 'Show me' : 'Just show me'
   return (
     <SlidePage
@@ -122,16 +126,16 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
       keys={{ ...stepper, isWatched: puzzle === null || puzzle.shown === 'solution' }}
     >
       {step === ending ? (
-        <EndingButtons player={player} label={lessonAfter(name)?.label} onNext={next} />
+        <EndingButtons player={player} label={after?.label} onNext={next} />
       ) : puzzle !== null ? (
-        <PuzzleButtons player={player} puzzle={puzzle} after={lessonAfter(name)} />
+        <PuzzleButtons player={player} puzzle={puzzle} after={after} />
       ) : (
         <StepButtons
           player={player}
           onNext={next}
           skipLabel={isPresenting ? 'Show the answer' : skipLabel}
           playsAnswer={isPractice}
-          lastLabel={after.label}
+          lastLabel={another?.label ?? 'Finish'}
         >
           {step > 1 && <NextChapter name={name} />}
           <ResumeButton player={player} />
@@ -169,15 +173,4 @@ function NextChapter({ name }: { readonly name: string }) {
       {isBreak && <span>A good place for a break</span>}
     </>
   )
-}
-
-/** What follows the last step. */
-function wayOn(
-  name: string,
-  player: LessonPlayer,
-  openLesson: (name: string) => void,
-): { label: string; go: () => void } {
-  const another = practiceOf(name) === null ? undefined : lessonAfter(name)
-  if (another !== undefined) return { label: another.label, go: () => openLesson(another.name) }
-  return { label: 'Finish', go: () => player.position.setState({ step: ending }) }
 }

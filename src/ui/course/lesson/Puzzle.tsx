@@ -10,10 +10,17 @@ import { useOpenLesson, useStores, type Stores } from '../../parts/stores'
 import styles from './Puzzle.module.css'
 import type { LessonPlayer } from '../player/lesson-player'
 import { pointShown } from '../player/lesson-run'
-import { useKeptMoves, type KeptMoves } from '../player/use-kept-moves'
 import { useMoveQueue, type MoveQueue } from '../player/use-move-queue'
 import { usePlayerState } from '../player/use-player'
-import { keepUpTo, leadsTo, readRun, useProgress, type ShownRun } from '../player/use-progress'
+import {
+  keepUpTo,
+  leadsTo,
+  readRun,
+  useKeptMoves,
+  useProgress,
+  type KeptMoves,
+  type ShownRun,
+} from '../player/puzzle-attempt'
 
 export interface PuzzleState extends Travel {
   readonly goal: Goal

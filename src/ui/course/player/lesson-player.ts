@@ -314,13 +314,11 @@ function aheadAt({ stores }: RehearsedStep): Pick<Playback, 'still' | 'isAhead'>
 }
 
 const nothingShown: Playback = {
+  ...atRest,
   index: 0,
   text: '',
   phase: 'loading',
-  banner: null,
   hasMotion: false,
-  isPaused: false,
-  isAhead: false,
   still: null,
   before: null,
   chosen: null,
