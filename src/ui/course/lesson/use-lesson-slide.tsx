@@ -1,10 +1,7 @@
 import { useMemo, type ReactNode } from 'react'
 
-import { lastIndex } from '../../../core/raft/index'
 import type { Lesson, Question as LessonQuestion } from '../../../course/lesson/lesson'
 import type { Move } from '../../../playground/debug/debugger'
-import { logOf } from '../../../core/world/queries'
-import type { World } from '../../../core/world/world'
 import { Sentence } from './Sentence'
 import { useMove } from '../../actions/playback/use-move'
 import { StepSlider, type Stepper } from '../../controls/time/StepSlider'
@@ -13,7 +10,7 @@ import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import type { SlideContent } from '../../picture/slide/Slide'
-import { viewOf } from '../../picture/slide/SlidePicture'
+import { hasEntries, viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
 import { QuestionForm } from './QuestionForm'
@@ -121,10 +118,6 @@ function futuresOf({ steps }: Lesson): ReactNode {
     ({ look: at, parts }) => at?.type === 'entry' && parts.has('futures'),
   )?.look
   return look?.type === 'entry' && <SlideFate server={look.server} index={look.index} />
-}
-
-export function hasEntries(world: World | null): boolean {
-  return Object.values(world?.servers ?? {}).some((slot) => lastIndex(logOf(slot)) > 0)
 }
 
 interface QuestionProps {

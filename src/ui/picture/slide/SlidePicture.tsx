@@ -1,5 +1,8 @@
 import type { ReactNode } from 'react'
 
+import { lastIndex } from '../../../core/raft/index'
+import { logOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
 import { Logs } from '../logs/Logs'
 import { Region, lazy } from '../../parts/Region'
 import {
@@ -142,6 +145,10 @@ function SlideLogs({ showsTerms }: { readonly showsTerms: boolean }) {
 export function viewOf(parts: Parts): Exclude<PictureView, 'none'> {
   if (!parts.has('logs')) return 'ring'
   return parts.has('ring') ? 'both' : 'logs'
+}
+
+export function hasEntries(world: World | null): boolean {
+  return Object.values(world?.servers ?? {}).some((slot) => lastIndex(logOf(slot)) > 0)
 }
 
 const insetNames = {
