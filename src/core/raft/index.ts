@@ -24,6 +24,7 @@ export {
   entryBytes,
   firstIndex,
   lastIndex,
+  lastIndexOfTerm,
   lastPosition,
   logAfter,
   termAt,

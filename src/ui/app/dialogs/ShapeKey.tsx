@@ -2,11 +2,12 @@ import type { ComponentProps } from 'react'
 
 import styles from '../../parts/Dialog.module.css'
 import { MarkGlyph, type MarkKind } from '../../parts/server/MarkGlyph'
-import { RoleGlyph, type GlyphRole } from '../../parts/server/RoleGlyph'
+import { RoleGlyph } from '../../parts/server/RoleGlyph'
+import type { DrawnRole } from '../../parts/server/server-view'
 import { TaggedShape } from '../../picture/links/MessageShape'
 import { briefTitles, emptyTag } from '../../picture/links/tag'
 
-const roles: readonly (readonly [GlyphRole, string])[] = [
+const roles: readonly (readonly [DrawnRole, string])[] = [
   ['leader', 'leader: solid, with a crown; the colour is the term'],
   ['candidate', 'candidate: dashed, with its votes beside it'],
   ['preCandidate', 'pre-candidate: dotted, asks whether it could win an election'],

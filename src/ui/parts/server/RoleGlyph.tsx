@@ -9,7 +9,7 @@ export function RoleGlyph({
   role,
   size = 16,
 }: {
-  readonly role: GlyphRole
+  readonly role: DrawnRole
   readonly size?: number
 }) {
   return (
@@ -19,7 +19,10 @@ export function RoleGlyph({
   )
 }
 
-export type GlyphRole = DrawnRole
+const line = { fill: 'none', stroke: 'var(--strong, var(--muted))', strokeWidth: 1.75 }
+const ring = { ...line, cx: 8, cy: 8, r: 6.5 }
+const brokenRing = { ...ring, strokeWidth: 2.4, pathLength: 24 }
+const square = { ...line, x: 2, y: 2, width: 12, height: 12, rx: 2.5 }
 
 const shapes = {
   leader: (
@@ -32,69 +35,14 @@ const shapes = {
       />
     </>
   ),
-  candidate: (
-    <circle
-      cx="8"
-      cy="8"
-      r="6.5"
-      fill="none"
-      stroke="var(--strong, var(--muted))"
-      strokeWidth="2.4"
-      pathLength="24"
-      strokeDasharray="1.8 1.2"
-    />
-  ),
-  preCandidate: (
-    <circle
-      cx="8"
-      cy="8"
-      r="6.5"
-      fill="none"
-      stroke="var(--strong, var(--muted))"
-      strokeWidth="2.4"
-      strokeLinecap="round"
-      pathLength="24"
-      strokeDasharray="0 2.4"
-    />
-  ),
-  follower: (
-    <circle
-      cx="8"
-      cy="8"
-      r="6.5"
-      fill="none"
-      stroke="var(--strong, var(--muted))"
-      strokeWidth="1.75"
-    />
-  ),
-  learner: (
-    <rect
-      x="2"
-      y="2"
-      width="12"
-      height="12"
-      rx="2.5"
-      fill="none"
-      stroke="var(--strong, var(--muted))"
-      strokeWidth="1.75"
-      pathLength="48"
-      strokeDasharray="4 2"
-    />
-  ),
-  outside: (
-    <circle
-      cx="8"
-      cy="8"
-      r="6.5"
-      fill="none"
-      stroke="var(--muted)"
-      strokeWidth="0.9"
-      opacity="0.75"
-    />
-  ),
+  candidate: <circle {...brokenRing} strokeDasharray="1.8 1.2" />,
+  preCandidate: <circle {...brokenRing} strokeLinecap="round" strokeDasharray="0 2.4" />,
+  follower: <circle {...ring} />,
+  learner: <rect {...square} pathLength="48" strokeDasharray="4 2" />,
+  outside: <circle {...ring} stroke="var(--muted)" strokeWidth="0.9" opacity="0.75" />,
   down: (
     <>
-      <circle cx="8" cy="8" r="6.5" fill="none" stroke="var(--bad)" strokeWidth="1.25" />
+      <circle {...ring} stroke="var(--bad)" strokeWidth="1.25" />
       <path d="m5 5 6 6m0-6-6 6" stroke="var(--bad)" strokeWidth="1.75" />
     </>
   ),

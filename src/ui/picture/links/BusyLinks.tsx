@@ -5,6 +5,7 @@ import { serverId } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
 import { useStores } from '../../parts/stores'
 import styles from './BusyLinks.module.css'
+import linkStyles from './LinkLine.module.css'
 import { isDrawn, shownPerMille } from '../layout/detail'
 import { pathOf } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
@@ -17,7 +18,7 @@ export function BusyLinks() {
   const { layout } = useStage()
   const busy = useBusyLinks()
   return (
-    <svg className={styles.layer} aria-hidden="true">
+    <svg className={linkStyles.layer} aria-hidden="true">
       {busy.map((key) => {
         const [a = '', b = ''] = key.split('>')
         const line = layout.line(serverId(a), serverId(b))

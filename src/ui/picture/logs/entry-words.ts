@@ -91,10 +91,7 @@ export function selectionWords(
 }
 
 /** `snapshot through 120, term 3`. */
-function snapshotText({
-  snapshotIndex,
-  snapshotTerm,
-}: Pick<RowView, 'snapshotIndex' | 'snapshotTerm'>): string {
+function snapshotText({ snapshotIndex, snapshotTerm }: RowView): string {
   return `snapshot through ${snapshotIndex}, term ${snapshotTerm}`
 }
 

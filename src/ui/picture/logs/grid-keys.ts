@@ -29,24 +29,17 @@ export function moveInGrid(
     row: Math.max(0, Math.min(rows - 1, toRow)),
     column: Math.max(start, Math.min(end, toColumn)),
   })
-  switch (key) {
-    case 'ArrowLeft':
-      return at(row, from.column === null ? column : column - 1)
-    case 'ArrowRight':
-      return at(row, from.column === null ? column : column + 1)
-    case 'ArrowUp':
-      return at(row - 1, column)
-    case 'ArrowDown':
-      return at(from.column === null ? row : row + 1, column)
-    case 'Home':
-      return at(row, start)
-    case 'End':
-      return at(row, Math.max(start, newest))
-    case 'PageUp':
-      return at(row, column - page)
-    case 'PageDown':
-      return at(row, column + page)
-    default:
-      return null
-  }
+  // The first key only selects the newest entry.
+  const by = from.column === null ? 0 : 1
+  const target = {
+    ArrowLeft: at(row, column - by),
+    ArrowRight: at(row, column + by),
+    ArrowUp: at(row - 1, column),
+    ArrowDown: at(row + by, column),
+    Home: at(row, start),
+    End: at(row, Math.max(start, newest)),
+    PageUp: at(row, column - page),
+    PageDown: at(row, column + page),
+  }[key]
+  return target ?? null
 }

@@ -5,6 +5,7 @@ import {
   firstIndex,
   hasQuorum,
   lastIndex,
+  lastIndexOfTerm,
   logIndex,
   termAt,
   type Configuration,
@@ -157,20 +158,19 @@ function steadily(servers: readonly ServerId[]): readonly ServerId[] {
 /** `leader` is the one whose matchIndex and nextIndex are wanted, by default that of the highest term. */
 export function rowView(world: World | null, id: ServerId, leader?: ServerId | null): RowView {
   const slot = world?.servers[id]
-  if (world === null || slot === undefined) return emptyRow(id)
-  const { server, status } = slot
+  const server = slot?.server
   const raft = server?.raft
-  const snapshot = raft === undefined ? diskOf(slot).snapshot : raft.snapshot
-  const progress = progressOf(world, leader === undefined ? leaderOf(world) : leader)[id]
+  const snapshot = raft === undefined ? slot && diskOf(slot).snapshot : raft.snapshot
+  const progress = world && progressOf(world, leader === undefined ? leaderOf(world) : leader)[id]
   return {
     id,
-    log: logOf(slot),
+    log: slot === undefined ? emptyLog : logOf(slot),
     snapshotIndex: snapshot?.lastIncludedIndex ?? 0,
     snapshotTerm: snapshot?.lastIncludedTerm ?? 0,
     commitIndex: raft?.commitIndex ?? snapshot?.lastIncludedIndex ?? 0,
     lastApplied: server?.lastApplied ?? 0,
-    status,
-    role: drawnRole(slot),
+    status: slot?.status ?? 'starting',
+    role: slot === undefined ? 'down' : drawnRole(slot),
     matchIndex: progress?.matchIndex ?? null,
     nextIndex: progress?.nextIndex ?? null,
   }
@@ -243,21 +243,15 @@ export interface TermRun {
   readonly last: number
 }
 
-/** The terms of a log, in order. Terms never decrease along a log, so each end is found by binary search. */
+/** The terms of a log, in order. */
 export function termRuns(log: Log): readonly TermRun[] {
   const runs: TermRun[] = []
   for (let first: number = firstIndex(log); first <= lastIndex(log);) {
     const term = termAt(log, logIndex(first))
     if (term === null) break
-    let low = first
-    let high: number = lastIndex(log)
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2)
-      if (termAt(log, logIndex(middle)) === term) low = middle
-      else high = middle - 1
-    }
-    runs.push({ term, first, last: low })
-    first = low + 1
+    const last = Math.max(first, lastIndexOfTerm(log, term) ?? first)
+    runs.push({ term, first, last })
+    first = last + 1
   }
   return runs
 }
@@ -271,21 +265,6 @@ function stateOf(isApplied: boolean, isCommitted: boolean, isOnQuorum: boolean):
   if (isApplied) return 'applied'
   if (isCommitted) return 'committed'
   return isOnQuorum ? 'majority' : 'stored'
-}
-
-function emptyRow(id: ServerId): RowView {
-  return {
-    id,
-    log: emptyLog,
-    snapshotIndex: 0,
-    snapshotTerm: 0,
-    commitIndex: 0,
-    lastApplied: 0,
-    status: 'starting',
-    role: 'down',
-    matchIndex: null,
-    nextIndex: null,
-  }
 }
 
 /** How far a server has committed and applied its log. */

@@ -10,6 +10,7 @@ import { Note } from '../layout/Notes'
 import { pointsOf } from '../layout/sides'
 import { discsAlong, hullOf, outlineAround } from '../layout/outline'
 import { useStage } from '../layout/stage-context'
+import linkStyles from '../links/LinkLine.module.css'
 
 /** The distances of the lines from the discs: outside the timers, and apart from each other. */
 const rooms: Readonly<Record<Half['name'], number>> = { voters: 0, old: 10.5, new: 15 }
@@ -18,7 +19,7 @@ const rooms: Readonly<Record<Half['name'], number>> = { voters: 0, old: 10.5, ne
 export function Halves() {
   const { layout } = useStage()
   return (
-    <svg className={styles.layer} aria-hidden="true">
+    <svg className={linkStyles.layer} aria-hidden="true">
       {useHalves().map(({ name, voters }) => {
         const path = outlineAround(hullOf(pointsOf(voters, layout)), layout.disc / 2 + rooms[name])
         return <path key={name} className={styles.half} data-half={name} d={path} />
