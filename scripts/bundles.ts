@@ -40,7 +40,8 @@ const bundles = {
   learn: ['ui/course/pages/LearnPage.tsx', 'ui/playground/sharing/lesson-text.ts'],
   // Puzzles and the debugger say what an event would do.
   foresee: ['ui/playground/debugger/next-words.ts', 'ui/playground/debugger/use-foreseen.ts'],
-  playback: ['ui/actions/playback/use-playback.ts'],
+  // A trace has the line below the logs too, and needs nothing else of the bundle `logs`.
+  playback: ['ui/actions/playback/use-playback.ts', 'ui/picture/logs/LogFoot.tsx'],
   shell: [
     'ui/app/Announcer.tsx',
     'ui/app/first-run/use-first-run.ts',

@@ -12,31 +12,26 @@ import type { TraceRun, TraceStep } from '../../judge/trace-run/trace-run'
 import { reasonOf } from '../../core/lib/reason-of'
 import { formatRoute, type TracePage } from '../../route'
 import { PageBar } from '../controls/header/PageBar'
-import { StoresContext, useStores } from '../parts/stores'
-import { useFrameStore } from '../parts/use-frame-store'
+import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
 import { CheckStart } from './CheckStart'
 import { HistoryScreen } from './HistoryScreen'
 import styles from './Trace.module.css'
+import { PresentButton } from './TracePresent'
 import { TraceScreen } from './TraceScreen'
 import { isHistory, loadFile, openInCheck, saveTraceView, savedTraceView } from './trace-source'
 
-/**
- * The page of somebody else's Raft, from a trace or a history. Nothing below it gets the stores of the user's cluster, so no
- * component can show or do more than the file offers: one that asks for a world, a fork or a fault throws.
- */
+/** The page of somebody else's Raft, from a trace or a history. */
 export function CheckPage({ route }: { readonly route: TracePage }) {
   const { viewStore } = useStores()
-  const hasKeys = useFrameStore(viewStore, (view) => view.hasKeys)
   const { run } = useRequest('notice')
   const onOpen = (file: File) => run(() => openInCheck(file, viewStore))
   const picker = useRef<HTMLInputElement>(null)
   return (
-    <StoresContext value={null}>
+    <>
       <CheckedFile
         key={formatRoute(route)}
         route={route}
-        hasKeys={hasKeys}
         onOpen={onOpen}
         onPick={() => picker.current?.click()}
       />
@@ -51,18 +46,17 @@ export function CheckPage({ route }: { readonly route: TracePage }) {
           target.value = ''
         }}
       />
-    </StoresContext>
+    </>
   )
 }
 
 interface CheckedFileProps {
   readonly route: TracePage
-  readonly hasKeys: boolean
   readonly onOpen: (file: File) => void
   readonly onPick: () => void
 }
 
-function CheckedFile({ route, hasKeys, onOpen, onPick }: CheckedFileProps) {
+function CheckedFile({ route, onOpen, onPick }: CheckedFileProps) {
   const [mapping, setMapping] = useState(() => savedTraceView().mapping ?? route.mapping ?? '')
   const loaded = useLoaded(route, mapping)
   function applyMapping(text: string): void {
@@ -85,6 +79,7 @@ function CheckedFile({ route, hasKeys, onOpen, onPick }: CheckedFileProps) {
           <button type="button" onClick={onPick}>
             Open a file…
           </button>
+          {loaded.type === 'trace' && <PresentButton />}
         </PageBar>
       </section>
       {loaded.type === 'history' ? (
@@ -94,7 +89,6 @@ function CheckedFile({ route, hasKeys, onOpen, onPick }: CheckedFileProps) {
           key={loaded.mapping}
           run={loaded.run}
           first={loaded.first}
-          hasKeys={hasKeys}
           mapping={mapping}
           onMapping={applyMapping}
         />

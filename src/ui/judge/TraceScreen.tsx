@@ -8,28 +8,26 @@ import { reasonOf } from '../../core/lib/reason-of'
 import historyStyles from '../picture/history/History.module.css'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
 import paneStyles from '../parts/Panes.module.css'
-import { Region } from '../parts/Region'
 import { Tabs } from '../parts/Tabs'
 import { useFrame } from '../parts/use-media'
 import { LinePanel } from './LinePanel'
 import styles from './Trace.module.css'
 import { TraceLogs } from './TraceLogs'
-import { TraceRing } from './TraceRing'
-import { TraceSpaceTime } from './TraceSpaceTime'
+import { TracePresent, useIsPresenting } from './TracePresent'
 import { TraceTimeBar } from './TraceTimeBar'
+import { TraceViews, type ViewName } from './TraceViews'
 import { VerdictPanel, type MappingProps } from './VerdictPanel'
 import { openingOf } from './trace-opening'
-import { saveTraceView, savedTraceView, type TraceView } from './trace-source'
+import { saveTraceView, savedTraceView } from './trace-source'
 import { useCursor } from './use-cursor'
 
 interface TraceScreenProps extends MappingProps {
   readonly run: TraceRun
   readonly first: TraceStep
-  readonly hasKeys: boolean
 }
 
 /** Arranges the views of a trace. */
-export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProps) {
+export function TraceScreen({ run, first, ...mapping }: TraceScreenProps) {
   const history = useExplained(run)
   const opening = openingOf(run, history)
   const { wrongAt } = opening
@@ -37,13 +35,30 @@ export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProp
   const isWide = useFrame() === 'wide'
   const [chosen, setChosen] = useState(() => savedTraceView().stage)
   const stage = chosen ?? opening.stage
-  function choose(next: TraceView['stage']): void {
+  function choose(next: ViewName): void {
     saveTraceView({ stage: next })
     setChosen(next)
   }
+  const clients = (
+    <div className={historyStyles.view}>
+      {history === null ? (
+        'Checking the answers…'
+      ) : (
+        <HistoryPanel
+          history={history}
+          moment={cursor.step.event}
+          errorAt={wrongAt}
+          onJump={cursor.goTo}
+        />
+      )}
+    </div>
+  )
+  const views = <TraceViews cursor={cursor} view={stage} onChoose={choose} history={clients} />
+  const isPresenting = useIsPresenting()
+  const logs = run.servers.length > 0 && <TraceLogs cursor={cursor} />
   const panels = {
     verdict: <VerdictPanel cursor={cursor} history={history} wrongAt={wrongAt} {...mapping} />,
-    logs: run.servers.length > 0 && <TraceLogs cursor={cursor} />,
+    logs: !isPresenting && logs,
     line: <LinePanel cursor={cursor} />,
   }
   return (
@@ -54,31 +69,7 @@ export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProp
         </aside>
       )}
       <main className={`${paneStyles.main} ${styles.main}`}>
-        <div className={paneStyles.switch} role="group" aria-label="View">
-          {views.map(([id, words]) => (
-            <button key={id} type="button" aria-pressed={id === stage} onClick={() => choose(id)}>
-              {words}
-            </button>
-          ))}
-        </div>
-        <Region key={stage} name="This view">
-          {stage === 'ring' && <TraceRing cursor={cursor} />}
-          {stage === 'space' && <TraceSpaceTime cursor={cursor} />}
-          {stage === 'history' && (
-            <div className={historyStyles.view}>
-              {history === null ? (
-                'Checking the answers…'
-              ) : (
-                <HistoryPanel
-                  history={history}
-                  moment={cursor.step.event}
-                  errorAt={wrongAt}
-                  onJump={cursor.goTo}
-                />
-              )}
-            </div>
-          )}
-        </Region>
+        {!isPresenting && views}
         {isWide && panels.logs}
       </main>
       {isWide ? (
@@ -88,16 +79,14 @@ export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProp
       ) : (
         <Tabbed panels={panels} />
       )}
-      <TraceTimeBar cursor={cursor} hasKeys={hasKeys} />
+      {isPresenting ? (
+        <TracePresent {...{ cursor, views, logs }} finding={run.verdict.finding?.text} />
+      ) : (
+        <TraceTimeBar cursor={cursor} />
+      )}
     </>
   )
 }
-
-const views = [
-  ['ring', 'Ring'],
-  ['space', 'Space-time'],
-  ['history', 'History'],
-] as const
 
 const tabs = [
   { id: 'verdict', words: 'Verdict' },

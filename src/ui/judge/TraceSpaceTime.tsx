@@ -42,10 +42,9 @@ export function TraceSpaceTime({ cursor }: CursorProps) {
             ? ''
             : `${scale.unit === 'line' ? 'Lines' : 'Moves'} ${shown[0]} to ${shown.at(-1)}`
         }
-        onEarlier={from === 0 ? null : () => scroll(-1)}
-        onLater={from + columns >= points.length ? null : () => scroll(1)}
-        onIn={space.canZoom(-1) ? () => space.zoom(-1) : null}
-        onOut={space.canZoom(1) ? () => space.zoom(1) : null}
+        {...{ model, space }}
+        isAtStart={from === 0}
+        isAtEnd={from + columns >= points.length}
       >
         <select
           aria-label="Messages shown"
@@ -57,7 +56,7 @@ export function TraceSpaceTime({ cursor }: CursorProps) {
           <option value="all">All messages</option>
         </select>
       </SpaceTimeTools>
-      <div ref={element} className={spaceStyles.plot}>
+      <div ref={element} className={spaceStyles.plot} data-unit={scale.unit}>
         {width > 0 && height > 0 && (
           <SpaceTimeDiagram
             model={model}

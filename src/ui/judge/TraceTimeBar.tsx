@@ -1,15 +1,18 @@
+import { useStore } from 'zustand'
+
 import { describeStep, shortNames } from '../../judge/trace-run/trace-words'
 import { grouped } from '../../core/explain/words'
-import { timeActions } from '../actions/time-actions'
+import { setPresenting } from '../../playground/store/navigate'
 import { Icon } from '../parts/Icon'
+import { useStores } from '../parts/stores'
 import { useMedia } from '../parts/use-media'
+import { MoveButton } from '../controls/time/MoveButton'
 import { NumberField } from '../controls/time/NumberField'
 import type { Player } from '../controls/time/player'
+import { Sentence } from '../controls/time/Sentence'
 import { TimelineSlider } from '../controls/time/TimelineSlider'
-import barStyles from '../controls/time/Transport.module.css'
-import { TransportIcon } from '../controls/time/TransportIcon'
+import styles from '../controls/time/Transport.module.css'
 import { useMoveKeys } from '../controls/time/use-move-keys'
-import styles from './Trace.module.css'
 import { placeName, type Cursor, type CursorProps } from './use-cursor'
 
 /** The steps of a file are its milestones. Those of the workshop are its moves, and it has no smaller ones. */
@@ -18,81 +21,87 @@ const buttons = {
   move: ['previousMilestone', 'previousStep', 'nextStep', 'nextMilestone'],
 } as const
 
-const actions = {
-  ...timeActions,
-  previousMilestone: { label: 'Previous milestone', key: null },
-  nextMilestone: { label: 'Next milestone', key: null },
-}
-
 /** The keys, the buttons and the timeline that move through a trace. */
-export function TraceTimeBar({ cursor, hasKeys }: CursorProps & { readonly hasKeys: boolean }) {
+export function TraceTimeBar({
+  cursor,
+  finding,
+}: CursorProps & { readonly finding?: string | undefined }) {
   const { run, timeline, step, current, scale, goTo, move } = cursor
   const { unit, numberOf } = scale
+  const player = playerOf(cursor)
   const [forbidden] = timeline.violations
+  const isAtError = current.some(({ event }) => event === forbidden?.event)
   const isSmall = useMedia('(max-width: 599px), (max-height: 499px)')
-  useMoveKeys(move, hasKeys, { goToEvent: () => document.getElementById('go-to-event')?.focus() })
+  const { hasKeys, route } = useStore(useStores().viewStore)
+  const { isPresenting } = route
+  useMoveKeys(move, hasKeys, useOtherKeys(move, isPresenting))
   return (
-    <footer className={barStyles.footer}>
-      <div className={styles.transport}>
-        <div className={barStyles.moves}>
-          {buttons[unit].map((to) => {
-            const { label, key } = actions[to]
-            const end = run.steps.at(to.startsWith('next') ? -1 : 0)
-            return (
-              <button
-                key={to}
-                type="button"
-                className={barStyles.move}
-                aria-label={label}
-                title={key === null ? label : `${label} (${key.shown})`}
-                aria-disabled={current.some((each) => each === end)}
-                onClick={() => move(to)}
-              >
-                <TransportIcon name={to} />
-              </button>
-            )
-          })}
+    <footer className={styles.bar} aria-label="Time" data-size={isPresenting ? 'present' : 'small'}>
+      <div className={styles.parts}>
+        <div className={styles.keys}>
+          {buttons[unit].map((to) => (
+            <MoveButton key={to} player={player} to={to} />
+          ))}
         </div>
-        <span className="muted">{unit}</span>
-        <NumberField
-          label={`Go to ${unit}`}
-          value={numberOf(step.event)}
-          onSubmit={(number) => goTo(scale.eventOf(number))}
-        >
-          <span className={barStyles.of}>of {grouped(scale.last)}</span>
-        </NumberField>
-        <p role="status">{describeStep(current[0] ?? step)}</p>
-        {forbidden !== undefined && !current.some(({ event }) => event === forbidden.event) && (
-          <button
-            type="button"
-            className={barStyles.error}
-            title={unit === 'line' ? 'Go to the forbidden line' : 'Go to the failure'}
-            onClick={() => goTo(forbidden.event)}
+        <Sentence role="status" text={(isAtError && finding) || describeStep(current[0] ?? step)} />
+        <div className={styles.ways}>
+          {forbidden !== undefined && !isAtError && (
+            <button
+              type="button"
+              className={styles.error}
+              title={unit === 'line' ? 'Go to the forbidden line' : 'Go to the failure'}
+              onClick={() => goTo(forbidden.event)}
+            >
+              <Icon name="bad" /> Go to {numberOf(forbidden.event)}
+            </button>
+          )}
+          <span className={styles.of}>{unit}</span>
+          <NumberField
+            label={`Go to ${unit}`}
+            value={numberOf(step.event)}
+            onSubmit={(number) => goTo(scale.eventOf(number))}
           >
-            <Icon name="bad" /> Go to {numberOf(forbidden.event)}
-          </button>
-        )}
+            <span className={styles.of}>of {grouped(scale.last)}</span>
+          </NumberField>
+        </div>
+        <div className={styles.lanes} data-lanes data-unit={unit}>
+          <TimelineSlider
+            player={player}
+            names={shortNames(run.servers, 5)}
+            marks={run.steps.filter(({ mark }) => mark !== null)}
+            isTight={isSmall || isPresenting || unit === 'move'}
+          />
+        </div>
       </div>
-      <TimelineSlider
-        player={playerOf(cursor)}
-        names={shortNames(run.servers, 5)}
-        marks={run.steps.filter(({ mark }) => mark !== null)}
-        isTight={isSmall || unit === 'move'}
-      />
     </footer>
   )
 }
 
-function playerOf({ run, timeline, step: { event }, scale, goTo, move }: Cursor): Player {
+/** A clicker's keys scroll the page, unless the user presents. */
+function useOtherKeys(move: Cursor['move'], isPresenting: boolean): Record<string, () => void> {
+  const { viewStore } = useStores()
+  const present = () => setPresenting(viewStore, !isPresenting)
+  const keys = { present, goToEvent: () => document.getElementById('go-to-event')?.focus() }
+  const clicker = { remoteNext: () => move('nextStep'), remotePrevious: () => move('previousStep') }
+  return isPresenting ? { ...keys, ...clicker, clear: present } : keys
+}
+
+function playerOf({ run, timeline, step, current, scale, goTo, move }: Cursor): Player {
   return {
     timeline,
     servers: run.servers,
-    event,
+    event: step.event,
     earliest: timeline.first.event,
     last: timeline.last.event,
     numberOf: scale.numberOf,
-    description: placeName(scale, event),
+    description: placeName(scale, step.event),
     move,
+    whyNot(to) {
+      const [way, end] = to.startsWith('next')
+        ? ['later', run.steps.at(-1)]
+        : ['earlier', run.steps[0]]
+      return current.some((each) => each === end) ? `There is no ${way} ${scale.unit}.` : null
+    },
     dragTo: goTo,
     letGo: goTo,
   }

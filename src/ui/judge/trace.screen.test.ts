@@ -233,6 +233,23 @@ describe('the sample, in which n1 votes twice', () => {
     expect(document.activeElement?.id).toBe('go-to-event')
   })
 
+  it('is presented by P, with the finding as its sentence, and goes on from there after Esc', async () => {
+    const app = await openApp('#/trace/sample')
+    await seesLine(44)
+    await app.user.keyboard('{PageUp}p')
+    await seesTexts('[data-presenting=true] [role=status]', [
+      'n1 votes for n3 in term 2, after voting for n2',
+    ])
+    expect(all('[data-presenting=true] :is([aria-label=Logs], [aria-label=View])')).toHaveLength(2)
+    expect(all(':is([aria-label=Logs], [aria-label=View])')).toHaveLength(2)
+    expect(all('[inert] [aria-label=Site]')).toHaveLength(1)
+    await app.user.keyboard('{PageUp}')
+    await seesTexts('[data-presenting=true] [role=status]', ['n1 starts'])
+    await app.user.keyboard('{Escape}')
+    await becomes(() => all('[data-presenting=true], [inert]'), [])
+    await seesLine(42)
+  })
+
   it('has its panels in tabs on a phone, and ignores keys that are switched off', async () => {
     const app = await openApp('#/trace/sample', { isPhone: true, view: { hasKeys: false } })
     await seesTexts('#tab-panel > :not([hidden]) h2', ['Forbidden'])
@@ -314,6 +331,9 @@ describe('a file', () => {
     }
     await apply('{voteGranted}')
     await seesTexts(`${verdictPanel} [role=alert]`, [expect.stringContaining('not valid JSON')])
+    await app.press('Present')
+    await app.press('Stop presenting')
+    expect((await one('textarea')).textContent).toBe('{voteGranted}')
     await apply('{"voteGranted":"xyz"}')
     await seesTexts(headline, ['Forbidden'])
     await seesLine(44)
@@ -343,7 +363,7 @@ describe('a file', () => {
     )
   })
 
-  it('with a long log shows the entries around the message, and pages through the others', async () => {
+  it('with a long log shows the entries around the message, and its strip leads to the others', async () => {
     const trace = new TraceBuilder()
     trace.elect('a', 'b', 1)
     const entries = Array.from({ length: 40 }, () => 1)
@@ -352,21 +372,36 @@ describe('a file', () => {
     const app = await openTrace(trace.text())
     await seesLine(11)
     expect(attributesOf('td[data-state=committed]', 'id').at(-1)).toBe('log-a-19')
-    const range = () =>
-      textsOf('[aria-label=Logs] thead th:is(:nth-child(2), :last-child)').join('–')
-    const ranges = [range()]
-    for (const way of ['Later', 'Earlier', 'Earlier']) {
-      await app.press(`${way} entries`)
-      ranges.push(range())
+    const strip = '[aria-label="Visible part of the logs"]'
+    const ranges = [...attributesOf(strip, 'aria-valuetext')]
+    find(strip).focus()
+    for (const key of ['PageUp', 'PageDown', 'Home', 'End']) {
+      await app.user.keyboard(`{${key}}`)
+      ranges.push(...attributesOf(strip, 'aria-valuetext'))
     }
+    await app.press('Follow')
+    ranges.push(...attributesOf(strip, 'aria-valuetext'))
     expect(ranges).toMatchInlineSnapshot(`
       [
-        "17–27",
-        "28–38",
-        "17–27",
-        "6–16",
+        "index 15 to 29 of 41",
+        "index 27 to 41 of 41",
+        "index 12 to 26 of 41",
+        "index 1 to 15 of 41",
+        "index 27 to 41 of 41",
+        "index 15 to 29 of 41",
       ]
     `)
+    await seesLine(11)
+  })
+
+  it('with a billion entries before its message shows those of the message', async () => {
+    const trace = new TraceBuilder()
+    trace.elect('a', 'b', 1)
+    trace.accept(trace.append('a', 'b', 1, [1e9, 1], [1]))
+    await openTrace(trace.text())
+    await becomes(() => attributesOf('td[aria-selected=true]', 'id'), ['log-b-1000000000'])
+    expect(attributesOf('td[data-entry]', 'id')).toContain('log-b-1000000001')
+    expect(all('[aria-label="Visible part of the logs"]')).toHaveLength(1)
   })
 })
 

@@ -1,18 +1,14 @@
 import { useState, type ReactNode } from 'react'
-import { useStore } from 'zustand'
 
 import { count } from '../../core/explain/words'
 import { lessonLink } from '../../route'
 import { defaultSeeds } from '../../workshop/protocol'
-import paneStyles from '../parts/Panes.module.css'
 import { Icon } from '../parts/Icon'
-import { Region } from '../parts/Region'
-import { useStores } from '../parts/stores'
 import traceStyles from '../judge/Trace.module.css'
 import { TraceLogs } from '../judge/TraceLogs'
-import { TraceRing } from '../judge/TraceRing'
-import { TraceSpaceTime } from '../judge/TraceSpaceTime'
+import { TracePresent, useIsPresenting } from '../judge/TracePresent'
 import { TraceTimeBar } from '../judge/TraceTimeBar'
+import { TraceViews, type ViewName } from '../judge/TraceViews'
 import { CodeLine, MoveList, type CodeLines } from './MoveList'
 import { Bullets } from './Reference'
 import styles from './Workshop.module.css'
@@ -192,11 +188,6 @@ function Headline({
   )
 }
 
-const views = [
-  ['ring', 'Ring'],
-  ['space', 'Space-time'],
-] as const
-
 interface FailedRunProps {
   readonly cursor: MoveCursor
   readonly lines: CodeLines
@@ -204,27 +195,19 @@ interface FailedRunProps {
 }
 
 function FailedRun({ cursor, lines, hasLogs }: FailedRunProps) {
-  const [view, setView] = useState<(typeof views)[number][0]>('ring')
-  const hasKeys = useStore(useStores().viewStore, (state) => state.hasKeys)
+  const [view, setView] = useState<ViewName>('ring')
+  const views = <TraceViews cursor={cursor} view={view} onChoose={setView} />
+  const logs = hasLogs && <TraceLogs cursor={cursor} />
+  if (useIsPresenting())
+    return <TracePresent {...{ cursor, views, logs }} finding={cursor.failure.text} />
   return (
     <>
       <div className={styles.failure} data-view={view}>
-        <div className={`${traceStyles.main} ${styles.picture}`}>
-          <div className={paneStyles.switch} role="group" aria-label="View">
-            {views.map(([id, words]) => (
-              <button key={id} type="button" aria-pressed={id === view} onClick={() => setView(id)}>
-                {words}
-              </button>
-            ))}
-          </div>
-          <Region key={view} name="This view">
-            {view === 'ring' ? <TraceRing cursor={cursor} /> : <TraceSpaceTime cursor={cursor} />}
-          </Region>
-        </div>
+        <div className={`${traceStyles.main} ${styles.picture}`}>{views}</div>
         <MoveList cursor={cursor} lines={lines} />
-        {hasLogs && <TraceLogs cursor={cursor} />}
+        {logs}
       </div>
-      <TraceTimeBar cursor={cursor} hasKeys={hasKeys} />
+      <TraceTimeBar cursor={cursor} />
     </>
   )
 }

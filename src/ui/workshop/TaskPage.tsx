@@ -4,13 +4,14 @@ import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 
 import { PageBar } from '../controls/header/PageBar'
+import { PresentButton } from '../judge/TracePresent'
 import { goToPlace } from '../parts/editor/text-editor'
 import paneStyles from '../parts/Panes.module.css'
 import { Icon } from '../parts/Icon'
 import { Tabs } from '../parts/Tabs'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useMedia } from '../parts/use-media'
+import { useIsPhone, useMedia } from '../parts/use-media'
 import { Api, TaskRules } from './Reference'
 import { CodePane } from './CodePane'
 import { FileMenu } from './FileMenu'
@@ -46,6 +47,7 @@ interface TaskPageProps {
 export function TaskPage({ task, draftId }: TaskPageProps) {
   const { code, isSaved, ...source } = openedCode(task, draftId, useStore(drafts.store))
   const isWide = useMedia('(min-width: 960px)')
+  const isPhone = useIsPhone()
   const [chosen, setTab] = useState(() => firstTab(code, hasResult(code)))
   const tab = isWide && chosen === 'code' ? 'result' : chosen
   const [editor, setEditor] = useState<EditorView | null>(null)
@@ -57,6 +59,7 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
     if (editor !== null) goToPlace(editor, line, Infinity)
   }
 
+  const showsFailure = tab === 'result' && progress === null && cursor !== null
   const variables = cursor !== null && <Variables cursor={cursor} />
   const tabList = (
     <Tabs
@@ -71,6 +74,7 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
   return (
     <main className={styles.task} data-tab={tab}>
       <PageBar title={`${task.note}: ${task.title}`}>
+        {showsFailure && !isPhone && <PresentButton />}
         <FileMenu {...code} />
         <RunButton isRunning={progress !== null} onRun={run} />
       </PageBar>

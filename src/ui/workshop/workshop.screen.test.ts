@@ -155,7 +155,13 @@ describe('a repair', () => {
       'S2, follower, term 0',
       'S3, candidate, term 1, voted for S3',
     ])
+    await app.press('Present')
+    await seesTexts('[data-presenting=true] [role=status]', ["S3's election timer fires"])
     await app.press('Go to 4')
+    await seesTexts('[data-presenting=true] [role=status]', [
+      expect.stringMatching(/^S2 votes for S3/u),
+    ])
+    await app.user.keyboard('{Escape}')
     await seesMove('4 S2 gets RequestVote from S3 mistake')
     await app.user.clear(await one('#go-to-event'))
     await app.user.keyboard('2{Enter}')

@@ -1,21 +1,17 @@
 import type { DebugState } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { ActionButton } from '../../actions/ActionButton'
 import { isOwnWork, wayToLive } from '../../actions/playback/live'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { isPast as isPastShown } from '../../actions/playback/use-shown'
 import { timeActions } from '../../actions/time-actions'
-import { usePerform } from '../../actions/use-perform'
-import { useTimeOffer } from '../../actions/use-time-subject'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { WayButton } from './TimeButtons'
 import styles from './Transport.module.css'
 import { TransportIcon } from './TransportIcon'
 
 /** The one way back. Where there is none to go, it says whether time runs. */
 export function LiveButton() {
-  const { perform } = usePerform('notice')
-  const offer = useTimeOffer(timeActions.live)
   const { state, isReplaying } = usePlayback()
   const { way, work, isPast, note } = useFrameStore(useStores().debugStore, placeOf)
   const status = work !== null ? 'working' : !isPast ? state : isReplaying ? 'replaying' : 'past'
@@ -24,18 +20,9 @@ export function LiveButton() {
       {way === null || work !== null ? (
         <span className={styles.status}>{work === null ? stateWords[state] : `${work}…`}</span>
       ) : (
-        <ActionButton
-          className={styles.toLive}
-          data-way={way}
-          offer={offer}
-          perform={(chosen) => {
-            // The pressed button disappears.
-            document.getElementById('play')?.focus()
-            perform(chosen)
-          }}
-        >
-          {offer.label} <TransportIcon name="nextStep" />
-        </ActionButton>
+        <WayButton action={timeActions.live} className={styles.toLive} data-way={way}>
+          {timeActions.live.label} <TransportIcon name="nextStep" />
+        </WayButton>
       )}
       {note !== null && <small title={note}>{note}</small>}
     </div>

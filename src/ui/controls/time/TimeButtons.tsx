@@ -1,3 +1,5 @@
+import type { ComponentProps } from 'react'
+
 import { speed } from '../../../core/explain/words'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { storyOf } from '../../../playground/story/story'
@@ -5,6 +7,7 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { speeds } from '../../../runtime/cluster/speeds'
 import type { Action } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
+import { useMove } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { isPast as isPastShown } from '../../actions/playback/use-shown'
 import { playbackPart, type TimeSubject } from '../../actions/subjects'
@@ -15,19 +18,33 @@ import { Icon } from '../../parts/Icon'
 import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { MoveButton } from './MoveButton'
+import type { Player } from './player'
 import styles from './Transport.module.css'
-import { TransportIcon } from './TransportIcon'
 
 /** Back, Play and Next. */
 export function StoryButtons() {
-  const hasNext = useFrameStore(useStores().debugStore, hasNextStep)
+  const player = useMoves()
   return (
     <>
-      <MoveButton to="previousStep" />
+      <MoveButton player={player} to="previousStep" />
       <PlayButton />
-      <MoveButton to="nextStep" isAtEnd={!hasNext} />
+      <MoveButton player={player} to="nextStep" />
     </>
   )
+}
+
+/** The moves through the branch that the sandbox shows. */
+export function useMoves(): Pick<Player, 'move' | 'whyNot'> {
+  const { whyNot: whyNotBack } = useTimeOffer(timeActions.previous)
+  const hasNext = useFrameStore(useStores().debugStore, hasNextStep)
+  return {
+    move: useMove(),
+    whyNot(to) {
+      if (to === 'nextStep' && !hasNext) return 'There is no later step.'
+      return to.startsWith('previous') ? whyNotBack : null
+    },
+  }
 }
 
 /** The live branch always has a next step, because it can run on. */
@@ -35,28 +52,6 @@ function hasNextStep(state: DebugState): boolean {
   if (state.shown === state.live) return true
   const { timeline, length } = shownBranch(state)
   return (storyOf(timeline).at(-1)?.event ?? 0) > (state.moment?.event ?? length)
-}
-
-interface MoveButtonProps {
-  readonly to: 'previousStep' | 'nextStep' | 'previous' | 'next' | 'start' | 'end'
-  readonly isAtEnd?: boolean
-}
-
-/** At an end the button stays focusable, so that a keyboard doesn't lose its place. */
-export function MoveButton({ to, isAtEnd = false }: MoveButtonProps) {
-  const { perform } = usePerform('notice')
-  const offer = useTimeOffer(timeActions[to])
-  return (
-    <ActionButton
-      className={styles.move}
-      offer={offer}
-      perform={perform}
-      disabled={false}
-      aria-disabled={isAtEnd || offer.whyNot !== null}
-    >
-      <TransportIcon name={to} />
-    </ActionButton>
-  )
 }
 
 /** Plays or pauses: the cluster in the present, the recording in the past. */
@@ -75,8 +70,12 @@ function PlayButton() {
   )
 }
 
+interface WayButtonProps extends ComponentProps<'button'> {
+  readonly action: Action<TimeSubject>
+}
+
 /** A button that is there only while its action applies. */
-export function WayButton({ action }: { readonly action: Action<TimeSubject> }) {
+export function WayButton({ action, ...attributes }: WayButtonProps) {
   const { perform } = usePerform('notice')
   const offer = useTimeOffer(action)
   if (offer.whyNot !== null) return null
@@ -89,6 +88,7 @@ export function WayButton({ action }: { readonly action: Action<TimeSubject> }) 
         document.getElementById('play')?.focus()
         perform(chosen)
       }}
+      {...attributes}
     />
   )
 }

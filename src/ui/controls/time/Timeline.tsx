@@ -1,10 +1,9 @@
-import { useCallback, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 
 import { grouped } from '../../../core/explain/words'
 import { serversOf } from '../../../core/world/queries'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { useMove } from '../../actions/playback/use-move'
 import { useShown } from '../../actions/playback/use-shown'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -12,6 +11,7 @@ import { problemText } from '../../parts/use-request'
 import { ExtraLanes } from './ExtraLanes'
 import type { Player } from './player'
 import { useShownSentence } from './shown-sentence'
+import { useMoves } from './TimeButtons'
 import { TimelineSlider } from './TimelineSlider'
 
 /** How often the timeline is drawn again while the cluster runs, in milliseconds. */
@@ -35,7 +35,7 @@ export function Timeline() {
     last,
     numberOf: Math.floor,
     description: `Event ${grouped(event)}: ${useShownSentence().text}`,
-    move: useMove(),
+    ...useMoves(),
     dragTo: scrub.to,
     letGo: (to, isEnd) => scrub.letGo(to, isEnd && isLive),
   }
@@ -57,7 +57,7 @@ function useScrub(): Scrub {
   const [place, setPlace] = useState<number | null>(null)
   const wanted = useRef<number | null>(null)
   const isGoing = useRef(false)
-  const go = useCallback(async () => {
+  async function go(): Promise<void> {
     if (isGoing.current) return
     isGoing.current = true
     try {
@@ -72,22 +72,16 @@ function useScrub(): Scrub {
     } finally {
       isGoing.current = false
     }
-  }, [cluster, clusterStore])
-  const to = useCallback(
-    (event: number) => {
-      setPlace(event)
-      wanted.current = event
-      void go()
-    },
-    [go],
-  )
-  const letGo = useCallback(
-    (event: number, isPresent: boolean) => {
-      wanted.current = isPresent ? null : event
-      const gone = isPresent ? cluster.backToPresent() : go()
-      void gone.finally(() => setPlace(null))
-    },
-    [cluster, go],
-  )
+  }
+  function to(event: number): void {
+    setPlace(event)
+    wanted.current = event
+    void go()
+  }
+  function letGo(event: number, isPresent: boolean): void {
+    wanted.current = isPresent ? null : event
+    const gone = isPresent ? cluster.backToPresent() : go()
+    void gone.finally(() => setPlace(null))
+  }
   return { at: place, to, letGo }
 }

@@ -1,7 +1,7 @@
+import type { Move } from '../../../playground/debug/debugger'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
-import type { KeyMove } from './use-move-keys'
 
-/** A run as its timeline reads and moves it: a branch of the sandbox, a trace, or a failure in the workshop. */
+/** A run as its timeline and its buttons read and move it: a branch of the sandbox, a trace, or a failure in the workshop. */
 export interface Player {
   readonly timeline: Timeline
   readonly servers: readonly string[]
@@ -13,7 +13,9 @@ export interface Player {
   readonly numberOf: (event: number) => number
   /** The shown event in words, for screen readers. */
   readonly description: string
-  readonly move: (to: KeyMove) => void
+  readonly move: (to: Move) => void
+  /** A sentence that says why a move leads nowhere, or null if it does. */
+  readonly whyNot: (to: Move) => string | null
   /** The pointer is down at an event. */
   readonly dragTo: (event: number) => void
   /** The pointer is released at an event, which may be the end of the run. */

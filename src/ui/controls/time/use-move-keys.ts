@@ -7,7 +7,7 @@ import { timeActions } from '../../actions/time-actions'
 /** The moves that have a key. Each is also the name of its action. */
 const keyMoves = ['nextStep', 'previousStep', 'next', 'previous', 'start', 'end'] as const
 
-export type KeyMove = (typeof keyMoves)[number]
+type KeyMove = (typeof keyMoves)[number]
 
 /** Gives the sandbox's keys through time to a page that shows a run. `others` has its other keys, by the names of their actions. */
 export function useMoveKeys(

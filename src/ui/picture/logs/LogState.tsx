@@ -3,7 +3,7 @@ import type { ServerSlot } from '../../../core/world/world'
 import styles from './LogGrid.module.css'
 import { changedValueTexts, valueTexts } from './state-texts'
 
-interface LogValuesProps {
+export interface LogValuesProps {
   readonly slot: ServerSlot
   /** The server before the step. If it is undefined, no value counts as new. */
   readonly before: ServerSlot['server'] | undefined

@@ -1,6 +1,13 @@
 import { expect, it } from 'vitest'
 
-import { columnsSeen, followedColumn, placesFrom, shareWidth, type Wish } from './log-columns'
+import {
+  columnAround,
+  columnsSeen,
+  followedColumn,
+  placesFrom,
+  shareWidth,
+  type Wish,
+} from './log-columns'
 import type { LogLayout } from './log-layout'
 
 const span = { start: 3, end: 30, seen: 8 }
@@ -71,4 +78,12 @@ it.each([
     whole: width,
   }))
   expect(shareWidth(wishes, 90, 20)).toEqual(widths)
+})
+
+it.each([
+  ['the focus is a third of the way in', 50, 47],
+  ['the view begins no earlier than the log', 2, 1],
+  ['the view ends no later than the log', 99, 92],
+])('of 100 entries in 9 columns, %s', (_, focus, first) => {
+  expect(columnAround({ start: 1, end: 100, seen: 9 }, focus)).toBe(first)
 })

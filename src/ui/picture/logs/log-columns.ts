@@ -1,4 +1,6 @@
-import type { LogLayout } from './log-layout'
+import { smallWidth, widthOfCell, type LogLayout } from './log-layout'
+import { isQuiet, isSession, rangeText } from './log-texts'
+import type { Aside, Column, Piece, RowModel } from './logs-model'
 
 /** The columns that there are, and how many of them are in view. */
 export interface Span {
@@ -7,6 +9,8 @@ export interface Span {
   readonly seen: number
 }
 
+/** Short logs have room for this many entries, so that the first ones don't change the scale. */
+export const minColumns = 4
 /** More cells keep their commands only while this many columns stay in view. */
 const wantedColumns = 8
 const leastColumns = 3
@@ -32,6 +36,11 @@ export function followedColumn(span: Span, conflict: number | null, newest: numb
   return Math.min(lastPage(span), Math.max(span.start, conflict - 1, newest - span.seen + 2))
 }
 
+/** The first column in view while `focus` is a third of the way in. */
+export function columnAround(span: Span, focus: number): number {
+  return Math.max(span.start, Math.min(lastPage(span), focus - Math.floor(span.seen / 3)))
+}
+
 /** The number of a column. gap: stands for those between its neighbours. more: for all after the last one. */
 export type Place = number | 'gap' | 'more'
 
@@ -55,6 +64,48 @@ export interface Wish {
    * none: it has no text.
    */
   readonly rank: 'changed' | 'urgent' | 'command' | 'quiet' | 'none'
+}
+
+/**
+ * How wide each column would like to be. `conflict` is the first index at which logs differ, and `lookedAt`
+ * the index that a lesson points at.
+ */
+export function wishesOf(
+  columns: readonly Column[],
+  pieces: readonly Piece[],
+  layout: LogLayout,
+  conflict: number | null,
+  lookedAt: number | null,
+): readonly Wish[] {
+  return columns.map((column, at): Wish => {
+    if (column.type !== 'entries') {
+      const width = smallWidth('+000', layout)
+      return { width, whole: width, rank: 'none' }
+    }
+    const own = pieces.filter(
+      ({ place, span, text }) => text !== '' && place <= at && at < place + span,
+    )
+    const needs = own.map((piece) => Math.ceil(widthOfCell(piece, layout) / piece.span))
+    const label = smallWidth(rangeText(column.first, column.last), layout) + layout.gap
+    const isShared = own.length > 0 && own.every(({ span }) => span > 1)
+    const width = Math.max(isShared ? layout.narrow : layout.wide, label, ...needs)
+    const wholes = own.map((piece) => widthOfCell(piece.whole ?? piece, layout) / piece.span)
+    const whole = Math.ceil(Math.max(width, ...wholes))
+    const isLookedAt = own.length > 0 && column.first === lookedAt
+    const isUrgent = column.first === conflict || column.last > column.first
+    return { width, whole, rank: isLookedAt ? 'changed' : rankOf(own, isUrgent) }
+  })
+}
+
+/** How much the texts of a column's pieces matter. */
+function rankOf(pieces: readonly Piece[], isUrgent: boolean): Wish['rank'] {
+  if (pieces.length === 0) return 'none'
+  const changed = pieces.filter(({ type, isNew }) => isNew === true || type === 'ghost')
+  if (changed.some(({ text }) => !isQuiet(text))) return 'changed'
+  // A snapshot over several columns has room for its name anyway.
+  if (isUrgent || pieces.some(({ type, span }) => type === 'snapshot' && span < 3)) return 'urgent'
+  const isBookkeeping = pieces.every(({ type, text }) => type === 'snapshot' || isQuiet(text))
+  return isBookkeeping && changed.every(({ text }) => isSession(text)) ? 'quiet' : 'command'
 }
 
 /** The order in which wishes are fulfilled. */
@@ -88,4 +139,25 @@ export function shareWidth(wishes: readonly Wish[], room: number, narrow: number
   }
   const even = narrow + Math.max(0, Math.floor(left / (wishes.length - granted.size)))
   return wishes.map((wish) => granted.get(wish) ?? Math.min(wish.width, even))
+}
+
+/** The note in two lines, or in one where rows are too low for two. */
+export function noteLines({ lines }: Aside, { rowHeight }: LogLayout): readonly string[] {
+  return rowHeight < 25 ? [lines.join(' ')] : lines
+}
+
+/** The width of the column after the entries, or 0 if no row has anything there. Only ghosts can do without a note. */
+export function asideWidth(
+  rows: readonly RowModel[],
+  layout: LogLayout,
+  hasNotes: boolean,
+): number {
+  const widths = rows.map(({ aside }) => {
+    if (aside == null) return 0
+    const more = aside.more === undefined ? [] : [` ${aside.more}`]
+    const lines = hasNotes || aside.ghosts.length === 0 ? noteLines(aside, layout) : more
+    const note = Math.max(0, ...lines.map((line) => smallWidth(line, layout)))
+    return aside.ghosts.reduce((sum, ghost) => sum + widthOfCell(ghost, layout), note + layout.gap)
+  })
+  return Math.max(0, ...widths)
 }

@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react'
 
 import type { Size } from '../../parts/use-size'
+import type { CellForm } from './EntryCell'
 import { lengthOf } from './log-texts'
 
 /** What the logs have to show. Lengths are in characters, and 0 if there is no such text. */
@@ -12,6 +13,8 @@ export interface LogContent {
   readonly termLength: number
   /** name: `S1`. term: with the server's term. */
   readonly head: 'none' | 'name' | 'term'
+  /** The length of the longest name, if it is longer than `S1`. */
+  readonly nameLength?: number
   /** Whether cells have a third line, for a client's serial number. */
   readonly hasSerials?: boolean
   /** Whether a line stands below the logs. */
@@ -68,7 +71,7 @@ export function fitLogs(
 }
 
 /** The logs in this font, with rows that are at most `room` pixels high if they can be. */
-export function logLayout(content: LogContent, font: number, room: number): LogLayout {
+function logLayout(content: LogContent, font: number, room: number): LogLayout {
   const least = content.hasSerials === true ? rowHeights.stacked : rowHeights.flat
   const rowHeight = Math.max(least, Math.floor(room))
   const form = rowHeight < rowHeights.stacked ? 'flat' : 'stacked'
@@ -77,7 +80,11 @@ export function logLayout(content: LogContent, font: number, room: number): LogL
   const small = smallFont(font)
   const widthOf = (length: number, letter: number) =>
     length === 0 ? 0 : Math.ceil(length * letter + font)
-  const heads = { none: 0, name: 3.2, term: form === 'flat' ? 7 : 4 }
+  const heads = {
+    none: 0,
+    name: 1.8 + 0.7 * Math.max(2, content.nameLength ?? 0),
+    term: form === 'flat' ? 7 : 4,
+  }
   const margin = Math.ceil(gap + 0.4 * font + 3 + (form === 'flat' ? term + 8 : 0))
   return {
     form,
@@ -102,6 +109,8 @@ export interface CellText {
   readonly tries?: string | undefined
   /** Small print below the text, such as `A #2`. */
   readonly serial?: string
+  /** What it says where there is room, if that is more. */
+  readonly whole?: CellText
 }
 
 /** The width of a column whose cell shows this text. */
@@ -116,6 +125,17 @@ export function widthOfCell(
     smallWidth(serial, layout),
     Math.ceil(lengthOf(text) * letter + smallWidth(tries, layout) + margin),
   )
+}
+
+/** The longest text of a cell that fits into a column, or else only its term. */
+export function fitCell(
+  piece: CellText,
+  width: number,
+  layout: LogLayout,
+): CellText & { readonly form: CellForm } {
+  const fitting = [piece.whole ?? piece, piece].find((each) => widthOfCell(each, layout) <= width)
+  const { text, isQuiet, tries } = fitting ?? piece
+  return { text, isQuiet, tries, form: fitting ? layout.form : 'narrow' }
 }
 
 /** The width of small print, such as an index. */

@@ -9,9 +9,8 @@ import {
 import type { ServerSlot, World } from '../../../core/world/world'
 import { showsSerials, type PictureSpec } from '../../parts/picture-context'
 import { logChange, tearOf, type LogChange, type Tear } from './log-changes'
-import type { Wish } from './log-columns'
 import { runsOf, type FoldedLog } from './log-folds'
-import { smallWidth, widthOfCell, type CellText, type LogLayout } from './log-layout'
+import type { CellText } from './log-layout'
 import { retriesIn } from './log-story'
 import {
   cellText,
@@ -23,6 +22,7 @@ import {
   rangeText,
 } from './log-texts'
 import { rowView, type LogsView, type RowView } from './log-view'
+import type { Aside, Column, Piece } from './logs-model'
 import { entryText, isCommand, serialText, snapshotTexts } from './slide-texts'
 
 /** A server's log with all that is drawn on it. */
@@ -38,14 +38,6 @@ export interface Row extends RowView, FoldedLog {
   readonly lost: Log | null
   /** What stands after its last cell, or null. */
   readonly aside: Aside | null
-}
-
-/** The ghosts of entries that are gone, and a note in one or two lines. */
-export interface Aside {
-  readonly ghosts: readonly (CellText & { readonly term: number })[]
-  readonly lines: readonly string[]
-  /** Counts the entries without a ghost, such as `+3`, where the note has no room. */
-  readonly more?: string
 }
 
 /** So many columns fit on every screen. */
@@ -102,7 +94,8 @@ function ghostsOf(
     const entry = entryAt(log, logIndex(run.first))
     if (entry === undefined) return []
     const text = run.isMixed ? { text: 'retries', isQuiet: true } : ghostText(entry, spec)
-    return { ...text, term: entry.term, times: run.last - run.first + 1 }
+    const term = spec.parts.has('terms') ? entry.term : null
+    return { ...text, term, times: run.last - run.first + 1 }
   })
   const chosen = all.toSorted((a, b) => Number(a.isQuiet) - Number(b.isQuiet)).slice(0, most)
   const ghosts = all.filter((ghost) => chosen.includes(ghost))
@@ -131,45 +124,6 @@ export function ghostIndexes(rows: readonly Row[]): string {
     gone === null || lost !== null ? [] : [gone.first, lastIndex(gone.log)],
   )
   return ends.length === 0 ? '' : rangeText(Math.min(...ends), Math.max(...ends))
-}
-
-/** The note in two lines, or in one where rows are too low for two. */
-export function noteLines({ lines }: Aside, { rowHeight }: LogLayout): readonly string[] {
-  return rowHeight < 25 ? [lines.join(' ')] : lines
-}
-
-/** The width of the column after the entries, or 0 if no row has anything there. Only ghosts can do without a note. */
-export function asideWidth(rows: readonly Row[], layout: LogLayout, hasNotes: boolean): number {
-  const widths = rows.map(({ aside }) => {
-    if (aside === null) return 0
-    const more = aside.more === undefined ? [] : [` ${aside.more}`]
-    const lines = hasNotes || aside.ghosts.length === 0 ? noteLines(aside, layout) : more
-    const note = Math.max(0, ...lines.map((line) => smallWidth(line, layout)))
-    return aside.ghosts.reduce((sum, ghost) => sum + widthOfCell(ghost, layout), note + layout.gap)
-  })
-  return Math.max(0, ...widths)
-}
-
-/** A column of the grid: the indexes that it stands for, or a sign that some are left out. */
-export type Column =
-  | { readonly type: 'entries'; readonly first: number; readonly last: number }
-  | { readonly type: 'gap' | 'more' }
-
-/** What a row has in one or more columns. */
-export interface Piece extends CellText {
-  readonly type: 'entry' | 'ghost' | 'snapshot' | 'empty' | 'gap' | 'more'
-  /** Its first column among those in view, and how many it covers. */
-  readonly place: number
-  readonly span: number
-  /** Its indexes, also those out of view. For a gap and for `more`, the last index before it. */
-  readonly first: number
-  readonly last: number
-  /** What it says where there is room, if that is more. */
-  readonly whole?: CellText
-  /** Whether the current step is about it. */
-  readonly isNew?: boolean
-  /** The index of an earlier attempt of the same command. */
-  readonly retryOf?: number | undefined
 }
 
 /** The pieces of a row in these columns. A snapshot and a run of retries are one piece each. */
@@ -265,46 +219,4 @@ function isRetryInPassing(
   const isCommittedNow = attempt > change.settled && isCommitted(attempt)
   const isCatchUp = last >= change.firstNew && last <= change.settled && isCommitted(last)
   return attempt < change.firstNew && !isCommittedNow && !isCatchUp
-}
-
-/**
- * How wide each column would like to be. `conflict` is the first index at which logs differ, and `lookedAt`
- * the index that a lesson points at.
- */
-export function wishesOf(
-  columns: readonly Column[],
-  pieces: readonly Piece[],
-  layout: LogLayout,
-  conflict: number | null,
-  lookedAt: number | null,
-): readonly Wish[] {
-  return columns.map((column, at): Wish => {
-    if (column.type !== 'entries') {
-      const width = smallWidth('+000', layout)
-      return { width, whole: width, rank: 'none' }
-    }
-    const own = pieces.filter(
-      ({ place, span, text }) => text !== '' && place <= at && at < place + span,
-    )
-    const needs = own.map((piece) => Math.ceil(widthOfCell(piece, layout) / piece.span))
-    const label = smallWidth(rangeText(column.first, column.last), layout) + layout.gap
-    const isShared = own.length > 0 && own.every(({ span }) => span > 1)
-    const width = Math.max(isShared ? layout.narrow : layout.wide, label, ...needs)
-    const wholes = own.map((piece) => widthOfCell(piece.whole ?? piece, layout) / piece.span)
-    const whole = Math.ceil(Math.max(width, ...wholes))
-    const isLookedAt = own.length > 0 && column.first === lookedAt
-    const isUrgent = column.first === conflict || column.last > column.first
-    return { width, whole, rank: isLookedAt ? 'changed' : rankOf(own, isUrgent) }
-  })
-}
-
-/** How much the texts of a column's pieces matter. */
-function rankOf(pieces: readonly Piece[], isUrgent: boolean): Wish['rank'] {
-  if (pieces.length === 0) return 'none'
-  const changed = pieces.filter(({ type, isNew }) => isNew === true || type === 'ghost')
-  if (changed.some(({ text }) => !isQuiet(text))) return 'changed'
-  // A snapshot over several columns has room for its name anyway.
-  if (isUrgent || pieces.some(({ type, span }) => type === 'snapshot' && span < 3)) return 'urgent'
-  const isBookkeeping = pieces.every(({ type, text }) => type === 'snapshot' || isQuiet(text))
-  return isBookkeeping && changed.every(({ text }) => isSession(text)) ? 'quiet' : 'command'
 }

@@ -13,12 +13,17 @@ export interface ScrollRange {
 export interface ColumnScroll {
   readonly first: number
   readonly isFollowing: boolean
+  /** Whether some columns are out of view. */
+  readonly hasMore: boolean
   /** How much wider than the element its content has to be. */
   readonly overflow: number
   readonly onScroll: () => void
   /** Scrolls until this index is the first. Null follows again. */
   readonly scrollTo: (first: number | null) => void
 }
+
+/** In pixels. Browsers make no element much wider, so the user moves through a longer log by its strip alone. */
+const maxOverflow = 10_000_000
 
 /**
  * Turns an element's scroll position into whole columns, as a spreadsheet does: the table stays in place and
@@ -32,7 +37,8 @@ export function useColumnScroll(
   if (chosen !== null && max <= min) setChosen(null)
   const clamp = (index: number) => Math.max(min, Math.min(max, index))
   const first = clamp(chosen ?? followed)
-  const left = (first - min) * step
+  const isScrolled = (max - min) * step <= maxOverflow
+  const left = isScrolled ? (first - min) * step : 0
   // A scroll event comes later than its scroll. This tells the user's from our own.
   const knownLeft = useRef(0)
   useLayoutEffect(() => {
@@ -52,5 +58,6 @@ export function useColumnScroll(
     scrollTo(min + columns)
   }
 
-  return { first, isFollowing: chosen === null, overflow: (max - min) * step, onScroll, scrollTo }
+  const overflow = isScrolled ? (max - min) * step : 0
+  return { first, isFollowing: chosen === null, hasMore: max > min, overflow, onScroll, scrollTo }
 }

@@ -62,11 +62,7 @@ export function SpaceTime() {
     <section className={styles.space} data-tall aria-label="Space-time diagram">
       <SpaceTimeTools
         summary={lit === null ? rangeText(inView, isQuiet) : litText(countLit(inView, lit))}
-
-        onEarlier={isAtStart ? null : () => space.move(model, -space.half)}
-        onLater={isAtEnd ? null : () => space.move(model, space.half)}
-        onIn={space.canZoom(-1) ? () => space.zoom(-1) : null}
-        onOut={space.canZoom(1) ? () => space.zoom(1) : null}
+        {...{ model, space, isAtStart, isAtEnd }}
       >
         <button type="button" aria-pressed={options.filter === 'all'} onClick={toggleHeartbeats}>
           Heartbeats

@@ -1,49 +1,42 @@
 import type { ReactNode } from 'react'
 
 import styles from './SpaceTime.module.css'
+import type { Diagram } from './space-time'
+import type { SpaceView } from './use-space-window'
 
 interface ToolsProps {
+  readonly model: Diagram
+  readonly space: SpaceView
   /** Describes the visible part, or how many events come before and after the selection. */
   readonly summary: string
   /** Buttons that filter the events. */
   readonly children: ReactNode
-  /** Null if there is nothing earlier. */
-  readonly onEarlier: (() => void) | null
-  readonly onLater: (() => void) | null
-  readonly onIn: (() => void) | null
-  readonly onOut: (() => void) | null
+  readonly isAtStart: boolean
+  readonly isAtEnd: boolean
 }
 
 /** The line above the diagram: a summary, and buttons that choose the visible part. */
-export function SpaceTimeTools({ summary, children, onEarlier, onLater, onIn, onOut }: ToolsProps) {
+export function SpaceTimeTools({
+  model,
+  space,
+  summary,
+  children,
+  isAtStart,
+  isAtEnd,
+}: ToolsProps) {
+  const button = (name: string, sign: string, isOff: boolean, onClick: () => void) => (
+    <button type="button" aria-label={name} title={name} disabled={isOff} onClick={onClick}>
+      {sign}
+    </button>
+  )
   return (
     <div className={styles.tools}>
       <p>{summary}</p>
       {children}
-      <MoveButton name="Zoom in" sign="+" onMove={onIn} />
-      <MoveButton name="Zoom out" sign="−" onMove={onOut} />
-      <MoveButton name="Earlier events" sign="‹" onMove={onEarlier} />
-      <MoveButton name="Later events" sign="›" onMove={onLater} />
+      {button('Zoom in', '+', !space.canZoom(-1), () => space.zoom(-1))}
+      {button('Zoom out', '−', !space.canZoom(1), () => space.zoom(1))}
+      {button('Earlier events', '‹', isAtStart, () => space.move(model, -space.half))}
+      {button('Later events', '›', isAtEnd, () => space.move(model, space.half))}
     </div>
-  )
-}
-
-interface MoveProps {
-  readonly name: string
-  readonly sign: string
-  readonly onMove: (() => void) | null
-}
-
-export function MoveButton({ name, sign, onMove }: MoveProps) {
-  return (
-    <button
-      type="button"
-      aria-label={name}
-      title={name}
-      disabled={onMove === null}
-      onClick={onMove ?? undefined}
-    >
-      {sign}
-    </button>
   )
 }

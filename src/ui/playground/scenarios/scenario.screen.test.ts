@@ -9,7 +9,8 @@ import { language } from '../../../runtime/scenario/language/language'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
 import { editScenario, openScenario, scenarioStore } from '../../../playground/store/scenario-store'
 import { plainHeader } from '../../../core/world/testing/header'
-import { MoveButton } from '../../controls/time/TimeButtons'
+import { MoveButton } from '../../controls/time/MoveButton'
+import { useMoves } from '../../controls/time/TimeButtons'
 import { lineMarks } from '../../parts/editor/editor-marks'
 import { ScenarioPanel } from './ScenarioPanel'
 import { clearScenarioRun } from './scenario-run'
@@ -41,7 +42,7 @@ function Page() {
     null,
     isOpen && createElement(ScenarioPanel),
     createElement('button', { onClick: () => setOpen(!isOpen) }, 'Panel'),
-    createElement(MoveButton, { to: 'next' }),
+    createElement(MoveButton, { player: useMoves(), to: 'next' }),
   )
 }
 

@@ -3,9 +3,8 @@ import { useEffect, useRef, type CSSProperties } from 'react'
 import { serversOf } from '../../../core/world/queries'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { healthOf } from '../../../playground/store/health-store'
-import { panelOf, setPresenting } from '../../../playground/store/navigate'
+import { panelOf } from '../../../playground/store/navigate'
 import { useShortcuts } from '../../actions/use-shortcuts'
-import { Icon } from '../../parts/Icon'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -19,6 +18,7 @@ import { LinkTitle } from '../sharing/LinkTitle'
 import { Transport } from '../transport/Transport'
 import { Panels } from './Panels'
 import styles from './Screen.module.css'
+import { StopPresenting } from './StopPresenting'
 
 const SpaceTime = lazy(async () => ({
   default: (await import('../../picture/space-time/SpaceTime')).SpaceTime,
@@ -108,7 +108,7 @@ function Summary() {
 
 /** What Present keeps of the header and the panels: a link's title, the verdicts, and the way out. */
 function PresentCorner() {
-  const { cluster, viewStore } = useStores()
+  const { cluster } = useStores()
   const hasChaos = useFrameStore(chaosStoreOf(cluster), ({ report }) => report !== null)
   return (
     <div className={styles.corner}>
@@ -121,15 +121,7 @@ function PresentCorner() {
         )}
       </div>
       <SafetyVerdict />
-      <button
-        type="button"
-        className={styles.leave}
-        aria-label="Stop presenting"
-        title="Stop presenting (Esc)"
-        onClick={() => setPresenting(viewStore, false)}
-      >
-        <Icon name="close" />
-      </button>
+      <StopPresenting />
     </div>
   )
 }

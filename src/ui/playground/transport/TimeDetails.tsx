@@ -4,9 +4,10 @@ import { lookAtEvent } from '../../../playground/store/selection-store'
 import { useShown } from '../../actions/playback/use-shown'
 import { timeActions } from '../../actions/time-actions'
 import { useKeptWords } from '../../controls/time/KeptLine'
+import { MoveButton } from '../../controls/time/MoveButton'
 import { NumberField } from '../../controls/time/NumberField'
 import { useShownSentence } from '../../controls/time/shown-sentence'
-import { MoveButton, WayButton } from '../../controls/time/TimeButtons'
+import { useMoves, WayButton } from '../../controls/time/TimeButtons'
 import { Timeline } from '../../controls/time/Timeline'
 import styles from '../../controls/time/Transport.module.css'
 import { useStores } from '../../parts/stores'
@@ -16,15 +17,16 @@ import { BranchStrip } from '../debugger/BranchStrip'
 
 /** The run by single events: moves, the event's number, branches, and the timeline with a lane for each server. */
 export function TimeDetails() {
+  const player = useMoves()
   return (
     <div className={styles.details} role="group" aria-label="Events of the run">
       <div className={styles.row}>
         <div className={styles.moves}>
-          <MoveButton to="start" />
-          <MoveButton to="previous" />
+          <MoveButton player={player} to="start" />
+          <MoveButton player={player} to="previous" />
           <EventField />
-          <MoveButton to="next" />
-          <MoveButton to="end" />
+          <MoveButton player={player} to="next" />
+          <MoveButton player={player} to="end" />
         </div>
         <InspectButton />
         <WayButton action={timeActions.fork} />

@@ -2,6 +2,7 @@ import { usePlayback } from '../../actions/playback/use-playback'
 import { timeActions } from '../../actions/time-actions'
 import { LiveButton } from '../../controls/time/LiveButton'
 import { Sentence } from '../../controls/time/Sentence'
+import { useShownSentence } from '../../controls/time/shown-sentence'
 import { StoryLine } from '../../controls/time/StoryLine'
 import { SpeedMenu, StoryButtons, WayButton } from '../../controls/time/TimeButtons'
 import styles from '../../controls/time/Transport.module.css'
@@ -32,7 +33,7 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
           <StoryButtons />
           <SpeedMenu />
         </div>
-        <Sentence />
+        <ShownSentence />
         <div className={styles.ways}>
           <WayButton action={timeActions.backToLesson} />
           <LiveButton />
@@ -56,6 +57,10 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
       )}
     </footer>
   )
+}
+
+function ShownSentence() {
+  return <Sentence text={useShownSentence().text} />
 }
 
 /** What follows the shown moment. It draws nothing, so the bar doesn't render with it. */

@@ -1,0 +1,96 @@
+import type { KeyboardEvent, PointerEvent } from 'react'
+
+import { firstIndex } from '../../../core/raft/index'
+import { tintOf } from '../../parts/server/server-view'
+import styles from './LogGrid.module.css'
+import { termRuns } from './log-view'
+import type { Grid } from './use-grid'
+
+interface LogFootProps {
+  readonly grid: Grid
+  readonly words: { readonly name: string; readonly text: string } | null
+}
+
+/** The line below the logs: small print, and the strip of a long log. */
+export function LogFoot({ grid, words }: LogFootProps) {
+  return (
+    <div className={styles.foot}>
+      {words && (
+        <p className={styles.readout} title={words.text} data-testid="log-readout">
+          <b>{words.name}</b> {words.text}
+        </p>
+      )}
+      {grid.scroll.hasMore && <LogOverview grid={grid} />}
+      {!grid.scroll.isFollowing && (
+        <button type="button" className={styles.follow} onClick={() => grid.scroll.scrollTo(null)}>
+          Follow
+        </button>
+      )}
+    </div>
+  )
+}
+
+/** A whole log as a strip: the terms as colours if they are known, and a frame around the visible part. */
+function LogOverview({ grid }: Pick<LogFootProps, 'grid'>) {
+  const { end, firstSeen, centre } = grid
+  const { start, reference } = grid.model
+  const columns = end - start + 1
+  const seen = grid.lastSeen - firstSeen + 1
+  const lastSeen = Math.min(end, grid.lastSeen)
+  const cut = reference ? firstIndex(reference) - start : 0
+  const runs = (reference ? termRuns(reference) : [])
+    .filter(({ last }) => last >= start)
+    .map((run) => ({ ...run, first: Math.max(start, run.first) }))
+  const share = (n: number) => `${(n / columns) * 100}%`
+  const go = (event: PointerEvent<HTMLDivElement>) => {
+    const box = event.currentTarget.getBoundingClientRect()
+    centre(start - 1 + Math.round(((event.clientX - box.left) / box.width) * columns))
+  }
+  const onKeyDown = (event: KeyboardEvent) => {
+    const middle = firstSeen + (seen - 1) / 2
+    const index = {
+      ArrowLeft: middle - 1,
+      ArrowDown: middle - 1,
+      ArrowRight: middle + 1,
+      ArrowUp: middle + 1,
+      PageDown: middle - seen,
+      PageUp: middle + seen,
+      Home: start,
+      End: end,
+    }[event.key]
+    if (index === undefined) return
+    event.preventDefault()
+    event.stopPropagation()
+    centre(Math.round(index))
+  }
+  return (
+    <div
+      className={styles.overview}
+      role="slider"
+      tabIndex={0}
+      aria-label="Visible part of the logs"
+      aria-valuemin={start}
+      aria-valuemax={end}
+      aria-valuenow={firstSeen}
+      aria-valuetext={`index ${firstSeen} to ${lastSeen} of ${end}`}
+      onKeyDown={onKeyDown}
+      onPointerDown={(event) => {
+        event.currentTarget.setPointerCapture(event.pointerId)
+        go(event)
+      }}
+      onPointerMove={(event) => {
+        if (event.currentTarget.hasPointerCapture(event.pointerId)) go(event)
+      }}
+    >
+      {cut > 0 && <i data-cut style={{ left: 0, width: share(cut) }} />}
+      {runs.map((run) => (
+        <i
+          key={run.first}
+          data-tint={tintOf(run.term)}
+          style={{ left: share(run.first - start), width: share(run.last - run.first + 1) }}
+        />
+      ))}
+      <b style={{ left: share(firstSeen - start), width: share(lastSeen - firstSeen + 1) }} />
+    </div>
+  )
+}

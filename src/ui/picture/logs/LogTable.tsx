@@ -1,0 +1,139 @@
+import {
+  useEffect,
+  useEffectEvent,
+  type ComponentProps,
+  type KeyboardEvent,
+  type ReactNode,
+} from 'react'
+
+import { logIndex, serverId } from '../../../core/raft/index'
+import type { Selection } from '../../../playground/store/selection-store'
+import type { Size } from '../../parts/use-size'
+import styles from './LogGrid.module.css'
+import { LogAxis, LogCopies, LogRow } from './LogRow'
+import { leastHeight, variablesOf } from './log-layout'
+import type { LogsModel } from './logs-model'
+import { useGrid, type Grid } from './use-grid'
+
+/** In a lower row, a mark below a cell would cover its text. */
+const lowRowHeight = 54
+
+interface TableProps {
+  /** It is scrolled into view. */
+  readonly selection: Selection | null
+  readonly marked: readonly Selection[]
+  readonly onPick: (picked: Selection) => void
+  /** With it, the table is one tab stop. */
+  readonly onKey?: ((event: KeyboardEvent, grid: Grid) => void) | undefined
+}
+
+interface LogTableProps extends TableProps, ComponentProps<'section'> {
+  readonly modelIn: (room: Size) => LogsModel
+  /** The line below the logs. It is passed in, so that a lesson doesn't load it. */
+  readonly foot?: (grid: Grid) => ReactNode
+}
+
+/**
+ * The one drawing of logs: aligned by index, and as large as their box allows. Only the visible columns are drawn, so the
+ * length of a log doesn't matter. It reads no store.
+ */
+export function LogTable({
+  modelIn,
+  foot,
+  selection,
+  marked,
+  onPick,
+  onKey,
+  ...attributes
+}: LogTableProps) {
+  const { box, scroller, grid } = useGrid(modelIn)
+  const { layout, scroll, model } = grid
+  return (
+    <section
+      {...attributes}
+      ref={box}
+      className={styles.logs}
+      style={{
+        ...variablesOf(layout),
+        minHeight: model.isSlide ? undefined : leastHeight(grid.content),
+      }}
+      data-size={model.isSlide ? 'slide' : undefined}
+      data-form={layout.form}
+      data-low={layout.rowHeight < lowRowHeight}
+      data-names={model.content.head}
+      aria-label="Logs"
+    >
+      <div
+        className={styles.scroll}
+        ref={scroller}
+        tabIndex={onKey ? undefined : 0}
+        onScroll={scroll.onScroll}
+      >
+        {/* A table that is wider than its box needs that room too, or its names would scroll out. */}
+        <div style={{ width: `calc(max(100%, ${grid.width}px) + ${scroll.overflow}px)` }}>
+          <Table {...{ grid, selection, marked, onPick, onKey }} />
+        </div>
+      </div>
+      {foot?.(grid)}
+    </section>
+  )
+}
+
+function Table({ grid, selection, marked, onPick, onKey }: TableProps & { readonly grid: Grid }) {
+  const show = useEffectEvent(grid.show)
+  useEffect(() => {
+    if (selection?.type === 'entry') show(selection.index)
+  }, [selection])
+  const hasCopies = grid.model.copies !== undefined
+  const isSelectionInView = selection?.type === 'entry' && grid.isInView(selection.index)
+  const others = [grid.aside, grid.layout.notes, grid.layout.values].filter((width) => width > 0)
+  return (
+    <table
+      className={styles.table}
+      style={{
+        width: grid.width,
+        marginInline: grid.model.isSlide && !grid.scroll.overflow ? 'auto' : 0,
+      }}
+      role="grid"
+      aria-label="Logs of all servers, one column an index"
+      aria-rowcount={grid.rows.length + 1 + Number(hasCopies)}
+      aria-colcount={grid.end + 1 + others.length}
+      aria-activedescendant={
+        isSelectionInView ? `log-${selection.server}-${selection.index}` : undefined
+      }
+      tabIndex={onKey && 0}
+      onKeyDown={(event) => onKey?.(event, grid)}
+      onClick={({ target }) => {
+        const picked = pick(target)
+        if (picked !== null) onPick(picked)
+      }}
+    >
+      <LogAxis grid={grid} />
+      <tbody>
+        {grid.rows.map((row) => (
+          <LogRow
+            key={row.id}
+            grid={grid}
+            row={row}
+            selected={[selection, ...marked].map((each) => selectedIn(each, row.id))}
+          />
+        ))}
+      </tbody>
+      {hasCopies && <LogCopies grid={grid} />}
+    </table>
+  )
+}
+
+function selectedIn(selection: Selection | null, id: string): 'row' | number | null {
+  if (selection?.type === 'server' && selection.server === id) return 'row'
+  return selection?.type === 'entry' && selection.server === id ? selection.index : null
+}
+
+/** The selection for a click: an entry, or a server if the click is on its name. */
+function pick(target: EventTarget): Selection | null {
+  const cell = target instanceof Element && target.closest<HTMLElement>('[data-entry], [data-row]')
+  const { row, server, column } = cell ? cell.dataset : {}
+  if (row !== undefined) return { type: 'server', server: serverId(row) }
+  if (server === undefined) return null
+  return { type: 'entry', server: serverId(server), index: logIndex(Number(column)) }
+}

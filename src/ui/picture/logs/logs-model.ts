@@ -1,0 +1,92 @@
+import type { Log } from '../../../core/raft/index'
+import type { DrawnRole } from '../../parts/server/server-view'
+import type { LogCellProps } from './LogCell'
+import type { LogValuesProps } from './LogState'
+import type { Copies } from './copies'
+import type { Folds } from './log-folds'
+import type { CellText, LogContent, LogLayout } from './log-layout'
+
+/**
+ * All that `LogTable` draws. `worldLogs` makes it from a world, and `traceLogs` from a step of a trace. Null means that a
+ * value is unknown or that there is none. A missing field is not drawn.
+ */
+export interface LogsModel {
+  readonly rows: readonly RowModel[]
+  readonly content: LogContent
+  /** The first and the last index that have a column. */
+  readonly start: number
+  readonly end: number
+  /** The index that stays in view until the user scrolls. By default, the view follows the end. */
+  readonly focus?: number | null
+  /** The first index at which two logs differ, and the end of the log that wins. Both stay in view. */
+  readonly conflict?: { readonly first: number; readonly newest: number } | null
+  /** The index whose command is the last to give way. */
+  readonly lookedAt?: number | null
+  readonly folds?: Folds
+  /** A slide's logs are centred, and show every entry if they can. */
+  readonly isSlide?: boolean
+  /** Whether the font gets smaller before a cell loses its command. */
+  readonly keepsCommands?: boolean
+  /** Whether a click on a name selects its server. */
+  readonly hasNameButtons?: boolean
+  /** The leader whose matchIndex and nextIndex are marked. */
+  readonly leader?: string | null
+  /** A whole log, whose terms colour the strip. With it, `start` also stands for the compacted indexes. */
+  readonly reference?: Log
+  /** The indexes that the ghosts had, and the title of the column of notes. */
+  readonly ghostIndexes?: string
+  readonly notesTitle?: string
+  /** The length of the longest values, if they may take this many characters. */
+  readonly valuesLengthIn?: (room: number) => number
+  /** Null keeps the line of copies empty. */
+  readonly copies?: Copies | null | undefined
+}
+
+/** One server's row. A log may be long, so its cells are made only for the columns in view. */
+export interface RowModel {
+  readonly id: string
+  readonly name: string
+  readonly role: DrawnRole | null
+  readonly term: number | null
+  /** The index of its last entry. */
+  readonly lastIndex: number | null
+  /** The accessible name and the tooltip of its name. */
+  readonly label: string
+  readonly title: string
+  readonly matchIndex?: number | null
+  readonly nextIndex?: number | null
+  readonly aside?: Aside | null
+  readonly notes?: readonly string[]
+  readonly values?: Pick<LogValuesProps, 'slot' | 'before'>
+  readonly piecesIn: (columns: readonly Column[]) => readonly Piece[]
+  /** How a piece differs from an empty cell, when it is `width` pixels wide. */
+  readonly cellOf: (piece: Piece, width: number, layout: LogLayout) => Partial<LogCellProps>
+}
+
+/** A column of the grid: the indexes that it stands for, or a sign that some are left out. */
+export type Column =
+  | { readonly type: 'entries'; readonly first: number; readonly last: number }
+  | { readonly type: 'gap' | 'more' }
+
+/** What a row has in one or more columns. */
+export interface Piece extends CellText {
+  readonly type: 'entry' | 'ghost' | 'snapshot' | 'empty' | 'gap' | 'more'
+  /** Its first column among those in view, and how many it covers. */
+  readonly place: number
+  readonly span: number
+  /** Its indexes, also those out of view. For a gap and for `more`, the last index before it. */
+  readonly first: number
+  readonly last: number
+  /** Whether the current step is about it. */
+  readonly isNew?: boolean
+  /** The index of an earlier attempt of the same command. */
+  readonly retryOf?: number | undefined
+}
+
+/** The ghosts of entries that are gone, and a note in one or two lines. */
+export interface Aside {
+  readonly ghosts: readonly (CellText & { readonly term: number | null })[]
+  readonly lines: readonly string[]
+  /** Counts the entries without a ghost, such as `+3`, where the note has no room. */
+  readonly more?: string
+}
