@@ -13,7 +13,12 @@ import type {
   RecordedInput,
   StepReport,
 } from '../../../core/server/report'
-import type { DuplicateRecord, HandledRecord, WorldRecord } from '../../../core/world/record'
+import type {
+  DuplicateRecord,
+  HandledRecord,
+  SkipRecord,
+  WorldRecord,
+} from '../../../core/world/record'
 import type { ReplayedStep } from '../../../core/world/replay'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, ServerSlot, World } from '../../../core/world/world'
@@ -21,6 +26,7 @@ import { diskFull } from '../../../runtime/adapters/disk/storage-faulty'
 import { leftBy } from '../../../runtime/cluster/host-start'
 import { changeLinks, isLinkRequest } from '../../../runtime/cluster/links-change'
 import { requestsIn } from '../../../runtime/scenario/from-run/requests-in'
+import { repeatSkip } from './repeat-skip'
 
 /** An event of one run, about to happen in another. */
 export interface Repetition {
@@ -34,7 +40,7 @@ export interface Repetition {
 
 /** The records that repeat an event in another run. If both runs are in the same state, that is its own record. */
 export function repeatRecord(again: Repetition): readonly WorldRecord[] {
-  const { step, world, at, skip } = again
+  const { step, world, at } = again
   const { record, before } = step
   switch (record.type) {
     case 'hash':
@@ -77,12 +83,7 @@ export function repeatRecord(again: Repetition): readonly WorldRecord[] {
       return [{ ...record, options, rules, at }]
     }
     case 'skip':
-      if (isSame(before.servers, world.servers)) return [{ ...record, at }]
-      skip('the heartbeats that are left out here can’t be repeated.', {
-        type: 'advance',
-        ms: Math.round((record.at - before.at) / 1000),
-      })
-      return [{ type: 'advance', at }]
+      return repeatGap(again, record)
     case 'advance':
     case 'clientBoot':
     case 'newServer':
@@ -92,6 +93,16 @@ export function repeatRecord(again: Repetition): readonly WorldRecord[] {
     default:
       return unreachable(record)
   }
+}
+
+function repeatGap({ step, world, at, skip }: Repetition, gap: SkipRecord): readonly WorldRecord[] {
+  const { record, isWhole } = repeatSkip(gap, step.before, world)
+  if (!isWhole)
+    skip('this recording leaves that time out, so the servers that differ now do nothing in it.', {
+      type: 'advance',
+      ms: Math.round((gap.at - step.before.at) / 1000),
+    })
+  return [{ ...record, at }]
 }
 
 function repeatHandling(

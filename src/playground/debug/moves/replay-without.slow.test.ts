@@ -4,12 +4,14 @@ import { queueOf } from '../../../runtime/cluster/paused'
 import { toldCluster, type ToldCluster } from '../../../runtime/cluster/testing/told-cluster'
 import { entries } from '../../../core/lib/persistent-map'
 import { digest } from '../../../core/lib/digest'
+import { paperOptions } from '../../../core/raft/index'
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
-import type { World } from '../../../core/world/world'
+import type { InFlight, World } from '../../../core/world/world'
 import { replay, replayFrom, type ReplayedStep } from '../../../core/world/replay'
+import { withoutQuiet } from '../../../runtime/recording/quiet-stretches'
 import { finish } from '../../../runtime/recording/shared-run'
 import { lecture } from '../../testing/lecture'
 import { liveRuns, openWhole, storedLink } from '../../testing/stored-runs'
@@ -164,6 +166,35 @@ describe('a run without one of its events', () => {
     expect([without(run, hasCuts(1)), without(run, hasCuts(0))].map(lengths)).toEqual([4, 2])
   })
 })
+
+it('a heartbeat that is left out of a shortened run changes no term and no log', () => {
+  const whole = lecture(10, { options: paperOptions, minority: 2 })
+  const steps = [...replay(finish(withoutQuiet(whole)))]
+  const outcomeOf = (world: World) => [
+    logs(world),
+    Object.values(world.servers).map(({ disk }) => disk.currentTerm),
+  ]
+  const end = steps.at(-1)?.applied.world ?? expect.fail('there are events')
+  const lastBeforeGaps = steps
+    .filter(({ record }) => record.type === 'skip')
+    .flatMap(
+      ({ event }) =>
+        steps.slice(0, event).findLast(({ applied }) => applied.taken.some(isHeartbeat)) ?? [],
+    )
+  expect(lastBeforeGaps.length).toBeGreaterThan(5)
+  for (const left of lastBeforeGaps) {
+    const later = steps.slice(left.event)
+    const { world, records } = finish(
+      replayWithout({ left, before: left.before, later, isStopped: () => false }),
+    )
+    expect(outcomeOf(world), `event ${left.event}`).toEqual(outcomeOf(end))
+    const again = [...replayFrom(left.before, { records, stood: [] })]
+    expect(again.flatMap(({ applied }) => applied.divergence ?? [])).toEqual([])
+  }
+})
+
+const isHeartbeat = ({ message }: InFlight) =>
+  message.type === 'AppendEntries' && message.entries.length === 0
 
 it.each(['crash', 'links'])(
   'a server keeps up while time runs, once its fault is left out: %s',
