@@ -53,7 +53,7 @@ interface LazyPart {
 export interface PageView<Name extends PageName> {
   /** Whether the header shows the verdict on the user's cluster, which doesn't belong above pictures of other servers. */
   readonly hasCluster?: true
-  /** Whether `?present` shows the page larger and without the header. */
+  /** Whether `?present` takes the header away. Check and the workshop cover theirs instead. */
   readonly canPresent?: true
   /** The code that `draw` needs. Null if it comes with the app. */
   readonly part: LazyPart | null

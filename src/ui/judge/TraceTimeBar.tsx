@@ -77,12 +77,13 @@ export function TraceTimeBar({
   )
 }
 
-/** A clicker's keys scroll the page, unless the user presents. */
+/** Space and a clicker's keys scroll the page, unless the user presents. */
 function useOtherKeys(move: Cursor['move'], isPresenting: boolean): Record<string, () => void> {
   const { viewStore } = useStores()
   const present = () => setPresenting(viewStore, !isPresenting)
   const keys = { present, goToEvent: () => document.getElementById('go-to-event')?.focus() }
-  const clicker = { remoteNext: () => move('nextStep'), remotePrevious: () => move('previousStep') }
+  const next = () => move('nextStep')
+  const clicker = { toggle: next, remoteNext: next, remotePrevious: () => move('previousStep') }
   return isPresenting ? { ...keys, ...clicker, clear: present } : keys
 }
 

@@ -245,7 +245,11 @@ describe('the sample, in which n1 votes twice', () => {
     expect(all('[inert] [aria-label=Site]')).toHaveLength(1)
     await app.user.keyboard('{PageUp}')
     await seesTexts('[data-presenting=true] [role=status]', ['n1 starts'])
-    await app.user.keyboard('{Escape}')
+    await app.user.keyboard(' ')
+    await seesTexts('[data-presenting=true] [role=status]', [
+      expect.stringContaining('after voting'),
+    ])
+    await app.user.keyboard('{PageUp}{Escape}')
     await becomes(() => all('[data-presenting=true], [inert]'), [])
     await seesLine(42)
   })

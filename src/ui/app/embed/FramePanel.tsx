@@ -102,9 +102,12 @@ export function FramePanel(props: FramePanelProps) {
 /** A frame has the keys of a lesson, and none of those that change a cluster. */
 function useKeys(stepper: Stepper | null): void {
   const move = (to: Move) => stepper?.move(to)
+  // A key that is held must not race past questions.
+  const next = () => move('nextStep')
   useMoveKeys(move, stepper !== null, {
-    toggle: () => move('nextStep'),
-    remoteNext: () => move('nextStep'),
+    nextStep: next,
+    toggle: next,
+    remoteNext: next,
     remotePrevious: () => move('previousStep'),
     toggleMotion: () => stepper?.toggleMotion?.(),
   })

@@ -112,6 +112,10 @@ describe('a lesson in a frame', () => {
     await one('[data-sentence][aria-busy=true]')
     clickStep(1)
     await frame.reports({ step: 1 })
+    // A key that is held would race past the questions.
+    await frame.user.keyboard('{ArrowRight>5/}')
+    await says('S1 asks in round 1.')
+    await frame.reports({ step: 2 })
   })
 
   it.each(['?controls=off#/learn/first-leader', '#/learn/elect-s2'])(

@@ -14,7 +14,7 @@ export interface Player {
   /** The shown event in words, for screen readers. */
   readonly description: string
   readonly move: (to: Move) => void
-  /** A sentence that says why a move leads nowhere, or null if it does. */
+  /** Why a move is not possible, as a sentence. Null if it is possible. */
   readonly whyNot: (to: Move) => string | null
   /** The pointer is down at an event. */
   readonly dragTo: (event: number) => void

@@ -9,7 +9,10 @@ const keyMoves = ['nextStep', 'previousStep', 'next', 'previous', 'start', 'end'
 
 type KeyMove = (typeof keyMoves)[number]
 
-/** Gives the sandbox's keys through time to a page that shows a run. `others` has its other keys, by the names of their actions. */
+/**
+ * Gives the sandbox's keys through time to a page that shows a run. `others` has its other keys, by the names of their
+ * actions. These act once, however long their key is held.
+ */
 export function useMoveKeys(
   move: (to: KeyMove) => void,
   hasKeys: boolean,
@@ -18,11 +21,11 @@ export function useMoveKeys(
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
     if (event.defaultPrevented) return
     const id = bindingOf(pressOf(event, hasKeys, false))?.id ?? ''
-    const to = keyMoves.find((each) => each === id)
-    const act = to === undefined ? others[id] : () => move(to)
-    if (act === undefined) return
+    const [other, to] = [others[id], keyMoves.find((each) => each === id)]
+    if (other === undefined && to === undefined) return
     event.preventDefault()
-    act()
+    if (other === undefined && to !== undefined) move(to)
+    else if (!event.repeat) other?.()
   })
   useEffect(() => {
     const listener = (event: KeyboardEvent) => onKeyDown(event)
