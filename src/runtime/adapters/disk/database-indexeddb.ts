@@ -159,17 +159,6 @@ function recordsIn({ keys, values }: ReadAll): readonly StoredRecord[] {
   return keys.result.map((key, i) => ({ serial: Number(key), bytes: bytesOf(values.result[i]) }))
 }
 
-/** Replaces everything in the database with these records. */
-export function replaceAll(transaction: IDBTransaction, records: StoredRecords): void {
-  const { hardState } = records
-  for (const name of storeNames) transaction.objectStore(name).clear()
-  if (hardState !== null) transaction.objectStore('hardState').put(hardState, hardStateKey)
-  for (const name of ['snapshots', 'segments'] as const) {
-    const store = transaction.objectStore(name)
-    for (const { serial, bytes } of records[name]) store.put(bytes, serial)
-  }
-}
-
 export function snapshotsOf(transaction: IDBTransaction): IDBObjectStore {
   return transaction.objectStore('snapshots')
 }

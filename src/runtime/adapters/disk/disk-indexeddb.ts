@@ -4,14 +4,16 @@ import {
   begin,
   collect,
   databaseName,
+  hardStateKey,
   noRecords,
   openExisting,
   readRecords,
-  replaceAll,
   sentenceFor,
+  storeNames,
 } from './database-indexeddb'
 import { dump, type DiskDump } from './disk-dump'
 import { faultRecords } from './disk-fault'
+import type { StoredRecords } from './recover'
 import { createIndexedDbStorage } from './storage-indexeddb'
 
 /** The current rows of a server's database. Doesn't create the database if it is missing. */
@@ -69,4 +71,15 @@ export function writeDisk(cluster: string, server: string, disk: Disk): Promise<
       else storage.write(persistOf(disk), answer)
     })
   })
+}
+
+/** Replaces everything in the database with these records. */
+function replaceAll(transaction: IDBTransaction, records: StoredRecords): void {
+  const { hardState } = records
+  for (const name of storeNames) transaction.objectStore(name).clear()
+  if (hardState !== null) transaction.objectStore('hardState').put(hardState, hardStateKey)
+  for (const name of ['snapshots', 'segments'] as const) {
+    const store = transaction.objectStore(name)
+    for (const { serial, bytes } of records[name]) store.put(bytes, serial)
+  }
 }
