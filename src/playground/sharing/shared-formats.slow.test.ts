@@ -105,6 +105,13 @@ it('a link of format 4 and a file of format 3 open whole, with their disks and t
   expect(file.run.records).toEqual(link.run.records)
 })
 
+it('a link of format 4 opens whole with the elections of a minority left out', async () => {
+  const { run, complaints } = opened(await openLink(made('format-4-votes.link.txt').trim()))
+  const skipped = run.records.flatMap((record) => (record.type === 'skip' ? record.servers : []))
+  expect(complaints).toEqual([])
+  expect(skipped.some(({ hardState }) => hardState !== undefined)).toBe(true)
+})
+
 function made(file: string): string {
   return readFileSync(`src/playground/testing/${file}`, 'utf8')
 }
