@@ -1,8 +1,5 @@
 import { inPerMille } from '../../core/world/request'
 
-/** The speeds that the user steps through, in thousandths of real time: 1/100× to 1×. */
-export const speeds: readonly number[] = [10, 20, 50, 100, 200, 500, 1000]
-
 /** Slow enough to watch the first election. */
 export const firstPerMille = 50
 
@@ -20,11 +17,4 @@ export function speedFrom(text: string | null): {
   if (speed >= 0.01 && speed <= 1) return { ...first, perMille: inPerMille(speed) }
   const problem = `?speed= takes a number from 0.01 to 1, where 1 is real time, or 0 to start with paused time. The speed is ${firstPerMille / 1000} now.`
   return { ...first, problem }
-}
-
-/** The next faster or slower speed in the list. */
-export function stepSpeed(perMille: number, direction: 'faster' | 'slower'): number {
-  const faster = speeds.find((speed) => speed > perMille)
-  const slower = speeds.findLast((speed) => speed < perMille)
-  return (direction === 'faster' ? faster : slower) ?? perMille
 }

@@ -1,5 +1,4 @@
 import { grouped } from '../../core/explain/words'
-import { stepSpeed } from '../../runtime/cluster/speeds'
 import { listedBranches } from '../../playground/debug/branches/branch-list'
 import type { Move } from '../../playground/debug/debugger'
 import { showMode } from '../../playground/store/navigate'
@@ -9,7 +8,7 @@ import { plainKey, type Action, type ActionPage } from './action'
 import { goLive } from './playback/live'
 import { moveThroughRun } from './playback/use-move'
 import type { PlaybackEvent } from './playback/playback.machine'
-import { playbacks } from './playback/playbacks'
+import { stepSpeed, playbacks } from './playback/playbacks'
 import type { TimeSubject } from './subjects'
 
 /** What the user can do to time: play it, move through the run, and change between branches. */

@@ -32,21 +32,6 @@ export function newClusterRuns(): ClusterRuns {
   return { all: [], own: '', isGoingBack: false, isRewinding: false, isNextOwn: false }
 }
 
-/** Lets the servers continue from a world in that world's own branch, instead of a new one. */
-export async function continueInBranch(
-  { cluster }: DebuggerContext,
-  runs: ClusterRuns,
-  world: World,
-  isOwn = false,
-): Promise<void> {
-  runs.isRewinding = true
-  try {
-    await cluster.load(world, isOwn)
-  } finally {
-    runs.isRewinding = false
-  }
-}
-
 /** The cluster has begun another run: one that continues from a moment, or a new one. */
 export function beginRun(context: DebuggerContext, runs: ClusterRuns, world: World): void {
   const { run: id, parent } = world.header

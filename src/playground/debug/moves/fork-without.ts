@@ -1,11 +1,12 @@
 import { RequestError } from '../../../core/lib/request-error'
 import { inSlices } from '../../../runtime/recording/in-slices'
 import { nextName } from '../branches/branch-names'
-import { continueInBranch, type ClusterRuns } from '../branches/cluster-runs'
+import type { ClusterRuns } from '../branches/cluster-runs'
 import { addFork } from '../branches/open-branches'
 import type { DebuggerContext } from '../debugger-context'
 import { eventOfDisks } from './act-in-past'
 import type { Travel } from './go-to'
+import { continueInBranch } from './pause-at'
 import { replayWithout } from './replay-without'
 import { goToHit } from './run-until'
 

@@ -1,7 +1,8 @@
 import { RequestError } from '../../../core/lib/request-error'
 import type { Request } from '../../../core/world/request'
 import { checkRequest } from '../../../core/world/validate'
-import { continueInBranch, type ClusterRuns } from '../branches/cluster-runs'
+import type { World } from '../../../core/world/world'
+import type { ClusterRuns } from '../branches/cluster-runs'
 import { isAtPause } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import type { Travel } from './go-to'
@@ -40,4 +41,19 @@ export async function rewindIfAtPause(
   )
   if (isStarting || isEvidence || hasLaterFork) return
   await continueInBranch(context, runs, world, live === own)
+}
+
+/** Lets the servers continue from a world in that world's own branch, instead of a new one. */
+export async function continueInBranch(
+  { cluster }: DebuggerContext,
+  runs: ClusterRuns,
+  world: World,
+  isOwn = false,
+): Promise<void> {
+  runs.isRewinding = true
+  try {
+    await cluster.load(world, isOwn)
+  } finally {
+    runs.isRewinding = false
+  }
 }

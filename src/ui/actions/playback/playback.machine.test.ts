@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { SimulatedClock, createActor } from 'xstate'
 
-import { stepSpeed } from '../../../runtime/cluster/speeds'
 import { playbackMachine } from './playback.machine'
+import { stepSpeed } from './playbacks'
 
 function start() {
   const clock = new SimulatedClock()

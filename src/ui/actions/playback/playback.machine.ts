@@ -1,6 +1,5 @@
 import { assign, setup } from 'xstate'
-
-import { stepSpeed } from '../../../runtime/cluster/speeds'
+import { stepSpeed } from './playbacks'
 
 export type PlaybackEvent =
   /** The speed of the world has changed. 0 means paused. */

@@ -4,7 +4,6 @@ import { speed } from '../../../core/explain/words'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { storyOf } from '../../../playground/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { speeds } from '../../../runtime/cluster/speeds'
 import type { Action } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { useMove } from '../../actions/playback/use-move'
@@ -21,6 +20,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { MoveButton } from './MoveButton'
 import type { Player } from './player'
 import styles from './Transport.module.css'
+import { speeds } from '../../actions/playback/playbacks'
 
 /** Back, Play and Next. */
 export function StoryButtons() {
