@@ -18,18 +18,21 @@ interface ShareExtentProps {
   readonly onChange: (extent: Extent) => void
 }
 
+const withoutPast = 'Its story lacks what came before, so it may join or split steps.'
+
 /** Says what is shared, and lets the user choose how much. */
 export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps) {
   const choices = choicesOf(shown, steps)
   const range = typeof extent === 'object' ? extent : null
   const place = placeWords(momentOf(shown, extent), steps)
   const hasRange = steps.length > 1 && !shown.compared?.roles
-  const what = range === null ? 'this run as you see it' : `${rangeWords(range)} of this run`
+  const what = range === null ? 'this run as you see it' : `the events of ${rangeWords(range)}`
   const alone = aloneWords(shown)
   return (
     <>
       <p className={styles.text}>
         The link opens {what}, paused {place}.{alone !== null && ` ${alone}`}
+        {range !== null && range.first > 0 && ` ${withoutPast}`}
       </p>
       {(choices.length > 1 || hasRange) && (
         <fieldset className={styles.set}>

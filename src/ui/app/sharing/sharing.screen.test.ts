@@ -3,6 +3,8 @@ import { describe, expect, it, vi } from 'vitest'
 
 import { worldHash } from '../../../core/world/hash'
 import type { World } from '../../../core/world/world'
+import { finish } from '../../../runtime/recording/shared-run'
+import { storyOfRun } from '../../../playground/sharing/lesson/run-lesson'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { openFile, openLink as readLink } from '../../../playground/sharing/share-run'
 import { parseRoute, type LinkPage as Link } from '../../../route'
@@ -93,6 +95,21 @@ function drag(type: string, ...files: File[]): Event {
 }
 
 describe('the link of a run', () => {
+  it('has only the chosen steps, and says that their story lacks the earlier ones', async () => {
+    const faults = 'crash S2\nrestart S2\nsettle\ncrash S3\n'
+    const app = await openSharing('#/sandbox', `${election}\n${faults}`)
+    await share(app)
+    await app.user.click(find('input', all('fieldset label').at(-1)))
+    const [from, to] = all('fieldset select')
+    await app.user.selectOptions(from ?? expect.fail('there is a first field'), '1')
+    await app.user.selectOptions(to ?? expect.fail('there is a second field'), '2')
+    await sees('The link opens the events of steps 2 to 3')
+    await sees('Its story lacks what came before')
+    await expect
+      .poll(async () => finish(storyOfRun(await sharedRun())).story.map(({ title }) => title))
+      .toEqual(['The leader S2 crashes', 'S2 restarts'])
+  })
+
   it('opens the same moment and selection for its reader, with the sender’s words', async () => {
     const sender = await openSharing()
     sender.viewStore.setState({ selection: selection as never, stage: 'space' })
