@@ -66,6 +66,18 @@ function isSayable(request: Request): boolean {
   }
 }
 
+it('says that a slow disk has no line', async () => {
+  const { first, steps, ask } = toldCluster(plainHeader)
+  await ask({ type: 'disk', server: s1, delayMs: 40, isFull: false })
+  const recorded = recordingOf(
+    first,
+    steps.map(({ step }) => step),
+  )
+  expect((await scenarioOf(recorded)).notes).toEqual([
+    'The disk of S1 was slow in the run. The writes of commands take no time.',
+  ])
+})
+
 describe('what a person did at random, written down', () => {
   const seeds = Array.from({ length: 25 }, (_, seed) => ({ seed }))
   const lives = new Map<number, ReturnType<typeof writtenLife>>()

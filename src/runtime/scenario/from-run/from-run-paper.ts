@@ -17,8 +17,8 @@ export interface Paper {
   expect(words: readonly string[]): void
   /** Adds a note about something that was left out or differs; each note appears once. */
   note(sentence: string): void
-  /** Adds a note about a changed key or value. There may be many, so they come last. */
-  noteRenamed(sentence: string): void
+  /** Adds a note after which the commands can go on, such as about a changed key. There may be many, so they come last. */
+  remark(sentence: string): void
   /** Counts something that was left out because it cannot be done here, with the reason. */
   pass(why: string): void
   /** Notes a difference between the recording's end and this one: `S1.commit is 3, here 2`. */
@@ -52,7 +52,7 @@ const mostDifferences = 4
 export function createPaper(): Paper {
   const texts: string[] = []
   const notes = new Set<string>()
-  const renamed: string[] = []
+  const remarks = new Set<string>()
   const passed = new Map<string, number>()
   const differences: string[] = []
   /** For each number of lines that repeats the run: the last event that they repeat. */
@@ -74,7 +74,7 @@ export function createPaper(): Paper {
         ([why, count]) => `Left out ${times(count)}, since it cannot be done here: ${why}`,
       ),
       ...(differences.length > 0 ? [differenceNote(differences)] : []),
-      ...renamed,
+      ...remarks,
     ]
     const more = all.length - mostNotes
     return more > 0 ? [...all.slice(0, mostNotes), `And ${more} more.`] : all
@@ -98,7 +98,7 @@ export function createPaper(): Paper {
       if (words.length > 0) push(['expect', ...words].join(' '))
     },
     note: (sentence) => void notes.add(sentence),
-    noteRenamed: (sentence) => void renamed.push(sentence),
+    remark: (sentence) => void remarks.add(sentence),
     pass: (why) => void passed.set(why, (passed.get(why) ?? 0) + 1),
     differ: (words) => void differences.push(words),
     length: () => texts.length,
@@ -107,7 +107,7 @@ export function createPaper(): Paper {
     repeatsUpTo: (event) => void repeated.set(texts.length, event),
     written: () => scenarioWith(allNotes(), texts),
     withRecording: (recording, last) =>
-      withRecording([...repeated], { texts, notes: [...notes, ...renamed], recording, last }),
+      withRecording([...repeated], { texts, notes: [...notes, ...remarks], recording, last }),
   }
 }
 

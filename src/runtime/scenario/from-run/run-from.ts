@@ -67,7 +67,7 @@ async function repeatRun(
   breathe: (part: number) => Promise<void>,
 ): Promise<Repeated> {
   const paper = createPaper()
-  const texts = createTextWriter(paper.noteRenamed)
+  const texts = createTextWriter(paper.remark)
   const head = headOf(first, steps, texts)
   for (const note of head.notes) paper.note(note)
   const cluster = openSimulatedCluster(scenarioHeader)
@@ -200,8 +200,11 @@ function statementFor(writing: Writing, request: Request, step: RecordedStep): S
       return settings.length === 0 ? null : { type: 'opt', settings }
     }
     case 'disk': {
-      // A scenario's writes take no time, so a slow disk gets no line.
-      const { server, isFull } = request
+      const { server, isFull, delayMs } = request
+      if (delayMs > 0)
+        writing.paper.remark(
+          `The disk of ${server} was slow in the run. The writes of commands take no time.`,
+        )
       const wasFull = world.servers[server]?.diskSetting?.isFull === true
       return isFull === wasFull ? null : { type: 'disk', server, isFull }
     }
