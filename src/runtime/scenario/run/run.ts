@@ -56,10 +56,11 @@ export async function runScenario(
   scenario: Scenario,
   cluster: Cluster,
   gate: ScenarioGate = openGate,
+  showEvent?: ShowEvent,
 ): Promise<ScenarioRun> {
   const failures: ScenarioFailure[] = []
   const transcript: TranscriptLine[] = []
-  const running = startScenario(scenario, cluster)
+  const running = startScenario(scenario, cluster, showEvent)
   let isWhole = false
   try {
     for (const line of linesToRun(scenario)) {
@@ -120,7 +121,7 @@ export interface RunningScenario {
 }
 
 /** Shows a world of a scenario's recording. */
-type ShowEvent = (recording: Recorded, world: World) => Promise<void>
+export type ShowEvent = (recording: Recorded, world: World) => Promise<void>
 
 /**
  * Runs a scenario line by line on any cluster whose time can be paused. Each request is finished

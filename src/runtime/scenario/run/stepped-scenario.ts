@@ -1,7 +1,7 @@
 import type { Cluster } from '../../cluster/cluster'
 import { isAction } from '../language/keywords'
 import type { ScenarioLine, Scenario } from '../language/syntax'
-import { runScenario, type ScenarioFailure } from './run'
+import { runScenario, type ScenarioFailure, type ScenarioGate, type ShowEvent } from './run'
 
 /** The progress of a scenario. */
 export interface SteppedState {
@@ -43,6 +43,7 @@ export interface SteppedOptions {
   readonly isFree: boolean
   /** Awaited before each line, to make the cluster show its present. */
   readonly prepare: () => Promise<void>
+  readonly showEvent?: ShowEvent
   readonly told: (state: SteppedState) => void
   /** Called for errors that no scenario can cause, such as a closed cluster. */
   readonly onError: (error: unknown) => void
@@ -87,7 +88,7 @@ export function startSteppedScenario(options: SteppedOptions): SteppedScenario {
     open = null
   }
 
-  runScenario(scenario, cluster, {
+  const gate: ScenarioGate = {
     before,
     after(line, { transcript, failures }) {
       if (!isAction(line.statement)) return
@@ -95,7 +96,8 @@ export function startSteppedScenario(options: SteppedOptions): SteppedScenario {
       const done = { number: line.number, text: transcript.line, says }
       change({ lines: [...state.lines, done], failures: [...state.failures, ...failures] })
     },
-  }).then(({ isWhole }) => {
+  }
+  runScenario(scenario, cluster, gate, options.showEvent).then(({ isWhole }) => {
     change({ status: isWhole ? 'done' : isStopped ? 'stopped' : 'failed', next: null })
   }, onError)
 

@@ -1,9 +1,7 @@
-import type { Recorded } from '../../../core/world/replay'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { paceOf } from '../../../playground/debug/moves/step-pace'
 import { storyOf } from '../../../playground/story/story'
 import type { EventTime } from '../../../playground/story/timeline/timeline-data'
-import { firstEventOf } from '../../../runtime/recording/shared-run'
 
 const limits = {
   /** Only the last events before a picture are played. */
@@ -14,15 +12,6 @@ const limits = {
 
 /** The time between two frames, if the motion takes a second. */
 const frameMs = 20
-
-/** Adds a lesson's recording to the branches, unless it is there already. Returns the id of its branch. */
-export async function openRecording(cluster: Debugger, recording: Recorded): Promise<string> {
-  const { header } = recording
-  if (cluster.state().branches.some(({ id }) => id === header.run)) return header.run
-  const view = { name: null, selection: null, stage: 'ring', breakpoints: [] } as const
-  const run = { ...recording, ...view, beside: null, moment: firstEventOf(header), hash: NaN }
-  return (await cluster.byLesson(() => cluster.open(run))).branch
-}
 
 /** The moments that show the way from one event of a branch to a later one. The wait for the story's next step is left out. */
 export async function framesBetween(

@@ -4,6 +4,10 @@ import { forEachDiagnostic } from '@codemirror/lint'
 import { EditorView } from '@codemirror/view'
 import { createElement, Fragment, useState } from 'react'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { lessonOf } from '../../../playground/sharing/lesson/run-lesson'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { storyOf } from '../../../playground/story/story'
+import { linkedRun } from '../../../playground/testing/linked-run'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { language } from '../../../runtime/scenario/language/language'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
@@ -169,6 +173,20 @@ describe('the scenario in the page', () => {
       'follower',
       'follower',
     ])
+  })
+
+  it('shows an event of its recording with the story up to there', async () => {
+    const run = await linkedRun('partition-demo')
+    const made = (await lessonOf(run)).text
+    openScenario(made, 'made.raft')
+    await waitFor(() => expect(written()).toBe(made))
+    press('Run')
+    await waitFor(() => expect(state()).toMatch(/^Done/))
+    const shown = stores.cluster.state()
+    expect(shown.moment?.event).toBe(run.story.at(-1)?.event)
+    expect(storyOf(shownBranch(shown).timeline).map(({ sentence }) => sentence)).toEqual(
+      run.story.map(({ sentence }) => sentence),
+    )
   })
 
   it('goes line by line, the next one lit, and on to the end', async () => {
