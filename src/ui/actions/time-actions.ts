@@ -8,7 +8,8 @@ import { plainKey, type Action, type ActionPage } from './action'
 import { goLive } from './playback/live'
 import { moveThroughRun } from './playback/use-move'
 import type { PlaybackEvent } from './playback/playback.machine'
-import { stepSpeed, playbacks } from './playback/playbacks'
+import { playbacks } from './playback/playbacks'
+import { stepSpeed } from './playback/speed-steps'
 import type { TimeSubject } from './subjects'
 
 /** What the user can do to time: play it, move through the run, and change between branches. */

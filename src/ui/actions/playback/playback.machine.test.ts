@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { SimulatedClock, createActor } from 'xstate'
 
 import { playbackMachine } from './playback.machine'
-import { stepSpeed } from './playbacks'
+import { stepSpeed } from './speed-steps'
 
 function start() {
   const clock = new SimulatedClock()

@@ -1,5 +1,5 @@
 import { assign, setup } from 'xstate'
-import { stepSpeed } from './playbacks'
+import { stepSpeed } from './speed-steps'
 
 export type PlaybackEvent =
   /** The speed of the world has changed. 0 means paused. */
