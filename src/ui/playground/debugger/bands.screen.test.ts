@@ -98,8 +98,8 @@ describe('the panel of branches', () => {
   it('reports what a replay had to skip', async () => {
     const app = await open()
     app.debugStore.setState({
-      report: { without: 'Without the crash.', replayed: 4, skipped: ['Restart S1.'] },
+      report: { without: 'S1 crashes.', replayed: 4, skipped: ['Restart S1.'] },
     })
-    await sees('Replay 4 done, 1 skipped Without the crash. No longer possible: Restart S1.')
+    await sees('Replay 4 done, 1 skipped Left out: S1 crashes. No longer possible: Restart S1.')
   })
 })
