@@ -123,6 +123,8 @@ function fillLogs(page: Page): Promise<number> {
     const paper = { ...noDelay, delayMinMs: 10, delayMaxMs: 20 }
     await raft.request({ type: 'newCluster', servers: 9 })
     await raft.until(({ servers }) => servers.length === 9 && servers.every(({ isUp }) => isUp))
+    // A snapshot would leave nothing to scroll through.
+    await raft.setOptions({ snapshotThreshold: 0, snapshotThresholdBytes: 0 })
     await raft.link({ type: 'servers' }, noDelay)
     await raft.link({ type: 'clients' }, noDelay)
     const started = performance.now()
