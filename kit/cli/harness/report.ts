@@ -47,6 +47,9 @@ const faultWords: Record<Fault, string> = {
   restart: 'restarts',
 }
 
+/** Their counts follow the amount of traffic, so only `--json` has them. */
+const messageFaults: readonly Fault[] = ['loss', 'reorder', 'duplicate']
+
 const excusedLoss =
   'A node refused an entry that it once had. Unless it takes snapshots, that is a bug: run again with --no-snapshots.'
 
@@ -122,13 +125,19 @@ function causeLines(
 }
 
 function coverageLines({ faults, coverage, traffic, seed }: Run): readonly string[] {
-  const { partition, pause, loss, reorder, duplicate, restart } = faults
+  const { partition, pause, restart } = faults
+  const ofMessages = messageFaults.filter((fault) => faults[fault] > 0)
+  const happened = [
+    `partitions ${partition}`,
+    `pauses ${pause}`,
+    ...ofMessages.map((fault) => faultWords[fault]),
+  ]
   const { contestedElections, lateVotes, repairedLogs, electionTimeoutMs } = coverage
   const timeout =
     electionTimeoutMs === null ? '' : ` Followers stood after about ${electionTimeoutMs} ms.`
   const untested = faultNames.filter((fault) => faults[fault] === 0).map((each) => faultWords[each])
   return [
-    `Faults: partitions ${partition}, pauses ${pause}, lost messages ${loss}, delayed messages ${reorder}, duplicated messages ${duplicate}. Seed ${seed}.`,
+    `Faults: ${happened.join(', ')}. Seed ${seed}.`,
     `Covered: leaders ${traffic.read.leaders}, contested elections ${contestedElections}, late votes ${lateVotes}, repaired logs ${repairedLogs}, restarts ${restart}.${timeout}`,
     `Not tested: ${[...untested, 'power cuts', 'changes of members'].join(', ')}.`,
   ]
