@@ -1,0 +1,45 @@
+import { afterEach, expect, it, vi } from 'vitest'
+
+import { serverId } from '../../core/raft/index'
+import { plainHeader } from '../../core/world/testing/header'
+import { debugPage } from '../../route'
+import { openIndexedDbBranches } from '../../runtime/adapters/branches-indexeddb'
+import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
+import { beforeReload } from '../debug/branches/branch-names'
+import { maxEvents } from '../debug/branches/kept-branches'
+import type { Branch } from '../debug/debugger'
+import { openDebugger } from '../debug/open-debugger'
+import { continueRun } from '../sharing/continue-run'
+import { storyOf } from '../story/story'
+import { keepAcrossReload } from './keep-across-reload'
+import { startKeepingBranches } from './kept-branches-store'
+import { createViewStore } from './selection-store'
+
+afterEach(() => vi.restoreAllMocks())
+
+function sentencesOf({ timeline }: Branch): string[] {
+  return storyOf(timeline).map(({ sentence }) => sentence)
+}
+
+it('stores the whole story of a long run when its tab is hidden', async () => {
+  const name = `hidden-${crypto.randomUUID()}`
+  const cluster = openDebugger(openSimulatedCluster(plainHeader))
+  const own = () => cluster.state().branches[0] ?? expect.fail('there is a branch')
+  const view = createViewStore({ route: { ...debugPage(), isPresenting: false } })
+  await startKeepingBranches(cluster, name, () => false, keepAcrossReload(cluster, view, name))
+  await cluster.request({ type: 'timeout', server: serverId('S1'), timer: 'election' })
+  while (own().length <= 2 * maxEvents) await cluster.request({ type: 'step' })
+  await cluster.request({ type: 'crash', server: serverId('S3'), fault: null })
+  const store = await openIndexedDbBranches(name)
+  expect(await store.list()).toEqual([])
+
+  vi.spyOn(document, 'hidden', 'get').mockReturnValue(true)
+  document.dispatchEvent(new Event('visibilitychange'))
+  await expect.poll(() => store.list()).toMatchObject([{ name: beforeReload }])
+  const [kept = expect.fail('a run is stored')] = await store.list()
+  const later = openDebugger(openSimulatedCluster({ ...plainHeader, run: 'later' }))
+  await continueRun(later, { ...kept, text: (await store.read(kept.id)) ?? '' })
+  const opened = later.state().branches[1] ?? expect.fail('the run has opened')
+  expect(sentencesOf(opened)).toEqual(sentencesOf(own()))
+  expect(sentencesOf(opened).join(' ')).toMatch(/S1.*S3/u)
+})
