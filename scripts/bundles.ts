@@ -50,7 +50,7 @@ const bundles = {
   ],
   // Figure 2 names the rules too, and must not wait for the story.
   rules: ['core/raft/rule-table.ts'],
-  logs: ['ui/picture/logs/LogGrid.tsx'],
+  logs: ['ui/picture/logs/world/LogGrid.tsx'],
   sandbox: [
     'ui/playground/screen/Screen.tsx',
     'ui/picture/message-card/MessageCard.tsx',

@@ -7,9 +7,7 @@ import type { Stores } from '../parts/stores'
 import { plainKey, type Action, type ActionPage } from './action'
 import { goLive } from './playback/live'
 import { moveThroughRun } from './playback/use-move'
-import type { PlaybackEvent } from './playback/playback.machine'
-import { playbacks } from './playback/playbacks'
-import { stepSpeed } from './playback/speed-steps'
+import { playbacks, stepSpeed, type PlaybackEvent } from './playback/playbacks'
 import type { TimeSubject } from './subjects'
 
 /** What the user can do to time: play it, move through the run, and change between branches. */

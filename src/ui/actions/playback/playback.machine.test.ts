@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { SimulatedClock, createActor } from 'xstate'
 
 import { playbackMachine } from './playback.machine'
-import { stepSpeed } from './speed-steps'
+import { stepSpeed } from './playbacks'
 
 function start() {
   const clock = new SimulatedClock()

@@ -1,16 +1,6 @@
 import { assign, setup } from 'xstate'
-import { stepSpeed } from './speed-steps'
 
-export type PlaybackEvent =
-  /** The speed of the world has changed. 0 means paused. */
-  | { readonly type: 'world'; readonly perMille: number }
-  /** The cluster has accepted a speed, perhaps while it is paused. */
-  | { readonly type: 'speed'; readonly perMille: number }
-  | { readonly type: 'toggle' }
-  /** The user has chosen a speed. */
-  | { readonly type: 'choose'; readonly perMille: number }
-  | { readonly type: 'faster' }
-  | { readonly type: 'slower' }
+import { stepSpeed, type PlaybackEvent } from './playbacks'
 
 /**
  * Play, pause and speed. A button only sends a request, and the state changes when the world reports its new

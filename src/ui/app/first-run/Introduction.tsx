@@ -5,7 +5,7 @@ import type { World } from '../../../core/world/world'
 import { PageBar } from '../../controls/header/PageBar'
 import { useStores } from '../../parts/stores'
 import { usePolled } from '../../parts/use-polled'
-import { LogGrid } from '../../picture/logs/LogGrid'
+import { LogGrid } from '../../picture/logs/world/LogGrid'
 import { Stage } from '../../picture/stage/Stage'
 import pageStyles from './FirstRunPage.module.css'
 import {

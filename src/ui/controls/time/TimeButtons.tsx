@@ -20,7 +20,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { MoveButton } from './MoveButton'
 import type { Player } from './player'
 import styles from './Transport.module.css'
-import { speeds } from '../../actions/playback/speed-steps'
+import { speeds } from '../../actions/playback/playbacks'
 
 /** Back, Play and Next. */
 export function StoryButtons() {

@@ -16,7 +16,7 @@ import type { World } from '../../../core/world/world'
 import type { Overwrites } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { overwritesIn } from '../../picture/logs/log-changes'
+import { overwritesIn } from '../../picture/logs/world/log-changes'
 import type { LessonPlayer } from './lesson-player'
 import { pointShown, type Picture } from './lesson-run'
 

@@ -6,7 +6,7 @@ import type { DiskFault } from '../../../core/server/disk-fault'
 import { apply } from '../../../core/world/apply'
 import { newWorld } from '../../../core/world/new-world'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
-import { entryWords } from './entry-words'
+import { entryWords } from './world/entry-words'
 import { cellOf, disksOf, logsView, rowView, storedOn, termRuns } from './log-view'
 
 const world = sampleWorld()

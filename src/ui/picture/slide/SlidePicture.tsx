@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { lastIndex } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { Logs } from '../logs/Logs'
+import { Logs } from '../logs/world/Logs'
 import { Region, lazy } from '../../parts/Region'
 import {
   PictureContext,
@@ -18,7 +18,7 @@ import { SlideStage } from '../stage/SlideStage'
 import styles from './SlidePicture.module.css'
 
 // A lesson doesn't need the story of a run.
-const LogGrid = lazy(async () => ({ default: (await import('../logs/LogGrid')).LogGrid }))
+const LogGrid = lazy(async () => ({ default: (await import('../logs/world/LogGrid')).LogGrid }))
 
 const SlideHistory = lazy(async () => ({
   default: (await import('../history/SlideHistory')).SlideHistory,

@@ -2,7 +2,7 @@ import type { PicturePart } from '../../../runtime/scenario/language/picture-par
 import { partitionOf } from '../../../core/world/partition'
 import type { World } from '../../../core/world/world'
 import { cellOf, logsView, rowView, type LogsView } from '../logs/log-view'
-import { useSelectedLeader } from '../logs/use-logs'
+import { useSelectedLeader } from '../logs/world/use-logs'
 import { MarkGlyph, type MarkKind } from '../../parts/server/MarkGlyph'
 import { usePicture, type Parts } from '../../parts/picture-context'
 import { leaseLeft } from '../../parts/server/server-view'

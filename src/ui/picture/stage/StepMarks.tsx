@@ -8,7 +8,7 @@ import { divideOf } from '../layout/divide'
 import { Note } from '../layout/Notes'
 import { useStage } from '../layout/stage-context'
 import linkStyles from '../links/LinkLine.module.css'
-import { useWorldBefore } from '../logs/use-world-before'
+import { useWorldBefore } from '../logs/world/use-world-before'
 import { ChangesSince } from './ChangesSince'
 
 /** Makes the stage in it mark what has changed in the current step of the story. */

@@ -4,7 +4,7 @@ import type { RaftNode } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
 import { usePolled } from '../../parts/use-polled'
-import { drawnParts, steadyWorlds } from '../../picture/logs/use-logs'
+import { drawnParts, steadyWorlds } from '../../picture/logs/world/use-logs'
 
 /** How often a panel reads the world, in milliseconds. Text that changes faster can't be read. */
 export const panelRestMs = 120

@@ -6,13 +6,13 @@ import {
   termAt,
   type Log,
   type ServerId,
-} from '../../../core/raft/index'
-import type { DiskFault } from '../../../core/server/disk-fault'
-import { lastWriteOf } from '../../../core/world/last-write'
-import type { ServerSlot, World } from '../../../core/world/world'
-import type { Overwrites } from '../../parts/picture-context'
-import { runsOf } from './log-folds'
-import { rowView } from './log-view'
+} from '../../../../core/raft/index'
+import type { DiskFault } from '../../../../core/server/disk-fault'
+import { lastWriteOf } from '../../../../core/world/last-write'
+import type { ServerSlot, World } from '../../../../core/world/world'
+import type { Overwrites } from '../../../parts/picture-context'
+import { runsOf } from '../log-folds'
+import { rowView } from '../log-view'
 
 /** What has happened to one server's log between two worlds of one branch. */
 export interface LogChange {

@@ -1,11 +1,11 @@
 import { createElement, type ReactNode } from 'react'
 import { describe, expect, it, onTestFinished } from 'vitest'
 
-import { logIndex } from '../../../core/raft/index'
-import { s1, s2 } from '../../../core/server/testing/servers'
-import { storyOf } from '../../../playground/story/story'
-import { shownBranch } from '../../../playground/store/debug-store'
-import { openApp, textOf } from '../../app/testing/open-app'
+import { logIndex } from '../../../../core/raft/index'
+import { s1, s2 } from '../../../../core/server/testing/servers'
+import { storyOf } from '../../../../playground/story/story'
+import { shownBranch } from '../../../../playground/store/debug-store'
+import { openApp, textOf } from '../../../app/testing/open-app'
 import {
   all,
   attributesOf,
@@ -14,10 +14,10 @@ import {
   rowsOf,
   seesTexts,
   textsOf,
-} from '../../app/testing/read-page'
-import { inLesson, threeInStep } from '../testing/pictures'
-import { EntryCell } from './EntryCell'
-import { LogCells } from './LogCells'
+} from '../../../app/testing/read-page'
+import { inLesson, threeInStep } from '../../testing/pictures'
+import { EntryCell } from '../EntryCell'
+import { LogCells } from '../LogCells'
 import { LogGrid } from './LogGrid'
 import { Logs } from './Logs'
 

@@ -1,18 +1,18 @@
-import { describeEntry } from '../../../core/explain/operation-words'
-import { entryAt, lastIndex, logIndex, termAt, type Entry } from '../../../core/raft/index'
-import { currentTermOf } from '../../../core/world/queries'
-import type { World } from '../../../core/world/world'
-import type { PictureSpec } from '../../parts/picture-context'
-import { roleWords } from '../../parts/server/server-view'
-import type { Size } from '../../parts/use-size'
-import type { LogCellProps } from './LogCell'
-import { copiesOf, type Copies } from './copies'
-import { minColumns } from './log-columns'
-import { foldsOf } from './log-folds'
-import { fitCell, smallWidth, type LogContent, type LogLayout } from './log-layout'
+import { describeEntry } from '../../../../core/explain/operation-words'
+import { entryAt, lastIndex, logIndex, termAt, type Entry } from '../../../../core/raft/index'
+import { currentTermOf } from '../../../../core/world/queries'
+import type { World } from '../../../../core/world/world'
+import type { PictureSpec } from '../../../parts/picture-context'
+import { roleWords } from '../../../parts/server/server-view'
+import type { Size } from '../../../parts/use-size'
+import type { LogCellProps } from '../LogCell'
+import { copiesOf, type Copies } from '../copies'
+import { minColumns } from '../log-columns'
+import { foldsOf } from '../log-folds'
+import { fitCell, smallWidth, type LogContent, type LogLayout } from '../log-layout'
 import { ghostIndexes, piecesOf, rowsOf, type Row } from './log-rows'
-import { firstConflict } from './log-story'
-import { rangeText } from './log-texts'
+import { firstConflict } from '../log-story'
+import { rangeText } from '../log-texts'
 import {
   cellOf,
   disksOf,
@@ -22,10 +22,10 @@ import {
   type Cell,
   type Disks,
   type LogsView,
-} from './log-view'
-import type { LogsModel, Piece, RowModel } from './logs-model'
+} from '../log-view'
+import type { LogsModel, Piece, RowModel } from '../logs-model'
 import { logContent, notesColumn, snapshotTexts } from './slide-texts'
-import { textLengths } from './state-texts'
+import { textLengths } from '../state-texts'
 
 interface Pictured {
   readonly world: World | null

@@ -5,13 +5,13 @@ import {
   termAt,
   type Entry,
   type Log,
-} from '../../../core/raft/index'
-import type { ServerSlot, World } from '../../../core/world/world'
-import { showsSerials, type PictureSpec } from '../../parts/picture-context'
+} from '../../../../core/raft/index'
+import type { ServerSlot, World } from '../../../../core/world/world'
+import { showsSerials, type PictureSpec } from '../../../parts/picture-context'
 import { logChange, tearOf, type LogChange, type Tear } from './log-changes'
-import { runsOf, type FoldedLog } from './log-folds'
-import type { CellText } from './log-layout'
-import { retriesIn } from './log-story'
+import { runsOf, type FoldedLog } from '../log-folds'
+import type { CellText } from '../log-layout'
+import { retriesIn } from '../log-story'
 import {
   cellText,
   isSession,
@@ -20,9 +20,9 @@ import {
   maxCommandLength,
   maxWholeLength,
   rangeText,
-} from './log-texts'
-import { rowView, type LogsView, type RowView } from './log-view'
-import type { Aside, Column, Piece } from './logs-model'
+} from '../log-texts'
+import { rowView, type LogsView, type RowView } from '../log-view'
+import type { Aside, Column, Piece } from '../logs-model'
 import { entryText, isCommand, serialText, snapshotTexts } from './slide-texts'
 
 /** A server's log with all that is drawn on it. */

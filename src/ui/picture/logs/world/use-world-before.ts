@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
 
-import type { World } from '../../../core/world/world'
-import { shownBranch } from '../../../playground/store/debug-store'
-import { useStory } from '../../actions/playback/use-story'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
+import type { World } from '../../../../core/world/world'
+import { shownBranch } from '../../../../playground/store/debug-store'
+import { useStory } from '../../../actions/playback/use-story'
+import { useStores } from '../../../parts/stores'
+import { useFrameStore } from '../../../parts/use-frame-store'
 
 /**
  * The world before the current step of the story. It is null if there is none, and undefined while it loads: the

@@ -1,9 +1,9 @@
-import { describeEntry } from '../../../core/explain/operation-words'
-import { count } from '../../../core/explain/words'
-import { entryAt, lastIndex, logIndex, termAt, type ServerId } from '../../../core/raft/index'
-import { countText, neededText } from '../../../core/world/quorum-texts'
-import type { World } from '../../../core/world/world'
-import type { Selection } from '../../../playground/store/selection-store'
+import { describeEntry } from '../../../../core/explain/operation-words'
+import { count } from '../../../../core/explain/words'
+import { entryAt, lastIndex, logIndex, termAt, type ServerId } from '../../../../core/raft/index'
+import { countText, neededText } from '../../../../core/world/quorum-texts'
+import type { World } from '../../../../core/world/world'
+import type { Selection } from '../../../../playground/store/selection-store'
 import {
   cellOf,
   disksOf,
@@ -14,7 +14,7 @@ import {
   type LogsView,
   type RowView,
   type Stored,
-} from './log-view'
+} from '../log-view'
 
 /** One entry in words, for the line below the logs and for the inspector. */
 export interface EntryWords {

@@ -1,12 +1,12 @@
 import { useState } from 'react'
 import { shallow } from 'zustand/vanilla/shallow'
 
-import type { ServerId } from '../../../core/raft/index'
-import type { World } from '../../../core/world/world'
-import { drawnRole } from '../../parts/server/server-view'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
-import { logRestMs } from './log-view'
+import type { ServerId } from '../../../../core/raft/index'
+import type { World } from '../../../../core/world/world'
+import { drawnRole } from '../../../parts/server/server-view'
+import { useStores } from '../../../parts/stores'
+import { useFrameStore } from '../../../parts/use-frame-store'
+import { logRestMs } from '../log-view'
 
 /** If more entries than this are committed between two drawings, they can't be read, and drawings are rarer. */
 const busyEntries = 8

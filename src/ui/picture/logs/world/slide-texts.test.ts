@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest'
 
-import { encodeCommand } from '../../../core/kv/command'
+import { encodeCommand } from '../../../../core/kv/command'
 import {
   configurationOf,
   emptyLog,
   term,
   type Configuration,
   type Entry,
-} from '../../../core/raft/index'
-import { client, extended, put, s1, s2, s3, s4 } from '../../../core/world/testing/sample-log'
-import { slotOf } from '../../../core/world/testing/sample-slot'
-import { followerRole, sampleWorld } from '../../../core/world/testing/sample-world'
-import type { PicturePart } from '../../../runtime/scenario/language/picture-parts'
-import { usualSpec } from '../../parts/picture-context'
-import type { LogContent } from './log-layout'
-import { logsView } from './log-view'
+} from '../../../../core/raft/index'
+import { client, extended, put, s1, s2, s3, s4 } from '../../../../core/world/testing/sample-log'
+import { slotOf } from '../../../../core/world/testing/sample-slot'
+import { followerRole, sampleWorld } from '../../../../core/world/testing/sample-world'
+import type { PicturePart } from '../../../../runtime/scenario/language/picture-parts'
+import { usualSpec } from '../../../parts/picture-context'
+import type { LogContent } from '../log-layout'
+import { logsView } from '../log-view'
 import { isCommand, notesColumn, serialText, logContent, entryText } from './slide-texts'
 
 const three = configurationOf([s1, s2, s3])

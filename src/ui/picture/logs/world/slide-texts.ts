@@ -1,10 +1,10 @@
-import { peerName, quoted } from '../../../core/explain/words'
-import { decodeCommand } from '../../../core/kv/command'
-import type { Operation } from '../../../core/kv/operation'
-import type { Session } from '../../../core/kv/session'
-import { decodeStore } from '../../../core/kv/snapshot'
-import { emptyStore } from '../../../core/kv/store'
-import { entries } from '../../../core/lib/persistent-map'
+import { peerName, quoted } from '../../../../core/explain/words'
+import { decodeCommand } from '../../../../core/kv/command'
+import type { Operation } from '../../../../core/kv/operation'
+import type { Session } from '../../../../core/kv/session'
+import { decodeStore } from '../../../../core/kv/snapshot'
+import { emptyStore } from '../../../../core/kv/store'
+import { entries } from '../../../../core/lib/persistent-map'
 import {
   chunksOf,
   configurationOf,
@@ -17,18 +17,18 @@ import {
   type Configuration,
   type Entry,
   type Log,
-} from '../../../core/raft/index'
-import { declaredClient } from '../../../runtime/scenario/language/syntax'
-import { addressOf } from '../../../core/server/messages'
-import { diskOf } from '../../../core/world/disk-of'
-import { logOf } from '../../../core/world/queries'
-import type { ServerSlot, World } from '../../../core/world/world'
-import { showsSerials, type Parts, type PictureSpec } from '../../parts/picture-context'
-import { isCampaign, voteText } from '../../parts/server/vote-text'
-import type { LogContent } from './log-layout'
-import { cellText, fitText, maxCommandLength, rangeText } from './log-texts'
-import { longest, minValuesLength, textLengths, voterTexts } from './state-texts'
-import type { LogsView } from './log-view'
+} from '../../../../core/raft/index'
+import { declaredClient } from '../../../../runtime/scenario/language/syntax'
+import { addressOf } from '../../../../core/server/messages'
+import { diskOf } from '../../../../core/world/disk-of'
+import { logOf } from '../../../../core/world/queries'
+import type { ServerSlot, World } from '../../../../core/world/world'
+import { showsSerials, type Parts, type PictureSpec } from '../../../parts/picture-context'
+import { isCampaign, voteText } from '../../../parts/server/vote-text'
+import type { LogContent } from '../log-layout'
+import { cellText, fitText, maxCommandLength, rangeText } from '../log-texts'
+import { longest, minValuesLength, textLengths, voterTexts } from '../state-texts'
+import type { LogsView } from '../log-view'
 
 const minNotesLength = 12
 /** In narrow logs a vote takes two lines, which leaves the width to the entries. */
