@@ -28,10 +28,14 @@ it('stores the whole story of a long run when its tab is hidden', async () => {
   const view = createViewStore({ route: { ...debugPage(), isPresenting: false } })
   await startKeepingBranches(cluster, name, () => false, keepAcrossReload(cluster, view, name))
   await cluster.request({ type: 'timeout', server: serverId('S1'), timer: 'election' })
-  while (own().length <= 2 * maxEvents) await cluster.request({ type: 'step' })
-  await cluster.request({ type: 'crash', server: serverId('S3'), fault: null })
+  // The page reads its earlier events with a module that is loaded on demand.
+  await cluster.recording(Infinity)
   const store = await openIndexedDbBranches(name)
-  expect(await store.list()).toEqual([])
+  for (let length = 1000; length <= 3 * maxEvents; length += 1000) {
+    while (own().length < length) await cluster.request({ type: 'step' })
+    expect(await store.list()).toEqual([])
+  }
+  await cluster.request({ type: 'crash', server: serverId('S3'), fault: null })
 
   vi.spyOn(document, 'hidden', 'get').mockReturnValue(true)
   document.dispatchEvent(new Event('visibilitychange'))
