@@ -214,8 +214,6 @@ export interface Debugger extends Cluster {
    * Adds a run from a link or a file to the branches and shows its moment. The cluster is paused.
    */
   open(run: SharedRun): Promise<OpenedBranches>
-  /** Adds a scenario's recording to the branches, unless it is there already. Returns the id of its branch. */
-  openRecording(recording: Recorded): Promise<string>
   /** Adds a branch that continues another with these records, and returns its id. No server runs it. */
   addFork(
     parent: NonNullable<Branch['parent']>,

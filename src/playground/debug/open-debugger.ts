@@ -14,8 +14,7 @@ import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
 import type { Debugger, Moment, OpenedBranches } from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
 import type { Moves } from './moves/moves'
-import { firstEventOf, type SharedRun } from '../../runtime/recording/shared-run'
-import type { Recorded } from '../../core/world/replay'
+import type { SharedRun } from '../../runtime/recording/shared-run'
 
 /**
  * Gives a cluster a past. It remembers the cluster's runs as branches, shows any moment of them,
@@ -62,7 +61,6 @@ export function openDebugger(cluster: Cluster): Debugger {
     recording: async (until, branch = context.state().shown, most = Infinity) =>
       (await import('./branches/branch-recording')).recordingOf(tree, branch, until, most),
     open: (run) => open(parts, run),
-    openRecording: (recording) => openRecording(parts, recording),
     async addFork(...fork) {
       const id = await (await import('./branches/open-branches')).addFork(tree, ...fork)
       context.change({})
@@ -278,14 +276,6 @@ async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
     await goTo(run.moment, (run.beside?.isShown ? opened.beside : null) ?? opened.branch)
     return opened
   })
-}
-
-async function openRecording(parts: Parts, recording: Recorded): Promise<string> {
-  const { header } = recording
-  if (parts.context.state().branches.some(({ id }) => id === header.run)) return header.run
-  const view = { name: null, selection: null, stage: 'ring', breakpoints: [] } as const
-  const run = { ...recording, ...view, beside: null, moment: firstEventOf(header), hash: NaN }
-  return (await open(parts, run)).branch
 }
 
 async function backToOwn(parts: Parts): Promise<void> {

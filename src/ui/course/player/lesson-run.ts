@@ -1,6 +1,7 @@
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import type { Debugger, Point } from '../../../playground/debug/debugger'
+import { openRecording } from '../../../playground/debug/open-recording'
 import type { ScenarioLine } from '../../../runtime/scenario/language/syntax'
 import { linesTo, movesPicture, type Lesson } from '../../../course/lesson/lesson'
 import { startScenario, type RunningScenario } from '../../../runtime/scenario/run/run'
@@ -157,7 +158,7 @@ async function showEvent(run: Run, recording: Recorded, { count: event }: World)
   const { cluster, motion, recorded: from } = run
   const { framesBetween } = await import('./recorded-motion')
   throwIfClosed(run)
-  const branch = await cluster.byLesson(() => cluster.openRecording(recording))
+  const branch = await cluster.byLesson(() => openRecording(cluster, recording))
   const isPlayed = motion !== null && from !== null && from.event < event
   for (const frame of isPlayed ? await framesBetween(cluster, branch, from.event, event) : []) {
     const keyframe = { ...frame, branch, request: { type: 'step' } } as const

@@ -1,4 +1,5 @@
 import type { Debugger } from '../../../playground/debug/debugger'
+import { openRecording } from '../../../playground/debug/open-recording'
 import type { Scenario } from '../../../runtime/scenario/language/syntax'
 import { startSteppedScenario } from '../../../runtime/scenario/run/stepped-scenario'
 import { moveScenario, scenarioRunStore } from '../../../playground/store/scenario-run-store'
@@ -26,7 +27,7 @@ export function runScenarioHere(
         await Promise.all(statement.servers.map((server) => runOutTimer(server)))
     },
     showEvent: async (recording, { count }) =>
-      cluster.goTo(count, await cluster.openRecording(recording)),
+      cluster.goTo(count, await openRecording(cluster, recording)),
     told: (state) => scenarioRunStore.setState({ run: state, branch: cluster.state().live }),
     onError: (error) => scenarioRunStore.setState({ run: null, problem: problemText(error) }),
   })
