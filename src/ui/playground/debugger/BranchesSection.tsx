@@ -207,7 +207,7 @@ function ReplayReportSection() {
   const { without, replayed, skipped } = report
   return (
     <Section title="Replay" note={`${replayed} done, ${skipped.length} skipped`}>
-      <p className="kicker">Left out:</p>
+      <p className="kicker">The event to leave out:</p>
       <p className={styles.without}>{without}</p>
       {skipped.length > 0 && (
         <>
