@@ -19,8 +19,9 @@ import { playedCluster } from '../testing/played-cluster'
 import { liveRuns, openWhole, storedLink } from '../testing/stored-runs'
 import { recordForReload } from './before-reload'
 import { continueRun } from './continue-run'
-import { lessonOf } from './lesson/run-lesson'
+import { lessonOf, storyOfRun } from './lesson/run-lesson'
 import { shareAsLink, shareWithoutQuiet } from './share-run'
+import { rangeOf, recordingOfRange } from './step-range'
 
 function tell(run: Recorded) {
   let world = newWorld(run.header)
@@ -51,6 +52,26 @@ describe('a run that is cut at a step', () => {
     const { world } = tell(await openWhole(storedLink('cut-while-down')))
     expect(Object.values(world.servers).map(({ status }) => status)).toContain('down')
   })
+})
+
+describe('a range of steps', () => {
+  const storyIn = (run: Recorded) => finish(storyOfRun(run)).story
+
+  it.each(liveRuns)(
+    'ends with the sentence that its sender read, at each step: %s',
+    async (name) => {
+      const run = await openWhole(storedLink(name))
+      const debug = openDebugger(openSimulatedCluster(plainHeader))
+      const { branch } = await debug.open(run)
+      const story = storyIn(run)
+      for (const [i, { event, sentence }] of story.entries()) {
+        const told = storyIn(await recordingOfRange(debug, branch, rangeOf(story, i, i))).at(-1)
+        if (told?.sentence === sentence) continue
+        const withoutLater = storyIn(await debug.recording(event, branch)).at(-1)
+        expect(told?.sentence, `step ${i + 1}`).toBe(withoutLater?.sentence)
+      }
+    },
+  )
 })
 
 describe('a run without its quiet stretches', () => {

@@ -1,14 +1,9 @@
+import { rangeOf, type StepRange } from '../../../playground/sharing/step-range'
 import type { StoryStep } from '../../../playground/story/story-step'
 import { count } from '../../../core/explain/words'
 import styles from '../../parts/Dialog.module.css'
 import own from './ShareDialog.module.css'
-import {
-  momentOf,
-  rangeOf,
-  type Extent,
-  type Shown,
-  type StepRange,
-} from '../../playground/sharing/shared-from'
+import { momentOf, type Extent, type Shown } from '../../playground/sharing/shared-from'
 
 interface ShareExtentProps {
   readonly shown: Shown
@@ -18,7 +13,7 @@ interface ShareExtentProps {
   readonly onChange: (extent: Extent) => void
 }
 
-const withoutPast = 'Its story lacks what came before, so it may join or split steps.'
+const withPast = 'It has earlier steps too, if these can’t be told without them.'
 
 /** Says what is shared, and lets the user choose how much. */
 export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps) {
@@ -26,13 +21,13 @@ export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps
   const range = typeof extent === 'object' ? extent : null
   const place = placeWords(momentOf(shown, extent), steps)
   const hasRange = steps.length > 1 && !shown.compared?.roles
-  const what = range === null ? 'this run as you see it' : `the events of ${rangeWords(range)}`
+  const what = range === null ? 'this run as you see it' : rangeWords(range)
   const alone = aloneWords(shown)
   return (
     <>
       <p className={styles.text}>
         The link opens {what}, paused {place}.{alone !== null && ` ${alone}`}
-        {range !== null && range.first > 0 && ` ${withoutPast}`}
+        {range !== null && range.first > 0 && ` ${withPast}`}
       </p>
       {(choices.length > 1 || hasRange) && (
         <fieldset className={styles.set}>

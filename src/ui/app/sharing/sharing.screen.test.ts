@@ -95,7 +95,7 @@ function drag(type: string, ...files: File[]): Event {
 }
 
 describe('the link of a run', () => {
-  it('has only the chosen steps, and says that their story lacks the earlier ones', async () => {
+  it('has only the chosen steps, if they can be told without the earlier ones', async () => {
     const faults = 'crash S2\nrestart S2\nsettle\ncrash S3\n'
     const app = await openSharing('#/sandbox', `${election}\n${faults}`)
     await share(app)
@@ -103,8 +103,8 @@ describe('the link of a run', () => {
     const [from, to] = all('fieldset select')
     await app.user.selectOptions(from ?? expect.fail('there is a first field'), '1')
     await app.user.selectOptions(to ?? expect.fail('there is a second field'), '2')
-    await sees('The link opens the events of steps 2 to 3')
-    await sees('Its story lacks what came before')
+    await sees('The link opens steps 2 to 3')
+    await sees('It has earlier steps too, if')
     await expect
       .poll(async () => finish(storyOfRun(await sharedRun())).story.map(({ title }) => title))
       .toEqual(['The leader S2 crashes', 'S2 restarts'])

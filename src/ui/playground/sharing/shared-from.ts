@@ -1,7 +1,7 @@
 import { firstEventOf, isGiven, type SharedRun } from '../../../runtime/recording/shared-run'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { rolesOf, sharedPair, type Roles } from '../../../playground/sharing/shared-pair'
-import type { StoryStep } from '../../../playground/story/story-step'
+import { recordingOfRange, type StepRange } from '../../../playground/sharing/step-range'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { formatRoute } from '../../../route'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
@@ -13,20 +13,6 @@ import type { Stores } from '../../parts/stores'
 
 /** What is shared: the events up to the shown moment, the whole branch, both compared branches, or some steps. */
 export type Extent = 'moment' | 'branch' | 'both' | StepRange
-
-/** The steps from `first` to `last`, counted from 0. They are the events after `after` up to `until`. */
-export interface StepRange {
-  readonly first: number
-  readonly last: number
-  readonly after: number
-  readonly until: number
-}
-
-export function rangeOf(story: readonly StoryStep[], first: number, last: number): StepRange {
-  const steps = story.slice(first, last + 1)
-  const after = Math.min(...steps.map(({ from }) => from)) - 1
-  return { first, last, after: Math.max(0, after), until: steps.at(-1)?.event ?? 0 }
-}
 
 /** What was on the screen when the dialog was opened. The cluster may run on meanwhile. */
 export interface Shown {
@@ -111,8 +97,9 @@ export async function sharedFrom(
     const showsEnds = isComparedAtEnds(viewStore.getState(), roles.main.id, roles.other.id)
     return { ...(await sharedPair(cluster, roles, showsEnds)), ...found }
   }
-  const most = typeof extent === 'object' ? eventsIn(shown, extent) : undefined
-  const recorded = await cluster.recording(lastEventOf(shown, extent), branch, most)
+  const recorded = await (typeof extent === 'object'
+    ? recordingOfRange(cluster, branch, extent)
+    : cluster.recording(lastEventOf(shown, extent), branch))
   const alone = { name: isGiven(name) ? name : null, beside: null }
   const moment = momentOf(shown, extent)
   if (moment === world.count)
