@@ -35,3 +35,8 @@ export function moveScenario(how: 'step' | 'goOn', live: string): boolean {
   current[how]()
   return true
 }
+
+export function stopScenario(): void {
+  scenarioRunStore.getState().current?.stop()
+  scenarioRunStore.setState({ current: null })
+}

@@ -1,6 +1,7 @@
 import { RequestError } from '../../../core/lib/request-error'
 import { recordRuleRun } from '../../../playground/debug/rules/rule-run'
 import { ruleRunStore } from '../../../playground/store/rule-run-store'
+import { stopScenario } from '../../../playground/store/scenario-run-store'
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
 import type { Stores } from '../../parts/stores'
 
@@ -10,6 +11,7 @@ export async function openRuleRun(name: string, { cluster, viewStore }: Stores):
   if (rule === undefined)
     throw new RequestError('This link names no rule. “Options and rules” lists all of them.')
   const { run, off, on } = await recordRuleRun(rule)
+  stopScenario()
   const { branch, beside } = await cluster.open(run)
   if (beside === null) throw new Error('a rule’s run has two branches')
   const title = ruleWords[rule].text

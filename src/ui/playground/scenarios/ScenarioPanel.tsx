@@ -9,7 +9,7 @@ import { isLesson } from '../../../course/lesson/lesson'
 import type { SteppedState } from '../../../runtime/scenario/run/stepped-scenario'
 import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../route'
-import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
+import { scenarioRunStore, stopScenario } from '../../../playground/store/scenario-run-store'
 import { editScenario, openScenario, scenarioStore } from '../../../playground/store/scenario-store'
 import { goToPlace } from '../../parts/editor/text-editor'
 import controls from '../../parts/Controls.module.css'
@@ -24,7 +24,7 @@ import { ScenarioEditor } from './ScenarioEditor'
 import { ScenarioFiles } from './ScenarioFiles'
 import { ScenarioHelp } from './ScenarioHelp'
 import { Complaints, Transcript } from './ScenarioResults'
-import { runScenarioHere, stopScenarioHere } from './scenario-run'
+import { runScenarioHere } from './scenario-run'
 
 /** The scenario editor. Scenarios run on the page's own servers, all at once or line by line. */
 export function ScenarioPanel() {
@@ -50,7 +50,7 @@ export function ScenarioPanel() {
         onOpen={setEditor}
         text={text}
         onEdit={(edited, isPastedOver) => {
-          if (run?.status === 'waiting') stopScenarioHere()
+          if (run?.status === 'waiting') stopScenario()
           editScenario(edited, isPastedOver, 'scenario')
         }}
         mistakes={mistakes}
@@ -110,7 +110,7 @@ function RunButtons({ text, status, canBegin, children }: RunButtonsProps) {
   const buttons = [
     { words: isWaiting ? 'Continue' : 'Run', can: canGoOn, act: () => start('run') },
     { words: 'Step', can: canGoOn, act: () => start('step') },
-    { words: 'Stop', can: isRunning || isWaiting, act: stopScenarioHere },
+    { words: 'Stop', can: isRunning || isWaiting, act: stopScenario },
   ]
   return (
     <div className={controls.row}>

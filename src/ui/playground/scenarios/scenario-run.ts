@@ -2,7 +2,11 @@ import type { Debugger } from '../../../playground/debug/debugger'
 import { openRecording } from '../../../playground/debug/open-recording'
 import type { Scenario } from '../../../runtime/scenario/language/syntax'
 import { startSteppedScenario } from '../../../runtime/scenario/run/stepped-scenario'
-import { moveScenario, scenarioRunStore } from '../../../playground/store/scenario-run-store'
+import {
+  moveScenario,
+  scenarioRunStore,
+  stopScenario,
+} from '../../../playground/store/scenario-run-store'
 import { problemText } from '../../parts/use-request'
 import { runOutTimer } from '../../picture/stage/server/timer-run-out'
 
@@ -34,13 +38,8 @@ export function runScenarioHere(
   scenarioRunStore.setState({ current })
 }
 
-export function stopScenarioHere(): void {
-  scenarioRunStore.getState().current?.stop()
-  scenarioRunStore.setState({ current: null })
-}
-
 /** Removes the results of the last run. */
 export function clearScenarioRun(): void {
-  stopScenarioHere()
+  stopScenario()
   scenarioRunStore.setState({ text: '', run: null, problem: null })
 }

@@ -8,6 +8,7 @@ import { lessonOf } from '../../../playground/sharing/lesson/run-lesson'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { storyOf } from '../../../playground/story/story'
 import { linkedRun } from '../../../playground/testing/linked-run'
+import { openWhole, storedLink } from '../../../playground/testing/stored-runs'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { language } from '../../../runtime/scenario/language/language'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
@@ -16,6 +17,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { MoveButton } from '../../controls/time/MoveButton'
 import { useMoves } from '../../controls/time/TimeButtons'
 import { lineMarks } from '../../parts/editor/editor-marks'
+import { showRun } from '../sharing/show-run'
 import { ScenarioPanel } from './ScenarioPanel'
 import { clearScenarioRun } from './scenario-run'
 import { openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
@@ -235,6 +237,14 @@ describe('the scenario in the page', () => {
     editor().dispatch({ changes: { from: text.length, insert: '# more\n' } })
     await until('test: starts a new run, paused.')
     expect(scenarioStore.getState().text).toBe(`${text}# more\n`)
+  })
+
+  it('is stopped by a run that is opened', async () => {
+    const run = await openWhole(storedLink('stale-read'))
+    press('Step')
+    await until('Line 3 is next.')
+    await showRun({ type: 'opened', run, complaints: [] }, stores)
+    await becomes(() => scenarioRunStore.getState().run?.status, 'stopped')
   })
 
   it('writes down what was done in the run that is shown, and what it replaced comes back', async () => {

@@ -2,6 +2,7 @@ import { RequestError } from '../../../core/lib/request-error'
 import type { Opened } from '../../../runtime/recording/shared-run'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
+import { stopScenario } from '../../../playground/store/scenario-run-store'
 import type { Stores } from '../../parts/stores'
 
 /** Shows a run from a link or a file as it was shared. Rejects with the reason if it was refused. */
@@ -11,6 +12,8 @@ export async function showRun(
 ): Promise<void> {
   if (opened.type === 'refused') throw new RequestError(opened.refusal)
   const { run, complaints } = opened
+  // Its next line would bring the present back.
+  stopScenario()
   const { branch, beside } = await cluster.open(run)
   const compared = beside === null ? null : { a: branch, b: beside }
   // Compare needs a second branch, which this run doesn't have.
