@@ -31,11 +31,16 @@ export function Notices() {
   )
   // A notice about a server tells its present, which is not true yet at a past moment.
   const isPast = useFrameStore(clusterStore, (state) => state.present !== null)
+  // The cluster's own notice about a server says why it has stopped, so it ends with a restart.
+  const failed = useFrameStore(clusterStore, ({ world }) =>
+    Object.values(world?.servers ?? {}).map(({ id, failure }) => failure && id),
+  )
   const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
   const newest = notices
     .filter(({ isInStory }) => isInStory !== true)
     .filter(({ id }) => !showsOtherServers || id < 0)
     .filter(({ server }) => !isPast || server === null)
+    .filter(({ id, server }) => id < 0 || server === null || failed.includes(server))
     .slice(-shown)
   return (
     <div className={styles.notices} data-presenting={isPresenting}>

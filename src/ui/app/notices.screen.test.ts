@@ -48,6 +48,18 @@ describe('notices', () => {
     await seesTexts('p', ['Of the page.', 'S1 dropped a write.'])
   })
 
+  it('about a server that has stopped end with its restart', async () => {
+    const { cluster, clusterStore } = await open('#/sandbox')
+    await cluster.request({ type: 'disk', server: s1, delayMs: 0, isFull: true })
+    await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+    clusterStore.setState({
+      notices: [{ id: 1, kind: 'problem', text: 'S1 stopped.', server: s1 }],
+    })
+    await seesTexts('p', ['S1 stopped.'])
+    await cluster.request({ type: 'restart', server: s1 })
+    await seesTexts('p', [])
+  })
+
   it('leave out what the story tells', async () => {
     const { cluster, clusterStore } = await open('#/sandbox')
     await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
