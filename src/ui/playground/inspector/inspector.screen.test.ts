@@ -200,6 +200,14 @@ describe('a server', () => {
     ])
   })
 
+  it('names a disk that is full or slow among the faults', async () => {
+    const { press, enter } = await inspect(ledByS1, server('S2'))
+    await press(/^Full/)
+    await sees('Disk faults full')
+    await enter('Slow', 200)
+    await sees('Disk faults full, slow')
+  })
+
   it('Take a snapshot replaces the log by a snapshot', async () => {
     const { press } = await inspect(ledByS1, server('S1'))
     await press('Take a snapshot')

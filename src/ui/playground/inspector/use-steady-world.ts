@@ -22,10 +22,10 @@ export function useSteadyWorld(): World | null {
 /** What the panels and their buttons depend on. */
 function shownParts(world: World): readonly unknown[] {
   const servers = Object.values(world.servers).flatMap((slot) => {
-    const { incarnation, clock, failure, disk, writing, server } = slot
+    const { incarnation, clock, failure, disk, diskSetting, writing, server } = slot
     const running =
       server === null ? [] : [server.writing, server.failure, ...raftParts(server.raft)]
-    return [incarnation, clock, failure, disk, writing, ...running]
+    return [incarnation, clock, failure, disk, diskSetting, writing, ...running]
   })
   const { clients, links, options, disk, perMille } = world
   return [...drawnParts(world), clients, links, options, disk, perMille, ...servers]

@@ -82,11 +82,12 @@ export function DiskFaults({ slot, perform }: DiskFaultsProps) {
   )
 }
 
-/** The faults since the server went down. */
+/** The damage since the server went down, or what slows and stops its writes while it runs. */
 function faultText(slot: ServerSlot): string {
   const fault = sufferedFault(slot)
-  if (fault === null) return 'none'
-  return sufferedText(fault)
+  const { delayMs, isFull } = slot.diskSetting ?? normalDisk
+  const faults = [fault && sufferedText(fault), isFull && 'full', delayMs > 0 && 'slow']
+  return faults.filter(Boolean).join(', ') || 'none'
 }
 
 function sufferedText(fault: DiskFault): string {
