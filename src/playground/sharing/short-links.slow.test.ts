@@ -57,6 +57,35 @@ describe('a run that is cut at a step', () => {
 describe('a range of steps', () => {
   const storyIn = (run: Recorded) => finish(storyOfRun(run)).story
 
+  it('goes back by at most 100,000 events, and never into a long load', async () => {
+    const run = lecture(1)
+    const steps = [
+      ['load', 1000, 150_000],
+      ['fault', 200_000, 200_005],
+      ['fault', 350_000, 350_005],
+      ['outcome', 350_010, 350_015],
+    ] as const
+    const story = steps.map(([kind, from, event]) => ({
+      key: `${from}`,
+      kind,
+      from,
+      event,
+      title: '',
+      sentence: 'No cut tells this.',
+    }))
+    async function startsTried(step: number): Promise<number[]> {
+      const starts = new Set<number>()
+      const recording = async (until: number, _?: string, most = 0) => {
+        starts.add(until - most)
+        return run
+      }
+      await recordingOfRange({ recording }, 'main', rangeOf(story, step, step))
+      return [...starts]
+    }
+    expect(await startsTried(1)).toEqual([199_999])
+    expect(await startsTried(3)).toEqual([350_009, 349_999, 250_009])
+  })
+
   it.each(liveRuns)(
     'ends with the sentence that its sender read, at each step: %s',
     async (name) => {

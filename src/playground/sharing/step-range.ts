@@ -14,6 +14,8 @@ export interface StepRange {
 
 /** The most events before a range that are added to it. */
 const maxEarlierEvents = 100_000
+/** A longer load is not added. None of its events is quiet, so they might not fit into a link. */
+const maxLoadEvents = 10_000
 
 export function rangeOf(story: readonly StoryStep[], first: number, last: number): StepRange {
   const steps = story.slice(first, last + 1)
@@ -29,27 +31,37 @@ export async function recordingOfRange(
   cluster: Pick<Debugger, 'recording'>,
   branch: string,
   range: StepRange,
+  onProgress?: (done: number) => void,
 ): Promise<Recorded> {
-  const { storyOfRun } = await import('./lesson/run-lesson')
   const cutAfter = (start: number) => cluster.recording(range.until, branch, range.until - start)
+  const starts = startsOf(range)
+  if (starts.length === 1) return cutAfter(range.after)
+  const { storyOfRun } = await import('./lesson/run-lesson')
   const wanted = textIn(range.story, range)
-  let best = { start: range.after, text: '' }
-  for (const start of startsOf(range)) {
+  let lastChange = { start: range.after, text: '' }
+  for (const start of starts) {
     const recorded = await cutAfter(start)
-    const text = textIn((await inSlices(storyOfRun(recorded))).story, range)
+    const text = textIn((await inSlices(storyOfRun(recorded), onProgress)).story, range)
     if (text === wanted) return recorded
-    if (text !== best.text) best = { start, text }
+    if (text !== lastChange.text) lastChange = { start, text }
   }
-  // The story has learned from later events. So the shortest cut that tells as much as the longest one is taken.
-  return cutAfter(best.start)
+  // No cut agrees, as when the sender's story has learned from later events. The shortest that tells the most is taken.
+  return cutAfter(lastChange.start)
 }
 
-/** The range's own start, then those of ever earlier steps, and at last that of the run. */
+/** The range's own start, then those of ever earlier steps. */
 function startsOf({ story, first, last, after }: StepRange): readonly number[] {
-  const starts = [after]
-  for (let earlier = 1; earlier < first; earlier *= 2)
-    starts.push(rangeOf(story, first - earlier, last).after)
-  return [...new Set([...starts, 0])].filter((start) => after - start <= maxEarlierEvents)
+  const earliest = story.slice(0, first).findLastIndex(isLongLoad) + 1
+  const starts = new Set([after])
+  for (let step = first, back = 1; step > earliest; back *= 2) {
+    step = Math.max(earliest, first - back)
+    starts.add(Math.max(rangeOf(story, step, last).after, after - maxEarlierEvents))
+  }
+  return [...starts]
+}
+
+function isLongLoad({ kind, from, event }: StoryStep): boolean {
+  return kind === 'load' && event - from > maxLoadEvents
 }
 
 function textIn(story: readonly StoryStep[], { after, until }: StepRange): string {

@@ -13,7 +13,7 @@ interface ShareExtentProps {
   readonly onChange: (extent: Extent) => void
 }
 
-const withPast = 'It has earlier steps too, if these can’t be told without them.'
+const withPast = 'Earlier steps come along where the story needs them.'
 
 /** Says what is shared, and lets the user choose how much. */
 export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps) {

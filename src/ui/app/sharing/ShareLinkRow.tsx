@@ -118,22 +118,24 @@ function useShareLink(shown: Shown, extent: Extent): ShareLink {
   const stores = useStores()
   const [made, setMade] = useState<{ readonly of: Extent; readonly link: ShareLink } | null>(null)
   useEffect(() => {
-    let isWanted = true
+    const abort = new AbortController()
     const say = (link: ShareLink) => {
-      if (isWanted) setMade({ of: extent, link })
+      if (!abort.signal.aborted) setMade({ of: extent, link })
+    }
+    const onProgress = (done: number) => {
+      abort.signal.throwIfAborted()
+      say({ type: 'making', done })
     }
     const make = async () => {
       const most = extent === 'both' ? maxLinkEvents : maxEvents
       if (eventsIn(shown, extent) > most) return say({ type: 'made', link: null })
-      const run = await sharedFrom(stores, shown, extent)
-      const fragment = await shareWithoutQuiet(run, (done) => say({ type: 'making', done }))
+      const run = await sharedFrom(stores, shown, extent, onProgress)
+      const fragment = await shareWithoutQuiet(run, onProgress)
       const { route } = stores.viewStore.getState()
       say({ type: 'made', link: fragment === null ? null : addressOf(fragment, route) })
     }
     make().catch((error: unknown) => say({ type: 'failed', problem: problemText(error) }))
-    return () => {
-      isWanted = false
-    }
+    return () => abort.abort()
   }, [stores, shown, extent])
   return made?.of === extent ? made.link : { type: 'making', done: 0 }
 }

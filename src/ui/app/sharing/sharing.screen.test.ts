@@ -104,7 +104,7 @@ describe('the link of a run', () => {
     await app.user.selectOptions(from ?? expect.fail('there is a first field'), '1')
     await app.user.selectOptions(to ?? expect.fail('there is a second field'), '2')
     await sees('The link opens steps 2 to 3')
-    await sees('It has earlier steps too, if')
+    await sees('Earlier steps come along')
     await expect
       .poll(async () => finish(storyOfRun(await sharedRun())).story.map(({ title }) => title))
       .toEqual(['The leader S2 crashes', 'S2 restarts'])

@@ -62,7 +62,7 @@ export function lastEventOf({ world, length }: Shown, extent: Extent): number {
   return extent === 'moment' ? world.count : length
 }
 
-/** The number of events that are shared. */
+/** The number of events that are chosen. */
 export function eventsIn(shown: Shown, extent: Extent): number {
   const roles = extent === 'both' ? shown.compared?.roles : null
   const first = firstEventOf(shown.header)
@@ -85,6 +85,7 @@ export async function sharedFrom(
   { cluster, debugStore, viewStore }: Stores,
   shown: Shown,
   extent: Extent,
+  onProgress?: (done: number) => void,
 ): Promise<SharedRun> {
   const { branch, world, name } = shown
   const { selection, stage } = viewStore.getState()
@@ -98,7 +99,7 @@ export async function sharedFrom(
     return { ...(await sharedPair(cluster, roles, showsEnds)), ...found }
   }
   const recorded = await (typeof extent === 'object'
-    ? recordingOfRange(cluster, branch, extent)
+    ? recordingOfRange(cluster, branch, extent, onProgress)
     : cluster.recording(lastEventOf(shown, extent), branch))
   const alone = { name: isGiven(name) ? name : null, beside: null }
   const moment = momentOf(shown, extent)
