@@ -3,6 +3,7 @@ import { withoutRunIds } from '../../core/explain/phrase'
 import { dismissNotice } from '../../playground/store/cluster-store'
 import { asInLiveBranch, type FoundViolation } from '../../playground/store/debug-store'
 import { modeOf } from '../../route'
+import type { Notice } from '../../runtime/cluster/cluster'
 import { Icon } from '../parts/Icon'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
@@ -31,16 +32,21 @@ export function Notices() {
   )
   // A notice about a server tells its present, which is not true yet at a past moment.
   const isPast = useFrameStore(clusterStore, (state) => state.present !== null)
-  // The cluster's own notice about a server says why it has stopped, so it ends with a restart.
-  const failed = useFrameStore(clusterStore, ({ world }) =>
-    Object.values(world?.servers ?? {}).map(({ id, failure }) => failure && id),
+  // The cluster's own notice about a server says why it has stopped, so it ends with that failure.
+  const failures = useFrameStore(clusterStore, ({ world }) =>
+    Object.fromEntries(Object.values(world?.servers ?? {}).map(({ id, failure }) => [id, failure])),
   )
+  function isOver({ id, server, text }: Notice): boolean {
+    if (id < 0 || server === null) return false
+    const failure = failures[server]
+    return failure == null || !text.endsWith(failure)
+  }
   const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
   const newest = notices
     .filter(({ isInStory }) => isInStory !== true)
     .filter(({ id }) => !showsOtherServers || id < 0)
     .filter(({ server }) => !isPast || server === null)
-    .filter(({ id, server }) => id < 0 || server === null || failed.includes(server))
+    .filter((notice) => !isOver(notice))
     .slice(-shown)
   return (
     <div className={styles.notices} data-presenting={isPresenting}>

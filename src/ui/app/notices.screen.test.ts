@@ -52,10 +52,14 @@ describe('notices', () => {
     const { cluster, clusterStore } = await open('#/sandbox')
     await cluster.request({ type: 'disk', server: s1, delayMs: 0, isFull: true })
     await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+    const text = `S1 stopped: ${clusterStore.getState().world?.servers[s1]?.failure}`
     clusterStore.setState({
-      notices: [{ id: 1, kind: 'problem', text: 'S1 stopped.', server: s1 }],
+      notices: [
+        { id: 1, kind: 'problem', text: 'S1 stopped: an earlier failure', server: s1 },
+        { id: 2, kind: 'problem', text, server: s1 },
+      ],
     })
-    await seesTexts('p', ['S1 stopped.'])
+    await seesTexts('p', [text])
     await cluster.request({ type: 'restart', server: s1 })
     await seesTexts('p', [])
   })

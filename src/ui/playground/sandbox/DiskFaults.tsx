@@ -82,7 +82,7 @@ export function DiskFaults({ slot, perform }: DiskFaultsProps) {
   )
 }
 
-/** The damage since the server went down, or what slows and stops its writes while it runs. */
+/** The damage since the server went down, and whether its disk is full or slow. */
 function faultText(slot: ServerSlot): string {
   const fault = sufferedFault(slot)
   const { delayMs, isFull } = slot.diskSetting ?? normalDisk
