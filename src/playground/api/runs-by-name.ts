@@ -13,6 +13,7 @@ import { brief, unknownName } from '../../core/lib/near-word'
 import { chaosStoreOf } from '../store/chaos-store'
 import { worldHash } from '../../core/world/hash'
 import type { World } from '../../core/world/world'
+import { stopScenario } from '../store/scenario-run-store'
 
 /** The kinds of events that `event` finds. */
 const eventKinds = [
@@ -149,6 +150,7 @@ function openers(cluster: Debugger): Pick<RunsByName, 'open' | 'scenario'> {
       const opened = await (fragment === null ? openRunText(text) : openLink(fragment))
       if (opened === null) throw new RequestError(`${brief(text)} is no link to a run or scenario.`)
       if (opened.type === 'refused') throw new RequestError(opened.refusal)
+      stopScenario()
       await cluster.open(opened.run)
     },
   }
