@@ -297,7 +297,7 @@ describe('the result', () => {
     const { lines } = reportOf({ ...clean, faults, requestedFaults: ['restart', 'pause'] })
     expect(lines).toEqual(
       expect.arrayContaining([
-        'Faults: partitions 0, pauses 0, lost messages. Seed 1.',
+        'Faults: partitions 0, pauses 0, some lost messages. Seed 1.',
         'Covered: leaders 1, contested elections 2, late votes 3, repaired logs 4, restarts 5.',
         'Warning: The run had no pauses. Raise --time.',
         expect.stringContaining('never replaced'),

@@ -130,7 +130,7 @@ function coverageLines({ faults, coverage, traffic, seed }: Run): readonly strin
   const happened = [
     `partitions ${partition}`,
     `pauses ${pause}`,
-    ...ofMessages.map((fault) => faultWords[fault]),
+    ...ofMessages.map((fault) => `some ${faultWords[fault]}`),
   ]
   const { contestedElections, lateVotes, repairedLogs, electionTimeoutMs } = coverage
   const timeout =
