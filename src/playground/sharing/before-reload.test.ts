@@ -19,7 +19,13 @@ function openPage(run: string, isScripted = false) {
   return { cluster, leave: recordForReload(cluster, () => isScripted) }
 }
 
+/** A page reads the events before its start with a module that is loaded on demand. This waits for the same module. */
+async function untilPastIsRead(cluster: Debugger): Promise<void> {
+  await cluster.recording(0)
+}
+
 async function makeScene(cluster: Debugger): Promise<void> {
+  await untilPastIsRead(cluster)
   await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 12; i++) await cluster.move('next')
   await cluster.request({ type: 'cut', from: s1, to: s2 })
@@ -57,6 +63,7 @@ it('continues with the faults, events and breakpoints of the last moment before 
 })
 
 async function write(cluster: Debugger, value: string): Promise<void> {
+  await untilPastIsRead(cluster)
   await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   let isAnswered = false
   const put = { type: 'put', key: 'x', value, server: null, mode: null, as: null } as const
@@ -150,6 +157,7 @@ it('does not take elections for idle time', async () => {
       listener({ ...event, steps })
     })
   const leave = recordForReload({ ...cluster, subscribe }, () => false)
+  await untilPastIsRead(cluster)
   for (const server of [s2, s3]) await cluster.request({ type: 'crash', server, fault: null })
   const length = () => cluster.state().branches[0]?.length ?? 0
   while (length() < 5500) await cluster.request({ type: 'step' })
