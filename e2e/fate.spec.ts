@@ -10,7 +10,7 @@ test('a committed entry survives, and its first moment has a losing future that 
   await raft.put('x', '1')
   await raft.untilConverged()
   await raft.page.evaluate(() => window.raft.pause())
-  await fate.ask('S1', 3)
+  await fate.ask('S1', 'x=1')
   await fate.expectSurvival('all')
   await fate.pickFirstMoment()
   await fate.expectSurvival('some')

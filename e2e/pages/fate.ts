@@ -10,8 +10,8 @@ export class FateLane {
     this.lane = page.getByRole('region', { name: 'Fate of the entry' })
   }
 
-  async ask(server: string, index: number): Promise<void> {
-    await this.page.locator(`[data-entry="${server}:${index}"]`).click()
+  async ask(server: string, command: string): Promise<void> {
+    await this.page.locator(`[data-entry^="${server}:"]`, { hasText: command }).first().click()
     await this.page.getByRole('button', { name: 'Will it survive?' }).click()
   }
 
