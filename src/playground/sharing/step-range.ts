@@ -24,8 +24,8 @@ export function rangeOf(story: readonly StoryStep[], first: number, last: number
 }
 
 /**
- * The recording of some steps. It begins as much earlier as it must for its reader to be told the same: a commit is
- * only told if its command was seen.
+ * The recording of some steps. It starts earlier if the reader's story would otherwise differ from the sender's.
+ * For example, the story tells of a commit only if it has seen the command.
  */
 export async function recordingOfRange(
   cluster: Pick<Debugger, 'recording'>,
@@ -45,7 +45,7 @@ export async function recordingOfRange(
     if (text === wanted) return recorded
     if (text !== lastChange.text) lastChange = { start, text }
   }
-  // No cut agrees, as when the sender's story has learned from later events. The shortest that tells the most is taken.
+  // No cut matches, perhaps because later events changed the sender's story. Take the last one that made a difference.
   return cutAfter(lastChange.start)
 }
 

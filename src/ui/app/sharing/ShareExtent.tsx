@@ -13,7 +13,7 @@ interface ShareExtentProps {
   readonly onChange: (extent: Extent) => void
 }
 
-const withPast = 'Earlier steps come along where the story needs them.'
+const earlierStepsNote = 'Earlier steps come along where the story needs them.'
 
 /** Says what is shared, and lets the user choose how much. */
 export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps) {
@@ -27,7 +27,7 @@ export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps
     <>
       <p className={styles.text}>
         The link opens {what}, paused {place}.{alone !== null && ` ${alone}`}
-        {range !== null && range.first > 0 && ` ${withPast}`}
+        {range !== null && range.first > 0 && ` ${earlierStepsNote}`}
       </p>
       {(choices.length > 1 || hasRange) && (
         <fieldset className={styles.set}>
