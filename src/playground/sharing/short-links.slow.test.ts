@@ -93,11 +93,15 @@ describe('a range of steps', () => {
       const debug = openDebugger(openSimulatedCluster(plainHeader))
       const { branch } = await debug.open(run)
       const story = storyIn(run)
+      expect(story).not.toEqual([])
       for (const [i, { event, sentence }] of story.entries()) {
         const told = storyIn(await recordingOfRange(debug, branch, rangeOf(story, i, i))).at(-1)
-        if (told?.sentence === sentence) continue
-        const withoutLater = storyIn(await debug.recording(event, branch)).at(-1)
-        expect(told?.sentence, `step ${i + 1}`).toBe(withoutLater?.sentence)
+        // Later events may change how a step is told.
+        const expected =
+          told?.sentence === sentence
+            ? sentence
+            : storyIn(await debug.recording(event, branch)).at(-1)?.sentence
+        expect(told?.sentence ?? 'no step', `step ${i + 1}`).toBe(expected)
       }
     },
   )

@@ -17,6 +17,8 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { MoveButton } from '../../controls/time/MoveButton'
 import { useMoves } from '../../controls/time/TimeButtons'
 import { lineMarks } from '../../parts/editor/editor-marks'
+import { createRaftApi } from '../../../playground/api/window-raft'
+import { openRuleRun } from '../../app/sharing/open-rule-run'
 import { showRun } from '../sharing/show-run'
 import { ScenarioPanel } from './ScenarioPanel'
 import { clearScenarioRun } from './scenario-run'
@@ -239,11 +241,23 @@ describe('the scenario in the page', () => {
     expect(scenarioStore.getState().text).toBe(`${text}# more\n`)
   })
 
-  it('is stopped by a run that is opened', async () => {
-    const run = await openWhole(storedLink('stale-read'))
+  it.each<[string, () => Promise<unknown>]>([
+    [
+      'a file',
+      async () => {
+        const run = await openWhole(storedLink('stale-read'))
+        await showRun({ type: 'opened', run, complaints: [] }, stores)
+      },
+    ],
+    [
+      'a script',
+      () => createRaftApi(stores.cluster, stores.clusterStore).open(storedLink('stale-read')),
+    ],
+    ['a rule’s link', () => openRuleRun('voteOnlyForUpToDateLog', stores)],
+  ])('is stopped by a run that %s opens', async (_, open) => {
     press('Step')
     await until('Line 3 is next.')
-    await showRun({ type: 'opened', run, complaints: [] }, stores)
+    await open()
     await becomes(() => scenarioRunStore.getState().run?.status, 'stopped')
   })
 
