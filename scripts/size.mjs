@@ -25,7 +25,7 @@ const pages = [
   {
     name: 'first page, with messages and button',
     budgetKb: 260,
-    parts: [...slide, 'use-first-run.ts', 'Flights.tsx', 'BusyLinks.tsx'],
+    parts: [...slide, 'use-first-run.ts', 'Traffic.tsx'],
   },
   // A link brings the lesson's own text with its still. Learn brings the texts of all lessons.
   { name: 'a lesson', budgetKb: 350, parts: lesson },

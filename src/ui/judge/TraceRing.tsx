@@ -1,56 +1,26 @@
-import { useMemo, useState } from 'react'
+import { useMemo } from 'react'
 import { createStore } from 'zustand/vanilla'
 
 import { unobserved, type ObservedServer } from '../../judge/trace-run/trace-run'
 import { clip, shortNames } from '../../judge/trace-run/trace-words'
 import { serverId } from '../../core/raft/index'
-import { pathOf } from '../picture/layout/lane'
-import { Notes } from '../picture/layout/Notes'
-import type { Box } from '../picture/layout/place-notes'
-import { fullDisc } from '../picture/layout/ring'
-import { layoutStage } from '../picture/layout/stage-layout'
-import linkStyles from '../picture/links/LinkLine.module.css'
 import { roleWords } from '../parts/server/server-view'
-import { useSize } from '../parts/use-size'
-import { Disc } from '../picture/stage/server/ServerDisc'
-import { ServerLabel } from '../picture/stage/server/ServerLabel'
-import stageStyles from '../picture/stage/Stage.module.css'
+import type { RingModel } from '../picture/layout/ring-model'
+import { StageFrame } from '../picture/stage/StageFrame'
+import { StillStage } from '../picture/stage/StillStage'
 import styles from './Trace.module.css'
-import { TraceMessages, type RingProps } from './TraceMessages'
-import { isStated, type CursorProps } from './use-cursor'
+import { traceFlights } from './trace-flights'
+import { isStated, type Cursor, type CursorProps } from './use-cursor'
 
-/** Puts the servers of a trace and their messages on the stage. */
+/** The servers of a trace and their messages. A click on a message goes to its sending. */
 export function TraceRing({ cursor }: CursorProps) {
-  const { run, step } = cursor
-  const [element, size] = useSize<HTMLDivElement>()
-  const layout = useMemo(() => size && layoutStage(run.servers.map(serverId), size), [run, size])
-  const [labels] = useState(() => createStore<readonly Box[]>(() => []))
+  const { step } = cursor
+  const ring = useMemo(() => createStore(() => traceRing(cursor)), [cursor])
   return (
     <>
-      <div
-        ref={element}
-        className={stageStyles.stage}
-        style={{ fontSize: layout?.font }}
-        role="group"
-        aria-label="Servers"
-      >
-        {layout !== null && (
-          <>
-            <svg className={linkStyles.layer} aria-hidden="true">
-              <path
-                className={linkStyles.line}
-                fill="none"
-                d={layout.links
-                  .flatMap(({ a, b }) => layout.line(a, b) ?? [])
-                  .map(pathOf)
-                  .join('')}
-              />
-            </svg>
-            <Servers cursor={cursor} layout={layout} labels={labels} />
-            <TraceMessages cursor={cursor} layout={layout} labels={labels} />
-          </>
-        )}
-      </div>
+      <StageFrame ring={ring} isOnSlide>
+        <StillStage />
+      </StageFrame>
       <p className={styles.legend}>
         {step.mark === 'forbidden' &&
           step.message !== null &&
@@ -64,44 +34,30 @@ export function TraceRing({ cursor }: CursorProps) {
   )
 }
 
-function Servers({ cursor: { run, step }, layout, labels }: RingProps) {
+/** A trace has no times, no faults that are known by their place, and nothing to select. */
+function traceRing(cursor: Cursor): RingModel {
+  const { run, step } = cursor
   const shorts = shortNames(run.servers, 4)
-  const { disc } = layout
-  const servers = run.servers.map((name, i) => {
-    const [server, short] = [step.servers.get(name) ?? unobserved, shorts[i] ?? '']
-    const { x = 0, y = 0 } = layout.servers.get(name) ?? {}
-    const term = disc < fullDisc ? `term ${server.term ?? '?'}` : ''
-    const lines = [short === name ? '' : clip(name, 18), term, voteOf(server)].filter(Boolean)
-    return { name, short, server, x, y, lines }
-  })
-  return (
-    <>
-      {servers.map(({ name, short, server, x, y }) => (
-        <div
-          key={name}
-          className={stageStyles.still}
-          style={{ left: x - disc / 2, top: y - disc / 2, width: disc, height: disc }}
-          role="img"
-          title={name}
-          aria-label={[name, wordOf(server), `term ${server.term ?? 'unknown'}`, voteOf(server)]
-            .filter(Boolean)
-            .join(', ')}
-        >
-          <Disc
-            name={short}
-            disc={disc}
-            term={server.term}
-            view={{ role: server.role ?? 'outside', status: 'up' }}
-          />
-        </div>
-      ))}
-      <Notes layout={layout} places={labels}>
-        {servers.map(({ name, server, lines }) => (
-          <ServerLabel key={name} id={name} word={wordOf(server)} lines={lines} />
-        ))}
-      </Notes>
-    </>
-  )
+  const shortOf = (name: string) => shorts[run.servers.indexOf(name)] ?? ''
+  const flights = traceFlights(cursor)
+  return {
+    servers: run.servers.map(serverId),
+    now: () => 0,
+    perMille: 0,
+    discOf(name) {
+      const server = step.servers.get(name) ?? unobserved
+      const { role, term } = server
+      const words = [name, wordOf(server), `term ${term ?? 'unknown'}`, voteOf(server)]
+      const spoken = words.filter(Boolean).join(', ')
+      return { name: shortOf(name), spoken, role, term, status: role === 'down' ? 'down' : 'up' }
+    },
+    labelOf(name) {
+      const server = step.servers.get(name) ?? unobserved
+      const lines = [shortOf(name) === name ? '' : clip(name, 18), voteOf(server)]
+      return { word: wordOf(server), lines: lines.filter(Boolean) }
+    },
+    flights: () => flights,
+  }
 }
 
 function wordOf({ role }: ObservedServer): string {

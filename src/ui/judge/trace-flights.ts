@@ -1,18 +1,16 @@
 import { count } from '../../core/explain/words'
-import { serverId } from '../../core/raft/index'
+import { micros, serverId } from '../../core/raft/index'
 import type { Content, Mark, TraceMessage } from '../../judge/trace-run/trace-run'
-import { clip, commandText } from '../../judge/trace-run/trace-words'
-import type { Lane } from '../picture/layout/lane'
-import type { StageLayout } from '../picture/layout/stage-layout'
-import { briefTitles, cellsOf, emptyTag, type Tag } from '../picture/links/tag'
+import { clip, commandText, labelOf } from '../../judge/trace-run/trace-words'
+import type { RingFlight, Tag } from '../picture/layout/ring-model'
+import { briefTitles, cellsOf, emptyTag } from '../picture/links/tag'
 import { rangeText } from '../picture/logs/log-texts'
-import type { Cursor } from './use-cursor'
+import { placeName, type Cursor } from './use-cursor'
 
 /** A message of a trace on its link. */
 export interface TraceFlight {
   readonly message: TraceMessage
   readonly mark: Mark | 'current' | null
-  readonly lane: Lane
   /** The part of the lane that it has gone. */
   readonly part: number
 }
@@ -22,14 +20,46 @@ const maxDrawn = { inAll: 24, onLane: 3 }
 
 const marksByImportance = ['forbidden', 'current', 'proof', null]
 
+/** More messages than this have no room for their words on any stage. */
+const maxFull = 10
+
+/** The messages at a cursor. Where room is short, they become compact one by one, the least important first. */
+export function traceFlights(cursor: Cursor): readonly RingFlight[] {
+  const { scale, goTo } = cursor
+  const flights = flightsAt(cursor)
+  const fullCount = Math.min(maxFull, flights.length)
+  return flights.map((flight, i) => {
+    const { message, mark, part } = flight
+    const { content, sent } = message
+    const full = Array.from({ length: fullCount - i }, () => traceTagOf(flight))
+    const tip = `${placeName(scale, sent)}: ${clip(message.name, 24)}`
+    const label = content.type === 'other' ? '' : `, ${labelOf(message)}`
+    return {
+      id: String(sent),
+      type: content.type,
+      from: serverId(message.from),
+      to: serverId(message.to),
+      sentAt: micros(0),
+      due: micros(0),
+      place: sent,
+      part,
+      term: 'term' in content ? content.term : null,
+      isReply: content.type.endsWith('Response') || message.request !== null,
+      tags: [...full, compactTagOf(flight)],
+      spoken: `${tip}${label}, ${message.from} to ${message.to}`,
+      tip,
+      mark,
+      number: message.mark === null ? null : scale.numberOf(sent),
+      onPick: () => goTo(sent),
+    }
+  })
+}
+
 /**
  * The messages of the current steps. With them, at the verdict its evidence, and elsewhere the messages on their way.
  * The most important come first.
  */
-export function flightsAt(
-  { run, step, current }: Cursor,
-  layout: StageLayout,
-): readonly TraceFlight[] {
+function flightsAt({ run, step, current }: Cursor): readonly TraceFlight[] {
   const isShown = ({ mark, sent, received: [first = 0] }: TraceMessage) =>
     step.mark === 'forbidden' ? mark !== null : sent < step.event && first > step.event
   const own = new Set(current.flatMap(({ message }) => message ?? []))
@@ -37,13 +67,13 @@ export function flightsAt(
   const all = [...others.slice(-maxDrawn.inAll), ...own]
   const flights = all.flatMap((message): TraceFlight | readonly [] => {
     const { from, to } = message
-    const lane = from === to ? null : layout.lane(serverId(from), serverId(to))
+    const hasLane = from !== to && (run.servers.includes(from) || run.servers.includes(to))
     const queue = all.filter((each) => each.from === from && each.to === to).slice(-maxDrawn.onLane)
     const place = queue.indexOf(message)
-    if (lane === null || (place < 0 && message.mark === null)) return []
+    if (!hasLane || (place < 0 && message.mark === null)) return []
     const isArriving = current.findLast((each) => each.message === message)?.type === 'recv'
     const part = isArriving ? 0.95 : 0.5 + ((queue.length - 1) / 2 - place) * 0.3
-    return { message, lane, part, mark: message.mark ?? (own.has(message) ? 'current' : null) }
+    return { message, part, mark: message.mark ?? (own.has(message) ? 'current' : null) }
   })
   return marksByImportance.flatMap((mark) => flights.filter((flight) => flight.mark === mark))
 }

@@ -1,12 +1,16 @@
 import { useCallback, useRef, useSyncExternalStore } from 'react'
-import type { StoreApi } from 'zustand/vanilla'
 import { shallow } from 'zustand/vanilla/shallow'
+
+export interface ReadableStore<S> {
+  readonly getState: () => S
+  readonly subscribe: (listener: () => void) => () => void
+}
 
 /**
  * Reads a store at most once per frame, and once in each period of `restMs` milliseconds. The result keeps its identity
  * while it is shallowly equal, so a component renders only if something it shows has changed.
  */
-export function useFrameStore<S, T>(store: StoreApi<S>, selector: (state: S) => T, restMs = 0): T {
+export function useFrameStore<S, T>(store: ReadableStore<S>, selector: (state: S) => T, restMs = 0): T {
   const last = useRef<{ readonly value: T } | null>(null)
   const read = () => {
     const value = selector(store.getState())
@@ -29,7 +33,7 @@ interface Frames {
 const framesOf = new WeakMap<object, Map<number, Frames>>()
 
 /** Follows a store without rendering. All subscribers with the same store and rate share one animation frame. */
-export function onFrame<S>(store: StoreApi<S>, restMs: number, listener: () => void): () => void {
+export function onFrame<S>(store: ReadableStore<S>, restMs: number, listener: () => void): () => void {
   const byRest = framesOf.get(store) ?? new Map<number, Frames>()
   framesOf.set(store, byRest)
   const frames = byRest.get(restMs) ?? startFrames(store, restMs)
@@ -43,7 +47,7 @@ export function onFrame<S>(store: StoreApi<S>, restMs: number, listener: () => v
   }
 }
 
-function startFrames<S>(store: StoreApi<S>, restMs: number): Frames {
+function startFrames<S>(store: ReadableStore<S>, restMs: number): Frames {
   const listeners = new Set<() => void>()
   let isPending = false
   let nextAt = 0

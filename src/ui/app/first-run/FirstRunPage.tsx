@@ -3,7 +3,7 @@ import { serversOf } from '../../../core/world/queries'
 import { sections } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { HeroStage } from '../../picture/stage/HeroStage'
+import { HeroStage } from '../../picture/stage/world/HeroStage'
 import styles from './FirstRunPage.module.css'
 import type { FirstRun } from './use-first-run'
 

@@ -6,7 +6,7 @@ import { PageBar } from '../../controls/header/PageBar'
 import { useStores } from '../../parts/stores'
 import { usePolled } from '../../parts/use-polled'
 import { LogGrid } from '../../picture/logs/world/LogGrid'
-import { Stage } from '../../picture/stage/Stage'
+import { Stage } from '../../picture/stage/world/Stage'
 import pageStyles from './FirstRunPage.module.css'
 import {
   drainingText,

@@ -14,7 +14,7 @@ import { quorumText } from '../../../core/world/quorum-texts'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { firstPerMille } from '../../../runtime/cluster/speeds'
-import { splitVoteIn, listed } from '../../picture/stage/stage-words'
+import { splitVoteIn, listed } from '../../picture/stage/world/stage-words'
 import type { Glance, Story } from './first-run.machine'
 
 /** The state of the world that the first run depends on, or null if there is no world yet. */

@@ -18,7 +18,7 @@ import { rehearse } from '../../course/player/rehearsal'
 import { DialogContext } from '../../parts/Dialog'
 import { StoresContext, type Stores } from '../../parts/stores'
 import { FirstSizeContext, type Size } from '../../parts/use-size'
-import { isSwallowed, partGone } from '../../picture/layout/detail'
+import { lostAt, partGone } from '../../picture/layout/detail'
 import { leadOf, standingPart } from '../../picture/links/standing'
 import { specOf } from '../../picture/slide/picture-spec'
 import { viewOf } from '../../picture/slide/SlidePicture'
@@ -120,7 +120,7 @@ function factsOf(world: World, now: number, size: Size): StageFacts {
     const gone = partGone(flight, now)
     const lead = leadOf(flight, inFlight, lane, { font: layout.font, areNamed: true })
     const part = standingPart(gone, lead, { isCalm: false, isOnSlide: true })
-    return [{ id: flight.id, lane, part, isSwallowed: isSwallowed(flight, world, gone) }]
+    return [{ id: flight.id, lane, part, isSwallowed: gone >= lostAt(flight, world) }]
   })
   return { ...ring, flights }
 }

@@ -7,7 +7,7 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { headlineOf } from '../../picture/stage/stage-words'
+import { headlineOf } from '../../picture/stage/world/stage-words'
 import { termAt } from './story-axis'
 
 /** How often the sentence may change while time runs, in milliseconds. */

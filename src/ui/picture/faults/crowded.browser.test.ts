@@ -7,7 +7,7 @@ import '../../parts/base.css'
 import { StoresContext, type Stores } from '../../parts/stores'
 import '../../parts/tokens.css'
 import { showAside, stillOf } from '../slide/still'
-import { Stage } from '../stage/Stage'
+import { Stage } from '../stage/world/Stage'
 import { pileUpFaults } from '../testing/many-faults'
 
 async function showOnPhone(stores: Stores): Promise<HTMLElement> {

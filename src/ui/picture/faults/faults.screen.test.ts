@@ -5,7 +5,7 @@ import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { openApp } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, one } from '../../app/testing/read-page'
 import { threeInStep } from '../testing/pictures'
-import { Stage } from '../stage/Stage'
+import { Stage } from '../stage/world/Stage'
 import { endFault } from '../../actions/fault-actions'
 
 it('each fault has a chip that ends it', async () => {

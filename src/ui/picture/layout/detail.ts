@@ -1,21 +1,19 @@
+import { entries } from '../../../core/lib/persistent-map'
 import { serverId } from '../../../core/raft/index'
 import { isCut, isServer } from '../../../core/server/links'
-import type { Message } from '../../../core/server/messages'
-import type { ClusterState } from '../../../playground/store/cluster-store'
+import type { Message, Peer } from '../../../core/server/messages'
+import { serversOf } from '../../../core/world/queries'
 import type { InFlight, World } from '../../../core/world/world'
-
-/** The speed of the picture. A past moment stands still, though its world has the speed of that time. */
-export function shownPerMille({ world, present }: Pick<ClusterState, 'world' | 'present'>): number {
-  return present === null ? (world?.perMille ?? 0) : 0
-}
 
 /** Whether a flight takes long enough on the screen to be drawn. A short one would only flicker. */
 export function isDrawn({ due, sentAt }: InFlight, perMille: number): boolean {
   return perMille === 0 || (due - sentAt) / perMille >= 100
 }
 
+type Times = Pick<InFlight, 'sentAt' | 'due'>
+
 /** The part of its way that a message has gone, 0 to 1. A message that waits at its receiver stays at 1. */
-export function partGone(flight: InFlight, now: number): number {
+export function partGone(flight: Times, now: number): number {
   const length = flight.due - flight.sentAt
   if (length <= 0) return 1
   return Math.min(1, Math.max(0, (now - flight.sentAt) / length))
@@ -27,14 +25,17 @@ export function isDead({ to }: InFlight, world: World): boolean {
 }
 
 /** The part of its way at which a message on a cut link ends. */
-export const cutPart = 0.46
+const cutPart = 0.46
 
-/** Whether the message has reached a cut or a server that is down, where it will be lost. */
-export function isSwallowed(flight: InFlight, world: World, part: number): boolean {
-  return (
-    (part > cutPart && isCut(world.links, flight.from, flight.to)) ||
-    (part >= 1 && isDead(flight, world))
-  )
+/** The part of its way at which a message meets a cut or a server that is down. It is Infinity if the message will arrive. */
+export function lostAt(flight: InFlight, world: World): number {
+  if (isCut(world.links, flight.from, flight.to)) return cutPart
+  return isDead(flight, world) ? 1 : Infinity
+}
+
+/** The ✕ of a lost message stays for twice the flight's duration. */
+export function isCrossShown({ sentAt, due }: Times, now: number): boolean {
+  return now < sentAt + (due - sentAt) * 2
 }
 
 /** Whether a message is a heartbeat, or a reply that tells its leader nothing new. */
@@ -54,6 +55,19 @@ export function isLateReply({ message }: InFlight, world: World | null): boolean
   const client = world?.clients[message.to]
   if (client === undefined || client.registration !== null) return false
   return client.pending.every(({ serial }) => serial !== message.serial)
+}
+
+/** The messages of a world that are drawn at this speed. */
+export function drawnFlights(world: World | null, perMille: number): readonly InFlight[] {
+  if (world === null) return []
+  const servers: readonly Peer[] = serversOf(world)
+  const drawn: InFlight[] = []
+  for (const [, flight] of entries(world.inFlight)) {
+    const isOver = flight.isStray || (flight.due <= world.at && isDead(flight, world))
+    const hasLane = servers.includes(flight.from) || servers.includes(flight.to)
+    if (!isOver && hasLane && isDrawn(flight, perMille)) drawn.push(flight)
+  }
+  return chooseFlights(drawn)
 }
 
 /** The most messages that are drawn at the same time. */

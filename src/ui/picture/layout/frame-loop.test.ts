@@ -3,6 +3,9 @@ import { createStore } from 'zustand/vanilla'
 
 import { emptyClusterState, type ClusterState } from '../../../playground/store/cluster-store'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
+import { createViewStore } from '../../../playground/store/selection-store'
+import type { Stores } from '../../parts/stores'
+import { worldRing } from '../stage/world/world-ring'
 import { createFrameLoop } from './frame-loop'
 
 beforeEach(() => void vi.useFakeTimers())
@@ -29,7 +32,7 @@ function openStage(perMille: number) {
     const shown = store.getState()
     return shown.present === null ? performance.now() * (shown.world?.perMille ?? 0) : 0
   }
-  const loop = createFrameLoop({ worldNow }, store)
+  const loop = createFrameLoop(worldRing({ cluster: { worldNow }, clusterStore: store, viewStore: createViewStore({}) } as Stores))
   loop.add(() => seen.draws++, 100)
   const stop = loop.start({} as Element)
   const setInView = (isIntersecting: boolean) => observe([{ isIntersecting }])

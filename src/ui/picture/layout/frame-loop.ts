@@ -1,9 +1,7 @@
-import type { Cluster } from '../../../runtime/cluster/cluster'
-import type { ClusterStore } from '../../../playground/store/cluster-store'
-import type { World } from '../../../core/world/world'
+import type { RingModel, RingStore } from './ring-model'
 
 /** Draws a part of the stage for a moment of world time. */
-type Draw = (now: number, world: World) => void
+type Draw = (now: number, model: RingModel) => void
 
 /**
  * Draws everything that moves on the stage, without React. An animation frame costs processor time even if nothing
@@ -21,36 +19,34 @@ interface Part {
   readonly intervalMs: number
   /** What it shows. */
   now: number
-  world: World | null
+  model: RingModel | null
 }
 
-export function createFrameLoop(
-  cluster: Pick<Cluster, 'worldNow'>,
-  clusterStore: ClusterStore,
-): FrameLoop {
+export function createFrameLoop(ring: RingStore): FrameLoop {
+  const worldNow = () => ring.getState().now()
   const parts = new Map<Part, number>()
   let isInView = false
   let timer: ReturnType<typeof setTimeout> | undefined
   let frame = 0
 
   function drawPart(part: Part, now: number, realMs: number): void {
-    const { world } = clusterStore.getState()
-    Object.assign(part, { now, world })
+    const model = ring.getState()
+    Object.assign(part, { now, model })
     // Multiples of the interval, so that parts share their frames.
     parts.set(part, (Math.floor(realMs / part.intervalMs) + 1) * part.intervalMs)
-    if (world !== null) part.draw(now, world)
+    part.draw(now, model)
   }
 
   /** The parts that are out of date or soon will be, with the real time at which each is due. */
   function pending(now: number): readonly (readonly [Part, number])[] {
-    const { world, present } = clusterStore.getState()
-    const isRunning = world !== null && world.perMille > 0 && present === null
-    return [...parts].filter(([part]) => isRunning || part.now !== now || part.world !== world)
+    const model = ring.getState()
+    const isRunning = model.perMille > 0
+    return [...parts].filter(([part]) => isRunning || part.now !== now || part.model !== model)
   }
 
   function drawDue(): void {
     frame = 0
-    const [now, realMs] = [cluster.worldNow(), performance.now()]
+    const [now, realMs] = [worldNow(), performance.now()]
     for (const [part, dueMs] of pending(now))
       if (dueMs <= realMs + 1) drawPart(part, now, realMs + 1)
     schedule()
@@ -59,7 +55,7 @@ export function createFrameLoop(
   function schedule(): void {
     clearTimeout(timer)
     if (!isInView || frame !== 0) return
-    const dueMs = Math.min(...pending(cluster.worldNow()).map(([, due]) => due))
+    const dueMs = Math.min(...pending(worldNow()).map(([, due]) => due))
     if (dueMs === Infinity) return
     const request = () => (frame = requestAnimationFrame(drawDue))
     const waitMs = dueMs - performance.now()
@@ -69,8 +65,8 @@ export function createFrameLoop(
 
   return {
     add(draw, intervalMs) {
-      const part: Part = { draw, intervalMs, now: 0, world: null }
-      drawPart(part, cluster.worldNow(), performance.now())
+      const part: Part = { draw, intervalMs, now: 0, model: null }
+      drawPart(part, worldNow(), performance.now())
       schedule()
       return () => parts.delete(part)
     },
@@ -80,7 +76,7 @@ export function createFrameLoop(
         schedule()
       })
       observer.observe(stage)
-      const unsubscribe = clusterStore.subscribe(schedule)
+      const unsubscribe = ring.subscribe(schedule)
       return () => {
         observer.disconnect()
         unsubscribe()

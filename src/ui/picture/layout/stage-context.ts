@@ -2,13 +2,16 @@ import { createContext, useContext } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Side } from '../../../core/world/partition'
+import type { World } from '../../../core/world/world'
 import type { Divide } from './divide'
 import type { FrameLoop } from './frame-loop'
 import type { Box } from './place-notes'
+import type { RingStore } from './ring-model'
 import type { StageLayout } from './stage-layout'
 
 /** The context that all parts of one stage share. */
 interface StageShared {
+  readonly ring: RingStore
   /** Whether the picture has to speak for itself: it names roles, votes and messages. */
   readonly isOnSlide: boolean
   readonly layout: StageLayout
@@ -24,16 +27,16 @@ interface StageShared {
 
 export const StageContext = createContext<StageShared | null>(null)
 
-/** What the current step of the story has changed. */
+/** The current step of the story. */
 interface Step {
   /** Its first event. */
   readonly from: number
-  /** A word for each server that it has changed, such as `restarted`. */
-  readonly changes: Readonly<Record<string, string>>
+  /** The world before it, against which its changes are marked. Null if it is not known. */
+  readonly before: World | null
 }
 
 /** The default is for a stage without a story: it marks no server, and turns no card grey. */
-export const StepContext = createContext<Step>({ from: 0, changes: {} })
+export const StepContext = createContext<Step>({ from: 0, before: null })
 
 export function useStage(): StageShared {
   const stage = useContext(StageContext)

@@ -34,7 +34,7 @@ export interface Link {
   readonly b: ServerId
 }
 
-type Moved = Readonly<Record<string, Spot>>
+export type Moved = Readonly<Record<string, Spot>>
 
 export function layoutStage(
   servers: readonly ServerId[],

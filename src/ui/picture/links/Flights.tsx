@@ -1,53 +1,41 @@
-import { useRef, useLayoutEffect, useMemo, useState, type KeyboardEvent } from 'react'
+import { useRef, useLayoutEffect, useMemo, useState, type ComponentType, type KeyboardEvent } from 'react'
 
-import { entries } from '../../../core/lib/persistent-map'
-import type { ClusterState } from '../../../playground/store/cluster-store'
-import type { InFlight } from '../../../core/world/world'
 import { Icon } from '../../parts/Icon'
-import { Region, lazy } from '../../parts/Region'
 import { rove } from '../../parts/roving'
-import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
 import { FlightBody } from './FlightBody'
 import styles from './Flights.module.css'
-import { isDrawn, isQuiet, partGone, chooseFlights, isDead, shownPerMille } from '../layout/detail'
+import { isCrossShown, partGone } from '../layout/detail'
 import { headingOf } from '../layout/lane'
-import { lowStage } from '../layout/ring'
+import type { RingFlight } from '../layout/ring-model'
 import { useStage } from '../layout/stage-context'
-import type { StageLayout } from '../layout/stage-layout'
-import { maxTags } from './tag'
-import { MessageShape } from './MessageShape'
+import { TaggedShape } from './MessageShape'
 import { crossingOf, placeFlights } from './place-flights'
 import { sizeOf, translation } from './standing'
 import { fly, stillIntervalMs, useFlying, useScene } from './use-flying'
 
-const MessageCard = lazy(async () => ({
-  default: (await import('../message-card/MessageCard')).MessageCard,
-}))
+export interface FlightsProps {
+  /** Draws the card of the selected message, in the layer of the messages. */
+  readonly Card?: ComponentType<{ readonly layer: HTMLElement }> | undefined
+}
 
 /**
  * The messages in flight, drawn above the links. For keyboards and screen readers they are a list of buttons
  * with one tab stop. `useFlying` moves them, and React only adds and removes them.
  */
-export function Flights() {
-  const { layout, isOnSlide } = useStage()
-  const { clusterStore, viewStore } = useStores()
+export function Flights({ Card }: FlightsProps) {
+  const { ring, layout } = useStage()
   const [layer, setLayer] = useState<HTMLElement | null>(null)
-  const needsCard = useFrameStore(viewStore, ({ route: { page }, selection }) => {
-    return page === 'sandbox' || page === 'debug' || selection?.type === 'message'
-  })
-  const flights = useFlights(layout)
-  const perMille = useFrameStore(clusterStore, shownPerMille)
+  const flights = useFrameStore(ring, (model) => model.flights?.(layout) ?? [])
+  const lost = useFrameStore(ring, (model) => model.lost?.() ?? [])
   const list = useRef<HTMLUListElement>(null)
-  const mostNamed = layout.size.height < lowStage ? maxTags.onLowStage : maxTags.usual
-  const wantsNames = isOnSlide && perMille === 0 && flights.length <= mostNamed
-  const areNamed = useFlying(list, flights, wantsNames)
+  const tagIndex = useFlying(list, flights)
   const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (
     <>
       <div className={styles.lost}>
-        <LostBodies />
+        {lost.map((flight) => <LostBody key={flight.id} flight={flight} />)}
       </div>
       <div ref={setLayer} className={styles.layer}>
         <ul
@@ -58,41 +46,23 @@ export function Flights() {
           onKeyDown={onKeyDown}
         >
           {flights.map((flight, i) => (
-            <FlightBody key={flight.id} flight={flight} isFirst={i === 0} isNamed={areNamed} />
+            <FlightBody key={flight.id} flight={flight} isFirst={i === 0} tagIndex={tagIndex} />
           ))}
         </ul>
-        {needsCard && layer !== null && (
-          <Region name="The message card" isSmall>
-            <MessageCard layer={layer} flights={flights} />
-          </Region>
-        )}
+        {Card !== undefined && layer !== null && <Card layer={layer} />}
       </div>
     </>
   )
 }
 
 /**
- * Messages that their link loses: they go half the way and end in ✕. They are not buttons, because the servers
- * don't know of the loss yet.
+ * A message that its link loses: it goes half the way and ends in ✕. It is no button, because the servers don't know of
+ * the loss yet.
  */
-function LostBodies() {
-  const { clusterStore } = useStores()
-  const lost = useFrameStore(clusterStore, ({ lost: all, world }) =>
-    world === null || world.perMille > 100 ? [] : all.filter((each) => isSeen(each, world.at)),
-  )
-  return lost.map((flight) => <LostBody key={flight.id} flight={flight} />)
-}
-
-/** ✕ stays for twice the flight's duration. */
-function isSeen({ sentAt, due }: InFlight, now: number): boolean {
-  return now < sentAt + (due - sentAt) * 2
-}
-
-function LostBody({ flight }: { readonly flight: InFlight }) {
-  const { cluster, clusterStore } = useStores()
-  const { layout, loop } = useStage()
+function LostBody({ flight }: { readonly flight: RingFlight }) {
+  const { ring, layout, loop } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
-  const perMille = useFrameStore(clusterStore, shownPerMille)
+  const perMille = useFrameStore(ring, (model) => model.perMille)
   const scene = useScene(perMille)
   const element = useRef<HTMLDivElement>(null)
   const lane = useMemo(() => layout.lane(flight.from, flight.to), [layout, flight])
@@ -107,25 +77,24 @@ function LostBody({ flight }: { readonly flight: InFlight }) {
     stand(cross, 0.5)
     const isFlying = perMille > 0 && !isCalm
     const end = Math.min(0.5, crossingOf(lane, scene.divide))
-    if (isFlying) fly(body, flight, { lane, start: 0, end }, { now: cluster.worldNow(), perMille })
+    if (isFlying) fly(body, flight, { lane, start: 0, end }, { now: ring.getState().now(), perMille })
     return loop.add(
       (now) => {
         const part = partGone(flight, now)
         body.hidden = part >= 0.5
         if (!isFlying) stand(body, isCalm ? 0.5 : part)
-        cross.hidden = part < 0.5 || !isSeen(flight, now)
+        cross.hidden = part < 0.5 || !isCrossShown(flight, now)
       },
       isFlying ? 2 * stillIntervalMs : stillIntervalMs,
     )
-  }, [flight, lane, loop, cluster, perMille, isCalm, scene])
+  }, [flight, lane, loop, ring, perMille, isCalm, scene])
   if (lane === null) return null
-  const form = isQuiet(flight, null) ? 'quiet' : 'brief'
   return (
     <div ref={element} aria-hidden="true">
       {/* A new element for each speed has no animation of the last. */}
       <div key={perMille} className={styles.flight}>
         <span className={styles.body}>
-          <MessageShape message={flight.message} heading={headingOf(lane)} form={form} />
+          <TaggedShape term={flight.term} isReply={flight.isReply} tag={flight.tags[0] ?? null} heading={headingOf(lane)} />
         </span>
       </div>
       <div className={styles.flight}>
@@ -136,35 +105,3 @@ function LostBody({ flight }: { readonly flight: InFlight }) {
     </div>
   )
 }
-
-/** The messages that are drawn on this stage now. */
-function useFlights(layout: StageLayout): readonly InFlight[] {
-  const { clusterStore } = useStores()
-  const last = useRef<Chosen>(nothingYet)
-  return useFrameStore(clusterStore, (state: ClusterState) => {
-    const { world } = state
-    if (world === null) return nothingYet.flights
-    const [inFlight, perMille] = [world.inFlight, shownPerMille(state)]
-    const known = last.current
-    if (known.inFlight === inFlight && known.perMille === perMille && known.layout === layout) {
-      return known.flights
-    }
-    const drawn: InFlight[] = []
-    for (const [, flight] of entries(inFlight)) {
-      const isOver = flight.isStray || (flight.due <= world.at && isDead(flight, world))
-      if (!isOver && isDrawn(flight, perMille)) drawn.push(flight)
-    }
-    const flights = chooseFlights(drawn.filter(({ from, to }) => layout.lane(from, to) !== null))
-    last.current = { inFlight, perMille, layout, flights }
-    return flights
-  })
-}
-
-interface Chosen {
-  readonly inFlight: unknown
-  readonly perMille: number
-  readonly layout: StageLayout | null
-  readonly flights: readonly InFlight[]
-}
-
-const nothingYet: Chosen = { inFlight: null, perMille: 0, layout: null, flights: [] }

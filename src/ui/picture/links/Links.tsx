@@ -1,6 +1,10 @@
-import { LinkLine } from './LinkLine'
+import { memo } from 'react'
+
+import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LinkLine.module.css'
+import { headingOf, pathOf, pointAt, type Lane } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
+import type { Link } from '../layout/stage-layout'
 
 /** All links between servers, drawn below them. */
 export function Links() {
@@ -10,5 +14,72 @@ export function Links() {
         <LinkLine key={`${a}-${b}`} a={a} b={b} />
       ))}
     </svg>
+  )
+}
+
+/**
+ * A link as a quiet line. It is dotted if one end is down, and red if it has a fault: dashed if it loses messages,
+ * with a gap and ✕ if it is cut, or an arrow into ✕ if only one direction is. No link crosses a partition.
+ */
+const LinkLine = memo(function LinkLine({ a, b }: Link) {
+  const { ring, layout, focusedLink, sides } = useStage()
+  const id = `${a}-${b}`
+  const state = useFrameStore(ring, ({ linkOf }) => linkOf?.({ a, b }) ?? 'ok')
+  const isSelected = useFrameStore(ring, ({ selection }) => {
+    if (selection?.type !== 'link') return false
+    return (selection.a === a && selection.b === b) || (selection.a === b && selection.b === a)
+  })
+  const { onPick } = ring.getState()
+  const line = layout.line(a, b)
+  const isHot = isSelected || focusedLink === id
+  const isAcross = sides.length > 0 && state === 'cut'
+  if (line === null || (isAcross && !isHot)) return null
+  return (
+    <g data-link={id} data-cut={state} className={styles.link}>
+      {isHot && <path className={styles.halo} d={pathOf(line)} />}
+      {state === 'cut' ? (
+        <path
+          className={styles.line}
+          d={`${pathOf(part(line, 0, gapFrom))}${pathOf(part(line, gapTo, 1))}`}
+          data-state="cut"
+        />
+      ) : (
+        <path className={styles.line} d={pathOf(line)} data-state={state} data-hot={isHot} />
+      )}
+      {state === 'cut' && <Cross {...pointAt(line, 0.5)} />}
+      {state === 'there' && <OneWay line={line} heading={headingOf(line)} />}
+      {state === 'back' && <OneWay line={line} heading={headingOf(line) + 180} />}
+      {onPick !== undefined && (
+<path className={styles.hit} d={pathOf(line)} onClick={() => onPick({ type: 'link', a, b }, isSelected)} />
+)}
+    </g>
+  )
+})
+
+const gapFrom = 0.46
+const gapTo = 0.54
+
+/** A straight part of a line. Its control point is in its middle. */
+function part(line: Lane, start: number, end: number): Lane {
+  return {
+    from: pointAt(line, start),
+    to: pointAt(line, end),
+    bend: pointAt(line, (start + end) / 2),
+  }
+}
+
+function Cross({ x, y }: { readonly x: number; readonly y: number }) {
+  return <path className={styles.cross} d={`M${x - 6} ${y - 6}l12 12m0-12l-12 12`} />
+}
+
+/** An arrow that ends at a cross, on the side of the link where messages are lost. */
+function OneWay({ line, heading }: { readonly line: Lane; readonly heading: number }) {
+  const { x, y } = pointAt(line, 0.5)
+  return (
+    <g transform={`translate(${x} ${y}) rotate(${heading})`}>
+      <path className={styles.stub} d="M-30 7H-10" />
+      <path className={styles.tip} d="M-4 7l-10-4v8z" />
+      <path className={styles.cross} d="M1 2l10 10m0-10l-10 10" />
+    </g>
   )
 }

@@ -1,45 +1,25 @@
-import { termOf } from '../../../core/explain/messages'
 import type { Message } from '../../../core/server/messages'
 import { Icon } from '../../parts/Icon'
 import { usePicture } from '../../parts/picture-context'
 import { tintOf } from '../../parts/server/server-view'
+import type { Tag } from '../layout/ring-model'
 import { EntryCell } from '../logs/EntryCell'
 import styles from './Flights.module.css'
-import { briefTagOf, tagOf, type Tag } from './tag'
+import { envelopeOf, tagIn } from './tag'
 
 interface MessageShapeProps {
   readonly message: Message
   /** The direction in which it flies, in degrees. In a list it has none, and no tip. */
   readonly heading?: number | undefined
-  /**
-   * named: with its name and term. brief: with what it carries. listed: the same, for a narrow column. quiet: a dot,
-   * for a heartbeat, its reply, or a late reply to a client.
-   */
-  readonly form: 'named' | 'brief' | 'listed' | 'quiet'
+  /** listed: for a narrow column. quiet: a dot. */
+  readonly form: 'listed' | 'quiet'
 }
 
-/** A message of our own cluster. */
+/** A message of our own cluster, outside the stage. */
 export function MessageShape({ message, heading, form }: MessageShapeProps) {
-  const { parts, before } = usePicture()
-  const envelope = { term: termOf(message), isReply: message.type.endsWith('Response'), heading }
-  if (form === 'quiet') return <TaggedShape {...envelope} tag={null} />
-  const tag = form === 'named' ? tagOf(message, parts) : briefTagOf(message)
-  if (form === 'listed') return <TaggedShape {...envelope} tag={withOneCell(tag)} />
-  const isInLesson = before !== undefined
-  const hasTerms = parts.has('terms') && (form === 'named' || isInLesson)
-  return <TaggedShape {...envelope} tag={hasTerms ? withBothTerms(tag, envelope.term) : tag} />
-}
-
-/** An entry keeps its term in a message of a later one (§5.4.2). Colours alone would not tell which is whose. */
-function withBothTerms(tag: Tag, term: number | null): Tag {
-  if (tag.cells.every((cell) => cell.term === term)) return tag
-  return { ...tag, title: tag.title || `term ${term}`, hasCellTerms: true }
-}
-
-/** Several entries are only counted. */
-function withOneCell(tag: Tag): Tag {
-  const count = tag.cells.length + tag.more
-  return count > 1 ? { ...tag, title: `${count} entries`, cells: [], more: 0 } : tag
+  const spec = usePicture()
+  const tag = form === 'quiet' ? null : tagIn(message, form, spec)
+  return <TaggedShape {...envelopeOf(message)} tag={tag} heading={heading} />
 }
 
 interface TaggedShapeProps extends Pick<MessageShapeProps, 'heading'> {

@@ -2,30 +2,41 @@ import { messageName, termOf } from '../../../core/explain/messages'
 import { shortOperation } from '../../../core/explain/words'
 import { decodeCommand } from '../../../core/kv/command'
 import type { Message } from '../../../core/server/messages'
-import type { Parts } from '../../parts/picture-context'
+import type { Parts, PictureSpec } from '../../parts/picture-context'
+import type { RingFlight, Tag } from '../layout/ring-model'
 import { cellText, fitText } from '../logs/log-texts'
-
-/** What is written in a message. With no text, mark or entry, it is a dot. */
-export interface Tag {
-  readonly title: string
-  /** The second line. */
-  readonly detail: string
-  /** Of a reply: whether it agrees. */
-  readonly isYes: boolean | null
-  /** The first entries, each with its own term, and the number of the others. */
-  readonly cells: readonly { readonly term: number; readonly text: string }[]
-  readonly more: number
-  /** Whether each entry's term is written in its cell. */
-  readonly hasCellTerms?: boolean
-}
 
 export const emptyTag: Tag = { title: '', detail: '', isYes: null, cells: [], more: 0 }
 
-/** More messages than this would cover each other with their names. */
-export const maxTags = { usual: 5, onLowStage: 2 }
-
 const maxCells = 2
 const cellRoom = 8
+
+export function envelopeOf(message: Message): Pick<RingFlight, 'term' | 'isReply'> {
+  return { term: termOf(message), isReply: message.type.endsWith('Response') }
+}
+
+/** named: with its name and term. brief: with what it carries. listed: the same, for a narrow column. */
+type Form = 'named' | 'brief' | 'listed'
+
+export function tagIn(message: Message, form: Form, { parts, before }: PictureSpec): Tag {
+  const tag = form === 'named' ? tagOf(message, parts) : briefTagOf(message)
+  if (form === 'listed') return withOneCell(tag)
+  const isInLesson = before !== undefined
+  const hasTerms = parts.has('terms') && (form === 'named' || isInLesson)
+  return hasTerms ? withBothTerms(tag, termOf(message)) : tag
+}
+
+/** An entry keeps its term in a message of a later one (§5.4.2). Colours alone would not tell which is whose. */
+function withBothTerms(tag: Tag, term: number | null): Tag {
+  if (tag.cells.every((cell) => cell.term === term)) return tag
+  return { ...tag, title: tag.title || `term ${term}`, hasCellTerms: true }
+}
+
+/** Several entries are only counted. */
+function withOneCell(tag: Tag): Tag {
+  const count = tag.cells.length + tag.more
+  return count > 1 ? { ...tag, title: `${count} entries`, cells: [], more: 0 } : tag
+}
 
 /** A message with its name and its term, for a lesson that stands still. */
 export function tagOf(message: Message, parts: Parts): Tag {
@@ -41,7 +52,7 @@ export function tagOf(message: Message, parts: Parts): Tag {
 }
 
 /** A message in motion: only what it carries or asks for. */
-export function briefTagOf(message: Message): Tag {
+function briefTagOf(message: Message): Tag {
   const entries = message.type === 'AppendEntries' ? message.entries : []
   const cells = cellsOf(entries, cellText)
   const more = entries.length - cells.length

@@ -1,15 +1,13 @@
 import { useLayoutEffect, useMemo, useState, type RefObject } from 'react'
 
-import { isCut } from '../../../core/server/links'
-import type { InFlight, World } from '../../../core/world/world'
-import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
-import { cutPart, isSwallowed, partGone, shownPerMille } from '../layout/detail'
-import { pointAt, type Lane, type Point } from '../layout/lane'
+import { partGone } from '../layout/detail'
+import { distance, nearestOn, pointAt, type Lane, type Point } from '../layout/lane'
+import type { RingFlight } from '../layout/ring-model'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
-import { crossingOf, placeFlights, sceneOf, type Obstacles } from './place-flights'
+import { crossingOf, placeFlights, sceneOf, type Obstacles, type Placed } from './place-flights'
 import { leadOf, sizeOf, standingPart, translation } from './standing'
 
 /** While time stands still, a message glides to its new place in this time. */
@@ -19,94 +17,94 @@ export const stillIntervalMs = 50
 
 /** A message with its element. `lead` is its head start on those behind it in the queue, as a part of its lane. */
 interface Body {
-  readonly flight: InFlight
+  readonly flight: RingFlight
   readonly lane: Lane
   readonly lead: number
   readonly element: HTMLElement
+  /** Whether it has a later tag than the one that is drawn. */
+  readonly canShrink: boolean
 }
 
-/** Messages whose names have found no room in this scene. */
+/** How many tags of these messages have found no room in this scene. */
 interface Cramped {
   readonly scene: Obstacles
-  readonly flights: readonly InFlight[]
+  readonly flights: readonly RingFlight[]
+  readonly count: number
 }
 
 /**
  * Moves the items of the list, one for each flight. While time runs, each gets one animation for its whole way, which
  * the compositor plays at the display's rate. While time stands still, they are placed so that they cover nothing.
- * Returns whether they are drawn with their names: if that is wanted, and the stage has room for it.
+ * Returns the index of the first of their tags for which the stage has room.
  */
 export function useFlying(
   list: RefObject<HTMLElement | null>,
-  flights: readonly InFlight[],
-  wantsNames: boolean,
-): boolean {
-  const { cluster, clusterStore } = useStores()
-  const { layout, loop, isOnSlide } = useStage()
+  flights: readonly RingFlight[],
+): number {
+  const { ring, layout, loop, isOnSlide } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
-  const perMille = useFrameStore(clusterStore, shownPerMille)
-  const links = useFrameStore(clusterStore, ({ world }) => world?.links)
+  const perMille = useFrameStore(ring, (model) => model.perMille)
   const scene = useScene(perMille)
   const [cramped, setCramped] = useState<Cramped | null>(null)
   // The messages that a stage begins with were sent before, so they don't glide out of their senders.
   const [first] = useState(flights)
-  const areNamed = wantsNames && (cramped?.scene !== scene || cramped.flights !== flights)
+  const tagIndex = cramped?.scene === scene && cramped.flights === flights ? cramped.count : 0
   useLayoutEffect(() => {
-    const bodies = bodiesOf(flights, list.current, layout, areNamed)
-    if (bodies.length === 0 || links === undefined) return
+    const bodies = bodiesOf(flights, list.current, layout, tagIndex)
+    if (bodies.length === 0) return
     if (perMille > 0 && !isCalm) {
       for (const { element, flight, lane, lead } of bodies) {
-        const isLost = isCut(links, flight.from, flight.to)
-        const end = isLost ? Math.min(cutPart, crossingOf(lane, scene.divide)) : 1
+        const { lostAt = 1 } = flight
+        const end = lostAt < 1 ? Math.min(lostAt, crossingOf(lane, scene.divide)) : 1
         const way = { lane, start: Math.min(lead, 0.3, end), end }
-        fly(element, flight, way, { now: cluster.worldNow(), perMille })
+        fly(element, flight, way, { now: ring.getState().now(), perMille })
       }
       return
     }
     const partOf = ({ flight, lead }: Body, now: number) =>
-      standingPart(partGone(flight, now), lead, { isCalm, isOnSlide })
+      flight.part ?? standingPart(partGone(flight, now), lead, { isCalm, isOnSlide })
     const sized = bodies.map((body) => ({ ...body, ...sizeOf(body.element) }))
-    return loop.add((now, world) => {
+    const glides = !isCalm && flights !== first
+    return loop.add((now) => {
       const boxes = sized.map((body) => ({ ...body, part: partOf(body, now) }))
       const points = placeFlights(boxes, scene)
-      if (areNamed && points.some(({ isCramped }) => isCramped)) setCramped({ scene, flights })
-      else
-        bodies.forEach((body, i) =>
-          stand(body, points[i] ?? body.lane.from, {
-            world,
-            now,
-            isCalm: isCalm || flights === first,
-          }),
-        )
+      if (needShorterTags(bodies, points, layout))
+        setCramped({ scene, flights, count: tagIndex + 1 })
+      else bodies.forEach((body, i) => stand(body, points[i] ?? body.lane.from, now, glides))
     }, stillIntervalMs)
-  }, [
-    list,
-    flights,
-    first,
-    areNamed,
-    layout,
-    loop,
-    isCalm,
-    isOnSlide,
-    perMille,
-    links,
-    scene,
-    cluster,
-  ])
-  return areNamed
+  }, [list, flights, first, tagIndex, layout, loop, isCalm, isOnSlide, perMille, scene, ring])
+  return tagIndex
 }
 
 function bodiesOf(
-  flights: readonly InFlight[],
+  flights: readonly RingFlight[],
   list: HTMLElement | null,
   layout: StageLayout,
-  areNamed: boolean,
+  tagIndex: number,
 ): readonly Body[] {
   return flights.flatMap((flight, i) => {
     const [lane, element] = [layout.lane(flight.from, flight.to), list?.children[i]]
     if (lane === null || !(element instanceof HTMLElement)) return []
-    const lead = leadOf(flight, flights, lane, { font: layout.font, areNamed })
-    return { flight, lane, lead, element }
+    const canShrink = tagIndex < flight.tags.length - 1
+    const lead = leadOf(flight, flights, lane, { font: layout.font, areNamed: canShrink })
+    return { flight, lane, lead, element, canShrink }
+  })
+}
+
+/** Whether a message with a long tag or a mark has no good place, and shorter tags would make room. */
+function needShorterTags(
+  bodies: readonly Body[],
+  points: readonly Placed[],
+  { font }: StageLayout,
+): boolean {
+  if (!bodies.some(({ canShrink }) => canShrink)) return false
+  return bodies.some(({ flight, lane, canShrink }, i) => {
+    const point = points[i]
+    if (point === undefined) return false
+    if (flight.mark == null) return canShrink && point.isCramped
+    // Further from its lane, evidence would be read as another link's.
+    const isNear = (end: Point) => distance(point, nearestOn(end, lane.bend, point)) <= 2.5 * font
+    return point.isCramped || !(isNear(lane.from) || isNear(lane.to))
   })
 }
 
@@ -132,7 +130,7 @@ const animations = new WeakMap<Element, { readonly key: string; readonly animati
 /** Starts the animation of a message, unless the same one is running. */
 export function fly(
   element: HTMLElement,
-  { sentAt, due }: InFlight,
+  { sentAt, due }: RingFlight,
   { lane, start, end }: Way,
   { now, perMille }: { readonly now: number; readonly perMille: number },
 ): void {
@@ -153,21 +151,17 @@ export function fly(
 }
 
 /** Puts a message at a point. It glides there from where it stood, except in a picture for paper. */
-function stand(
-  { element, flight, lane }: Body,
-  point: Point,
-  { world, now, isCalm }: { readonly world: World; readonly now: number; readonly isCalm: boolean },
-): void {
+function stand({ element, flight, lane }: Body, point: Point, now: number, glides: boolean): void {
   const { style } = element
   const [before, transform] = [style.transform, translation(point)]
-  style.visibility = isSwallowed(flight, world, partGone(flight, now)) ? 'hidden' : ''
+  style.visibility = partGone(flight, now) >= (flight.lostAt ?? Infinity) ? 'hidden' : ''
   if (before === transform) return
   const running = animations.get(element)
   running?.animation.cancel()
   animations.delete(element)
   style.transform = transform
   const hasFlown = before === '' && running !== undefined
-  if (isCalm || hasFlown || element.closest('[inert]') !== null) return
+  if (!glides || hasFlown || element.closest('[inert]') !== null) return
   const frames = { transform: [before || translation(lane.from), transform] }
   animations.set(element, { key: '', animation: element.animate(frames, glideMs) })
 }

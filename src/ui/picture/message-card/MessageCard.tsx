@@ -33,11 +33,10 @@ import { useCatching } from './use-catching'
 interface MessageCardProps {
   /** The stage's layer of messages. */
   readonly layer: HTMLElement
-  readonly flights: readonly InFlight[]
 }
 
 /** Lets the user catch a message on the stage, and shows the card of the selected one. */
-export function MessageCard({ layer, flights }: MessageCardProps) {
+export function MessageCard({ layer }: MessageCardProps) {
   const { viewStore, clusterStore } = useStores()
   const { look, parts, isLikeSandbox = false } = usePicture()
   const { isOnSlide } = useStage()
@@ -53,7 +52,7 @@ export function MessageCard({ layer, flights }: MessageCardProps) {
   // The message that a lesson looks at has the card of the part `fields`, or none.
   const lookedAt = useFrameStore(clusterStore, ({ world }) => world && flightAt(look, world)?.id)
   const isOff = useFrameStore(cardStore, (card) => card.isOff)
-  useCatching(canDrop ? layer : null, flights)
+  useCatching(canDrop ? layer : null)
   // A picture that is drawn for paper or a file has no card.
   if (id === null || layer.closest('[inert]') !== null) return null
   if (isOff || id === lookedAt || !parts.has('terms')) return null

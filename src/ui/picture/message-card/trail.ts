@@ -2,7 +2,7 @@ import type { MessageId } from '../../../core/server/messages'
 import type { InFlight, World } from '../../../core/world/world'
 import { pointAt, type Point } from '../layout/lane'
 import type { StageLayout } from '../layout/stage-layout'
-import { isSwallowed, partGone } from '../layout/detail'
+import { lostAt, partGone } from '../layout/detail'
 
 /** For how long a place counts as the message's after it has passed, in real milliseconds. */
 export const trailMs = 500
@@ -28,7 +28,7 @@ export function findAimedAt(
     for (let ageMs = 0; path !== null && ageMs <= trailMs; ageMs += 2) {
       const then = now - ageMs * world.perMille
       const part = partGone(flight, then)
-      if (then < flight.sentAt || then > flight.due || isSwallowed(flight, world, part)) continue
+      if (then < flight.sentAt || then > flight.due || part >= lostAt(flight, world)) continue
       const { x, y } = pointAt(path, part)
       const distance = Math.hypot(x - point.x, y - point.y)
       // Where trails cross or follow each other, the time decides.

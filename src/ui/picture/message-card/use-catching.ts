@@ -2,8 +2,10 @@ import { useEffect, useEffectEvent, useRef } from 'react'
 
 import type { MessageId } from '../../../core/server/messages'
 import type { InFlight } from '../../../core/world/world'
+import { drawnFlights } from '../layout/detail'
 import { useStage } from '../layout/stage-context'
 import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { catchMessage } from './catch-message'
 import { findAimedAt, trailMs } from './trail'
@@ -15,10 +17,11 @@ const clickDistance = 10
  * While time runs, a click on a message, or on where it just was, catches it. Such a message is chosen when the
  * button goes down, because it may be gone when the button comes up.
  */
-export function useCatching(layer: HTMLElement | null, flights: readonly InFlight[]): void {
+export function useCatching(layer: HTMLElement | null): void {
   const stores = useStores()
   const { cluster, clusterStore } = stores
-  const { layout } = useStage()
+  const { ring, layout } = useStage()
+  const flights = useFrameStore(clusterStore, ({ world }) => drawnFlights(world, ring.getState().perMille))
   const { run } = useRequest('notice')
   const drawn = useRef<readonly InFlight[]>([])
   useEffect(() => {

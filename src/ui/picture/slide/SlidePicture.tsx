@@ -13,8 +13,8 @@ import {
   type PictureSpec,
 } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
-import { PictureKey } from '../stage/PictureKey'
-import { SlideStage } from '../stage/SlideStage'
+import { PictureKey } from '../stage/world/PictureKey'
+import { SlideStage } from '../stage/world/SlideStage'
 import styles from './SlidePicture.module.css'
 
 // A lesson doesn't need the story of a run.

@@ -15,8 +15,8 @@ import { notesColumn, entryText, snapshotTexts } from '../logs/world/slide-texts
 import { MessageBody } from '../message-card/MessageBody'
 import { compareLogs } from '../message-card/comparison'
 import { lookedAt } from '../message-card/looked-at'
-import { legendOf, marksIn } from '../stage/PictureKey'
-import { spokenOnSlide } from '../stage/slide-labels'
+import { legendOf, marksIn } from '../stage/world/PictureKey'
+import { spokenOnSlide } from '../stage/world/slide-labels'
 import { specOf } from './picture-spec'
 
 const led = `cluster S1 S2 S3; spare S4; node S1 role=leader term=1 vote=S1 log=1:x~1 commit=1

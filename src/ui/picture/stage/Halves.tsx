@@ -1,9 +1,7 @@
 import { useMemo } from 'react'
 
-import { isJoint } from '../../../core/raft/index'
-import { configurationIn, halvesOf, type Half } from '../../../core/world/queries'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
+import type { Half } from '../../../core/world/queries'
+import { useDataStore } from '../../parts/use-data-store'
 import styles from './Halves.module.css'
 import type { Disc } from '../layout/lane'
 import { Note } from '../layout/Notes'
@@ -70,11 +68,5 @@ export function useHalvesOutline(): readonly Disc[] | undefined {
 
 /** Empty outside joint consensus. */
 function useHalves(): readonly Half[] {
-  const configuration = useFrameStore(useStores().clusterStore, ({ world }) =>
-    world === null ? null : configurationIn(world),
-  )
-  return useMemo(
-    () => (configuration !== null && isJoint(configuration) ? halvesOf(configuration) : []),
-    [configuration],
-  )
+  return useDataStore(useStage().ring, ({ halves }) => halves?.() ?? [])
 }

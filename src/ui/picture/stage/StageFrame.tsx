@@ -1,50 +1,44 @@
-import { useMemo, useState, type ReactNode } from 'react'
+import { useMemo, type ReactNode } from 'react'
 
 import { serverId } from '../../../core/raft/index'
-import { modeOf } from '../../../route'
-import { partitionOf } from '../../../core/world/partition'
 import { arrangeRing } from '../layout/arrange'
 import { divideOf } from '../layout/divide'
+import type { RingStore } from '../layout/ring-model'
 import { StageContext } from '../layout/stage-context'
-import { layoutStage } from '../layout/stage-layout'
-import { usePicture } from '../../parts/picture-context'
-import { useStores } from '../../parts/stores'
+import { layoutStage, type Moved } from '../layout/stage-layout'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { LinkList } from './LinkList'
 import styles from './Stage.module.css'
 import { useRingTransition } from './use-ring-transition'
 import { useStageBox } from './use-stage-box'
 
 interface StageFrameProps {
+  readonly ring: RingStore
   readonly isOnSlide: boolean
+  readonly moved?: Moved | undefined
+  readonly focusedLink?: string | null
   readonly children: ReactNode
 }
 
-/** Lays out the cluster in its box, for the children that draw it. */
-export function StageFrame({ isOnSlide, children }: StageFrameProps) {
-  const { clusterStore, viewStore } = useStores()
-  const hasLinks = usePicture().parts.has('links')
-  const { element, size, servers, loop, notes } = useStageBox()
-  // A lesson has other servers than those that the user has placed.
-  const moved = useFrameStore(viewStore, (state) =>
-    isOnSlide && modeOf(state.route) === 'learn' ? {} : state.moved,
-  )
-  const [focusedLink, setFocusedLink] = useState<string | null>(null)
+/** Lays out a cluster in its box, for the children that draw it. */
+export function StageFrame(props: StageFrameProps) {
+  const { ring, isOnSlide, moved, focusedLink = null, children } = props
+  const { element, size, servers, loop, notes } = useStageBox(ring)
   // The sides as text, so that equal ones compare as equal.
-  const named = useFrameStore(clusterStore, ({ world }) =>
-    world === null ? [] : partitionOf(world).map((side) => side.join(' ')),
-  )
+  const named = useFrameStore(ring, ({ sides }) => sides?.().map((side) => side.join(' ')) ?? [])
   const target = useMemo(() => {
     const sides = named.map((side) => side.split(' ').map(serverId))
-    return { sides, ring: size && arrangeRing(servers, sides, size) }
+    return { sides, places: size && arrangeRing(servers, sides, size) }
   }, [size, servers, named])
-  const ring = useRingTransition(target.ring, size)
-  const shared = useMemo(() => {
-    if (size === null || ring === null) return null
-    const layout = layoutStage(servers, size, moved, ring)
-    const { sides } = target
-    return { layout, loop, notes, focusedLink, sides, divide: divideOf(sides, layout), isOnSlide }
-  }, [servers, size, target, ring, moved, loop, notes, focusedLink, isOnSlide])
+  const places = useRingTransition(target.places, size)
+  const arranged = useMemo(() => {
+    if (size === null || places === null) return null
+    const layout = layoutStage(servers, size, moved, places)
+    return { layout, sides: target.sides, divide: divideOf(target.sides, layout) }
+  }, [servers, size, target, places, moved])
+  const shared = useMemo(
+    () => arranged && { ...arranged, ring, loop, notes, focusedLink, isOnSlide },
+    [arranged, ring, loop, notes, focusedLink, isOnSlide],
+  )
   return (
     <div
       ref={element}
@@ -56,10 +50,7 @@ export function StageFrame({ isOnSlide, children }: StageFrameProps) {
     >
       {shared !== null && (
         <div className={styles.inside}>
-          <StageContext value={shared}>
-            {children}
-            {hasLinks && <LinkList links={shared.layout.links} onFocus={setFocusedLink} />}
-          </StageContext>
+          <StageContext value={shared}>{children}</StageContext>
         </div>
       )}
     </div>

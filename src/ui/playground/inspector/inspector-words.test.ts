@@ -5,7 +5,7 @@ import { entries } from '../../../core/lib/persistent-map'
 import { serverId } from '../../../core/raft/index'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { logsView } from '../../picture/logs/log-view'
-import { marksIn } from '../../picture/stage/PictureKey'
+import { marksIn } from '../../picture/stage/world/PictureKey'
 import { serverWhy } from './server-words'
 
 const world = sampleWorld()

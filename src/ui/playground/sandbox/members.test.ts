@@ -17,7 +17,7 @@ import type { World } from '../../../core/world/world'
 import { serverWhy } from '../inspector/server-words'
 import { entryWords } from '../../picture/logs/world/entry-words'
 import { cellOf, disksOf, logsView, rowView, storedOn, termRuns } from '../../picture/logs/log-view'
-import { headlineOf } from '../../picture/stage/stage-words'
+import { headlineOf } from '../../picture/stage/world/stage-words'
 import { serverView, spokenServer } from '../../parts/server/server-view'
 
 const world = sampleChange()

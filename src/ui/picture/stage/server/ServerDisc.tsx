@@ -1,42 +1,32 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 
-import { micros, type ServerId } from '../../../../core/raft/index'
-import { ownTime } from '../../../../core/server/own-clock'
-import type { World } from '../../../../core/world/world'
-import { leaseLeft, tintOf, type ServerView } from '../../../parts/server/server-view'
+import type { ServerId } from '../../../../core/raft/index'
+import { tintOf } from '../../../parts/server/server-view'
 import { usePicture } from '../../../parts/picture-context'
-import { useStores } from '../../../parts/stores'
 import { useMedia } from '../../../parts/use-media'
 import styles from './ServerDisc.module.css'
 import { fullDisc, haloRoom } from '../../layout/ring'
+import type { Arc, DiscModel } from '../../layout/ring-model'
 import { useStage } from '../../layout/stage-context'
 
-/**
- * What the arc around a disc shows. timeout: the part of the server's election timeout that is left. time: the same
- * as a part of the longest timeout, so that arcs can be compared. lease: what is left of a leader's lease.
- */
-export type Arc = 'timeout' | 'time' | 'lease'
-
 interface ServerDiscProps {
-  readonly arc: Arc | null
   readonly id: ServerId
-  readonly view: ServerView
+  readonly model: DiscModel
   readonly isSelected: boolean
-  /** Whether it has just become a voter, restarted or stepped down. */
-  readonly isChanged: boolean
 }
 
 /** A server's disc on the stage. The arc around it shows the time left on its election timer. */
-export function ServerDisc({ id, view, arc, isSelected, isChanged }: ServerDiscProps) {
+export function ServerDisc({ id, model, isSelected }: ServerDiscProps) {
+  const { name, role, status, arc = null, isChanged = false } = model
   const { disc, font } = useStage().layout
-  const term = usePicture().parts.has('terms') ? view.term : null
+  const term = usePicture().parts.has('terms') ? model.term : null
   const hasTimer =
-    view.status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(view.role)
+    status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(role ?? '')
   const ring = disc / 2 + 0.42 * font
   // Labels begin just outside of this.
   const outer = disc / 2 + Math.min(haloRoom, 0.68 * font)
   return (
-    <Disc name={id} disc={disc} view={view} term={term}>
+    <Disc name={name} disc={disc} view={model} term={term}>
       {isSelected && <circle className={styles.halo} r={outer} />}
       {isChanged && <circle className={styles.changed} r={outer} />}
       {arc !== null && (hasTimer || arc === 'lease') && (
@@ -51,7 +41,7 @@ interface DiscProps {
   readonly name: string
   /** The diameter. */
   readonly disc: number
-  readonly view: Pick<ServerView, 'role' | 'status'>
+  readonly view: Pick<DiscModel, 'role' | 'status'>
   /** Null where terms are not shown. Then every disc has the colour of term 1. */
   readonly term: number | null
   /** Drawn behind the disc. */
@@ -61,7 +51,7 @@ interface DiscProps {
 /**
  * The one drawing of a server, in the colour of its term: solid with a crown for a leader, and pale for all others.
  * A candidate is dashed (dotted before the election), a learner is a square, a server that is not a
- * member is hollow, and one that is down is grey with a red cross. It needs no cluster.
+ * member or whose role is unknown is hollow, and one that is down is grey with a red cross. It needs no cluster.
  */
 export function Disc({ name, disc, view, term, children }: DiscProps) {
   const { role, status } = view
@@ -77,7 +67,7 @@ export function Disc({ name, disc, view, term, children }: DiscProps) {
     <svg
       className={styles.disc}
       viewBox={`${-radius} ${-radius} ${disc} ${disc}`}
-      data-shape={role}
+      data-shape={role ?? 'outside'}
       data-status={status}
       data-tint={role === 'down' ? 0 : tintOf(term ?? 1)}
       aria-hidden="true"
@@ -132,18 +122,17 @@ interface TimerArcProps {
 
 /** Drawn by the frame loop, because it changes between events. */
 function TimerArc({ id, kind, radius, width }: TimerArcProps) {
-  const { loop } = useStage()
+  const { ring, loop } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   const arc = useRef<SVGCircleElement>(null)
-  const { cluster, clusterStore } = useStores()
   const [first] = useState(() => {
-    const { world } = clusterStore.getState()
-    return world === null ? 0 : timeLeft(world, id, cluster.worldNow(), kind)
+    const { timeLeft, now } = ring.getState()
+    return timeLeft?.(id, kind, now()) ?? 0
   })
   useEffect(() => {
     let drawn = ''
-    return loop.add((now, world) => {
-      const left = timeLeft(world, id, now, kind)
+    return loop.add((now, { timeLeft }) => {
+      const left = timeLeft?.(id, kind, now) ?? 0
       const dash = `${isCalm ? Math.ceil(left * 8) / 8 : left.toFixed(3)} 1`
       if (dash === drawn) return
       drawn = dash
@@ -163,18 +152,6 @@ function TimerArc({ id, kind, radius, width }: TimerArcProps) {
       transform="rotate(-90)"
     />
   )
-}
-
-/** The part of the circle that is left, by the server's own clock. */
-function timeLeft(world: World, id: ServerId, now: number, kind: Arc): number {
-  const slot = world.servers[id]
-  if (slot?.server == null) return 0
-  const { role, options } = slot.server.raft
-  if (role.type === 'leader')
-    return ((kind === 'lease' && leaseLeft(slot, now)) || 0) / options.electionTimeoutMin
-  const left = role.electionDeadline - ownTime(slot.clock, micros(Math.round(now)))
-  const full = kind === 'time' ? options.electionTimeoutMax : role.electionTimeout
-  return Math.min(1, Math.max(0, left / full))
 }
 
 /** A pause sign at the edge of the disc. */

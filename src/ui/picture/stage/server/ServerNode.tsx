@@ -1,62 +1,63 @@
-import { memo, useContext } from 'react'
+import { memo } from 'react'
 
-import { serverId, type ServerId } from '../../../../core/raft/index'
-import { toggleMenu } from '../../../../playground/store/selection-store'
-import { serverView, spokenServer, type ServerView } from '../../../parts/server/server-view'
-import { useStores } from '../../../parts/stores'
+import { serverId } from '../../../../core/raft/index'
 import { useFrameStore } from '../../../parts/use-frame-store'
-import { StepContext } from '../../layout/stage-context'
-import { ServerDisc, type Arc } from './ServerDisc'
+import { useStage } from '../../layout/stage-context'
+import { ServerDisc } from './ServerDisc'
 import styles from './ServerNode.module.css'
-import { isNewVoter } from './new-member'
 
-export interface ServerNodeProps {
+/** The servers at their places, where nothing is dragged. */
+export function StillServers() {
+  const { servers, disc } = useStage().layout
+  return [...servers].map(([server, { x, y }]) => {
+    const box = { left: x - disc / 2, top: y - disc / 2, width: disc, height: disc }
+    return (
+      <div key={server} className={styles.still} style={box} data-place={server}>
+        <ServerNode data={{ server }} />
+      </div>
+    )
+  })
+}
+
+interface ServerNodeProps {
   readonly data: { readonly server: string }
 }
 
-/** One server on the stage, with all that is known of it. */
+/** One server on the stage. Where it can be selected, it is a button. */
 export const ServerNode = memo(function ServerNode({ data }: ServerNodeProps) {
   const id = serverId(data.server)
-  const view = useFrameStore(useStores().clusterStore, (state) => serverView(state.world, id))
-  return view && <ServerButton id={id} view={view} name={spokenServer(id, view)} arc="timeout" />
-})
-
-interface ServerButtonProps {
-  readonly id: ServerId
-  readonly view: ServerView
-  /** The accessible name. */
-  readonly name: string
-  readonly arc: Arc | null
-}
-
-/** The disc as a button that selects its server. */
-export function ServerButton({ id, view, name, arc }: ServerButtonProps) {
-  const { clusterStore, viewStore } = useStores()
-  const isSelected = useFrameStore(viewStore, ({ selection }) => {
-    return selection?.type === 'server' && selection.server === id
-  })
-  const isMarked = useFrameStore(viewStore, ({ marked }) =>
-    marked.some((each) => each.type === 'server' && each.server === id),
+  const { ring } = useStage()
+  const model = useFrameStore(ring, ({ discOf }) => discOf(id))
+  const isSelected = useFrameStore(
+    ring,
+    ({ selection }) => selection?.type === 'server' && selection.server === id,
   )
-  const { changes } = useContext(StepContext)
-  const isChanged = useFrameStore(
-    clusterStore,
-    ({ world }) => id in changes || isNewVoter(world, id),
-  )
-  const isPressed = isSelected || isMarked
+  if (model === null) return null
+  const { onPick } = ring.getState()
+  const isPressed = isSelected || model.isMarked === true
+  const disc = <ServerDisc id={id} model={model} isSelected={isPressed} />
+  const attributes = {
+    className: styles.button,
+    'aria-label': model.spoken,
+    'data-server': id,
+    'data-role': model.role,
+    'data-status': model.status,
+    'data-term': model.term,
+  }
+  if (onPick === undefined)
+    return (
+      <div role="img" title={id} {...attributes}>
+        {disc}
+      </div>
+    )
   return (
     <button
       type="button"
-      className={styles.button}
-      aria-label={name}
       aria-pressed={isPressed}
-      data-server={id}
-      data-role={view.role}
-      data-status={view.status}
-      data-term={view.term}
-      onClick={() => toggleMenu(viewStore, { type: 'server', server: id }, isSelected)}
+      onClick={() => onPick({ type: 'server', server: id }, isSelected)}
+      {...attributes}
     >
-      <ServerDisc id={id} view={view} arc={arc} isSelected={isPressed} isChanged={isChanged} />
+      {disc}
     </button>
   )
-}
+})

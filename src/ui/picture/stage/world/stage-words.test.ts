@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 
-import { micros, serverId, term, type Role } from '../../../core/raft/index'
-import { withSlot } from '../../../core/world/applied'
-import { sidesOf } from '../../../core/world/partition'
-import { leaderRole, sampleWorld } from '../../../core/world/testing/sample-world'
-import type { World } from '../../../core/world/world'
-import { drainingText, glanceAt, votingText } from '../../app/first-run/first-run-words'
+import { micros, serverId, term, type Role } from '../../../../core/raft/index'
+import { withSlot } from '../../../../core/world/applied'
+import { sidesOf } from '../../../../core/world/partition'
+import { leaderRole, sampleWorld } from '../../../../core/world/testing/sample-world'
+import type { World } from '../../../../core/world/world'
+import { drainingText, glanceAt, votingText } from '../../../app/first-run/first-run-words'
 import { headlineOf } from './stage-words'
 
 function withCuts(...cuts: string[]): World {

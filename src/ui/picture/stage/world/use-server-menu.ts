@@ -1,8 +1,8 @@
 import { useEffect, type RefObject } from 'react'
 
-import type { ClusterState } from '../../../playground/store/cluster-store'
-import type { ViewStore } from '../../../playground/store/selection-store'
-import { useStores } from '../../parts/stores'
+import type { ClusterState } from '../../../../playground/store/cluster-store'
+import type { ViewStore } from '../../../../playground/store/selection-store'
+import { useStores } from '../../../parts/stores'
 
 /** Closes the menu on the stage. Its server or link stays selected. */
 export function closeMenu(view: ViewStore): void {

@@ -1,21 +1,22 @@
 import { useRef } from 'react'
 
-import { toggleMenu } from '../../../playground/store/selection-store'
-import { rove } from '../../parts/roving'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
-import { linkState } from '../links/LinkLine'
-import styles from './Stage.module.css'
-import { faultLines } from '../faults/link-faults'
-import type { Link } from '../layout/stage-layout'
+import { toggleMenu } from '../../../../playground/store/selection-store'
+import { rove } from '../../../parts/roving'
+import { useStores } from '../../../parts/stores'
+import { useFrameStore } from '../../../parts/use-frame-store'
+import styles from '../Stage.module.css'
+import { faultLines } from '../../faults/link-faults'
+import { useStage } from '../../layout/stage-context'
+import type { Link } from '../../layout/stage-layout'
+import { linkState } from './world-ring'
 
 interface LinkListProps {
-  readonly links: readonly Link[]
   readonly onFocus: (link: string | null) => void
 }
 
 /** The links as a list of buttons, for keyboards and screen readers. */
-export function LinkList({ links, onFocus }: LinkListProps) {
+export function LinkList({ onFocus }: LinkListProps) {
+  const { links } = useStage().layout
   const list = useRef<HTMLUListElement>(null)
   return (
     <ul

@@ -1,26 +1,22 @@
-import type { ReactNode } from 'react'
+import { useMemo, type ReactNode } from 'react'
 
-import { partitionOf } from '../../../core/world/partition'
-import { useStory } from '../../actions/playback/use-story'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
-import { divideOf } from '../layout/divide'
-import { Note } from '../layout/Notes'
-import { useStage } from '../layout/stage-context'
-import linkStyles from '../links/LinkLine.module.css'
-import { useWorldBefore } from '../logs/world/use-world-before'
-import { ChangesSince } from './ChangesSince'
+import { partitionOf } from '../../../../core/world/partition'
+import { useStory } from '../../../actions/playback/use-story'
+import { useStores } from '../../../parts/stores'
+import { useFrameStore } from '../../../parts/use-frame-store'
+import { divideOf } from '../../layout/divide'
+import { Note } from '../../layout/Notes'
+import { StepContext, useStage } from '../../layout/stage-context'
+import linkStyles from '../../links/LinkLine.module.css'
+import { useWorldBefore } from '../../logs/world/use-world-before'
 
 /** Makes the stage in it mark what has changed in the current step of the story. */
 export function StepMarks({ children }: { readonly children: ReactNode }) {
   const { steps, current } = useStory()
   const from = steps[current]?.from ?? 0
   const before = useWorldBefore() ?? null
-  return (
-    <ChangesSince before={before} from={from}>
-      {children}
-    </ChangesSince>
-  )
+  const step = useMemo(() => ({ from, before }), [from, before])
+  return <StepContext value={step}>{children}</StepContext>
 }
 
 /** A faint line where a partition was before the current step. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 
-import { s1, s2, s4 } from '../../../core/world/testing/sample-log'
-import { withCuts, withStatus } from '../../actions/testing/sample-state'
-import { linkState } from './LinkLine'
+import { s1, s2, s4 } from '../../../../core/world/testing/sample-log'
+import { withCuts, withStatus } from '../../../actions/testing/sample-state'
+import { linkState } from './world-ring'
 
 // In the sample world S4 is down.
 it.each([

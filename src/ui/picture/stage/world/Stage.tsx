@@ -2,30 +2,43 @@ import { ReactFlow, ViewportPortal, type Node } from '@xyflow/react'
 import '@xyflow/react/dist/base.css'
 import { useMemo, type TouchEvent } from 'react'
 
-import { select } from '../../../playground/store/selection-store'
-import { useStores } from '../../parts/stores'
-import { BusyLinks } from '../links/BusyLinks'
-import { EndFaultChip, EndFaultMenu } from '../faults/EndFaultChip'
-import { Flights } from '../links/Flights'
-import { Halves } from './Halves'
-import { Links } from '../links/Links'
+import { select } from '../../../../playground/store/selection-store'
+import { useStores } from '../../../parts/stores'
+import { CommandCards } from '../../commands/CommandCards'
+import { EndFaultChip, EndFaultMenu } from '../../faults/EndFaultChip'
+import { Flights } from '../../links/Flights'
+import { Halves } from '../Halves'
+import { Links } from '../../links/Links'
 import { SelectionBar } from './SelectionBar'
-import { ServerNode } from './server/ServerNode'
-import styles from './Stage.module.css'
-import { StageNotes } from './StageNotes'
+import { ServerNode } from '../server/ServerNode'
+import styles from '../Stage.module.css'
+import { StageNotes } from '../StageNotes'
 import { StageTools } from './StageTools'
-import { HealedDivide } from './StepMarks'
-import { useStage } from '../layout/stage-context'
-import type { StageLayout } from '../layout/stage-layout'
+import { HealedDivide, StepMarks } from './StepMarks'
+import { BusyLinks, CardLoader } from './Traffic'
+import { useStage } from '../../layout/stage-context'
+import type { StageLayout } from '../../layout/stage-layout'
 import { useMoving } from './use-moving'
+import { WorldStage } from './WorldStage'
 
 const nodeTypes = { server: ServerNode }
 
 /** Up to this many pixels, a press is a click and not a drag. */
 const clickDistance = 4
 
+/** The picture of the cluster in the sandbox: servers, links, faults, commands, and the messages in flight. */
+export function Stage() {
+  return (
+    <StepMarks>
+      <WorldStage isOnSlide={false} hasSlideDiscs={false}>
+        <Flow />
+      </WorldStage>
+    </StepMarks>
+  )
+}
+
 /** The stage in React Flow, which drags, zooms and pans it. Without zoom, all of it is in view. */
-export function Flow() {
+function Flow() {
   const { viewStore } = useStores()
   const { layout } = useStage()
   const { sides, handlers } = useMoving()
@@ -65,11 +78,11 @@ export function Flow() {
           <Links />
           <Halves />
         </div>
-        <StageNotes sides={sides} Chip={EndFaultChip} Summary={EndFaultMenu}>
+        <StageNotes sides={sides} Chip={EndFaultChip} Summary={EndFaultMenu} commands={<CommandCards />}>
           <HealedDivide />
           <SelectionBar />
         </StageNotes>
-        <Flights />
+        <Flights Card={CardLoader} />
       </ViewportPortal>
       <StageTools />
     </ReactFlow>

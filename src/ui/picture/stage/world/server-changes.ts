@@ -1,4 +1,4 @@
-import type { ServerSlot, World } from '../../../core/world/world'
+import type { ServerSlot, World } from '../../../../core/world/world'
 
 type Change = 'restarted' | 'stepped down'
 

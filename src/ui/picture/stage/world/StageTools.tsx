@@ -1,10 +1,10 @@
 import { useReactFlow, useStore } from '@xyflow/react'
 import { useEffect } from 'react'
 
-import { Icon } from '../../parts/Icon'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
-import { useMedia } from '../../parts/use-media'
+import { Icon } from '../../../parts/Icon'
+import { useStores } from '../../../parts/stores'
+import { useFrameStore } from '../../../parts/use-frame-store'
+import { useMedia } from '../../../parts/use-media'
 import styles from './StageTools.module.css'
 
 /** Buttons for a stage that was pinched to zoom, or whose servers were moved. Otherwise there are none. */

@@ -2,10 +2,10 @@ import { fireEvent } from '@testing-library/dom'
 import { createElement, Fragment, type ReactNode } from 'react'
 import { describe, expect, it } from 'vitest'
 
-import { s1, s2 } from '../../../core/server/testing/servers'
-import { emptyHeader } from '../../../runtime/scenario/run/first-world'
-import { sampleWorld } from '../../../core/world/testing/sample-world'
-import { controls, openApp, waitFor } from '../../app/testing/open-app'
+import { s1, s2 } from '../../../../core/server/testing/servers'
+import { emptyHeader } from '../../../../runtime/scenario/run/first-world'
+import { sampleWorld } from '../../../../core/world/testing/sample-world'
+import { controls, openApp, waitFor } from '../../../app/testing/open-app'
 import {
   all,
   attributesOf,
@@ -14,8 +14,8 @@ import {
   rowsOf,
   seesTexts,
   textsOf,
-} from '../../app/testing/read-page'
-import { inLesson, staleRead, threeInStep } from '../testing/pictures'
+} from '../../../app/testing/read-page'
+import { inLesson, staleRead, threeInStep } from '../../testing/pictures'
 import { HeroStage } from './HeroStage'
 import { PictureKey } from './PictureKey'
 import { SlideStage } from './SlideStage'

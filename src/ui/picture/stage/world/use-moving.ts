@@ -1,13 +1,13 @@
 import type { Node, NodeChange } from '@xyflow/react'
 import { useState, type KeyboardEvent } from 'react'
 
-import { serverId, type ServerId } from '../../../core/raft/index'
-import { changeSide, withServerOn } from '../../../core/world/partition'
-import { useStores } from '../../parts/stores'
-import { useRequest } from '../../parts/use-request'
-import type { Point } from '../layout/lane'
-import { sideAt } from '../layout/sides'
-import { useStage } from '../layout/stage-context'
+import { serverId, type ServerId } from '../../../../core/raft/index'
+import { changeSide, withServerOn } from '../../../../core/world/partition'
+import { useStores } from '../../../parts/stores'
+import { useRequest } from '../../../parts/use-request'
+import type { Point } from '../../layout/lane'
+import { sideAt } from '../../layout/sides'
+import { useStage } from '../../layout/stage-context'
 
 /** How far one press of a key moves a server, in pixels. */
 const stepPx = 12

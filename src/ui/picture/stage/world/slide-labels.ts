@@ -1,15 +1,15 @@
-import { isJoint, micros, type ServerId } from '../../../core/raft/index'
-import { ownTime } from '../../../core/server/own-clock'
+import { isJoint, micros, type ServerId } from '../../../../core/raft/index'
+import { ownTime } from '../../../../core/server/own-clock'
 import {
   configurationIn,
   halvesOf,
   membersOf,
   serversOf,
   standingOf,
-} from '../../../core/world/queries'
-import type { ServerSlot, World } from '../../../core/world/world'
-import { copiesOf } from '../logs/copies'
-import type { Parts, PictureSpec } from '../../parts/picture-context'
+} from '../../../../core/world/queries'
+import type { ServerSlot, World } from '../../../../core/world/world'
+import { copiesOf } from '../../logs/copies'
+import type { Parts, PictureSpec } from '../../../parts/picture-context'
 import {
   leaseLeft,
   roleWord,
@@ -17,15 +17,9 @@ import {
   serverView,
   tallyOf,
   type ServerView,
-} from '../../parts/server/server-view'
-import { voteText } from '../../parts/server/vote-text'
-import { isNewVoter } from './server/new-member'
-
-/** Without roles, every running server is drawn as a follower is. */
-export function viewWith(view: ServerView, parts: Parts): ServerView {
-  if (parts.has('roles') || view.role === 'down') return view
-  return { ...view, role: 'follower', standing: 'voter' }
-}
+} from '../../../parts/server/server-view'
+import { voteText } from '../../../parts/server/vote-text'
+import { isNewVoter } from './new-member'
 
 /**
  * The word beside the disc. A slide names every role, unless there are many followers. Elsewhere the disc is enough

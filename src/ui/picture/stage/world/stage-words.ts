@@ -1,5 +1,5 @@
-import { canTalk, contactOf, isInContact } from '../../../core/explain/contact'
-import { count, counts } from '../../../core/explain/words'
+import { canTalk, contactOf, isInContact } from '../../../../core/explain/contact'
+import { count, counts } from '../../../../core/explain/words'
 import {
   hasQuorum,
   lastPosition,
@@ -8,9 +8,9 @@ import {
   votersOf,
   type ServerId,
   type Term,
-} from '../../../core/raft/index'
-import { isCut } from '../../../core/server/links'
-import { partitionOf } from '../../../core/world/partition'
+} from '../../../../core/raft/index'
+import { isCut } from '../../../../core/server/links'
+import { partitionOf } from '../../../../core/world/partition'
 import {
   configurationIn,
   halvesOf,
@@ -19,9 +19,9 @@ import {
   placedOf,
   serversOf,
   standingOf,
-} from '../../../core/world/queries'
-import { countText, quorumText } from '../../../core/world/quorum-texts'
-import type { ServerSlot, World } from '../../../core/world/world'
+} from '../../../../core/world/queries'
+import { countText, quorumText } from '../../../../core/world/quorum-texts'
+import type { ServerSlot, World } from '../../../../core/world/world'
 
 /** The headline above the stage: who leads, and what is wrong with the cluster. At most two sentences. */
 export interface Headline {

@@ -1,32 +1,35 @@
 import { useMemo } from 'react'
 
-import { serverId } from '../../../core/raft/index'
-import { Notes } from '../layout/Notes'
-import { StageContext } from '../layout/stage-context'
-import { layoutStage } from '../layout/stage-layout'
-import { Links } from '../links/Links'
-import { Region, lazy } from '../../parts/Region'
-import { roleWord, serverView } from '../../parts/server/server-view'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
-import { MiniLog } from './server/MiniLog'
-import { ServerLabel } from './server/ServerLabel'
-import styles from './Stage.module.css'
-import { StillServers } from './StillServers'
-import { useStageBox } from './use-stage-box'
+import { serverId } from '../../../../core/raft/index'
+import { Notes } from '../../layout/Notes'
+import { StageContext } from '../../layout/stage-context'
+import { layoutStage } from '../../layout/stage-layout'
+import { Links } from '../../links/Links'
+import { Region, lazy } from '../../../parts/Region'
+import { roleWord, serverView } from '../../../parts/server/server-view'
+import { useStores } from '../../../parts/stores'
+import { useFrameStore } from '../../../parts/use-frame-store'
+import { MiniLog } from './MiniLog'
+import { ServerLabel } from '../server/ServerLabel'
+import styles from '../Stage.module.css'
+import { StillServers } from '../server/ServerNode'
+import { useStageBox } from '../use-stage-box'
+import { worldRing } from './world-ring'
 
 // No message is sent before the first election timeout.
-const BusyLinks = lazy(async () => ({ default: (await import('../links/BusyLinks')).BusyLinks }))
-const Flights = lazy(async () => ({ default: (await import('../links/Flights')).Flights }))
+const BusyLinks = lazy(async () => ({ default: (await import('./Traffic')).BusyLinks }))
+const Flights = lazy(async () => ({ default: (await import('./Traffic')).HeroFlights }))
 
 /** The stage of the first page: the cluster as a picture, without anything to move. It does without React Flow. */
 export function HeroStage() {
-  const { element, size, servers, loop, notes } = useStageBox()
+  const stores = useStores()
+  const ring = useMemo(() => worldRing(stores), [stores])
+  const { element, size, servers, loop, notes } = useStageBox(ring)
   const shared = useMemo(() => {
     if (size === null) return null
     const layout = layoutStage(servers, size)
-    return { layout, loop, notes, focusedLink: null, sides: [], divide: null, isOnSlide: false }
-  }, [servers, size, loop, notes])
+    return { ring, layout, loop, notes, focusedLink: null, sides: [], divide: null, isOnSlide: false }
+  }, [ring, servers, size, loop, notes])
   return (
     <div
       ref={element}

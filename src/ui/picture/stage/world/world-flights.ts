@@ -1,0 +1,81 @@
+import { spokenFlight } from '../../../../core/explain/messages'
+import type { InFlight } from '../../../../core/world/world'
+import type { ClusterState } from '../../../../playground/store/cluster-store'
+import { select, type ViewStore } from '../../../../playground/store/selection-store'
+import type { Parts, PictureSpec } from '../../../parts/picture-context'
+import { drawnFlights, isCrossShown, isLateReply, isQuiet, lostAt } from '../../layout/detail'
+import { lowStage } from '../../layout/ring'
+import type { RingFlight, RingModel } from '../../layout/ring-model'
+import { envelopeOf, slideName, tagIn, tagOf } from '../../links/tag'
+
+/** More messages than this would cover each other with their names. */
+const maxNamed = { usual: 5, onLowStage: 2 }
+
+/** What the drawing of a message depends on, besides the message. */
+interface Look {
+  readonly isDot: boolean
+  readonly isNamed: boolean
+  readonly lostAt: number
+}
+
+type Traffic = (ring: RingModel, state: ClusterState) => Pick<RingModel, 'flights' | 'lost'>
+
+/** Returns the function that adds the messages to each model of a stage. It keeps their drawings while they fly. */
+export function createTraffic(view: ViewStore, spec: PictureSpec, isOnSlide: boolean): Traffic {
+  const drawings = new WeakMap<InFlight, Map<string, RingFlight>>()
+  function drawingOf(flight: InFlight, look: Look): RingFlight {
+    const byLook = drawings.get(flight) ?? new Map<string, RingFlight>()
+    const key = Object.values(look).join()
+    const drawing = byLook.get(key) ?? ringFlight(flight, look, spec, view)
+    drawings.set(flight, byLook.set(key, drawing))
+    return drawing
+  }
+  // A heartbeat's reply stays a dot on its way, and any other reply doesn't become one.
+  let quiet = new Map<string, boolean>()
+  return ({ perMille }, { world, lost }) => ({
+    flights({ size }) {
+      if (world === null) return []
+      const flights = drawnFlights(world, perMille)
+      const most = size.height < lowStage ? maxNamed.onLowStage : maxNamed.usual
+      const isNamed = isOnSlide && perMille === 0 && flights.length <= most
+      quiet = new Map(flights.map((each) => [each.id, quiet.get(each.id) ?? isQuiet(each, world)]))
+      return flights.map((flight) => {
+        // The mark of a late reply could contradict the outcome on the command's card.
+        const isDot = quiet.get(flight.id) === true || isLateReply(flight, world)
+        return drawingOf(flight, { isDot, isNamed, lostAt: lostAt(flight, world) })
+      })
+    },
+    lost() {
+      if (world === null || world.perMille > 100) return []
+      return lost
+        .filter((flight) => isCrossShown(flight, world.at))
+        .map((flight) =>
+          drawingOf(flight, { isDot: isQuiet(flight, null), isNamed: false, lostAt: 0.5 }),
+        )
+    },
+  })
+}
+
+function ringFlight(flight: InFlight, look: Look, spec: PictureSpec, view: ViewStore): RingFlight {
+  const { id, message, from, to } = flight
+  const brief = look.isDot ? null : tagIn(message, 'brief', spec)
+  return {
+    ...flight,
+    ...envelopeOf(message),
+    type: message.type,
+    tags: look.isNamed ? [tagIn(message, 'named', spec), brief] : [brief],
+    spoken: spec.parts.has('terms')
+      ? spokenFlight(flight)
+      : `${unnumberedName(flight, spec.parts)}, ${from} to ${to}`,
+    tip: slideName(message),
+    isNamed: look.isNamed,
+    lostAt: look.lostAt,
+    onPick: (isSelected) => select(view, isSelected ? null : { type: 'message', id }),
+  }
+}
+
+/** What a message is called in a lesson that has not come to terms. */
+function unnumberedName({ message }: InFlight, parts: Parts): string {
+  const { title, cells } = tagOf(message, parts)
+  return title || cells.map(({ text }) => text).join(', ') || 'reply'
+}

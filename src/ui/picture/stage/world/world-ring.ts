@@ -1,0 +1,94 @@
+import { micros, type ServerId } from '../../../../core/raft/index'
+import { isCut, ruleOf } from '../../../../core/server/links'
+import type { Peer } from '../../../../core/server/messages'
+import { ownTime } from '../../../../core/server/own-clock'
+import { serversOf } from '../../../../core/world/queries'
+import type { World } from '../../../../core/world/world'
+import { windowsStore, type ClusterState } from '../../../../playground/store/cluster-store'
+import { toggleMenu } from '../../../../playground/store/selection-store'
+import { leaseLeft, serverView, spokenServer } from '../../../parts/server/server-view'
+import type { Stores } from '../../../parts/stores'
+import type { Arc, LinkState, RingModel, RingStore } from '../../layout/ring-model'
+import { isNewVoter } from './new-member'
+
+/** Adds to the model of a moment, or changes it. */
+type Refine = (ring: RingModel, state: ClusterState) => Partial<RingModel>
+
+/** Follows the moment that the stores show. By itself it has only servers and links, which is all that the first page needs. */
+export function worldRing(stores: Stores, refine?: Refine): RingStore {
+  const { clusterStore, viewStore } = stores
+  let last: { state: ClusterState; view: unknown; ring: RingModel } | undefined
+  return {
+    getState() {
+      const [state, view] = [clusterStore.getState(), viewStore.getState()]
+      if (last?.state !== state || last.view !== view) {
+        const ring = ringOf(stores)
+        last = { state, view, ring: { ...ring, ...refine?.(ring, state) } }
+      }
+      return last.ring
+    },
+    subscribe(listener) {
+      const stops = [clusterStore, viewStore, windowsStore].map((each) => each.subscribe(listener))
+      return () => stops.forEach((stop) => stop())
+    },
+  }
+}
+
+function ringOf({ cluster, clusterStore, viewStore }: Stores): RingModel {
+  const state = clusterStore.getState()
+  const { world } = state
+  const { selection, marked } = viewStore.getState()
+  return {
+    servers: serversOf(world),
+    now: () => cluster.worldNow(),
+    perMille: shownPerMille(state),
+    discOf(id) {
+      const view = serverView(world, id)
+      if (view === null) return null
+      const { role, status, term } = view
+      const spoken = spokenServer(id, view)
+      const isChanged = isNewVoter(world, id)
+      const isMarked = marked.some((each) => each.type === 'server' && each.server === id)
+      return { name: id, spoken, role, status, term, arc: 'timeout', isChanged, isMarked }
+    },
+    timeLeft: (id, arc, now) => timeLeft(world, id, now, arc),
+    linkOf: ({ a, b }) => linkState(world, a, b),
+    selection,
+    onPick: (picked, isSelected) => toggleMenu(viewStore, picked, isSelected),
+  }
+}
+
+/** The speed of the picture. A past moment stands still, though its world has the speed of that time. */
+function shownPerMille({ world, present }: ClusterState): number {
+  return present === null ? (world?.perMille ?? 0) : 0
+}
+
+/** The part of the circle that is left, by the server's own clock. */
+function timeLeft(world: World | null, id: ServerId, now: number, kind: Arc): number {
+  const slot = world?.servers[id]
+  if (slot?.server == null) return 0
+  const { role, options } = slot.server.raft
+  if (role.type === 'leader')
+    return ((kind === 'lease' && leaseLeft(slot, now)) || 0) / options.electionTimeoutMin
+  const left = role.electionDeadline - ownTime(slot.clock, micros(Math.round(now)))
+  const full = kind === 'time' ? options.electionTimeoutMax : role.electionTimeout
+  return Math.min(1, Math.max(0, left / full))
+}
+
+export function linkState(world: World | null, a: Peer, b: Peer): LinkState {
+  if (world === null) return 'ok'
+  const there = isCut(world.links, a, b)
+  const back = isCut(world.links, b, a)
+  if (there && back) return 'cut'
+  if (there || back) return there ? 'there' : 'back'
+  if (isDown(world, a) || isDown(world, b)) return 'off'
+  const loss = ruleOf(world.links, a, b).lossPercent + ruleOf(world.links, b, a).lossPercent
+  return loss > 0 ? 'lossy' : 'ok'
+}
+
+/** A server that is starting is not: it gets the messages that arrive meanwhile. */
+function isDown(world: World, peer: Peer): boolean {
+  return Object.values(world.servers).some(
+    ({ id, server, status }) => id === peer && server === null && status !== 'starting',
+  )
+}
