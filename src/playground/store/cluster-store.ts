@@ -178,7 +178,7 @@ function sceneAfter(
  * Whether the feed should show a step. Heartbeats and their responses, hashes, completed writes and
  * the passing of time are left out.
  */
-function isWorthASentence(step: RecordedStep): boolean {
+export function isWorthASentence(step: RecordedStep): boolean {
   const { record, applied } = step
   if (record.type === 'hash' || record.type === 'clientBoot' || record.type === 'advance')
     return false

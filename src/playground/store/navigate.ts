@@ -17,14 +17,6 @@ export function panelOf(page: Page): DebugTab {
   return page.page === 'debug' ? page.tab : 'story'
 }
 
-/** Brings a panel to the front, also of the selection. The link of the run that is shown stays in the address. */
-export function showPanel(view: ViewStore, panel: DebugTab): void {
-  const { route, selection } = view.getState()
-  const link = route.page === 'debug' ? route.link : null
-  view.setState({ selectionBehind: selection })
-  navigate(view, panel === 'story' && link === null ? { page: 'sandbox' } : debugPage(panel, link))
-}
-
 /** Takes a name because the browser reports a closed dialog late, when another one may be open already. */
 export function closeDialog(view: ViewStore, name: DialogName): void {
   if (view.getState().dialog === name) view.setState({ dialog: null })

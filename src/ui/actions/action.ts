@@ -1,4 +1,5 @@
 import type { Request } from '../../core/world/request'
+import type { Move } from '../../playground/debug/debugger'
 import type { DialogName } from '../parts/Dialog'
 import type { Stores } from '../parts/stores'
 
@@ -45,7 +46,7 @@ export interface ActionKey {
   /** Whether a press that doesn't apply is left to the browser, without a notice. Page Down then scrolls. */
   readonly isQuiet?: boolean
   /** What the key does instead while a lesson is shown. */
-  readonly inLesson?: 'nextStep' | 'previousStep' | 'start' | 'end' | 'toggleMotion'
+  readonly inLesson?: Move | 'toggleMotion'
 }
 
 /** The parts of the page that actions work on. */

@@ -3,10 +3,10 @@ import { nearestTo } from '../../playground/debug/branches/branch-list'
 import { breakpointText, type Breakpoint } from '../../runtime/recording/breakpoint'
 import type { DebugState } from '../../playground/debug/debugger'
 import { shownBranch } from '../../playground/store/debug-store'
-import { showPanel } from '../../playground/store/navigate'
 import type { Action } from './action'
 import { backToOwn } from '../parts/stores'
 import { showBranch } from './time-actions'
+import { showPanel } from './page-actions'
 
 /** What the user can do in the debugger as a whole. The search has "Play or pause" and "Start of the run" instead. */
 export const debuggerActions = {

@@ -4,10 +4,10 @@ import { RequestError } from '../../core/lib/request-error'
 import type { InFlight } from '../../core/world/world'
 import { findArrival, findSend } from '../../playground/debug/moves/find-message'
 import { shownBranch } from '../../playground/store/debug-store'
-import { showPanel } from '../../playground/store/navigate'
 import { select } from '../../playground/store/selection-store'
 import type { Stores } from '../parts/stores'
 import type { Action } from './action'
+import { showPanel } from './page-actions'
 
 export interface EventSubject {
   readonly event: number

@@ -1,4 +1,5 @@
-import { navigate, setPresenting, showPanel } from '../../playground/store/navigate'
+import { navigate, setPresenting } from '../../playground/store/navigate'
+import { debugPage, type DebugTab } from '../../route'
 import type { Selection, ViewState, ViewStore } from '../../playground/store/selection-store'
 import type { DialogName } from '../parts/Dialog'
 import { plainKey, type Action, type ActionPage } from './action'
@@ -82,4 +83,12 @@ function goes(label: string, go: (view: ViewStore) => void) {
 
 function opens(label: string, dialog: DialogName) {
   return { label, run: ({ open }: ActionPage) => open(dialog) }
+}
+
+/** Brings a panel to the front, also of the selection. The link of the run that is shown stays in the address. */
+export function showPanel(view: ViewStore, panel: DebugTab): void {
+  const { route, selection } = view.getState()
+  const link = route.page === 'debug' ? route.link : null
+  view.setState({ selectionBehind: selection })
+  navigate(view, panel === 'story' && link === null ? { page: 'sandbox' } : debugPage(panel, link))
 }

@@ -63,3 +63,33 @@ export function bindingOf(press: Press): KeyBinding | null {
 function isMotion(key: string): boolean {
   return key.startsWith('arrow') || key === 'home' || key === 'end'
 }
+
+/**
+ * Calls the listener with each key press, and with whether a pointer brought the focus to its element. Returns a
+ * function that unsubscribes.
+ */
+export function listenForKeys(
+  listener: (event: KeyboardEvent, isPointerFocus: boolean) => void,
+): () => void {
+  // A key press can make `:focus-visible` match, so it is read when the focus moves.
+  const hasNoFocusRing = () => document.activeElement?.matches(':focus-visible') === false
+  let isPointerFocus = hasNoFocusRing()
+  let isSpaceTaken = false
+  const controller = new AbortController()
+  const { signal } = controller
+  const first = { signal, capture: true }
+  // Space after a click goes to the page first, and then neither to the element's handlers nor to the browser.
+  const takeSpace = (event: KeyboardEvent) => {
+    if (event.key !== ' ' || !isPointerFocus) return
+    if (event.type === 'keydown') listener(event, true)
+    else if (isSpaceTaken) event.preventDefault()
+    isSpaceTaken = event.defaultPrevented
+    if (isSpaceTaken) event.stopPropagation()
+  }
+  document.addEventListener('focusin', () => (isPointerFocus = hasNoFocusRing()), first)
+  document.addEventListener('pointerdown', () => (isPointerFocus = true), first)
+  document.addEventListener('keydown', takeSpace, first)
+  document.addEventListener('keyup', takeSpace, first)
+  document.addEventListener('keydown', (event) => listener(event, isPointerFocus), { signal })
+  return () => controller.abort()
+}

@@ -1,12 +1,12 @@
 import { chaosStoreOf, isChaosRunning, showFailure } from '../../playground/store/chaos-store'
 import { addNotice } from '../../playground/store/cluster-store'
 import { loadOf } from '../../playground/store/load-store'
-import { showPanel } from '../../playground/store/navigate'
 import type { DebugTab } from '../../route'
 import type { DialogName } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import type { Action, ActionPage } from './action'
+import { showPanel } from './page-actions'
 
 export interface ToolSubject {
   readonly isChaosRunning: boolean

@@ -3,11 +3,11 @@ import { useEffectEvent, useLayoutEffect } from 'react'
 import type { Move } from '../../playground/debug/debugger'
 import { addNotice, type ClusterStore } from '../../playground/store/cluster-store'
 import { useStores } from '../parts/stores'
-import { bindingOf, pressOf, targetOf } from './shortcuts'
+import { bindingOf, listenForKeys, pressOf, targetOf } from './shortcuts'
 import { keyStateOf } from './subjects'
 import { usePerform } from './use-perform'
 
-/** What the keys through time do in a lesson. */
+/** What the keys through time do outside the sandbox. */
 export interface StepKeys {
   readonly move: (to: Move) => void
   /** Pauses the motion, continues it, or plays it again. */
@@ -67,36 +67,6 @@ function replacingNotice(store: ClusterStore): (text: string | null) => void {
     shown = text
     if (text !== null) addNotice(store, text)
   }
-}
-
-/**
- * Calls the listener with each key press, and with whether a pointer brought the focus to its element. Returns a
- * function that unsubscribes.
- */
-function listenForKeys(
-  listener: (event: KeyboardEvent, isPointerFocus: boolean) => void,
-): () => void {
-  // A key press can make `:focus-visible` match, so it is read when the focus moves.
-  const hasNoFocusRing = () => document.activeElement?.matches(':focus-visible') === false
-  let isPointerFocus = hasNoFocusRing()
-  let isSpaceTaken = false
-  const controller = new AbortController()
-  const { signal } = controller
-  const first = { signal, capture: true }
-  // Space after a click goes to the page first, and then neither to the element's handlers nor to the browser.
-  const takeSpace = (event: KeyboardEvent) => {
-    if (event.key !== ' ' || !isPointerFocus) return
-    if (event.type === 'keydown') listener(event, true)
-    else if (isSpaceTaken) event.preventDefault()
-    isSpaceTaken = event.defaultPrevented
-    if (isSpaceTaken) event.stopPropagation()
-  }
-  document.addEventListener('focusin', () => (isPointerFocus = hasNoFocusRing()), first)
-  document.addEventListener('pointerdown', () => (isPointerFocus = true), first)
-  document.addEventListener('keydown', takeSpace, first)
-  document.addEventListener('keyup', takeSpace, first)
-  document.addEventListener('keydown', (event) => listener(event, isPointerFocus), { signal })
-  return () => controller.abort()
 }
 
 /** Esc leaves a text field, so that single keys act on the page again. */

@@ -65,6 +65,19 @@ it.each(['#/run?file=runs/a.jsonl', '#/trace?file=runs/a.jsonl'])(
   },
 )
 
+it('a history is presented by P, until Esc', async () => {
+  const { user } = await openApp('#/check')
+  await user.upload(await one('[aria-label="File to check"]'), new File([readsSeven], 'a.jsonl'))
+  await becomes(verdicts, ['illegal'])
+  const presented = () => attributesOf('[data-presenting=true] [data-verdict]', 'data-verdict')
+  await user.click(await one('h1'))
+  await user.keyboard('p')
+  await becomes(presented, ['illegal'])
+  await user.keyboard('{Escape}')
+  await becomes(presented, [])
+  expect(verdicts()).toEqual(['illegal'])
+})
+
 it('a file that is named as a history is refused as one', async () => {
   const { user } = await openApp('#/check')
   await user.upload(await one('[aria-label="File to check"]'), new File(['Dear diary'], 'a.edn'))

@@ -17,7 +17,7 @@ import { useRequest } from '../parts/use-request'
 import { CheckStart } from './CheckStart'
 import { HistoryScreen } from './HistoryScreen'
 import styles from './Trace.module.css'
-import { PresentButton } from './TracePresent'
+import { PresentButton } from './Presentation'
 import { TraceScreen } from './TraceScreen'
 import { isHistory, loadFile, openInCheck, saveTraceView, savedTraceView } from './trace-source'
 
@@ -79,7 +79,7 @@ function CheckedFile({ route, onOpen, onPick }: CheckedFileProps) {
           <button type="button" onClick={onPick}>
             Open a file…
           </button>
-          {loaded.type === 'trace' && <PresentButton />}
+          <PresentButton />
         </PageBar>
       </section>
       {loaded.type === 'history' ? (

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { useStore } from 'zustand'
 
 import {
   describeCalls,
@@ -10,8 +11,12 @@ import type { CheckProgress } from '../../runtime/cluster/live/checker-service'
 import { explainFileInWorker } from '../../runtime/cluster/live/checker-thread'
 import { reasonOf } from '../../core/lib/reason-of'
 import { sections } from '../../route'
+import { useMoveKeys } from '../controls/time/use-move-keys'
+import { useStores } from '../parts/stores'
 import { useSpoken } from '../parts/use-spoken'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
+import { StopPresenting } from '../playground/screen/StopPresenting'
+import { Presentation, useIsPresenting, usePageKeys } from './Presentation'
 import styles from './Trace.module.css'
 
 /** Judges and draws a history from a file. */
@@ -29,6 +34,17 @@ export function HistoryScreen({ file }: { readonly file: File }) {
   const result = done?.initial === initial ? done.result : null
   const history = typeof result === 'string' ? null : result
   useSpoken(history === null ? '' : headlineOf(history) + sentenceWithAdvice(history, 'page'))
+  const hasKeys = useStore(useStores().viewStore, (state) => state.hasKeys)
+  useMoveKeys(null, hasKeys, usePageKeys())
+  if (useIsPresenting() && history !== null)
+    return (
+      <Presentation>
+        <main className={styles.history}>
+          <HistoryPanel history={history} />
+          <StopPresenting />
+        </main>
+      </Presentation>
+    )
   return (
     <main className={styles.history}>
       {result === null ? (

@@ -9,11 +9,12 @@ import historyStyles from '../picture/history/History.module.css'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
 import paneStyles from '../parts/Panes.module.css'
 import { Tabs } from '../parts/Tabs'
-import { useFrame } from '../parts/use-media'
+import { useMedia } from '../parts/use-media'
 import { LinePanel } from './LinePanel'
 import styles from './Trace.module.css'
 import { TraceLogs } from './TraceLogs'
-import { TracePresent, useIsPresenting } from './TracePresent'
+import { useIsPresenting } from './Presentation'
+import { TracePresent } from './TracePresent'
 import { TraceTimeBar } from './TraceTimeBar'
 import { TraceViews, type ViewName } from './TraceViews'
 import { VerdictPanel, type MappingProps } from './VerdictPanel'
@@ -32,7 +33,7 @@ export function TraceScreen({ run, first, ...mapping }: TraceScreenProps) {
   const opening = openingOf(run, history)
   const { wrongAt } = opening
   const cursor = useCursor(run, opening.step ?? first)
-  const isWide = useFrame() === 'wide'
+  const isWide = useMedia('(min-width: 1200px)')
   const [chosen, setChosen] = useState(() => savedTraceView().stage)
   const stage = chosen ?? opening.stage
   function choose(next: ViewName): void {

@@ -1,109 +1,144 @@
+import { useMemo } from 'react'
 import { useStore } from 'zustand'
 
 import { describeStep, shortNames } from '../../judge/trace-run/trace-words'
 import { grouped } from '../../core/explain/words'
-import { setPresenting } from '../../playground/store/navigate'
+import { timeActions } from '../actions/time-actions'
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useMedia } from '../parts/use-media'
-import { MoveButton } from '../controls/time/MoveButton'
+import { EventControls, MoveButton, TimeBar } from '../controls/time/TimeBar'
 import { NumberField } from '../controls/time/NumberField'
-import type { Player } from '../controls/time/player'
 import { Sentence } from '../controls/time/Sentence'
+import { StepSlider } from '../controls/time/StepSlider'
+import { placeBetween, termsOn } from '../controls/time/story-axis'
+import { Playhead, TermLine } from '../controls/time/TermLine'
 import { TimelineSlider } from '../controls/time/TimelineSlider'
 import styles from '../controls/time/Transport.module.css'
 import { useMoveKeys } from '../controls/time/use-move-keys'
-import { placeName, type Cursor, type CursorProps } from './use-cursor'
+import { useIsPresenting, usePageKeys } from './Presentation'
+import type { CursorProps } from './use-cursor'
+import { useTracePlayer, type TracePlayer } from './use-trace-player'
 
-/** The steps of a file are its milestones. Those of the workshop are its moves, and it has no smaller ones. */
-const buttons = {
-  line: ['previousStep', 'previous', 'next', 'nextStep'],
-  move: ['previousMilestone', 'previousStep', 'nextStep', 'nextMilestone'],
-} as const
+interface TraceTimeBarProps extends CursorProps {
+  /** The sentence at the first error. */
+  readonly finding?: string | undefined
+}
 
-/** The keys, the buttons and the timeline that move through a trace. */
-export function TraceTimeBar({
-  cursor,
-  finding,
-}: CursorProps & { readonly finding?: string | undefined }) {
-  const { run, timeline, step, current, scale, goTo, move } = cursor
-  const { unit, numberOf } = scale
-  const player = playerOf(cursor)
-  const [forbidden] = timeline.violations
-  const isAtError = current.some(({ event }) => event === forbidden?.event)
-  const isSmall = useMedia('(max-width: 599px), (max-height: 499px)')
-  const { hasKeys, route } = useStore(useStores().viewStore)
-  const { isPresenting } = route
-  useMoveKeys(move, hasKeys, useOtherKeys(move, isPresenting))
+/** The keys and the time bar that move through a trace. */
+export function TraceTimeBar({ cursor, finding }: TraceTimeBarProps) {
+  const { timeline, step, current } = cursor
+  const player = useTracePlayer(cursor)
+  const isPresenting = useIsPresenting()
+  useKeys(player, isPresenting)
+  const isAtError = current.some(({ event }) => event === timeline.violations[0]?.event)
+  const text = (isAtError && finding) || describeStep(current[0] ?? step)
+  const playLabel = player.isPlaying ? 'Pause' : 'Play'
   return (
-    <footer className={styles.bar} aria-label="Time" data-size={isPresenting ? 'present' : 'small'}>
-      <div className={styles.parts}>
-        <div className={styles.keys}>
-          {buttons[unit].map((to) => (
-            <MoveButton key={to} player={player} to={to} />
-          ))}
-        </div>
-        <Sentence role="status" text={(isAtError && finding) || describeStep(current[0] ?? step)} />
-        <div className={styles.ways}>
-          {forbidden !== undefined && !isAtError && (
-            <button
-              type="button"
-              className={styles.error}
-              title={unit === 'line' ? 'Go to the forbidden line' : 'Go to the failure'}
-              onClick={() => goTo(forbidden.event)}
-            >
-              <Icon name="bad" /> Go to {numberOf(forbidden.event)}
-            </button>
-          )}
-          <span className={styles.of}>{unit}</span>
-          <NumberField
-            label={`Go to ${unit}`}
-            value={numberOf(step.event)}
-            onSubmit={(number) => goTo(scale.eventOf(number))}
-          >
-            <span className={styles.of}>of {grouped(scale.last)}</span>
-          </NumberField>
-        </div>
-        <div className={styles.lanes} data-lanes data-unit={unit}>
-          <TimelineSlider
-            player={player}
-            names={shortNames(run.servers, 5)}
-            marks={run.steps.filter(({ mark }) => mark !== null)}
-            isTight={isSmall || isPresenting || unit === 'move'}
-          />
-        </div>
-      </div>
-    </footer>
+    <TimeBar
+      size={isPresenting ? 'present' : 'small'}
+      player={player}
+      play={
+        <button
+          type="button"
+          className={styles.play}
+          aria-label={playLabel}
+          title={`${playLabel} (${timeActions.toggle.key.shown})`}
+          onClick={player.toggleMotion}
+        >
+          <Icon name={player.isPlaying ? 'pause' : 'play'} />
+        </button>
+      }
+      sentence={<Sentence role="status" text={text} />}
+      ways={<Position cursor={cursor} player={player} isAtError={isAtError} />}
+      line={<Dots cursor={cursor} player={player} />}
+      details={<Details cursor={cursor} player={player} />}
+    />
   )
 }
 
-/** Space and a clicker's keys scroll the page, unless the user presents. */
-function useOtherKeys(move: Cursor['move'], isPresenting: boolean): Record<string, () => void> {
-  const { viewStore } = useStores()
-  const present = () => setPresenting(viewStore, !isPresenting)
-  const keys = { present, goToEvent: () => document.getElementById('go-to-event')?.focus() }
-  const next = () => move('nextStep')
-  const clicker = { toggle: next, remoteNext: next, remotePrevious: () => move('previousStep') }
-  return isPresenting ? { ...keys, ...clicker, clear: present } : keys
+/** As in the sandbox, a clicker's keys scroll the page unless the user presents. */
+function useKeys({ move, toggleMotion }: TracePlayer, isPresenting: boolean): void {
+  const hasKeys = useStore(useStores().viewStore, (state) => state.hasKeys)
+  const clicker = { remoteNext: () => move('nextStep'), remotePrevious: () => move('previousStep') }
+  useMoveKeys(move, hasKeys, {
+    ...usePageKeys(),
+    ...(isPresenting && clicker),
+    toggle: toggleMotion,
+    toggleMotion,
+    goToEvent: () => document.getElementById('go-to-event')?.focus(),
+  })
 }
 
-function playerOf({ run, timeline, step, current, scale, goTo, move }: Cursor): Player {
-  return {
-    timeline,
-    servers: run.servers,
-    event: step.event,
-    earliest: timeline.first.event,
-    last: timeline.last.event,
-    numberOf: scale.numberOf,
-    description: placeName(scale, step.event),
-    move,
-    whyNot(to) {
-      const [way, end] = to.startsWith('next')
-        ? ['later', run.steps.at(-1)]
-        : ['earlier', run.steps[0]]
-      return current.some((each) => each === end) ? `There is no ${way} ${scale.unit}.` : null
-    },
-    dragTo: goTo,
-    letGo: goTo,
-  }
+interface PartProps extends CursorProps {
+  readonly player: TracePlayer
+}
+
+/** The way to the first error, and the number of the line or the move. */
+function Position({ cursor, player, isAtError }: PartProps & { readonly isAtError: boolean }) {
+  const { timeline, step, scale } = cursor
+  const { unit, numberOf } = scale
+  const [forbidden] = timeline.violations
+  return (
+    <>
+      {forbidden !== undefined && !isAtError && (
+        <button
+          type="button"
+          className={styles.error}
+          title={unit === 'line' ? 'Go to the forbidden line' : 'Go to the failure'}
+          onClick={() => player.dragTo(forbidden.event)}
+        >
+          <Icon name="bad" /> Go to {numberOf(forbidden.event)}
+        </button>
+      )}
+      <span className={styles.of}>{unit}</span>
+      <NumberField
+        label={`Go to ${unit}`}
+        value={numberOf(step.event)}
+        onSubmit={(number) => player.dragTo(scale.eventOf(number))}
+      >
+        <span className={styles.of}>of {grouped(scale.last)}</span>
+      </NumberField>
+    </>
+  )
+}
+
+function Dots({ cursor: { timeline, step, current }, player }: PartProps) {
+  const { steps } = player
+  const ends = useMemo(() => steps.map(({ last }) => ({ event: last })), [steps])
+  const place = placeBetween(steps, player.current, (current[0] ?? step).event, timeline)
+  return (
+    <StepSlider label="Steps of the story" player={player}>
+      {(axis, width) => (
+        <>
+          <TermLine terms={termsOn(axis, ends, timeline)} width={width} />
+          {place !== null && <Playhead axis={axis} place={place} />}
+        </>
+      )}
+    </StepSlider>
+  )
+}
+
+/** The steps of the workshop are as small as its events, so it has buttons for larger moves. */
+function Details({ cursor: { run, scale }, player }: PartProps) {
+  const isSmall = useMedia('(max-width: 599px), (max-height: 499px)')
+  const isPresenting = useIsPresenting()
+  const buttons = scale.unit === 'move' && (
+    <div className={styles.moves}>
+      <MoveButton player={player} to="previousMilestone" />
+      <MoveButton player={player} to="nextMilestone" />
+    </div>
+  )
+  return (
+    <EventControls player={player} buttons={buttons}>
+      <div data-unit={scale.unit}>
+        <TimelineSlider
+          player={player}
+          names={shortNames(run.servers, 5)}
+          marks={run.steps.filter(({ mark }) => mark !== null)}
+          isTight={isSmall || isPresenting || scale.unit === 'move'}
+        />
+      </div>
+    </EventControls>
+  )
 }

@@ -21,14 +21,18 @@ const notLoaded = 'a.jsonl could not be loaded from this site. If you have the f
 const servers = () => attributesOf('[aria-label=Servers] [role=img]', 'aria-label')
 const messages = () =>
   all('[aria-label=Servers] [data-message]').map(
-    (message) => `${message.title} (${message.dataset['mark']})`,
+    (message) =>
+      `${message.querySelector('button')?.getAttribute('aria-label')} (${message.dataset['mark']})`,
   )
 const cells = () => rowsOf('td[data-entry]', 'aria-label', 'data-state')
 const shownView = () => textsOf('[aria-label=View] [aria-pressed=true]')
 const firstLines = (count: number) => `${sample.split('\n').slice(0, count).join('\n')}\n`
 
 function seesLine(line: number): Promise<void> {
-  return becomes(() => attributesOf('[aria-label=Timeline]', 'aria-valuetext'), [`Line ${line}`])
+  return becomes(
+    () => all('#go-to-event').map((field) => (field as HTMLInputElement).value),
+    [`${line}`],
+  )
 }
 
 async function goToLine({ user }: OpenedApp, line: number): Promise<void> {
@@ -151,16 +155,16 @@ describe('the sample, in which n1 votes twice', () => {
     `)
     expect(messages()).toMatchInlineSnapshot(`
       [
-        "Line 44: RequestVoteReply, vote granted (forbidden)",
-        "Line 39: RequestVoteReply, vote granted (proof)",
+        "Line 44: RequestVoteReply, vote granted, n1 to n3 (forbidden)",
+        "Line 39: RequestVoteReply, vote granted, n1 to n2 (proof)",
       ]
     `)
     await app.press('line 39: n1 votes for n2 in term 2')
     await seesLine(39)
     expect(messages()).toMatchInlineSnapshot(`
       [
-        "Line 39: RequestVoteReply, vote granted (proof)",
-        "Line 36: RequestVote, vote for me (undefined)",
+        "Line 39: RequestVoteReply, vote granted, n1 to n2 (proof)",
+        "Line 36: RequestVote, vote for me, n3 to n1 (undefined)",
       ]
     `)
     await app.press('Go to 44')
@@ -203,6 +207,7 @@ describe('the sample, in which n1 votes twice', () => {
   it('moves by buttons and keys, and stops at both ends', async () => {
     const app = await openApp('#/trace/sample')
     await app.press('Ring')
+    await app.press('More time controls')
     const disabled = () => attributesOf('footer button[aria-disabled=true]', 'aria-label')
     for (const [button, line] of [
       ['Previous event', 43],
@@ -225,12 +230,56 @@ describe('the sample, in which n1 votes twice', () => {
       await app.user.keyboard(keys)
       await seesLine(line)
     }
-    expect(disabled()).toEqual(['Next event', 'Next step'])
+    expect(disabled()).toEqual(['Next step', 'Next event', 'End of the run'])
     await app.user.keyboard('{Home}')
     await seesLine(1)
-    expect(disabled()).toEqual(['Previous step', 'Previous event'])
+    expect(disabled()).toEqual(['Previous step', 'Start of the run', 'Previous event'])
     await app.user.keyboard('g')
     expect(document.activeElement?.id).toBe('go-to-event')
+  })
+
+  it('goes to the sending of a message that is chosen on the ring with the keyboard', async () => {
+    const app = await openApp('#/trace/sample')
+    await app.press('Ring')
+    const forbidden = await one('[data-message][data-mark=forbidden] button')
+    forbidden.focus()
+    await app.user.keyboard('{ArrowDown}{Enter}')
+    await seesLine(39)
+  })
+
+  it('has a dot for each step, at which the arrows stop', async () => {
+    const app = await openApp('#/trace/sample')
+    await seesLine(44)
+    const slider = '[aria-label="Steps of the story"]'
+    const shown = () => attributesOf(slider, 'aria-valuenow').map(Number)
+    await becomes(() => attributesOf(`${slider} [data-current=true]`, 'data-kind'), ['violation'])
+    const [steps = 0] = attributesOf(slider, 'aria-valuemax').map(Number)
+    expect(steps).toBeGreaterThan(5)
+    await app.user.keyboard('{Home}')
+    for (let step = 1; step <= steps; step++) {
+      await app.user.keyboard('{ArrowRight}')
+      await becomes(shown, [step])
+    }
+  })
+
+  it('plays line by line after Space, and stops at the end or at a move', async () => {
+    const app = await openApp('#/trace/sample')
+    await goToLine(app, 47)
+    const button = () => attributesOf('footer [title$="(Space or .)"]', 'aria-label')
+    await app.user.keyboard(' ')
+    await seesLine(49)
+    await becomes(button, ['Play'])
+    await app.press('Play')
+    await becomes(button, ['Pause'])
+    await app.user.keyboard('{ArrowRight}')
+    await becomes(button, ['Play'])
+  })
+
+  it('opens the help at ?', async () => {
+    const app = await openApp('#/trace/sample')
+    await seesLine(44)
+    await app.user.keyboard('?')
+    await seesTexts('dialog[open] h2', ['Help'])
   })
 
   it('is presented by P, with the finding as its sentence, and goes on from there after Esc', async () => {
@@ -245,7 +294,7 @@ describe('the sample, in which n1 votes twice', () => {
     expect(all('[inert] [aria-label=Site]')).toHaveLength(1)
     await app.user.keyboard('{PageUp}')
     await seesTexts('[data-presenting=true] [role=status]', ['n1 starts'])
-    await app.user.keyboard(' ')
+    await app.user.keyboard('{PageDown}')
     await seesTexts('[data-presenting=true] [role=status]', [
       expect.stringContaining('after voting'),
     ])
@@ -261,7 +310,7 @@ describe('the sample, in which n1 votes twice', () => {
     await app.press('Line')
     expect(textsOf('#tab-panel > :not([hidden]) h2')).toEqual(['Line 44'])
     // The timeline is a slider, which has its own keys.
-    find('[aria-label=Timeline]').focus()
+    find('[aria-label="Steps of the story"]').focus()
     await app.user.keyboard('{End}')
     await seesLine(49)
   })

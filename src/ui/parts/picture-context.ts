@@ -55,8 +55,3 @@ export function usePicture(): PictureSpec {
 export function showsSerials(parts: Parts): boolean {
   return parts.has('serials') || parts.has('sessions')
 }
-
-/** A world with its links as the picture draws them. The cuts are always its own. */
-export function withLinkLabels(world: World, { linkLabels }: PictureSpec): World {
-  return linkLabels ? { ...world, links: { ...linkLabels, cuts: world.links.cuts } } : world
-}

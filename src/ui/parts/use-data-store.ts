@@ -6,7 +6,11 @@ import { useFrameStore, type ReadableStore } from './use-frame-store'
  * `useFrameStore` for a selector that builds nested data. The result keeps its identity while its JSON is the same, so
  * a component doesn't render for a heartbeat.
  */
-export function useDataStore<S, T>(store: ReadableStore<S>, selector: (state: S) => T, restMs = 0): T {
+export function useDataStore<S, T>(
+  store: ReadableStore<S>,
+  selector: (state: S) => T,
+  restMs = 0,
+): T {
   const last = useRef<{ readonly json: string; readonly value: T } | null>(null)
   const read = (state: S) => {
     const value = selector(state)

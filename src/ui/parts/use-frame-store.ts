@@ -10,7 +10,11 @@ export interface ReadableStore<S> {
  * Reads a store at most once per frame, and once in each period of `restMs` milliseconds. The result keeps its identity
  * while it is shallowly equal, so a component renders only if something it shows has changed.
  */
-export function useFrameStore<S, T>(store: ReadableStore<S>, selector: (state: S) => T, restMs = 0): T {
+export function useFrameStore<S, T>(
+  store: ReadableStore<S>,
+  selector: (state: S) => T,
+  restMs = 0,
+): T {
   const last = useRef<{ readonly value: T } | null>(null)
   const read = () => {
     const value = selector(store.getState())
@@ -33,7 +37,11 @@ interface Frames {
 const framesOf = new WeakMap<object, Map<number, Frames>>()
 
 /** Follows a store without rendering. All subscribers with the same store and rate share one animation frame. */
-export function onFrame<S>(store: ReadableStore<S>, restMs: number, listener: () => void): () => void {
+export function onFrame<S>(
+  store: ReadableStore<S>,
+  restMs: number,
+  listener: () => void,
+): () => void {
   const byRest = framesOf.get(store) ?? new Map<number, Frames>()
   framesOf.set(store, byRest)
   const frames = byRest.get(restMs) ?? startFrames(store, restMs)

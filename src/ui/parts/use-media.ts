@@ -29,13 +29,3 @@ function listOf(query: string): MediaQueryList {
   lists.set(query, list)
   return list
 }
-
-/** wide: all panels; middle: the stage and one panel beside it; phone: the stage and one panel below it. */
-export type Frame = 'wide' | 'middle' | 'phone'
-
-export function useFrame(): Frame {
-  const isPhone = useMedia('(max-width: 599px)')
-  const isWide = useMedia('(min-width: 1200px)')
-  if (isPhone) return 'phone'
-  return isWide ? 'wide' : 'middle'
-}

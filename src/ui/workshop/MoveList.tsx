@@ -10,7 +10,7 @@ import { describeStep } from '../../judge/trace-run/trace-words'
 import type { JsonObject } from '../../judge/traces/trace'
 import { useSize } from '../parts/use-size'
 import styles from './Workshop.module.css'
-import { followLine } from './follow-line'
+import { followLine } from './code-marks'
 import type { MoveCursor } from './move-cursor'
 import { sentFields } from './sent-fields'
 

@@ -4,7 +4,7 @@ import { pack } from '../../runtime/adapters/compress'
 import { stubStorage, type FakeStorage } from '../../runtime/storage/testing/fake-storage'
 import { packCode, readCodeFile, tooLong, unpackCode } from './code-transfer'
 import { openDrafts, type Drafts } from './drafts'
-import { followLine } from './follow-line'
+import { followLine } from './code-marks'
 
 const own = (text: string) => ({ task: 'vote', id: null, origin: 'own', text }) as const
 const contents = ({ store }: Drafts) =>

@@ -1,10 +1,12 @@
-// oxlint-disable-next-line import/default -- The build answers with the text of the bundled script.
+import { parse } from 'acorn'
+
 import engine from '../../../workers/workshop.worker.ts?script'
 import { limits } from '../limits'
 import type { Job } from '../protocol'
-import { type Outcome, type Progress, readReport } from '../reports'
-import { syntaxErrorIn } from './syntax-error'
-import { wrapSource } from './wrap-source'
+import { readReport, type Outcome, type Progress } from '../reports'
+import { withoutShebang, wrapSource } from './wrap-source'
+
+// oxlint-disable-next-line import/default -- The build answers with the text of the bundled script.
 
 /** Runs a script where it can be ended at any time. Returns a function that ends it. */
 export type StartThread = (script: string, onEvent: (event: ThreadEvent) => void) => () => void
@@ -136,4 +138,29 @@ function scriptOf(code: string, job: Job): string {
 
 function failure(message: string): Outcome {
   return { type: 'error', message, line: null }
+}
+
+/** The first syntax error of a learner's file, or null. Firefox doesn't say why a worker's script fails to parse. */
+function syntaxErrorIn(code: string): Outcome | null {
+  const strict = "'use strict';"
+  const script = strict + withoutShebang(code)
+  try {
+    parse(script, { ecmaVersion: 2024 })
+    return null
+  } catch (error) {
+    const { message, pos, loc } = error as SyntaxError & { pos: number; loc?: { line: number } }
+    const token = /^(?:[\w$]+|\S)/u.exec(script.slice(pos))?.[0]
+    const reason = message
+      .replace(/ \(\d+:\d+\)$/u, '')
+      .replace(/^Unexpected token$/u, () =>
+        token === undefined
+          ? 'The file ends before every bracket is closed'
+          : `Unexpected ${token}`,
+      )
+      .replace(
+        /^.import. and .export.+/u,
+        'The file is one plain script, without imports or exports',
+      )
+    return { type: 'error', message: `SyntaxError: ${reason}`, line: loc?.line ?? null }
+  }
 }

@@ -45,6 +45,9 @@ export function HelpDialog({ isOpen, onClose }: HelpDialogProps) {
         the past, a new <b>branch</b> starts, and the old one stays. <b>Live</b> leads back to your
         running cluster.
       </p>
+      <p className={styles.text}>
+        The keys that move through a run also work in lessons, in the workshop and under Check.
+      </p>
       <Keys keys={firstKeys.flatMap((first) => allKeys.filter(({ shown }) => shown === first))} />
       <details className={styles.more}>
         <summary>More keys</summary>

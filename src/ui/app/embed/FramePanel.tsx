@@ -1,7 +1,7 @@
 import { useState, type MouseEvent, type ReactNode } from 'react'
 
 import type { Move } from '../../../playground/debug/debugger'
-import type { Stepper } from '../../controls/time/StepSlider'
+import type { Player } from '../../controls/time/player'
 import { useMoveKeys } from '../../controls/time/use-move-keys'
 import { Icon } from '../../parts/Icon'
 import { useMedia } from '../../parts/use-media'
@@ -22,13 +22,13 @@ interface FramePanelProps {
   readonly player: FramePlayer
   readonly content: SlideContent
   /** For the keys. Null in a cluster that runs. */
-  readonly stepper: Stepper | null
+  readonly stepper: Player | null
   /** The pages of a small frame, besides the logs. */
   readonly pages: readonly Page[]
   /** The state and effect of the play button, where they differ from the player's. */
   readonly button?: { readonly isPlaying: boolean; readonly toggle: () => void } | undefined
-  /** The buttons that lead on. */
-  readonly children: ReactNode
+  /** Draws the buttons that lead on, and gets the one that plays. */
+  readonly children: (play: ReactNode) => ReactNode
 }
 
 /** A slide that obeys the page around the frame. */
@@ -67,27 +67,27 @@ export function FramePanel(props: FramePanelProps) {
     toggle: () => (player.isPlaying ? player.pause() : player.play()),
   }
   const playLabel = isPlaying ? 'Pause' : 'Play'
+  const play = (
+    <button
+      type="button"
+      className={`btn ${styles.play}`}
+      aria-label={playLabel}
+      title={playLabel}
+      data-pauses={button !== undefined}
+      onClick={toggle}
+    >
+      <Icon name={isPlaying ? 'pause' : 'play'} />
+    </button>
+  )
   const timeline = options.hasControls && !isSmall ? content.timeline : null
   return (
     <Slide {...content} timeline={timeline} size="frame" view={view()} page={shown} bar={verdict}>
       {options.hasControls ? (
         <>
-          {children}
+          {children(play)}
           {following !== undefined && (
             <button type="button" className={`btn ${styles.turn}`} onClick={turn}>
               {following === 'Moves' ? 'Picture' : following}
-            </button>
-          )}
-          {!pages.includes('Goal') && (
-            <button
-              type="button"
-              className={`btn ${styles.play}`}
-              aria-label={playLabel}
-              title={playLabel}
-              data-pauses={button !== undefined}
-              onClick={toggle}
-            >
-              <Icon name={isPlaying ? 'pause' : 'play'} />
             </button>
           )}
           <a className={styles.open} href="./" target="_blank" rel="noopener" onClick={leave}>
@@ -100,7 +100,7 @@ export function FramePanel(props: FramePanelProps) {
 }
 
 /** A frame has the keys of a lesson, and none of those that change a cluster. */
-function useKeys(stepper: Stepper | null): void {
+function useKeys(stepper: Player | null): void {
   const move = (to: Move) => stepper?.move(to)
   // A key that is held must not race past questions.
   const next = () => move('nextStep')

@@ -98,11 +98,11 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
   const common = { options, player: frame, content, stepper, button }
   return puzzle === null ? (
     <FramePanel {...common} pages={content.task == null ? ['Picture'] : ['Picture', 'Question']}>
-      <StepButtons player={player} hasOwnPause onNext={() => player.nextOrReveal()} />
+      {(play) => <StepButtons player={player} play={play} onNext={() => player.nextOrReveal()} />}
     </FramePanel>
   ) : (
     <FramePanel {...common} pages={['Goal', 'Moves']}>
-      <PuzzleButtons player={player} puzzle={puzzle} />
+      {() => <PuzzleButtons player={player} puzzle={puzzle} />}
     </FramePanel>
   )
 }

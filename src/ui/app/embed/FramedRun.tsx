@@ -6,7 +6,7 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { Move } from '../../../playground/debug/debugger'
 import { mainOf } from '../../../playground/debug/moves/stopping-places'
 import { hasEntries } from '../../picture/slide/SlidePicture'
-import { BackAndNext } from '../../picture/slide/Slide'
+import { BackAndNext } from '../../controls/time/BackAndNext'
 import { StepMarks } from '../../picture/stage/world/StepMarks'
 import { headlineOf } from '../../picture/stage/world/stage-words'
 import { offerOf } from '../../actions/action'
@@ -18,7 +18,8 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { useShownSentence } from '../../controls/time/shown-sentence'
 import { usePlayback } from '../../actions/playback/use-playback'
-import { StepSlider, type Stepper } from '../../controls/time/StepSlider'
+import type { Player } from '../../controls/time/player'
+import { StepSlider } from '../../controls/time/StepSlider'
 import { useReplay } from '../../controls/time/use-replay'
 import { useShown } from '../../actions/playback/use-shown'
 import { shownStoryOf, useStory } from '../../actions/playback/use-story'
@@ -65,23 +66,28 @@ function PlayedRun({ options }: { readonly options: EmbedOptions }) {
     text: <p>{player.text}</p>,
     view: hasLogs ? 'both' : 'ring',
     spec: specs[options.look],
-    timeline: stepper && <StepSlider stepper={stepper} />,
+    timeline: stepper && <StepSlider player={stepper} />,
   } as const
   return (
     <FramePanel {...{ options, player, content, stepper }} pages={['Picture']}>
-      {stepper === null ? (
-        <Crash />
-      ) : (
-        <BackAndNext
-          onBack={hasPrevious ? () => player.move('previousStep') : null}
-          onNext={hasNext ? () => player.move('nextStep') : null}
-        />
-      )}
-      <span>
-        {stepper === null
-          ? 'Nothing is saved'
-          : `${stepper.current + 1} of ${stepper.steps.length}`}
-      </span>
+      {(play) =>
+        stepper === null ? (
+          <>
+            <Crash />
+            {play}
+            <span>Nothing is saved</span>
+          </>
+        ) : (
+          <>
+            <BackAndNext
+              onBack={hasPrevious ? () => player.move('previousStep') : null}
+              onNext={hasNext ? () => player.move('nextStep') : null}
+              play={play}
+            />
+            <span>{`${stepper.current + 1} of ${stepper.steps.length}`}</span>
+          </>
+        )
+      }
     </FramePanel>
   )
 }
@@ -134,7 +140,7 @@ function useRunPlayer() {
     play: () => (isLive ? ask({ type: 'play' }) : run(replay)),
     pause: () => (isLive ? ask({ type: 'pause' }) : stopReplay()),
   }
-  const stepper: Stepper = {
+  const stepper: Player = {
     steps,
     current,
     goTo(place) {

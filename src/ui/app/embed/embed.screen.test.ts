@@ -46,7 +46,7 @@ describe('a lesson in a frame', () => {
       text: 'All three wait.',
       isPlaying: false,
     })
-    expect(stepRow()).toBe('(Back) | Next | (Replay) | 1 of 3 | Play | Open in the playground')
+    expect(stepRow()).toBe('(Back) | Play | Next | (Replay) | 1 of 3 | Open in the playground')
     frame.send({ raft: 'next' })
     await frame.reports({
       step: 2,
@@ -202,12 +202,12 @@ describe('a run in a frame', () => {
     await frame.cluster.caughtUp()
     const [won, crashed] = storyOf(shownBranch(frame.cluster.state()).timeline)
     await waitFor(() =>
-      expect(stepRow()).toBe('Back | (Next) | 2 of 2 | Play | Open in the playground'),
+      expect(stepRow()).toBe('Back | Play | (Next) | 2 of 2 | Open in the playground'),
     )
     await frame.press('Back')
     await frame.reports({ storyStep: 1, storySteps: 2, step: won?.event, text: won?.sentence })
     await sees(won?.sentence ?? 'the election')
-    expect(stepRow()).toMatch('(Back) | Next | 1 of 2')
+    expect(stepRow()).toMatch('(Back) | Play | Next | 1 of 2')
     await frame.press('Next')
     await frame.reports({ storyStep: 2, step: crashed?.event, text: crashed?.sentence })
     frame.send({ raft: 'previousStep' })

@@ -1,22 +1,12 @@
 import { useRef, useState, type PointerEvent, type ReactNode } from 'react'
 
-import type { StoryStep } from '../../../playground/story/story-step'
-import type { StepKeys } from '../../actions/use-shortcuts'
 import { useSize } from '../../parts/use-size'
+import type { Player } from './player'
 import styles from './StepSlider.module.css'
 import { sliderKeys } from './use-move-keys'
 
-/** Whatever is watched step by step: the story of a run, a lesson, or a run of Figure 2. Steps are counted from 0. */
-export interface Stepper extends StepKeys {
-  readonly steps: readonly Partial<Pick<StoryStep, 'key' | 'title' | 'kind'>>[]
-  /** The last step that has happened, or -1. */
-  readonly current: number
-  /** Also takes the two ends: -1, and the number of steps. */
-  readonly goTo: (step: number) => void
-}
-
 interface StepSliderProps {
-  readonly stepper: Stepper
+  readonly player: Player
   readonly label?: string
   /** These draw more on the same axis: above the slider, and in it. */
   readonly above?: (axis: StoryAxis, width: number) => ReactNode
@@ -24,8 +14,8 @@ interface StepSliderProps {
 }
 
 /** A dot for each step. A click or a drag goes to one. */
-export function StepSlider({ stepper, label = 'Shown step', above, children }: StepSliderProps) {
-  const { steps, current } = stepper
+export function StepSlider({ player, label = 'Shown step', above, children }: StepSliderProps) {
+  const { steps, current } = player
   const [track, size] = useSize<HTMLDivElement>()
   const width = size?.width ?? 0
   const [first, setFirst] = useState(0)
@@ -34,7 +24,7 @@ export function StepSlider({ stepper, label = 'Shown step', above, children }: S
   // The dots stay where they are under a pointer that drags.
   const axis = isHeld ? { ...wanted, first: Math.min(first, steps.length - wanted.count) } : wanted
   if (axis.first !== first) setFirst(axis.first)
-  const { props, hover } = usePointer(axis, stepper, setHeld)
+  const { props, hover } = usePointer(axis, player, setHeld)
   const left = (place: number) => `${partOf(axis, place) * 100}%`
   const nameOf = (place: number) =>
     place < 0 ? 'Start' : place < steps.length ? `Step ${place + 1}` : 'End'
@@ -53,7 +43,7 @@ export function StepSlider({ stepper, label = 'Shown step', above, children }: S
         aria-valuetext={[nameOf(current), steps[current]?.title].filter(Boolean).join(': ')}
         data-earlier={axis.first > 0}
         data-later={axis.first + axis.count < steps.length}
-        onKeyDown={sliderKeys(stepper.move)}
+        onKeyDown={sliderKeys(player.move)}
         {...props}
       >
         {children?.(axis, width)}
@@ -80,7 +70,7 @@ export function StepSlider({ stepper, label = 'Shown step', above, children }: S
 }
 
 /** Goes to the step under the pointer as long as its button is down, and names the step under a mouse. */
-function usePointer(axis: StoryAxis, stepper: Stepper, onHold: (is: boolean) => void) {
+function usePointer(axis: StoryAxis, player: Player, onHold: (is: boolean) => void) {
   const [hover, setHover] = useState<number | null>(null)
   const held = useRef<number | null>(null)
 
@@ -92,7 +82,7 @@ function usePointer(axis: StoryAxis, stepper: Stepper, onHold: (is: boolean) => 
   function goTo(place: number): void {
     if (place === held.current) return
     held.current = place
-    stepper.goTo(place)
+    player.goTo(place)
   }
 
   function letGo(): void {

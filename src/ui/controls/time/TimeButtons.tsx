@@ -17,25 +17,12 @@ import { Icon } from '../../parts/Icon'
 import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { MoveButton } from './MoveButton'
-import type { Player } from './player'
+import type { Moves } from './player'
 import styles from './Transport.module.css'
 import { speeds } from '../../actions/playback/playbacks'
 
-/** Back, Play and Next. */
-export function StoryButtons() {
-  const player = useMoves()
-  return (
-    <>
-      <MoveButton player={player} to="previousStep" />
-      <PlayButton />
-      <MoveButton player={player} to="nextStep" />
-    </>
-  )
-}
-
 /** The moves through the branch that the sandbox shows. */
-export function useMoves(): Pick<Player, 'move' | 'whyNot'> {
+export function useMoves(): Moves {
   const { whyNot: whyNotBack } = useTimeOffer(timeActions.previous)
   const hasNext = useFrameStore(useStores().debugStore, hasNextStep)
   return {
@@ -55,7 +42,7 @@ function hasNextStep(state: DebugState): boolean {
 }
 
 /** Plays or pauses: the cluster in the present, the recording in the past. */
-function PlayButton() {
+export function PlayButton() {
   const { perform } = usePerform('notice')
   const offer = useTimeOffer(timeActions.toggle)
   const { isPast, isBusy } = useFrameStore(useStores().debugStore, (state) => ({

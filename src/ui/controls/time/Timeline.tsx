@@ -9,7 +9,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
 import { ExtraLanes } from './ExtraLanes'
-import type { Player } from './player'
+import type { EventPlayer } from './player'
 import { useShownSentence } from './shown-sentence'
 import { useMoves } from './TimeButtons'
 import { TimelineSlider } from './TimelineSlider'
@@ -27,7 +27,7 @@ export function Timeline() {
   const past = useFrameStore(debugStore, ({ moment }) => moment?.event ?? null)
   const { event, earliest, last, isLive } = useShown(redrawMs)
   const scrub = useScrub()
-  const player: Player = {
+  const player: EventPlayer = {
     timeline,
     servers: useFrameStore(clusterStore, ({ world }) => serversOf(world)),
     event: scrub.at ?? past ?? timeline.last.event,

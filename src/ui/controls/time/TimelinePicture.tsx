@@ -5,7 +5,7 @@ import { atOf } from '../../../playground/story/timeline/milestones'
 import { quietAt } from '../../../playground/story/timeline/quiet-lookup'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
-import type { Player } from './player'
+import type { EventPlayer } from './player'
 import styles from './Timeline.module.css'
 import { drawTimeline, timeText, chipWidth, type Row, type Bar } from './timeline-picture'
 import { eventAtX, xOf, type View } from './timeline-view'
@@ -84,7 +84,7 @@ export const TimelinePicture = memo(function TimelinePicture({
 })
 
 interface TimelineHoverProps {
-  readonly player: Player
+  readonly player: EventPlayer
   readonly view: View
   readonly width: number
   readonly x: number

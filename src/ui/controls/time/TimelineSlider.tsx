@@ -3,7 +3,7 @@ import { useMemo, useState, type ComponentType } from 'react'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { Icon } from '../../parts/Icon'
 import { useSize } from '../../parts/use-size'
-import type { Player } from './player'
+import type { EventPlayer } from './player'
 import styles from './Timeline.module.css'
 import { TimelinePicture, TimelineHover } from './TimelinePicture'
 import { foldsOf, maxZoom, foldedPosition, viewOf, xOf, type View } from './timeline-view'
@@ -11,7 +11,7 @@ import { sliderKeys } from './use-move-keys'
 import { useTimelineDrag } from './use-timeline-drag'
 
 interface TimelineSliderProps {
-  readonly player: Player
+  readonly player: EventPlayer
   /** The servers' names, if their own are too long. */
   readonly names?: readonly string[]
   readonly selected?: string | null

@@ -1,8 +1,26 @@
 import type { Move } from '../../../playground/debug/debugger'
+import type { StoryStep } from '../../../playground/story/story-step'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
+import type { StepKeys } from '../../actions/use-shortcuts'
 
-/** A run as its timeline and its buttons read and move it: a branch of the sandbox, a trace, or a failure in the workshop. */
-export interface Player {
+/** Whatever is watched step by step: a run, a lesson, a run of Figure 2 or a trace. Steps are counted from 0. */
+export interface Player extends StepKeys {
+  readonly steps: readonly Partial<Pick<StoryStep, 'key' | 'title' | 'kind'>>[]
+  /** The last step that has happened, or -1. */
+  readonly current: number
+  /** Also takes the two ends: -1, and the number of steps. */
+  readonly goTo: (step: number) => void
+}
+
+/** What the buttons of a time bar need. */
+export interface Moves {
+  readonly move: (to: Move) => void
+  /** Why a move is not possible, as a sentence. Null if it is possible. */
+  readonly whyNot: (to: Move) => string | null
+}
+
+/** A run by its single events, as the lanes of a time bar read and move it. */
+export interface EventPlayer extends Moves {
   readonly timeline: Timeline
   readonly servers: readonly string[]
   /** The event that is shown, and the first and the last one that can be shown. */
@@ -13,9 +31,6 @@ export interface Player {
   readonly numberOf: (event: number) => number
   /** The shown event in words, for screen readers. */
   readonly description: string
-  readonly move: (to: Move) => void
-  /** Why a move is not possible, as a sentence. Null if it is possible. */
-  readonly whyNot: (to: Move) => string | null
   /** The pointer is down at an event. */
   readonly dragTo: (event: number) => void
   /** The pointer is released at an event, which may be the end of the run. */

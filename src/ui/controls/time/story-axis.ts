@@ -12,6 +12,31 @@ export function termAt({ lanes }: Pick<Timeline, 'lanes'>, event: number): numbe
   return Math.max(0, ...terms.map((term) => term ?? 0))
 }
 
+/** The highest term before the first dot of an axis, and at each dot. */
+export function termsOn(
+  { first, count }: StoryAxis,
+  steps: readonly Pick<StoryStep, 'event'>[],
+  timeline: Timeline,
+): readonly number[] {
+  const eventOf = (i: number) => steps[first - 1 + i]?.event ?? timeline.first.event
+  return Array.from({ length: count + 1 }, (_, i) => termAt(timeline, eventOf(i)))
+}
+
+/** The place of an event that comes after the step `current`, or null if it is that step's own. */
+export function placeBetween(
+  steps: readonly Pick<StoryStep, 'event'>[],
+  current: number,
+  event: number,
+  { first }: Pick<Timeline, 'first'>,
+): number | null {
+  if (steps[current]?.event === event) return null
+  const from = steps[current]?.event ?? first.event
+  const to = steps[current + 1]?.event
+  // The stretch after the last step grows with every heartbeat.
+  if (to === undefined) return event === from ? current : current + 0.5
+  return current + (event - from) / (to - from)
+}
+
 /** The same axis for what is drawn by events. Each stretch between two steps is one fold. */
 export function viewOfAxis(
   { first, count }: StoryAxis,

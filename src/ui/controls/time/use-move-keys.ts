@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, type KeyboardEvent as ReactKeyboardEvent } from 'react'
 
 import { codeOf, type ActionKey } from '../../actions/action'
-import { bindingOf, pressOf } from '../../actions/shortcuts'
+import { bindingOf, listenForKeys, pressOf } from '../../actions/shortcuts'
 import { timeActions } from '../../actions/time-actions'
 
 /** The moves that have a key. Each is also the name of its action. */
@@ -14,24 +14,23 @@ type KeyMove = (typeof keyMoves)[number]
  * actions. These act once, however long their key is held.
  */
 export function useMoveKeys(
-  move: (to: KeyMove) => void,
+  move: ((to: KeyMove) => void) | null,
   hasKeys: boolean,
   others: Readonly<Record<string, () => void>> = {},
 ): void {
-  const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
+  const onKeyDown = useEffectEvent((event: KeyboardEvent, isPointerFocus: boolean) => {
     if (event.defaultPrevented) return
-    const id = bindingOf(pressOf(event, hasKeys, false))?.id ?? ''
+    const id = bindingOf(pressOf(event, hasKeys, isPointerFocus))?.id ?? ''
     const [other, to] = [others[id], keyMoves.find((each) => each === id)]
-    if (other === undefined && to === undefined) return
-    event.preventDefault()
-    if (other === undefined && to !== undefined) move(to)
-    else if (!event.repeat) other?.()
+    if (other !== undefined) {
+      event.preventDefault()
+      if (!event.repeat) other()
+    } else if (move !== null && to !== undefined) {
+      event.preventDefault()
+      move(to)
+    }
   })
-  useEffect(() => {
-    const listener = (event: KeyboardEvent) => onKeyDown(event)
-    document.addEventListener('keydown', listener)
-    return () => document.removeEventListener('keydown', listener)
-  }, [])
+  useEffect(() => listenForKeys((event, isPointerFocus) => onKeyDown(event, isPointerFocus)), [])
 }
 
 /** A slider has the keys of the page, so that a click on it changes none of them. */

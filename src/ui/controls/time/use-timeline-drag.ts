@@ -4,7 +4,7 @@ import { countThrough } from '../../../playground/story/timeline/event-list'
 import type { TimelineMark } from '../../../playground/story/timeline/mark'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { slice } from '../../../core/lib/persistent-list'
-import type { Player } from './player'
+import type { EventPlayer } from './player'
 import { eventAtX, eventsIn, exactEventAtX, xOf, type View } from './timeline-view'
 
 /** The pointer goes to the end if it is at most this many pixels away from it. */
@@ -21,7 +21,7 @@ interface TimelineDrag {
 
 /** The part of a run that the timeline shows, and its width in pixels. */
 interface Picture {
-  readonly player: Player
+  readonly player: EventPlayer
   readonly view: View
   readonly width: number
 }

@@ -62,7 +62,7 @@ describe('the editor of lessons', () => {
     type(shortLesson)
     await says(/S3 is down\.$/u)
     await app.press('Just show me')
-    expect(stepRow()).toBe('Back | (Next) | Replay | 3 of 3')
+    expect(stepRow()).toBe('Back | Replay | (Next) | 3 of 3')
     await app.press('Play as a lesson')
     await arrivesAt(scenarioLink(shortLesson))
   })

@@ -1,7 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react'
 
 import { Icon } from '../../parts/Icon'
-import { BackAndNext } from '../../picture/slide/Slide'
+import { BackAndNext } from '../../controls/time/BackAndNext'
 import { isMoving, isPausable, type LessonPlayer, type Playable } from '../player/lesson-player'
 import { usePlayerState } from '../player/use-player'
 
@@ -14,15 +14,15 @@ interface StepButtonsProps {
   readonly playsAnswer?: boolean
   /** The label of Next at the last step, if it leads anywhere. */
   readonly lastLabel?: string
-  /** Whether another button pauses, so that the motion's button only replays. */
-  readonly hasOwnPause?: boolean
+  /** A button that plays the whole lesson. With it, the motion's button only replays. */
+  readonly play?: ReactNode
   readonly children?: ReactNode
 }
 
-/** Back, Next, pause or replay, and the number of the step. */
+/** Back, pause or replay, Next, and the number of the step. */
 export function StepButtons(props: StepButtonsProps) {
   const { player, onNext, skipLabel = 'Just show me', playsAnswer = false, lastLabel } = props
-  const { hasOwnPause = false } = props
+  const hasOwnPause = props.play !== undefined
   const { index, phase, problem, isAsking, hasMotion, isPaused, isAhead } = usePlayerState(player)
   const canPause = !hasOwnPause && hasMotion && isPausable({ phase, isAhead })
   const motion = !canPause ? 'replay' : isPaused ? 'play' : 'pause'
@@ -37,6 +37,18 @@ export function StepButtons(props: StepButtonsProps) {
   function revealOrGoOn(): void {
     if (playsAnswer || problem !== null || !player.reveal()) onNext()
   }
+  const motionButton = (
+    <button
+      type="button"
+      className="btn"
+      aria-label={motionLabels[motion]}
+      title={hasOwnPause ? motionLabels[motion] : `${motionLabels[motion]} (K)`}
+      disabled={!hasMotion}
+      onClick={() => (hasOwnPause ? player.replay() : player.toggleMotion())}
+    >
+      <Icon name={motion} />
+    </button>
+  )
   return (
     <>
       <BackAndNext
@@ -45,17 +57,9 @@ export function StepButtons(props: StepButtonsProps) {
         label={label()}
         isAsking={isAsking}
         isGuarded={isGuarded}
+        play={props.play ?? motionButton}
       />
-      <button
-        type="button"
-        className="btn"
-        aria-label={motionLabels[motion]}
-        title={hasOwnPause ? motionLabels[motion] : `${motionLabels[motion]} (K)`}
-        disabled={!hasMotion}
-        onClick={() => (hasOwnPause ? player.replay() : player.toggleMotion())}
-      >
-        <Icon name={motion} />
-      </button>
+      {hasOwnPause && motionButton}
       {props.children}
       <span>
         {goal === null

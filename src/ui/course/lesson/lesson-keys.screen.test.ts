@@ -29,6 +29,15 @@ it('End, Home and the timeline go to a step, whose question is still asked', asy
   expect(stepRow()).toMatch('Just show me')
 })
 
+it('the arrows move by steps with Shift too, since a lesson has nothing smaller', async () => {
+  const { user } = await openSlides(scenarioLink(shortLesson))
+  await says('All three wait.')
+  await user.keyboard('{Shift>}{ArrowRight}{/Shift}')
+  await says('S1 asks in round 1.')
+  await user.keyboard('{Shift>}{ArrowLeft}{/Shift}')
+  await says('All three wait.')
+})
+
 it('a puzzle has no timeline, and End doesn’t lead to its solution', async () => {
   const { user, viewStore } = await openSlides('#/learn/elect-s2')
   await sees('Time is paused.')

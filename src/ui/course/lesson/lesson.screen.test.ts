@@ -74,13 +74,13 @@ describe('a lesson', () => {
   it('judges answers, and counts the solved questions at its end', async () => {
     const app = await openLesson(link)
     await says('All three wait.')
-    expect(stepRow()).toBe('(Back) | Next | (Replay) | 1 of 3')
+    expect(stepRow()).toBe('(Back) | (Replay) | Next | 1 of 3')
     expect(document.activeElement).toBe(find('[data-sentence]'))
     await app.user.keyboard('{Enter}')
 
     await says('S1 asks in round 1.')
     await arrivesAt(`${link}&step=asks`)
-    expect(stepRow()).toBe('Back | Just show me | Replay | 2 of 3')
+    expect(stepRow()).toBe('Back | Replay | Just show me | 2 of 3')
     expect(textOf(find('legend', questionForm()))).toBe('Who wins?')
     expect(answerMarks()).toEqual(['No one', 'S1', 'S2'])
     // The highlight would give the answer away.
@@ -197,7 +197,7 @@ right "Lead" "It needs votes."`)
     await says('All three wait.')
     await app.press('Next')
     await app.press('Pause')
-    expect(stepRow()).toBe('Back | Skip ahead | Continue | 2 of 3')
+    expect(stepRow()).toBe('Back | Continue | Skip ahead | 2 of 3')
     expect(questionForm().dataset['waiting']).toBe('true')
     await app.press('Skip ahead')
     await says('S1 asks in round 1.')
@@ -250,7 +250,7 @@ right "Lead" "It needs votes."`)
     await says('One.')
     await app.press('Next')
     await sees('Line 3 of the lesson:')
-    expect(stepRow()).toBe('Back | Try again | (Replay) | 2 of 2')
+    expect(stepRow()).toBe('Back | (Replay) | Try again | 2 of 2')
   })
 
   it.each([
@@ -342,7 +342,7 @@ describe('the course', () => {
   it('goes from practice to another question, or to the next chapter', async () => {
     const app = await openLesson('practice-majority-3')
     await says(/./u)
-    expect(stepRow()).toMatch(/^\(Back\) \| Show me \| \(Replay\) \| 1 of \d$/u)
+    expect(stepRow()).toMatch(/^\(Back\) \| \(Replay\) \| Show me \| 1 of \d$/u)
     await app.press('Show me')
     await app.press('Next chapter')
     await arrivesAt('#/learn/first-leader')

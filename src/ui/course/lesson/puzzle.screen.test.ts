@@ -242,7 +242,7 @@ describe('a puzzle', () => {
     )
     await app.press('Show a solution')
     await says(/^S2’s timer runs out/u)
-    expect(stepRow()).toBe('Back | Next | Replay | Solution, 1 of 3')
+    expect(stepRow()).toBe('Back | Replay | Next | Solution, 1 of 3')
     await app.press('Next')
     await says(/^S1 and S3 vote for S2/u)
     await app.press('Next')

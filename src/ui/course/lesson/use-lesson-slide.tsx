@@ -4,7 +4,8 @@ import type { Lesson, Question as LessonQuestion } from '../../../course/lesson/
 import type { Move } from '../../../playground/debug/debugger'
 import { Sentence } from './Sentence'
 import { useMove } from '../../actions/playback/use-move'
-import { StepSlider, type Stepper } from '../../controls/time/StepSlider'
+import type { Player } from '../../controls/time/player'
+import { StepSlider } from '../../controls/time/StepSlider'
 import { Region, lazy } from '../../parts/Region'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -29,7 +30,7 @@ interface LessonSlide {
   readonly content: SlideContent
   /** Null unless the learner is at a puzzle's first step. Its other steps are a solution. */
   readonly puzzle: PuzzleState | null
-  readonly stepper: Stepper
+  readonly stepper: Player
 }
 
 /**
@@ -87,18 +88,14 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     futures: still == null && !isAsking && futuresOf(lesson),
     still,
     banner,
-    timeline: stepper.steps.length > 1 ? <StepSlider stepper={stepper} /> : null,
+    timeline: stepper.steps.length > 1 ? <StepSlider player={stepper} /> : null,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
   }
   return { content, puzzle, stepper }
 }
 
 /** A puzzle shows no steps, because they are its solution. Its keys look through the learner's moves. */
-function useStepper(
-  player: LessonPlayer,
-  puzzle: PuzzleState | null,
-  onNext?: () => void,
-): Stepper {
+function useStepper(player: LessonPlayer, puzzle: PuzzleState | null, onNext?: () => void): Player {
   const moveThroughRun = useMove()
   const stepper = stepperOf(player, onNext ?? (() => player.nextOrReveal()))
   if (player.lesson.goal === null || stepper.current > 0) return stepper

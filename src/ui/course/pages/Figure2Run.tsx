@@ -90,7 +90,7 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
         view={text === '' ? 'none' : hasLogs ? 'both' : 'ring'}
         spec={spec}
         still={still}
-        timeline={<StepSlider stepper={stepper} />}
+        timeline={<StepSlider player={stepper} />}
         keys={{ ...stepper, isWatched: true }}
       >
         <StepButtons player={player} onNext={next} lastLabel="Finish" />

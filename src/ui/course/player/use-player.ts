@@ -6,7 +6,7 @@ import type { Move } from '../../../playground/debug/debugger'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { hasLesson } from '../../../playground/store/navigate'
 import { select } from '../../../playground/store/selection-store'
-import type { Stepper } from '../../controls/time/StepSlider'
+import type { Player } from '../../controls/time/player'
 import { useStores, type Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
 import { LessonPlayer, lessonQueue, type Playable, type Playback } from './lesson-player'
@@ -50,7 +50,7 @@ export function usePlayerState(player: LessonPlayer<Playable>): PlayerState {
 }
 
 /** A player for the keys and the timeline. Its steps have no titles, because a sentence may give an answer away. */
-export function stepperOf(player: LessonPlayer<Playable>, next: () => void): Stepper {
+export function stepperOf(player: LessonPlayer<Playable>, next: () => void): Player {
   const { steps } = player.lesson
   const goTo = (step: number) => player.goTo(Math.max(1, Math.min(step + 1, steps.length)))
   const previous = () => player.previous()

@@ -7,7 +7,7 @@ import { clientId } from '../../../core/server/messages'
 import type { World } from '../../../core/world/world'
 import { showsSerials, type PictureSpec } from '../../parts/picture-context'
 import { answerText, requestText } from './client-texts'
-import { forwardedTo, forwardObstacle } from './forwarded-read'
+import { forwardedTo, forwardObstacle } from './command-obstacle'
 
 /** What is known of a command at one moment, whether a scenario or the page has sent it. */
 export interface CommandState {

@@ -32,7 +32,13 @@ function openStage(perMille: number) {
     const shown = store.getState()
     return shown.present === null ? performance.now() * (shown.world?.perMille ?? 0) : 0
   }
-  const loop = createFrameLoop(worldRing({ cluster: { worldNow }, clusterStore: store, viewStore: createViewStore({}) } as Stores))
+  const loop = createFrameLoop(
+    worldRing({
+      cluster: { worldNow },
+      clusterStore: store,
+      viewStore: createViewStore({}),
+    } as Stores),
+  )
   loop.add(() => seen.draws++, 100)
   const stop = loop.start({} as Element)
   const setInView = (isIntersecting: boolean) => observe([{ isIntersecting }])

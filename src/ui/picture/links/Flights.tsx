@@ -1,4 +1,11 @@
-import { useRef, useLayoutEffect, useMemo, useState, type ComponentType, type KeyboardEvent } from 'react'
+import {
+  useRef,
+  useLayoutEffect,
+  useMemo,
+  useState,
+  type ComponentType,
+  type KeyboardEvent,
+} from 'react'
 
 import { Icon } from '../../parts/Icon'
 import { rove } from '../../parts/roving'
@@ -35,7 +42,9 @@ export function Flights({ Card }: FlightsProps) {
   return (
     <>
       <div className={styles.lost}>
-        {lost.map((flight) => <LostBody key={flight.id} flight={flight} />)}
+        {lost.map((flight) => (
+          <LostBody key={flight.id} flight={flight} />
+        ))}
       </div>
       <div ref={setLayer} className={styles.layer}>
         <ul
@@ -77,7 +86,8 @@ function LostBody({ flight }: { readonly flight: RingFlight }) {
     stand(cross, 0.5)
     const isFlying = perMille > 0 && !isCalm
     const end = Math.min(0.5, crossingOf(lane, scene.divide))
-    if (isFlying) fly(body, flight, { lane, start: 0, end }, { now: ring.getState().now(), perMille })
+    if (isFlying)
+      fly(body, flight, { lane, start: 0, end }, { now: ring.getState().now(), perMille })
     return loop.add(
       (now) => {
         const part = partGone(flight, now)
@@ -94,7 +104,12 @@ function LostBody({ flight }: { readonly flight: RingFlight }) {
       {/* A new element for each speed has no animation of the last. */}
       <div key={perMille} className={styles.flight}>
         <span className={styles.body}>
-          <TaggedShape term={flight.term} isReply={flight.isReply} tag={flight.tags[0] ?? null} heading={headingOf(lane)} />
+          <TaggedShape
+            term={flight.term}
+            isReply={flight.isReply}
+            tag={flight.tags[0] ?? null}
+            heading={headingOf(lane)}
+          />
         </span>
       </div>
       <div className={styles.flight}>

@@ -50,8 +50,12 @@ const LinkLine = memo(function LinkLine({ a, b }: Link) {
       {state === 'there' && <OneWay line={line} heading={headingOf(line)} />}
       {state === 'back' && <OneWay line={line} heading={headingOf(line) + 180} />}
       {onPick !== undefined && (
-<path className={styles.hit} d={pathOf(line)} onClick={() => onPick({ type: 'link', a, b }, isSelected)} />
-)}
+        <path
+          className={styles.hit}
+          d={pathOf(line)}
+          onClick={() => onPick({ type: 'link', a, b }, isSelected)}
+        />
+      )}
     </g>
   )
 })

@@ -21,7 +21,9 @@ export function useCatching(layer: HTMLElement | null): void {
   const stores = useStores()
   const { cluster, clusterStore } = stores
   const { ring, layout } = useStage()
-  const flights = useFrameStore(clusterStore, ({ world }) => drawnFlights(world, ring.getState().perMille))
+  const flights = useFrameStore(clusterStore, ({ world }) =>
+    drawnFlights(world, ring.getState().perMille),
+  )
   const { run } = useRequest('notice')
   const drawn = useRef<readonly InFlight[]>([])
   useEffect(() => {

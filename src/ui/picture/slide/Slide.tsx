@@ -84,39 +84,6 @@ export function Slide(props: SlideProps) {
   )
 }
 
-interface BackAndNextProps {
-  /** Null disables the button. */
-  readonly onBack: (() => void) | null
-  readonly onNext: (() => void) | null
-  readonly label?: string | undefined
-  /** Whether the slide waits for an answer, so that Next is not the dark button. */
-  readonly isAsking?: boolean
-  /** Whether Next ignores clicks for a moment. It keeps the focus meanwhile. */
-  readonly isGuarded?: boolean
-}
-
-/** The first two buttons of a slide. */
-export function BackAndNext(props: BackAndNextProps) {
-  const { onBack, onNext, label = 'Next', isAsking = false, isGuarded = false } = props
-  return (
-    <>
-      <button type="button" className="btn" disabled={onBack === null} onClick={() => onBack?.()}>
-        Back
-      </button>
-      <button
-        type="button"
-        className={isAsking ? 'btn' : 'btn ink'}
-        data-next
-        disabled={onNext === null}
-        aria-disabled={isGuarded || undefined}
-        onClick={() => isGuarded || onNext?.()}
-      >
-        {label}
-      </button>
-    </>
-  )
-}
-
 function keyOf(still: Stores | null | undefined, spec: PictureSpec): string {
   // The sliders have no animation, and must keep their values when the servers take over from a still.
   if (spec.parts.has('timing')) return 'timing'

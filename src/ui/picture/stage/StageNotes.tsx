@@ -6,9 +6,8 @@ import type { FaultPlace } from '../../actions/active-faults'
 import { usePicture } from '../../parts/picture-context'
 import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
-import type { FaultChipProps, FaultSummaryProps } from '../faults/FaultChip'
+import { FaultMarks, type FaultChipProps, type FaultSummaryProps } from '../faults/FaultChip'
 import faultStyles from '../faults/FaultChip.module.css'
-import { FaultMarks } from '../faults/FaultMarks'
 import { divideOf, type Divide } from '../layout/divide'
 import { pointAt, type Point } from '../layout/lane'
 import { Note, Notes } from '../layout/Notes'
@@ -88,7 +87,10 @@ export function StageNotes({ sides, Chip, Summary, commands, children }: StageNo
 function Label({ id, chips }: { readonly id: ServerId; readonly chips: readonly ReactNode[] }) {
   const { ring, layout } = useStage()
   const needsTerm = usePicture().parts.has('terms') && layout.disc < fullDisc
-  const { word, lines } = useDataStore(ring, ({ labelOf }) => labelOf?.(id, layout) ?? { word: '', lines: [] })
+  const { word, lines } = useDataStore(
+    ring,
+    ({ labelOf }) => labelOf?.(id, layout) ?? { word: '', lines: [] },
+  )
   const term = useFrameStore(ring, ({ discOf }) => {
     const disc = needsTerm ? discOf(id) : null
     const isRunning = disc !== null && disc.role !== 'down' && disc.status !== 'starting'

@@ -19,12 +19,11 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './Scenario.module.css'
-import { stateOf, stateWords } from './scenario-state'
+import { runScenarioHere, stateOf, stateWords } from './scenario-run'
 import { ScenarioEditor } from './ScenarioEditor'
 import { ScenarioFiles } from './ScenarioFiles'
 import { ScenarioHelp } from './ScenarioHelp'
 import { Complaints, Transcript } from './ScenarioResults'
-import { runScenarioHere } from './scenario-run'
 
 /** The scenario editor. Scenarios run on the page's own servers, all at once or line by line. */
 export function ScenarioPanel() {

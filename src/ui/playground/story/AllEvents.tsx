@@ -1,6 +1,7 @@
-import { useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 
-import type { ClusterState } from '../../../playground/store/cluster-store'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import { isWorthASentence, type ClusterState } from '../../../playground/store/cluster-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
@@ -39,7 +40,8 @@ export function AllEvents() {
   const isHeld = isInside && isRunning && isLive
   if (!isHeld && steps !== latest) setSteps(latest)
   const [most, setMost] = useState(page)
-  const { recent, later } = steps
+  const { later } = steps
+  const recent = useWithRecorded(steps.recent, isLive ? cursor : null)
   const before = useMemo(() => eventRows(recent, () => true, most), [recent, most])
   const after = useMemo(() => {
     const coming = later?.filter(({ event }) => event > (recent.at(-1)?.event ?? 0)) ?? []
@@ -62,6 +64,37 @@ export function AllEvents() {
       />
     </div>
   )
+}
+
+/** How many events before a paused present are read from the recording. */
+const recordedEvents = 400
+
+/** The page has not seen the events of a run that was replayed or reloaded, so it reads the last ones while time is paused. */
+function useWithRecorded(
+  recent: readonly RecordedStep[],
+  pausedAt: number | null,
+): readonly RecordedStep[] {
+  const { cluster, clusterStore } = useStores()
+  const run = useFrameStore(clusterStore, ({ world, present }) =>
+    present === null ? world?.header.run : undefined,
+  )
+  const [read, setRead] = useState<{ run: unknown; steps: readonly RecordedStep[] } | null>(null)
+  useEffect(() => {
+    if (pausedAt === null) return
+    let isWanted = true
+    const keep = (steps: readonly RecordedStep[]) =>
+      isWanted && setRead({ run, steps: steps.filter(isWorthASentence) })
+    // Old events may no longer be stored. Then the list has only those that the page has seen.
+    cluster.events(Math.max(1, pausedAt - recordedEvents + 1), pausedAt).then(keep, () => keep([]))
+    return () => {
+      isWanted = false
+    }
+  }, [cluster, run, pausedAt])
+  return useMemo(() => {
+    if (read === null || read.run !== run) return recent
+    const byEvent = new Map([...read.steps, ...recent].map((step) => [step.event, step]))
+    return [...byEvent.values()].toSorted((a, b) => a.event - b.event)
+  }, [read, run, recent])
 }
 
 function isTimeRunning({ present, world }: ClusterState): boolean {

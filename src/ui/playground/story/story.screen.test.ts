@@ -84,6 +84,18 @@ describe('the story', () => {
     expect(renders).toBeGreaterThan(before)
   })
 
+  it('lists the events of a replay, which the page has not seen happen', async () => {
+    const scenario = 'cluster S1 S2 S3\ncrash S3\ntimeout S1\nsettle'
+    const app = await openApp('#/sandbox', { scenario, only })
+    await app.press('Show every event')
+    await sees('S3 crashes')
+    const crash = app.clusterStore.getState().recent.find(({ record }) => record.type === 'crash')
+    await app.cluster.replayWithout(crash?.event ?? NaN)
+    const rows = () => textsOf('li').join('\n')
+    await becomes(() => rows().includes('S3 crashes'), false)
+    await becomes(() => /S1 times out[^]*S2 votes for S1[^]*S1 leads term 1/u.test(rows()), true)
+  })
+
   it('lists every event on request, also those after the shown moment', async () => {
     const app = await openApp('#/sandbox', { scenario: 'cluster S1 S2\ntimeout S1\nsettle', only })
     await app.press('Show every event')

@@ -4,9 +4,9 @@ import { lookAtEvent } from '../../../playground/store/selection-store'
 import { useShown } from '../../actions/playback/use-shown'
 import { timeActions } from '../../actions/time-actions'
 import { useKeptWords } from '../../controls/time/KeptLine'
-import { MoveButton } from '../../controls/time/MoveButton'
 import { NumberField } from '../../controls/time/NumberField'
 import { useShownSentence } from '../../controls/time/shown-sentence'
+import { EventControls } from '../../controls/time/TimeBar'
 import { useMoves, WayButton } from '../../controls/time/TimeButtons'
 import { Timeline } from '../../controls/time/Timeline'
 import styles from '../../controls/time/Transport.module.css'
@@ -17,24 +17,18 @@ import { BranchStrip } from '../debugger/BranchStrip'
 
 /** The run by single events: moves, the event's number, branches, and the timeline with a lane for each server. */
 export function TimeDetails() {
-  const player = useMoves()
+  const buttons = (
+    <>
+      <InspectButton />
+      <WayButton action={timeActions.fork} />
+      <WayButton action={timeActions.firstError} />
+      <BranchName />
+    </>
+  )
   return (
-    <div className={styles.details} role="group" aria-label="Events of the run">
-      <div className={styles.row}>
-        <div className={styles.moves}>
-          <MoveButton player={player} to="start" />
-          <MoveButton player={player} to="previous" />
-          <EventField />
-          <MoveButton player={player} to="next" />
-          <MoveButton player={player} to="end" />
-        </div>
-        <InspectButton />
-        <WayButton action={timeActions.fork} />
-        <WayButton action={timeActions.firstError} />
-        <BranchName />
-      </div>
+    <EventControls player={useMoves()} field={<EventField />} buttons={buttons}>
       <Timeline />
-    </div>
+    </EventControls>
   )
 }
 

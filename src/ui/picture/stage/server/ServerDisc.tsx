@@ -20,8 +20,7 @@ export function ServerDisc({ id, model, isSelected }: ServerDiscProps) {
   const { name, role, status, arc = null, isChanged = false } = model
   const { disc, font } = useStage().layout
   const term = usePicture().parts.has('terms') ? model.term : null
-  const hasTimer =
-    status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(role ?? '')
+  const hasTimer = status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(role ?? '')
   const ring = disc / 2 + 0.42 * font
   // Labels begin just outside of this.
   const outer = disc / 2 + Math.min(haloRoom, 0.68 * font)

@@ -28,7 +28,16 @@ export function HeroStage() {
   const shared = useMemo(() => {
     if (size === null) return null
     const layout = layoutStage(servers, size)
-    return { ring, layout, loop, notes, focusedLink: null, sides: [], divide: null, isOnSlide: false }
+    return {
+      ring,
+      layout,
+      loop,
+      notes,
+      focusedLink: null,
+      sides: [],
+      divide: null,
+      isOnSlide: false,
+    }
   }, [ring, servers, size, loop, notes])
   return (
     <div

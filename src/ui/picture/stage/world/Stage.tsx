@@ -78,7 +78,12 @@ function Flow() {
           <Links />
           <Halves />
         </div>
-        <StageNotes sides={sides} Chip={EndFaultChip} Summary={EndFaultMenu} commands={<CommandCards />}>
+        <StageNotes
+          sides={sides}
+          Chip={EndFaultChip}
+          Summary={EndFaultMenu}
+          commands={<CommandCards />}
+        >
           <HealedDivide />
           <SelectionBar />
         </StageNotes>

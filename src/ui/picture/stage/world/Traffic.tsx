@@ -39,7 +39,10 @@ export function HeroFlights() {
   const stores = useStores()
   const stage = useStage()
   const withTraffic = useMemo(
-    () => ({ ...stage, ring: worldRing(stores, createTraffic(stores.viewStore, usualSpec, false)) }),
+    () => ({
+      ...stage,
+      ring: worldRing(stores, createTraffic(stores.viewStore, usualSpec, false)),
+    }),
     [stage, stores],
   )
   return (

@@ -12,9 +12,8 @@ import { openStores } from '../../../parts/stores'
 import { usualSpec } from '../../../parts/picture-context'
 import { scenarioCommands } from '../../commands/client-requests'
 import { cardOf } from '../../commands/command-card'
-import { isNewVoter } from './new-member'
-import { serverChanges } from './server-changes'
-import { labelWord } from './slide-labels'
+import { serverChanges } from './use-world-ring'
+import { isNewVoter, labelWord } from './slide-labels'
 
 /** The page's stores after S1 was elected and these lines have run. */
 async function after(lines: string) {

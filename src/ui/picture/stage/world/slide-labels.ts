@@ -1,9 +1,11 @@
-import { isJoint, micros, type ServerId } from '../../../../core/raft/index'
+import { isJoint, lastIndex, micros, type ServerId } from '../../../../core/raft/index'
 import { ownTime } from '../../../../core/server/own-clock'
 import {
   configurationIn,
   halvesOf,
+  logOf,
   membersOf,
+  placedOf,
   serversOf,
   standingOf,
 } from '../../../../core/world/queries'
@@ -19,7 +21,6 @@ import {
   type ServerView,
 } from '../../../parts/server/server-view'
 import { voteText } from '../../../parts/server/vote-text'
-import { isNewVoter } from './new-member'
 
 /**
  * The word beside the disc. A slide names every role, unless there are many followers. Elsewhere the disc is enough
@@ -112,4 +113,22 @@ function leaseText(slot: ServerSlot, now: number): string {
   const own = ownTime(slot.clock, micros(now))
   const left = raft.role.heardAt + raft.options.electionTimeoutMin - own
   return left > 0 ? `no vote for ${ms(left)}` : ''
+}
+
+/** Whether the newest entry of the cluster made this server a voter, and it knows that. It stays marked until the next entry. */
+export function isNewVoter(world: World | null, id: ServerId): boolean {
+  const holder = world && membersOf(world).of
+  const slot = holder === null ? undefined : world?.servers[holder]
+  const [before, last] = slot?.server?.raft.configurations.slice(-2) ?? []
+  const own = world?.servers[id]
+  if (own === undefined || slot === undefined || before === undefined || last === undefined)
+    return false
+  // A server that has just joined doesn't know which of the others voted before.
+  if (before.configuration.voters.length === 0 && id !== holder) return false
+  return (
+    last.index === lastIndex(logOf(slot)) &&
+    standingOf(placedOf(own).configuration, id) === 'voter' &&
+    standingOf(last.configuration, id) === 'voter' &&
+    standingOf(before.configuration, id) !== 'voter'
+  )
 }

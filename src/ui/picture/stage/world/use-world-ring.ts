@@ -3,17 +3,17 @@ import { useContext, useMemo } from 'react'
 import { isJoint, type ServerId } from '../../../../core/raft/index'
 import { partitionOf } from '../../../../core/world/partition'
 import { configurationIn, halvesOf } from '../../../../core/world/queries'
-import type { World } from '../../../../core/world/world'
+import type { ServerSlot, World } from '../../../../core/world/world'
 import { windowsStore } from '../../../../playground/store/cluster-store'
+import type { Selection } from '../../../../playground/store/selection-store'
 import { activeFaults } from '../../../actions/active-faults'
-import { usePicture, withLinkLabels, type PictureSpec } from '../../../parts/picture-context'
+import { usePicture, type PictureSpec } from '../../../parts/picture-context'
 import { serverView } from '../../../parts/server/server-view'
 import { isCampaign } from '../../../parts/server/vote-text'
 import { useStores } from '../../../parts/stores'
 import type { DiscModel, LabelModel, RingModel, RingStore } from '../../layout/ring-model'
 import { StepContext } from '../../layout/stage-context'
-import { serverChanges } from './server-changes'
-import { labelWord, otherStandingText, slideNotes, spokenOnSlide } from './slide-labels'
+import { isNewVoter, labelWord, otherStandingText, slideNotes, spokenOnSlide } from './slide-labels'
 import { createTraffic } from './world-flights'
 import { linkState, worldRing } from './world-ring'
 
@@ -38,7 +38,8 @@ export function useWorldRing({ isOnSlide, hasSlideDiscs }: StageKind): RingStore
       worldRing(stores, (ring, state) => {
         const { world } = state
         if (world === null) return {}
-        const shown = { world, spec, isOnSlide, hasSlideDiscs, before }
+        const { marked } = stores.viewStore.getState()
+        const shown = { world, spec, isOnSlide, hasSlideDiscs, before, marked }
         return { ...detailsOf(ring, shown), ...traffic(ring, state) }
       }),
     [stores, spec, isOnSlide, hasSlideDiscs, before, traffic],
@@ -49,18 +50,20 @@ interface Shown extends StageKind {
   readonly world: World
   readonly spec: PictureSpec
   readonly before: World | null
+  readonly marked: readonly Selection[]
 }
 
 function detailsOf(ring: RingModel, shown: Shown): Partial<RingModel> {
-  const { world, spec, isOnSlide, hasSlideDiscs, before } = shown
+  const { world, spec, isOnSlide, hasSlideDiscs, before, marked } = shown
   const changes = serverChanges(before, world)
   const labelled = withLinkLabels(world, spec)
   return {
     discOf(id) {
       const disc = ring.discOf(id)
       if (disc === null) return null
-      const marked = id in changes ? { ...disc, isChanged: true } : disc
-      return hasSlideDiscs ? slideDisc(marked, id, shown) : marked
+      const isChanged = id in changes || isNewVoter(world, id)
+      const isMarked = marked.some((each) => each.type === 'server' && each.server === id)
+      return { ...(hasSlideDiscs ? slideDisc(disc, id, shown) : disc), isChanged, isMarked }
     },
     labelOf: (id, { size }) => labelOf(id, shown, changes[id], size.width),
     linkOf: ({ a, b }) => linkState(labelled, a, b),
@@ -72,6 +75,11 @@ function detailsOf(ring: RingModel, shown: Shown): Partial<RingModel> {
     // A lesson holds messages and writes to show them one by one. That is no fault for its reader.
     faults: () => activeFaults(labelled).filter(({ verb }) => !isOnSlide || verb !== 'Release'),
   }
+}
+
+/** A world with its links as the picture draws them. The cuts are always its own. */
+function withLinkLabels(world: World, { linkLabels }: PictureSpec): World {
+  return linkLabels ? { ...world, links: { ...linkLabels, cuts: world.links.cuts } } : world
 }
 
 /** Without roles, every running server is drawn as a follower is. */
@@ -90,7 +98,12 @@ function slideDisc(disc: DiscModel, id: ServerId, { world, spec }: Shown): DiscM
 /** In pixels. */
 const narrowSlide = 440
 
-function labelOf(id: ServerId, shown: Shown, change: string | undefined, width: number): LabelModel {
+function labelOf(
+  id: ServerId,
+  shown: Shown,
+  change: string | undefined,
+  width: number,
+): LabelModel {
   const { world, spec, isOnSlide } = shown
   // A small slide has no room for the words about a change. Its sentence tells of that.
   const hasRoom = !isOnSlide || width >= narrowSlide
@@ -107,4 +120,22 @@ function labelOf(id: ServerId, shown: Shown, change: string | undefined, width: 
     word: isPlain && hasRoom && spec.parts.has('roles') ? (change ?? role) : role,
     lines: [...notes, otherStanding, place].filter(Boolean),
   }
+}
+
+type Change = 'restarted' | 'stepped down'
+
+/** What has happened to the running servers between two worlds that their discs alone don't show. */
+export function serverChanges(before: World | null, world: World | null): Record<string, Change> {
+  const changes: Record<string, Change> = {}
+  for (const slot of Object.values(world?.servers ?? {})) {
+    const was = before?.servers[slot.id]
+    if (was === undefined || slot.server === null) continue
+    if (was.incarnation > 0 && slot.incarnation > was.incarnation) changes[slot.id] = 'restarted'
+    else if (isLeader(was) && !isLeader(slot)) changes[slot.id] = 'stepped down'
+  }
+  return changes
+}
+
+function isLeader({ server }: ServerSlot): boolean {
+  return server?.raft.role.type === 'leader'
 }

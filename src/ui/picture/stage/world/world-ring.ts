@@ -9,7 +9,6 @@ import { toggleMenu } from '../../../../playground/store/selection-store'
 import { leaseLeft, serverView, spokenServer } from '../../../parts/server/server-view'
 import type { Stores } from '../../../parts/stores'
 import type { Arc, LinkState, RingModel, RingStore } from '../../layout/ring-model'
-import { isNewVoter } from './new-member'
 
 /** Adds to the model of a moment, or changes it. */
 type Refine = (ring: RingModel, state: ClusterState) => Partial<RingModel>
@@ -37,7 +36,7 @@ export function worldRing(stores: Stores, refine?: Refine): RingStore {
 function ringOf({ cluster, clusterStore, viewStore }: Stores): RingModel {
   const state = clusterStore.getState()
   const { world } = state
-  const { selection, marked } = viewStore.getState()
+  const { selection } = viewStore.getState()
   return {
     servers: serversOf(world),
     now: () => cluster.worldNow(),
@@ -47,9 +46,7 @@ function ringOf({ cluster, clusterStore, viewStore }: Stores): RingModel {
       if (view === null) return null
       const { role, status, term } = view
       const spoken = spokenServer(id, view)
-      const isChanged = isNewVoter(world, id)
-      const isMarked = marked.some((each) => each.type === 'server' && each.server === id)
-      return { name: id, spoken, role, status, term, arc: 'timeout', isChanged, isMarked }
+      return { name: id, spoken, role, status, term, arc: 'timeout' }
     },
     timeLeft: (id, arc, now) => timeLeft(world, id, now, arc),
     linkOf: ({ a, b }) => linkState(world, a, b),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { stateOf, stateWords } from './scenario-state'
+import { stateOf, stateWords } from './scenario-run'
 
 const failure = { line: 2, column: 1, sentence: 'Expected 9, saw 1.' }
 

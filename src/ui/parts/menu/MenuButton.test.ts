@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { placeMenu } from './place-menu'
+import { placeMenu } from './MenuButton'
 
 const phone = { width: 390, height: 800 }
 

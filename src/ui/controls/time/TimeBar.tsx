@@ -1,0 +1,122 @@
+import type { ReactNode } from 'react'
+
+import type { Move } from '../../../playground/debug/debugger'
+import { timeActions } from '../../actions/time-actions'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import styles from './Transport.module.css'
+import { TransportIcon } from './TransportIcon'
+import type { Moves } from './player'
+
+interface TimeBarProps {
+  readonly size: 'usual' | 'small' | 'present'
+  readonly player: Moves
+  /** Above the bar. */
+  readonly bands?: ReactNode
+  readonly play: ReactNode
+  readonly speed?: ReactNode
+  readonly sentence: ReactNode
+  /** Says where in the run the user is, and leads elsewhere. */
+  readonly ways: ReactNode
+  /** The slider of the steps. */
+  readonly line: ReactNode
+  /** Drawn only while the user has opened them. */
+  readonly details: ReactNode
+}
+
+/** The time bar of the sandbox, the workshop and Check: Back, Play and Next, a sentence, and a dot for each step. */
+export function TimeBar(props: TimeBarProps) {
+  const { size, player, bands, play, speed, sentence, ways, line, details } = props
+  const { viewStore } = useStores()
+  const isOpen = useHasTimeDetails()
+  return (
+    <footer className={styles.bar} aria-label="Time" data-size={size}>
+      {bands}
+      <div className={styles.parts}>
+        <div className={styles.keys} role="group" aria-label="Move through the story">
+          <MoveButton player={player} to="previousStep" />
+          {play}
+          <MoveButton player={player} to="nextStep" />
+          {speed}
+        </div>
+        {sentence}
+        <div className={styles.ways}>
+          {ways}
+          <button
+            type="button"
+            className={styles.move}
+            aria-label="More time controls"
+            aria-expanded={isOpen}
+            title="Single events, and a lane for each server"
+            onClick={() => viewStore.setState({ hasTimeDetails: !isOpen })}
+          >
+            <TransportIcon name="more" />
+          </button>
+        </div>
+        {line}
+      </div>
+      {isOpen && details}
+    </footer>
+  )
+}
+
+export function useHasTimeDetails(): boolean {
+  return useFrameStore(useStores().viewStore, (state) => state.hasTimeDetails)
+}
+
+interface EventControlsProps {
+  readonly player: Moves
+  /** The field of the event's number, and the page's further buttons. */
+  readonly field?: ReactNode
+  readonly buttons?: ReactNode
+  /** The lanes. */
+  readonly children: ReactNode
+}
+
+/** The details of a time bar: the run by single events. */
+export function EventControls({ player, field, buttons, children }: EventControlsProps) {
+  return (
+    <div className={styles.details} role="group" aria-label="Events of the run">
+      <div className={styles.row}>
+        <div className={styles.moves}>
+          <MoveButton player={player} to="start" />
+          <MoveButton player={player} to="previous" />
+          {field}
+          <MoveButton player={player} to="next" />
+          <MoveButton player={player} to="end" />
+        </div>
+        {buttons}
+      </div>
+      {children}
+    </div>
+  )
+}
+
+const actions = {
+  ...timeActions,
+  previousMilestone: { label: 'Previous milestone', key: null },
+  nextMilestone: { label: 'Next milestone', key: null },
+}
+
+interface MoveButtonProps {
+  readonly player: Moves
+  readonly to: Move
+}
+
+/** At an end the button stays focusable, so that a keyboard doesn't lose its place. */
+export function MoveButton({ player, to }: MoveButtonProps) {
+  const { label, key } = actions[to]
+  const whyNot = player.whyNot(to)
+  return (
+    <button
+      type="button"
+      className={styles.move}
+      aria-label={label}
+      title={whyNot ?? (key === null ? label : `${label} (${key.shown})`)}
+      aria-disabled={whyNot !== null}
+      onClick={() => whyNot === null && player.move(to)}
+    >
+      <TransportIcon name={to} />
+    </button>
+  )
+}

@@ -1,0 +1,53 @@
+import { useLayoutEffect, type ReactNode } from 'react'
+import { createPortal } from 'react-dom'
+import { useStore } from 'zustand'
+
+import { setPresenting } from '../../playground/store/navigate'
+import { useDialogs } from '../parts/Dialog'
+import { useStores } from '../parts/stores'
+import { useFullScreen } from '../playground/present/use-full-screen'
+import screenStyles from '../playground/screen/Screen.module.css'
+import styles from './Trace.module.css'
+
+/** Present for Check and the workshop. It covers its page, which keeps what the user has typed. */
+export function Presentation({ children }: { readonly children: ReactNode }) {
+  useFullScreen(true)
+  useLayoutEffect(() => {
+    const focused = document.activeElement
+    const covered = document.querySelectorAll(`body > :not([data-presenting])`)
+    for (const element of covered) element.toggleAttribute('inert', true)
+    return () => {
+      for (const element of covered) element.removeAttribute('inert')
+      if (focused instanceof HTMLElement) focused.focus()
+    }
+  }, [])
+  return createPortal(
+    <div className={`${screenStyles.screen} ${styles.present}`} data-presenting>
+      {children}
+    </div>,
+    document.body,
+  )
+}
+
+export function PresentButton() {
+  const { viewStore } = useStores()
+  return (
+    <button type="button" title="Present (P)" onClick={() => setPresenting(viewStore, true)}>
+      Present
+    </button>
+  )
+}
+
+export function useIsPresenting(): boolean {
+  return useStore(useStores().viewStore, ({ route }) => route.isPresenting)
+}
+
+/** The sandbox's keys for Present and the help, for `useMoveKeys`. */
+export function usePageKeys(): Readonly<Record<string, () => void>> {
+  const { viewStore } = useStores()
+  const open = useDialogs()
+  const isPresenting = useIsPresenting()
+  const present = () => setPresenting(viewStore, !isPresenting)
+  const keys = { present, help: () => open('help') }
+  return isPresenting ? { ...keys, clear: present } : keys
+}
