@@ -36,7 +36,7 @@ export class Workshop {
   /** The number of messages on the ring, and those that cover a server's words. */
   messages(): Promise<{ count: number; covering: string[] }> {
     return this.page.getByRole('group', { name: 'Servers' }).evaluate((ring) => {
-      const messages = [...ring.querySelectorAll<HTMLElement>('[data-message]')]
+      const messages = [...ring.querySelectorAll('[data-message] button > span')]
       const words = [...ring.querySelectorAll('[data-note], text')].filter((word) =>
         word.checkVisibility({ visibilityProperty: true }),
       )
@@ -47,7 +47,10 @@ export class Workshop {
           overlap(message.getBoundingClientRect(), word.getBoundingClientRect()),
         ),
       )
-      return { count: messages.length, covering: covering.map(({ title }) => title) }
+      return {
+        count: messages.length,
+        covering: covering.map((each) => each.parentElement?.ariaLabel ?? ''),
+      }
     })
   }
 

@@ -6,7 +6,8 @@ import type { HistoryOperation } from '../../src/judge/linearizability/history'
 import { checkLinearizability } from '../../src/judge/linearizability/linearizability'
 import { emptyMap } from '../../src/core/lib/persistent-map'
 import { randomFrom, draw } from '../../src/core/lib/random'
-import { createLinKvNode, linesOf, timingOf, type NodeMessage } from './lin-kv'
+import { createLinKvNode, timingOf, type NodeMessage } from './lin-kv'
+import { linesOf } from './lines'
 
 const names = ['n1', 'n2', 'n3']
 const flags = { electionTimeout: '150', heartbeatInterval: '50', requestTimeout: '60000' }

@@ -1,6 +1,9 @@
 import { Option } from 'commander'
 import * as v from 'valibot'
 
+import { createWorldClock, realNow } from '../../src/runtime/adapters/clock-world'
+import { createMemoryStorage, newMemoryDisk } from '../../src/runtime/adapters/disk/storage-memory'
+import { takePost } from '../../src/runtime/adapters/network-broadcastchannel'
 import {
   defaultClientOptions,
   type ClientOptions,
@@ -31,11 +34,9 @@ import type { HostPorts } from '../../src/core/server/host-options'
 import { defaultLinks } from '../../src/core/server/links'
 import { clientId, type Peer } from '../../src/core/server/messages'
 import type { Envelope, Network } from '../../src/core/server/ports'
-import { createWorldClock, realNow } from '../../src/runtime/adapters/clock-world'
-import { createMemoryStorage, newMemoryDisk } from '../../src/runtime/adapters/disk/storage-memory'
-import { takePost } from '../../src/runtime/adapters/network-broadcastchannel'
 import { wholeNumber, type Command } from './command'
 import { parseExact } from './lin-kv-json'
+import { linesOf } from './lines'
 import { print, printError } from './output'
 
 /** Milliseconds. */
@@ -304,18 +305,4 @@ function answerFor({ type }: Operation, result: ClientResult) {
 /** An error of Maelstrom's protocol, by its number. */
 function problem(code: number, text: string) {
   return { type: 'error', code, text } as const
-}
-
-/** The lines of a text that comes in pieces. Unlike `readline`, this doesn't end a line at U+2028, which JSON allows in a string. */
-export async function* linesOf(pieces: AsyncIterable<string>): AsyncGenerator<string> {
-  let unfinished = ''
-  for await (const piece of pieces) {
-    const [first, ...others] = piece.split('\n')
-    unfinished += first
-    for (const line of others) {
-      yield unfinished
-      unfinished = line
-    }
-  }
-  if (unfinished !== '') yield unfinished
 }

@@ -35,7 +35,9 @@ export function useShortcuts(steps?: StepKeys): void {
       if (binding === null) return
       const { inLesson, isQuiet = false, repeats = false } = binding.key
       const lesson = stepKeys()
-      if (inLesson !== undefined && lesson !== undefined) {
+      // Where the learner may change the servers, single events are theirs.
+      const isForRun = (inLesson === 'next' || inLesson === 'previous') && !lesson?.isWatched
+      if (inLesson !== undefined && lesson !== undefined && !isForRun) {
         event.preventDefault()
         explain(null)
         if (event.repeat) return

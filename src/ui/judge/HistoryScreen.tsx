@@ -15,8 +15,9 @@ import { useMoveKeys } from '../controls/time/use-move-keys'
 import { useStores } from '../parts/stores'
 import { useSpoken } from '../parts/use-spoken'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
+import { useIsPresenting } from '../playground/present/use-full-screen'
 import { StopPresenting } from '../playground/screen/StopPresenting'
-import { Presentation, useIsPresenting, usePageKeys } from './Presentation'
+import { Presentation, usePageKeys } from './Presentation'
 import styles from './Trace.module.css'
 
 /** Judges and draws a history from a file. */
@@ -36,36 +37,35 @@ export function HistoryScreen({ file }: { readonly file: File }) {
   useSpoken(history === null ? '' : headlineOf(history) + sentenceWithAdvice(history, 'page'))
   const hasKeys = useStore(useStores().viewStore, (state) => state.hasKeys)
   useMoveKeys(null, hasKeys, usePageKeys())
-  if (useIsPresenting() && history !== null)
+  const body =
+    result === null ? (
+      <div className={styles.buttons}>
+        <label>
+          {progress.activity}… <progress max={100} value={progress.percent} />
+        </label>
+        <a className="btn" href={sections.Check}>
+          Cancel
+        </a>
+      </div>
+    ) : typeof result === 'string' ? (
+      <p role="alert" className={styles.problem}>
+        {result}
+      </p>
+    ) : (
+      <HistoryPanel history={result} note={`${describeCalls(result)}. Checked in this browser.`} />
+    )
+  if (useIsPresenting())
     return (
       <Presentation>
         <main className={styles.history}>
-          <HistoryPanel history={history} />
+          {body}
           <StopPresenting />
         </main>
       </Presentation>
     )
   return (
     <main className={styles.history}>
-      {result === null ? (
-        <div className={styles.buttons}>
-          <label>
-            {progress.activity}… <progress max={100} value={progress.percent} />
-          </label>
-          <a className="btn" href={sections.Check}>
-            Cancel
-          </a>
-        </div>
-      ) : typeof result === 'string' ? (
-        <p role="alert" className={styles.problem}>
-          {result}
-        </p>
-      ) : (
-        <HistoryPanel
-          history={result}
-          note={`${describeCalls(result)}. Checked in this browser.`}
-        />
-      )}
+      {body}
       {(initial !== '' || (history !== null && history.contradiction.length > 0)) && (
         <FirstValue value={initial} onChange={setInitial} />
       )}

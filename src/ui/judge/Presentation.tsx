@@ -1,11 +1,10 @@
 import { useLayoutEffect, type ReactNode } from 'react'
 import { createPortal } from 'react-dom'
-import { useStore } from 'zustand'
 
 import { setPresenting } from '../../playground/store/navigate'
 import { useDialogs } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
-import { useFullScreen } from '../playground/present/use-full-screen'
+import { useFullScreen, useIsPresenting } from '../playground/present/use-full-screen'
 import screenStyles from '../playground/screen/Screen.module.css'
 import styles from './Trace.module.css'
 
@@ -36,10 +35,6 @@ export function PresentButton() {
       Present
     </button>
   )
-}
-
-export function useIsPresenting(): boolean {
-  return useStore(useStores().viewStore, ({ route }) => route.isPresenting)
 }
 
 /** The sandbox's keys for Present and the help, for `useMoveKeys`. */

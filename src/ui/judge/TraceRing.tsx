@@ -7,7 +7,7 @@ import { serverId } from '../../core/raft/index'
 import { roleWords } from '../parts/server/server-view'
 import type { RingModel } from '../picture/layout/ring-model'
 import { StageFrame } from '../picture/stage/StageFrame'
-import { StillStage } from '../picture/stage/StillStage'
+import { FixedStage } from '../picture/stage/FixedStage'
 import styles from './Trace.module.css'
 import { traceFlights } from './trace-flights'
 import { isStated, type Cursor, type CursorProps } from './use-cursor'
@@ -19,7 +19,7 @@ export function TraceRing({ cursor }: CursorProps) {
   return (
     <>
       <StageFrame ring={ring} isOnSlide>
-        <StillStage />
+        <FixedStage />
       </StageFrame>
       <p className={styles.legend}>
         {step.mark === 'forbidden' &&

@@ -16,7 +16,8 @@ import { Playhead, TermLine } from '../controls/time/TermLine'
 import { TimelineSlider } from '../controls/time/TimelineSlider'
 import styles from '../controls/time/Transport.module.css'
 import { useMoveKeys } from '../controls/time/use-move-keys'
-import { useIsPresenting, usePageKeys } from './Presentation'
+import { useIsPresenting } from '../playground/present/use-full-screen'
+import { usePageKeys } from './Presentation'
 import type { CursorProps } from './use-cursor'
 import { useTracePlayer, type TracePlayer } from './use-trace-player'
 
@@ -50,7 +51,7 @@ export function TraceTimeBar({ cursor, finding }: TraceTimeBarProps) {
         </button>
       }
       sentence={<Sentence role="status" text={text} />}
-      ways={<Position cursor={cursor} player={player} isAtError={isAtError} />}
+      ways={<Position cursor={cursor} isAtError={isAtError} />}
       line={<Dots cursor={cursor} player={player} />}
       details={<Details cursor={cursor} player={player} />}
     />
@@ -75,8 +76,8 @@ interface PartProps extends CursorProps {
 }
 
 /** The way to the first error, and the number of the line or the move. */
-function Position({ cursor, player, isAtError }: PartProps & { readonly isAtError: boolean }) {
-  const { timeline, step, scale } = cursor
+function Position({ cursor, isAtError }: CursorProps & { readonly isAtError: boolean }) {
+  const { timeline, step, scale, goTo } = cursor
   const { unit, numberOf } = scale
   const [forbidden] = timeline.violations
   return (
@@ -86,7 +87,7 @@ function Position({ cursor, player, isAtError }: PartProps & { readonly isAtErro
           type="button"
           className={styles.error}
           title={unit === 'line' ? 'Go to the forbidden line' : 'Go to the failure'}
-          onClick={() => player.dragTo(forbidden.event)}
+          onClick={() => goTo(forbidden.event)}
         >
           <Icon name="bad" /> Go to {numberOf(forbidden.event)}
         </button>
@@ -95,7 +96,7 @@ function Position({ cursor, player, isAtError }: PartProps & { readonly isAtErro
       <NumberField
         label={`Go to ${unit}`}
         value={numberOf(step.event)}
-        onSubmit={(number) => player.dragTo(scale.eventOf(number))}
+        onSubmit={(number) => goTo(scale.eventOf(number))}
       >
         <span className={styles.of}>of {grouped(scale.last)}</span>
       </NumberField>

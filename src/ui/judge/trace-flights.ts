@@ -32,8 +32,8 @@ export function traceFlights(cursor: Cursor): readonly RingFlight[] {
     const { message, mark, part } = flight
     const { content, sent } = message
     const full = Array.from({ length: fullCount - i }, () => traceTagOf(flight))
-    const tip = `${placeName(scale, sent)}: ${clip(message.name, 24)}`
     const label = content.type === 'other' ? '' : `, ${labelOf(message)}`
+    const tip = `${placeName(scale, sent)}: ${clip(message.name, 24)}${label}`
     return {
       id: String(sent),
       type: content.type,
@@ -46,7 +46,7 @@ export function traceFlights(cursor: Cursor): readonly RingFlight[] {
       term: 'term' in content ? content.term : null,
       isReply: content.type.endsWith('Response') || message.request !== null,
       tags: [...full, compactTagOf(flight)],
-      spoken: `${tip}${label}, ${message.from} to ${message.to}`,
+      spoken: `${tip}, ${message.from} to ${message.to}`,
       tip,
       mark,
       number: message.mark === null ? null : scale.numberOf(sent),

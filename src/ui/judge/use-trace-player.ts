@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useMemo, useState } from 'react'
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 
 import type { TraceRun } from '../../judge/trace-run/trace-run'
 import { describeStep } from '../../judge/trace-run/trace-words'
@@ -20,46 +20,24 @@ export interface TracePlayer extends Player, EventPlayer {
   readonly toggleMotion: () => void
 }
 
-/** A trace has no times, so Play shows each line or move for this long. */
-const playMs = 1000
-
-/** Moves a cursor by steps and by events. Any move by the user stops it from playing. */
+/** Moves a cursor by steps and by events. */
 export function useTracePlayer(cursor: Cursor): TracePlayer {
-  const { run, timeline, step, current: covered, scale } = cursor
+  const { run, timeline, step, current: covered, scale, goTo, move } = cursor
   const { unit } = scale
   const steps = useMemo(() => dotsOf(run, timeline, unit), [run, timeline, unit])
-  const [wantsPlay, setWantsPlay] = useState(false)
   function whyNot(to: Move): string | null {
     const isForward = to.startsWith('next') || to === 'end'
     const end = run.steps.at(isForward ? -1 : 0)
     const way = isForward ? 'later' : 'earlier'
     return covered.some((each) => each === end) ? `There is no ${way} ${unit}.` : null
   }
-  const isAtEnd = whyNot('next') !== null
-  if (wantsPlay && isAtEnd) setWantsPlay(false)
-  const advance = useEffectEvent(() => cursor.move('next'))
-  useEffect(() => {
-    const timer = wantsPlay ? setInterval(() => advance(), playMs) : undefined
-    return () => clearInterval(timer)
-  }, [wantsPlay])
-  function goToEvent(event: number): void {
-    setWantsPlay(false)
-    cursor.goTo(event)
-  }
   const endOf = (place: number) => (place < 0 ? timeline.first : timeline.last)
   return {
     steps,
     current: steps.findLastIndex(({ event }) => event <= step.event),
-    goTo: (place) => goToEvent((steps[place] ?? endOf(place)).event),
-    isPlaying: wantsPlay,
-    toggleMotion() {
-      if (isAtEnd) cursor.move('start')
-      setWantsPlay(!wantsPlay)
-    },
-    move(to) {
-      setWantsPlay(false)
-      cursor.move(to)
-    },
+    goTo: (place) => goTo((steps[place] ?? endOf(place)).event),
+    ...usePlay(cursor, whyNot('next') !== null),
+    move,
     whyNot,
     timeline,
     servers: run.servers,
@@ -68,9 +46,40 @@ export function useTracePlayer(cursor: Cursor): TracePlayer {
     last: timeline.last.event,
     numberOf: scale.numberOf,
     description: placeName(scale, step.event),
-    dragTo: goToEvent,
-    letGo: goToEvent,
+    dragTo: goTo,
+    letGo: goTo,
   }
+}
+
+/** A trace has no times, so Play shows each line or move for this long. */
+const playMs = 1000
+
+/** Plays to the end, or until the user goes elsewhere. At the end it begins again. */
+function usePlay(
+  { step: { event }, move }: Cursor,
+  isAtEnd: boolean,
+): Pick<TracePlayer, 'isPlaying' | 'toggleMotion'> {
+  const [isPlaying, setPlaying] = useState(false)
+  const isOwnMove = useRef(false)
+  function moveOn(to: Move): void {
+    isOwnMove.current = true
+    move(to)
+  }
+  const onMoved = useEffectEvent(() => {
+    if (isAtEnd || !isOwnMove.current) setPlaying(false)
+    isOwnMove.current = false
+  })
+  useEffect(() => onMoved(), [event])
+  const advance = useEffectEvent(() => (isAtEnd ? setPlaying(false) : moveOn('next')))
+  useEffect(() => {
+    const timer = isPlaying ? setInterval(() => advance(), playMs) : undefined
+    return () => clearInterval(timer)
+  }, [isPlaying])
+  function toggleMotion(): void {
+    if (isAtEnd && !isPlaying) moveOn('start')
+    setPlaying(!isPlaying)
+  }
+  return { isPlaying, toggleMotion }
 }
 
 /** The steps of a file are its milestones and the lines of its proof. Those of the workshop are its moves. */

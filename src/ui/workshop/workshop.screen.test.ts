@@ -146,6 +146,13 @@ describe('a repair', () => {
     await seesMove('3 S2 gets RequestVote from S1')
     await app.user.keyboard('{ArrowLeft}')
     await seesMove("2 S1's election timer fires")
+    await app.user.keyboard('{End}')
+    await seesMove('6 S3 gets RequestVoteReply from S2 harm')
+    // At the end, Play begins again. It goes on until the user chooses a move.
+    await app.press('Play')
+    await seesMove("1 S3's election timer fires")
+    await app.press('Move 4')
+    await becomes(() => attributesOf('footer [title$="(Space or .)"]', 'aria-label'), ['Play'])
     await app.user.keyboard('{Home}')
     await seesMove('0 The servers start')
     await app.press('Next step')

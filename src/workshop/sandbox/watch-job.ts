@@ -1,12 +1,11 @@
 import { parse } from 'acorn'
 
+// oxlint-disable-next-line import/default -- The build answers with the text of the bundled script.
 import engine from '../../../workers/workshop.worker.ts?script'
 import { limits } from '../limits'
 import type { Job } from '../protocol'
 import { readReport, type Outcome, type Progress } from '../reports'
 import { withoutShebang, wrapSource } from './wrap-source'
-
-// oxlint-disable-next-line import/default -- The build answers with the text of the bundled script.
 
 /** Runs a script where it can be ended at any time. Returns a function that ends it. */
 export type StartThread = (script: string, onEvent: (event: ThreadEvent) => void) => () => void

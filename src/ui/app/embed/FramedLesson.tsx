@@ -18,7 +18,7 @@ import {
   type PositionStore,
 } from '../../course/player/position'
 import { useLessonSlide } from '../../course/lesson/use-lesson-slide'
-import { stepperOf, usePlayer, usePlayerState } from '../../course/player/use-player'
+import { playerOf, usePlayer, usePlayerState } from '../../course/player/use-player'
 import { useStores } from '../../parts/stores'
 import { lessonText } from '../../playground/sharing/lesson-text'
 import { Notices } from '../Notices'
@@ -72,7 +72,7 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
       return found !== null
     },
     // Unlike a reader, the page around the frame passes questions and puzzles.
-    move: (to) => stepperOf(player, () => player.goTo(position.getState().step + 1)).move(to),
+    move: (to) => playerOf(player, () => player.goTo(position.getState().step + 1)).move(to),
     play() {
       setAuto(true)
       player.setPaused(false)

@@ -47,7 +47,7 @@ export function TimeBar(props: TimeBarProps) {
             className={styles.move}
             aria-label="More time controls"
             aria-expanded={isOpen}
-            title="Single events, and a lane for each server"
+            title="Single events, any branches, and a lane for each server"
             onClick={() => viewStore.setState({ hasTimeDetails: !isOpen })}
           >
             <TransportIcon name="more" />

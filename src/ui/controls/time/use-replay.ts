@@ -1,19 +1,16 @@
-import { useEffect, useEffectEvent, useRef } from 'react'
+import { useEffect, useEffectEvent } from 'react'
 
-import { at } from '../../../core/lib/persistent-list'
-import { mainOf } from '../../../playground/debug/moves/stopping-places'
-import { addNotice } from '../../../playground/store/cluster-store'
-import { shownBranch } from '../../../playground/store/debug-store'
-import { select } from '../../../playground/store/selection-store'
 import { countThrough } from '../../../playground/story/timeline/event-list'
 import { atOf, eventAt } from '../../../playground/story/timeline/milestones'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
-import type { Playback } from '../../actions/playback/playbacks'
-import { lastEvent } from '../../actions/playback/use-shown'
+import { at } from '../../../core/lib/persistent-list'
+import { addNotice } from '../../../playground/store/cluster-store'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
 import { problemText } from '../../parts/use-request'
+import type { Playback } from '../../actions/playback/playbacks'
+import { lastEvent } from '../../actions/playback/use-shown'
 
 /** How often the screen changes at most with reduced motion, in milliseconds. */
 const calmMs = 250
@@ -109,27 +106,4 @@ function firstPausedEvent({ samples }: Timeline, after: number, until: number): 
     if (later?.at === sample.at) return sample.event
   }
   return null
-}
-
-/** While an event is selected, moving through the run selects the event that is shown. */
-export function useFollowTime(): void {
-  const { clusterStore, debugStore, viewStore } = useStores()
-  const past = useFrameStore(debugStore, ({ moment }) =>
-    moment === null ? null : (mainOf(moment.recent)?.event ?? moment.event),
-  )
-  const latest = useFrameStore(clusterStore, ({ world, lately }) =>
-    world?.perMille === 0 ? (mainOf(lately)?.event ?? null) : null,
-  )
-  const shown = past ?? latest
-  const before = useRef(shown)
-  useEffect(() => {
-    const was = before.current
-    before.current = shown
-    // The user has not moved if time has only just been paused.
-    if (shown === null || shown === was || (was === null && past === null)) return
-    const { selection } = viewStore.getState()
-    const isThere = (event: number) => event === debugStore.getState().moment?.event
-    if (selection?.type !== 'event' || isThere(selection.event)) return
-    select(viewStore, { type: 'event', event: shown })
-  }, [shown, past, debugStore, viewStore])
 }

@@ -38,6 +38,18 @@ it('the arrows move by steps with Shift too, since a lesson has nothing smaller'
   await says('All three wait.')
 })
 
+it('under Inspect, an arrow with Shift moves the run by one event, and leaves the step', async () => {
+  const { user, press, cluster } = await openSlides(scenarioLink(shortLesson))
+  await says('All three wait.')
+  await user.keyboard('{ArrowRight}')
+  await says('S1 asks in round 1.')
+  await press('Inspect')
+  await cluster.caughtUp()
+  await user.keyboard('{Shift>}{ArrowLeft}{/Shift}')
+  await waitFor(() => expect(cluster.state().moment).not.toBeNull())
+  expect(stepRow()).toMatch('2 of 3')
+})
+
 it('a puzzle has no timeline, and End doesn’t lead to its solution', async () => {
   const { user, viewStore } = await openSlides('#/learn/elect-s2')
   await sees('Time is paused.')

@@ -17,7 +17,7 @@ import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
 import { QuestionForm } from './QuestionForm'
 import { Interlude, StepCode, StepText } from './StepText'
 import { isMoving, type LessonPlayer } from '../player/lesson-player'
-import { stepperOf, usePlayerState } from '../player/use-player'
+import { playerOf, usePlayerState } from '../player/use-player'
 
 // Most lessons have no puzzle.
 const Board = lazy(async () => ({ default: (await import('./Board')).Board }))
@@ -97,7 +97,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
 /** A puzzle shows no steps, because they are its solution. Its keys look through the learner's moves. */
 function useStepper(player: LessonPlayer, puzzle: PuzzleState | null, onNext?: () => void): Player {
   const moveThroughRun = useMove()
-  const stepper = stepperOf(player, onNext ?? (() => player.nextOrReveal()))
+  const stepper = playerOf(player, onNext ?? (() => player.nextOrReveal()))
   if (player.lesson.goal === null || stepper.current > 0) return stepper
   function move(to: Move): void {
     if (puzzle === null) return

@@ -20,7 +20,7 @@ import { StepText } from '../lesson/StepText'
 import { LessonPlayer, isMoving } from '../player/lesson-player'
 import type { LessonRun } from '../player/lesson-run'
 import type { PositionStore } from '../player/position'
-import { stepperOf, usePlayerState } from '../player/use-player'
+import { playerOf, usePlayerState } from '../player/use-player'
 import styles from './Figure2Run.module.css'
 
 const recordings: Readonly<Record<string, Recording>> = JSON.parse(recorded)
@@ -56,7 +56,7 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
   )
   const leave = () => navigate(page.viewStore, { page: 'figure2', line: id })
   const next = () => player.next() || leave()
-  const stepper = stepperOf(player, next)
+  const stepper = playerOf(player, next)
   const hasLogs = recording.steps.some(({ frames }) =>
     frames.some(({ servers }) => Object.values(servers).some(({ log }) => log.length > 0)),
   )

@@ -50,7 +50,7 @@ export function usePlayerState(player: LessonPlayer<Playable>): PlayerState {
 }
 
 /** A player for the keys and the timeline. Its steps have no titles, because a sentence may give an answer away. */
-export function stepperOf(player: LessonPlayer<Playable>, next: () => void): Player {
+export function playerOf(player: LessonPlayer<Playable>, next: () => void): Player {
   const { steps } = player.lesson
   const goTo = (step: number) => player.goTo(Math.max(1, Math.min(step + 1, steps.length)))
   const previous = () => player.previous()

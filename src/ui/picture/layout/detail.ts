@@ -57,9 +57,14 @@ export function isLateReply({ message }: InFlight, world: World | null): boolean
   return client.pending.every(({ serial }) => serial !== message.serial)
 }
 
+/** Several parts ask in every frame, and a frozen server may have a long queue. */
+const drawnCache = new WeakMap<World, { perMille: number; flights: readonly InFlight[] }>()
+
 /** The messages of a world that are drawn at this speed. */
 export function drawnFlights(world: World | null, perMille: number): readonly InFlight[] {
   if (world === null) return []
+  const cached = drawnCache.get(world)
+  if (cached?.perMille === perMille) return cached.flights
   const servers: readonly Peer[] = serversOf(world)
   const drawn: InFlight[] = []
   for (const [, flight] of entries(world.inFlight)) {
@@ -67,7 +72,9 @@ export function drawnFlights(world: World | null, perMille: number): readonly In
     const hasLane = servers.includes(flight.from) || servers.includes(flight.to)
     if (!isOver && hasLane && isDrawn(flight, perMille)) drawn.push(flight)
   }
-  return chooseFlights(drawn)
+  const flights = chooseFlights(drawn)
+  drawnCache.set(world, { perMille, flights })
+  return flights
 }
 
 /** The most messages that are drawn at the same time. */

@@ -101,8 +101,9 @@ function needShorterTags(
   return bodies.some(({ flight, lane, canShrink }, i) => {
     const point = points[i]
     if (point === undefined) return false
-    if (flight.mark == null) return canShrink && point.isCramped
-    // Further from its lane, evidence would be read as another link's.
+    if (!canShrink && flight.mark == null) return false
+    if (flight.part === undefined) return point.isCramped
+    // Without motion to tell its way, a message that is further from its lane would be read as another link's.
     const isNear = (end: Point) => distance(point, nearestOn(end, lane.bend, point)) <= 2.5 * font
     return point.isCramped || !(isNear(lane.from) || isNear(lane.to))
   })

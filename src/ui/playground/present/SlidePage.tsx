@@ -5,11 +5,11 @@ import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
 import { PageBar } from '../../controls/header/PageBar'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
 import { Slide, type SlideContent } from '../../picture/slide/Slide'
 import styles from './SlidePage.module.css'
+import { useIsPresenting } from './use-full-screen'
 
 const Inspect = lazy(async () => ({ default: (await import('./Inspect')).Inspect }))
 
@@ -93,8 +93,4 @@ export function SlideBar({ title, verdict, children }: SlideBarProps) {
       {useIsPresenting() ? stop : children}
     </PageBar>
   )
-}
-
-function useIsPresenting(): boolean {
-  return useFrameStore(useStores().viewStore, ({ route }) => route.isPresenting)
 }

@@ -2,6 +2,7 @@ import { useEffect } from 'react'
 
 import { setPresenting } from '../../../playground/store/navigate'
 import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
 
 /** Fills the screen while the user presents. The browser handles Esc itself then, and that ends Present too. */
 export function useFullScreen(isPresenting: boolean): void {
@@ -21,4 +22,8 @@ export function useFullScreen(isPresenting: boolean): void {
       if (document.fullscreenElement != null) document.exitFullscreen().catch(ignore)
     }
   }, [isPresenting, viewStore])
+}
+
+export function useIsPresenting(): boolean {
+  return useFrameStore(useStores().viewStore, ({ route }) => route.isPresenting)
 }

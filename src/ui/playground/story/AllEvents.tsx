@@ -36,12 +36,13 @@ export function AllEvents() {
     isRunning ? runningRestMs : 0,
   )
   const [steps, setSteps] = useState(latest)
-  const { isInside, paneProps } = useFollow(isLive, steps.recent)
+  const ofPresent = useWithRecorded(steps.later ?? steps.recent)
+  const recent = isLive ? ofPresent : steps.recent
+  const later = steps.later && ofPresent
+  const { isInside, paneProps } = useFollow(isLive, recent)
   const isHeld = isInside && isRunning && isLive
   if (!isHeld && steps !== latest) setSteps(latest)
   const [most, setMost] = useState(page)
-  const { later } = steps
-  const recent = useWithRecorded(steps.recent, isLive ? cursor : null)
   const before = useMemo(() => eventRows(recent, () => true, most), [recent, most])
   const after = useMemo(() => {
     const coming = later?.filter(({ event }) => event > (recent.at(-1)?.event ?? 0)) ?? []
@@ -70,14 +71,12 @@ export function AllEvents() {
 const recordedEvents = 400
 
 /** The page has not seen the events of a run that was replayed or reloaded, so it reads the last ones while time is paused. */
-function useWithRecorded(
-  recent: readonly RecordedStep[],
-  pausedAt: number | null,
-): readonly RecordedStep[] {
+function useWithRecorded(recent: readonly RecordedStep[]): readonly RecordedStep[] {
   const { cluster, clusterStore } = useStores()
-  const run = useFrameStore(clusterStore, ({ world, present }) =>
-    present === null ? world?.header.run : undefined,
-  )
+  const { run, pausedAt } = useFrameStore(clusterStore, (state) => {
+    const { world } = state.present ?? state
+    return { run: world?.header.run, pausedAt: world?.perMille === 0 ? world.count : null }
+  })
   const [read, setRead] = useState<{ run: unknown; steps: readonly RecordedStep[] } | null>(null)
   useEffect(() => {
     if (pausedAt === null) return
@@ -85,7 +84,8 @@ function useWithRecorded(
     const keep = (steps: readonly RecordedStep[]) =>
       isWanted && setRead({ run, steps: steps.filter(isWorthASentence) })
     // Old events may no longer be stored. Then the list has only those that the page has seen.
-    cluster.events(Math.max(1, pausedAt - recordedEvents + 1), pausedAt).then(keep, () => keep([]))
+    const first = Math.max(1, pausedAt - recordedEvents + 1)
+    cluster.events(first, pausedAt, cluster.state().live).then(keep, () => keep([]))
     return () => {
       isWanted = false
     }

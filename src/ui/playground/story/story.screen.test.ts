@@ -93,7 +93,10 @@ describe('the story', () => {
     await app.cluster.replayWithout(crash?.event ?? NaN)
     const rows = () => textsOf('li').join('\n')
     await becomes(() => rows().includes('S3 crashes'), false)
-    await becomes(() => /S1 times out[^]*S2 votes for S1[^]*S1 leads term 1/u.test(rows()), true)
+    const election = /S1 times out[^]*S2 votes for S1[^]*S1 leads term 1/u
+    await becomes(() => election.test(rows()), true)
+    await app.press(/S2 votes/u)
+    await becomes(() => all('li[aria-current=step]').length > 0 && election.test(rows()), true)
   })
 
   it('lists every event on request, also those after the shown moment', async () => {

@@ -6,7 +6,8 @@ import { useShownSentence } from '../../controls/time/shown-sentence'
 import { StoryLine } from '../../controls/time/StoryLine'
 import { TimeBar, useHasTimeDetails } from '../../controls/time/TimeBar'
 import { PlayButton, SpeedMenu, useMoves, WayButton } from '../../controls/time/TimeButtons'
-import { useFollowTime, useReplay } from '../../controls/time/use-replay'
+import { useFollowTime } from '../../controls/time/use-follow-time'
+import { useReplay } from '../../controls/time/use-replay'
 import { Region, lazy } from '../../parts/Region'
 
 const RuleBand = lazy(async () => ({ default: (await import('../debugger/RuleBand')).RuleBand }))

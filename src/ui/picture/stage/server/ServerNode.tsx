@@ -7,7 +7,7 @@ import { ServerDisc } from './ServerDisc'
 import styles from './ServerNode.module.css'
 
 /** The servers at their places, where nothing is dragged. */
-export function StillServers() {
+export function FixedServers() {
   const { servers, disc } = useStage().layout
   return [...servers].map(([server, { x, y }]) => {
     const box = { left: x - disc / 2, top: y - disc / 2, width: disc, height: disc }

@@ -12,7 +12,7 @@ import { useFrameStore } from '../../../parts/use-frame-store'
 import { MiniLog } from './MiniLog'
 import { ServerLabel } from '../server/ServerLabel'
 import styles from '../Stage.module.css'
-import { StillServers } from '../server/ServerNode'
+import { FixedServers } from '../server/ServerNode'
 import { useStageBox } from '../use-stage-box'
 import { worldRing } from './world-ring'
 
@@ -54,7 +54,7 @@ export function HeroStage() {
             <BusyLinks />
           </Region>
           <Links />
-          <StillServers />
+          <FixedServers />
           <Notes layout={shared.layout} places={notes}>
             {servers.map((id) => (
               <Label key={id} id={id} />

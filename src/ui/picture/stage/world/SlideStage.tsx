@@ -4,7 +4,7 @@ import { usePicture } from '../../../parts/picture-context'
 import { useStores } from '../../../parts/stores'
 import { CommandCards } from '../../commands/CommandCards'
 import { StepContext } from '../../layout/stage-context'
-import { StillStage } from '../StillStage'
+import { FixedStage } from '../FixedStage'
 import { BusyLinks, CardLoader } from './Traffic'
 import { WorldStage } from './WorldStage'
 
@@ -22,7 +22,7 @@ export function SlideStage() {
     <StepContext value={before === undefined ? ofStory : ofLesson}>
       <WorldStage isOnSlide={!isLikeSandbox} hasSlideDiscs>
         {parts.has('links') && <BusyLinks />}
-        <StillStage commands={<CommandCards />} Card={CardLoader} />
+        <FixedStage commands={<CommandCards />} Card={CardLoader} />
       </WorldStage>
     </StepContext>
   )

@@ -14,7 +14,7 @@ import { pathOf } from '../../layout/lane'
 import { StageContext, useStage } from '../../layout/stage-context'
 import { Flights } from '../../links/Flights'
 import { createTraffic } from './world-flights'
-import { worldRing } from './world-ring'
+import { shownPerMille, worldRing } from './world-ring'
 
 const MessageCard = lazy(async () => ({
   default: (await import('../../message-card/MessageCard')).MessageCard,
@@ -41,7 +41,7 @@ export function HeroFlights() {
   const withTraffic = useMemo(
     () => ({
       ...stage,
-      ring: worldRing(stores, createTraffic(stores.viewStore, usualSpec, false)),
+      ring: worldRing(stores, createTraffic(stores.viewStore, usualSpec, false, new Map())),
     }),
     [stage, stores],
   )
@@ -76,7 +76,6 @@ const staysMs = 1000
 /** The links as `S1>S2`, with the names in alphabetical order. */
 function useBusyLinks(): readonly string[] {
   const { clusterStore } = useStores()
-  const { ring } = useStage()
   const [busy, setBusy] = useState<readonly string[]>([])
   useEffect(() => {
     const lastSeen = new Map<string, number>()
@@ -89,7 +88,7 @@ function useBusyLinks(): readonly string[] {
       const now = performance.now()
       for (const [, flight] of entries(world.inFlight)) {
         const { from, to } = flight
-        const isFast = !isDrawn(flight, ring.getState().perMille)
+        const isFast = !isDrawn(flight, shownPerMille(clusterStore.getState()))
         if (!flight.isStray && isFast && !isCut(world.links, from, to))
           lastSeen.set(from < to ? `${from}>${to}` : `${to}>${from}`, now)
       }
@@ -105,6 +104,6 @@ function useBusyLinks(): readonly string[] {
       unsubscribe()
       clearTimeout(timer)
     }
-  }, [clusterStore, ring])
+  }, [clusterStore])
   return busy
 }

@@ -1,4 +1,4 @@
-import { useContext, useMemo } from 'react'
+import { useContext, useMemo, useState } from 'react'
 
 import { isJoint, type ServerId } from '../../../../core/raft/index'
 import { partitionOf } from '../../../../core/world/partition'
@@ -29,9 +29,10 @@ export function useWorldRing({ isOnSlide, hasSlideDiscs }: StageKind): RingStore
   const stores = useStores()
   const spec = usePicture()
   const { before } = useContext(StepContext)
+  const [quiet] = useState(() => new Map<string, boolean>())
   const traffic = useMemo(
-    () => createTraffic(stores.viewStore, spec, isOnSlide),
-    [stores, spec, isOnSlide],
+    () => createTraffic(stores.viewStore, spec, isOnSlide, quiet),
+    [stores, spec, isOnSlide, quiet],
   )
   return useMemo(
     () =>

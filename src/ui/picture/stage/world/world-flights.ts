@@ -20,8 +20,16 @@ interface Look {
 
 type Traffic = (ring: RingModel, state: ClusterState) => Pick<RingModel, 'flights' | 'lost'>
 
-/** Returns the function that adds the messages to each model of a stage. It keeps their drawings while they fly. */
-export function createTraffic(view: ViewStore, spec: PictureSpec, isOnSlide: boolean): Traffic {
+/**
+ * Returns the function that adds the messages to each model of a stage. It keeps their drawings while they fly. In `quiet` it
+ * keeps which were dots when they appeared, so that a reply doesn't change its shape on the way.
+ */
+export function createTraffic(
+  view: ViewStore,
+  spec: PictureSpec,
+  isOnSlide: boolean,
+  quiet: Map<string, boolean>,
+): Traffic {
   const drawings = new WeakMap<InFlight, Map<string, RingFlight>>()
   function drawingOf(flight: InFlight, look: Look): RingFlight {
     const byLook = drawings.get(flight) ?? new Map<string, RingFlight>()
@@ -30,16 +38,15 @@ export function createTraffic(view: ViewStore, spec: PictureSpec, isOnSlide: boo
     drawings.set(flight, byLook.set(key, drawing))
     return drawing
   }
-  // A heartbeat's reply stays a dot on its way, and any other reply doesn't become one.
-  let quiet = new Map<string, boolean>()
   return ({ perMille }, { world, lost }) => ({
     flights({ size }) {
       if (world === null) return []
       const flights = drawnFlights(world, perMille)
       const most = size.height < lowStage ? maxNamed.onLowStage : maxNamed.usual
       const isNamed = isOnSlide && perMille === 0 && flights.length <= most
-      quiet = new Map(flights.map((each) => [each.id, quiet.get(each.id) ?? isQuiet(each, world)]))
+      for (const id of quiet.keys()) if (!flights.some((each) => each.id === id)) quiet.delete(id)
       return flights.map((flight) => {
+        if (!quiet.has(flight.id)) quiet.set(flight.id, isQuiet(flight, world))
         // The mark of a late reply could contradict the outcome on the command's card.
         const isDot = quiet.get(flight.id) === true || isLateReply(flight, world)
         return drawingOf(flight, { isDot, isNamed, lostAt: lostAt(flight, world) })

@@ -56,7 +56,7 @@ function ringOf({ cluster, clusterStore, viewStore }: Stores): RingModel {
 }
 
 /** The speed of the picture. A past moment stands still, though its world has the speed of that time. */
-function shownPerMille({ world, present }: ClusterState): number {
+export function shownPerMille({ world, present }: ClusterState): number {
   return present === null ? (world?.perMille ?? 0) : 0
 }
 

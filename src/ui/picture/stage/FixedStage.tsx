@@ -6,23 +6,23 @@ import { useStage } from '../layout/stage-context'
 import { Flights, type FlightsProps } from '../links/Flights'
 import { Links } from '../links/Links'
 import { Halves } from './Halves'
-import { StillServers } from './server/ServerNode'
+import { FixedServers } from './server/ServerNode'
 import { StageNotes } from './StageNotes'
 
-interface StillStageProps extends FlightsProps {
+interface FixedStageProps extends FlightsProps {
   /** The notes about clients' commands. */
   readonly commands?: ReactNode
 }
 
 /** The layers of a stage on which nothing is dragged: in lessons, frames, the workshop and Check. It does without React Flow. */
-export function StillStage({ commands, Card }: StillStageProps) {
+export function FixedStage({ commands, Card }: FixedStageProps) {
   const { sides } = useStage()
   const { parts } = usePicture()
   return (
     <>
       {parts.has('links') && <Links />}
       {parts.has('members') && <Halves />}
-      <StillServers />
+      <FixedServers />
       <StageNotes sides={sides} Chip={FaultChip} Summary={FaultCount} commands={commands} />
       <Flights Card={Card} />
     </>
