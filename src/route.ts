@@ -398,6 +398,17 @@ export function fragmentOf(text: string): string | null {
   return /^(?:https?:\/\/[^#\s]*)?(#\/\S*)$/u.exec(text)?.[1] ?? null
 }
 
+/**
+ * The fragment of a text that is a link to a run or scenario. Mail programs put brackets around a link and break it
+ * into lines, and HTML escapes its `&`.
+ */
+export function fragmentIn(text: string): string | undefined {
+  const [, fragment] =
+    /^[<"“]?(?:https?:\/\/[^#\s]*)?(#\/(?:run|scenario)\?[^]*)$/i.exec(text.trim()) ?? []
+  const bare = /^\s*[<"“]/.test(text) ? fragment?.replace(/[>"”]$/, '') : fragment
+  return bare?.replaceAll(/[\r\n]+[ \t]*/g, '').replaceAll('&amp;', '&')
+}
+
 /** The page that shows the run of a link: the story, unless the link names another panel. */
 export function pageOfRun(link: string): PageNamed<'debug'> {
   return debugPage(debugTabs.find((tab) => tab === fieldOf(link, 'panel')) ?? 'story', link)

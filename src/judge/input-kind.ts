@@ -1,4 +1,4 @@
-import { linkQuery } from '../route'
+import { fragmentIn, linkQuery } from '../route'
 
 /** What each kind of input is, and what to do with it. */
 const kinds = {
@@ -58,15 +58,4 @@ function kindOfLines(head: string): InputKind {
   if (/(?!\s)\p{Cc}(?!\[)/u.test(head.slice(0, 200))) return 'binary'
   const isHistory = /"process"\s*:|:(process|ok|nemesis)\s|\sjepsen\.\w+|^\[\s*\]\s*$/.test(head)
   return isHistory ? 'history' : 'unknown'
-}
-
-/**
- * The fragment of a text that is a link to a run or scenario. Mail programs put brackets around a link and break it
- * into lines, and HTML escapes its `&`.
- */
-export function fragmentIn(text: string): string | undefined {
-  const [, fragment] =
-    /^[<"“]?(?:https?:\/\/[^#\s]*)?(#\/(?:run|scenario)\?[^]*)$/i.exec(text.trim()) ?? []
-  const bare = /^\s*[<"“]/.test(text) ? fragment?.replace(/[>"”]$/, '') : fragment
-  return bare?.replaceAll(/[\r\n]+[ \t]*/g, '').replaceAll('&amp;', '&')
 }

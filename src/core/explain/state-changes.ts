@@ -1,16 +1,9 @@
 import { commonPrefix } from '../lib/common-prefix'
-import {
-  currentConfiguration,
-  lastIndex,
-  termAt,
-  logIndex,
-  type Log,
-  type RaftNode,
-  type ServerId,
-} from '../raft/index'
+import { lastIndex, termAt, logIndex, type Log, type RaftNode, type ServerId } from '../raft/index'
 import type { Server } from '../server/server'
 import type { AppliedRecord } from '../world/recorded-step'
 import { diskOf } from '../world/disk-of'
+import { placedOf } from '../world/queries'
 import type { ServerSlot, World } from '../world/world'
 import { describeConfiguration } from './member-words'
 import { roleName } from './phrase'
@@ -76,9 +69,23 @@ function fieldsOf(slot: ServerSlot): readonly Field[] {
   const disk = diskOf(slot)
   return [
     field('status', statusWords[status]),
-    ...(server === null ? [] : ofServer(server)),
+    ...(server === null ? ofPersistent(disk) : ofServer(server)),
+    field('members', describeConfiguration(placedOf(slot).configuration)),
     field('on disk', disk.serial === 0 ? 'nothing' : `write ${disk.serial}`),
     ...(failure === null ? [] : [field('failure', failure)]),
+  ]
+}
+
+/** A server that is down has these on its disk. */
+function ofPersistent(
+  state: Pick<RaftNode, 'currentTerm' | 'votedFor' | 'log' | 'snapshot'>,
+): readonly Field[] {
+  const { currentTerm, votedFor, log, snapshot } = state
+  return [
+    field('currentTerm', `${currentTerm}`),
+    field('votedFor', votedFor ?? 'null'),
+    ['log', logText(log), log.entries],
+    field('snapshot', snapshot === null ? 'none' : `through ${snapshot.lastIncludedIndex}`),
   ]
 }
 
@@ -86,16 +93,9 @@ function ofServer(server: Server): readonly Field[] {
   const { raft } = server
   return [
     field('role', roleName(raft.role.type)),
-    field('currentTerm', `${raft.currentTerm}`),
-    field('votedFor', raft.votedFor ?? 'null'),
-    ['log', logText(raft.log), raft.log.entries],
+    ...ofPersistent(raft),
     field('commitIndex', `${raft.commitIndex}`),
     field('lastApplied', `${server.lastApplied}`),
-    field(
-      'snapshot',
-      raft.snapshot === null ? 'none' : `through ${raft.snapshot.lastIncludedIndex}`,
-    ),
-    field('members', describeConfiguration(currentConfiguration(raft))),
     ...ofRole(raft),
     field('being written', server.writing === null ? 'nothing' : `write ${server.writing.serial}`),
     field('reads that wait', `${server.reads.length}`),

@@ -3,8 +3,8 @@ import {
   databaseNames,
   deleteNamed,
   openExisting,
-  readRecords,
 } from '../adapters/disk/database-indexeddb'
+import { readRecords } from '../adapters/disk/records-indexeddb'
 import { tabLock, tryTabLock } from '../adapters/lock-web'
 import { storageKeys } from './keys'
 import { openStored } from './stored'

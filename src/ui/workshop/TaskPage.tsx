@@ -11,7 +11,7 @@ import { Icon } from '../parts/Icon'
 import { Tabs } from '../parts/Tabs'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useIsPhone, useMedia } from '../parts/use-media'
+import { useMedia } from '../parts/use-media'
 import { Api, TaskRules } from './Reference'
 import { CodePane } from './CodePane'
 import { FileMenu } from './FileMenu'
@@ -47,7 +47,6 @@ interface TaskPageProps {
 export function TaskPage({ task, draftId }: TaskPageProps) {
   const { code, isSaved, ...source } = openedCode(task, draftId, useStore(drafts.store))
   const isWide = useMedia('(min-width: 960px)')
-  const isPhone = useIsPhone()
   const [chosen, setTab] = useState(() => firstTab(code, hasResult(code)))
   const tab = isWide && chosen === 'code' ? 'result' : chosen
   const [editor, setEditor] = useState<EditorView | null>(null)
@@ -74,7 +73,7 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
   return (
     <main className={styles.task} data-tab={tab}>
       <PageBar title={`${task.note}: ${task.title}`}>
-        {showsFailure && !isPhone && <PresentButton />}
+        {showsFailure && <PresentButton />}
         <FileMenu {...code} />
         <RunButton isRunning={progress !== null} onRun={run} />
       </PageBar>

@@ -2,15 +2,13 @@ import { persistOf, type Disk } from '../../../core/server/disk'
 import type { DiskFault } from '../../../core/server/disk-fault'
 import {
   begin,
-  collect,
   databaseName,
   hardStateKey,
-  noRecords,
   openExisting,
-  readRecords,
   sentenceFor,
   storeNames,
 } from './database-indexeddb'
+import { collect, noRecords, readRecords } from './records-indexeddb'
 import { dump, type DiskDump } from './disk-dump'
 import { faultRecords } from './disk-fault'
 import type { StoredRecords } from './recover'

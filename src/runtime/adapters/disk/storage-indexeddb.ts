@@ -1,15 +1,7 @@
 import type { Persist } from '../../../core/server/disk'
 import type { Loaded, Storage } from '../../../core/server/ports'
-import {
-  begin,
-  hardStateKey,
-  open,
-  readRecords,
-  segmentsOf,
-  sentenceFor,
-  snapshotsOf,
-  storeNames,
-} from './database-indexeddb'
+import { begin, hardStateKey, open, sentenceFor, storeNames } from './database-indexeddb'
+import { readRecords, segmentsOf, snapshotsOf } from './records-indexeddb'
 import { encodeWrite, recover, replacingSerial, type StoredRecords } from './recover'
 
 /**

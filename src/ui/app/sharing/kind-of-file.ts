@@ -1,7 +1,8 @@
+import { fragmentIn } from '../../../route'
 import { readTextStart, withoutFence } from '../../../runtime/adapters/decode-text'
 import { RequestError } from '../../../core/lib/request-error'
 import { linkInPicture } from '../../../playground/sharing/share-run'
-import { fragmentIn, kindOfInput, sniffLength, wrongInput } from '../../../judge/input-kind'
+import { kindOfInput, sniffLength, wrongInput } from '../../../judge/input-kind'
 import { reasonOf } from '../../../core/lib/reason-of'
 
 interface FileKind {

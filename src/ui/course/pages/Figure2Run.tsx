@@ -56,7 +56,8 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
   )
   const leave = () => navigate(page.viewStore, { page: 'figure2', line: id })
   const next = () => player.next() || leave()
-  const stepper = playerOf(player, next)
+  // One press too many on a clicker must not leave the run.
+  const stepper = playerOf(player, () => player.next())
   const hasLogs = recording.steps.some(({ frames }) =>
     frames.some(({ servers }) => Object.values(servers).some(({ log }) => log.length > 0)),
   )

@@ -86,7 +86,7 @@ function measure(element: HTMLElement, last: Arrangement) {
   const isOut = width === 0 || (wish.isOptional && box === null)
   // A menu that kept its place would push other notes away.
   const kept = wish.isMenu || box === null ? undefined : box
-  return { ...wish, width, height, kept, element, key, isOut }
+  return { ...wish, width, height, kept, element, key, isOut, isLabel: 'label' in dataset }
 }
 
 /** A path from the edge of a box to the edge of a disc, measured from the corner of the box. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import type { Disc } from './lane'
-import { placeNotes, type Box, type NoteWish } from './place-notes'
+import { placeIfRoomy, placeNotes, type Box, type NoteWish } from './place-notes'
 
 const size = { width: 640, height: 540 }
 
@@ -68,4 +68,20 @@ it.each([
   const places = placeNotes(wishes, { size, discs: [], rim: 0, boxes: [], linePoints: [] })
   expect(places).not.toContain(null)
   expect(places[1] === kept).toBe(stays)
+})
+
+it('a label whose only place is behind another server has no room, unlike a card', () => {
+  const own = { x: 35, y: 35, radius: 32 }
+  const discs = [own, { ...own, x: 105 }]
+  const ground = { size: { width: 300, height: 70 }, discs, rim: 0, boxes: [], linePoints: [] }
+  const card = {
+    anchor: own,
+    towards: own,
+    width: 80,
+    height: 40,
+    isMenu: false,
+    isOptional: false,
+  }
+  expect(placeIfRoomy([card], ground)?.[0]?.x).toBeGreaterThan(137)
+  expect(placeIfRoomy([{ ...card, isLabel: true }], ground)).toBeNull()
 })

@@ -18,6 +18,8 @@ export interface NoteWish extends Size {
   readonly isMenu: boolean
   /** An optional note is left out unless it finds a free place beside its anchor, and no note is shortened for it. */
   readonly isOptional: boolean
+  /** A server's label has no room behind another server, where it would be read as that one's. */
+  readonly isLabel?: boolean
   /** Its place from the last time on the same ground. It stays there unless another note then finds no place. */
   readonly kept?: Box | undefined
 }
@@ -86,7 +88,7 @@ export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonl
   return isComplete(wishes, boxes) ? boxes : inTurn.boxes
 }
 
-/** The places of the notes, or null if they fill too much or one that is not optional is left out. */
+/** The places of the notes, or null if they fill too much, one that is not optional is left out, or a label has no room. */
 export function placeIfRoomy(
   wishes: readonly NoteWish[],
   ground: Ground,
@@ -95,7 +97,11 @@ export function placeIfRoomy(
   const filled = needed.reduce((sum, { width, height }) => sum + width * height, 0)
   if (filled > (ground.mostFilled ?? 1) * ground.size.width * ground.size.height) return null
   const boxes = placeNotes(wishes, ground)
-  return isComplete(wishes, boxes) ? boxes : null
+  const hasLabelBehind = wishes.some(({ isLabel, anchor }, i) => {
+    const box = isLabel === true ? boxes[i] : null
+    return box != null && ground.discs.some((disc) => isBehind(box, disc, anchor))
+  })
+  return isComplete(wishes, boxes) && !hasLabelBehind ? boxes : null
 }
 
 function isComplete(wishes: readonly NoteWish[], boxes: readonly (Box | null)[]): boolean {
