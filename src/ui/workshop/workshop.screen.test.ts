@@ -151,8 +151,10 @@ describe('a repair', () => {
     // At the end, Play begins again. It goes on until the user chooses a move.
     await app.press('Play')
     await seesMove("1 S3's election timer fires")
-    await app.press('Move 4')
+    await app.user.click(await one('[aria-label=Moves] > li > button'))
     await becomes(() => attributesOf('footer [title$="(Space or .)"]', 'aria-label'), ['Play'])
+    await seesMove('0 The servers start')
+    await app.press('Move 4')
     await app.user.keyboard('{Home}')
     await seesMove('0 The servers start')
     await app.press('Next step')
