@@ -67,6 +67,8 @@ const statusWords: Readonly<Record<ServerSlot['status'], string>> = {
 function fieldsOf(slot: ServerSlot): readonly Field[] {
   const { status, server, failure } = slot
   const disk = diskOf(slot)
+  // The disk of a server is known from its first start on.
+  if (slot.incarnation === 0) return [field('status', statusWords[status])]
   return [
     field('status', statusWords[status]),
     ...(server === null ? ofPersistent(disk) : ofServer(server)),
@@ -76,7 +78,7 @@ function fieldsOf(slot: ServerSlot): readonly Field[] {
   ]
 }
 
-/** A server that is down has these on its disk. */
+/** A server that is down has these on its disk, unless its next start finds damage. */
 function ofPersistent(
   state: Pick<RaftNode, 'currentTerm' | 'votedFor' | 'log' | 'snapshot'>,
 ): readonly Field[] {

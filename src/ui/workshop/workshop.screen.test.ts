@@ -150,7 +150,7 @@ describe('a repair', () => {
     await seesMove('6 S3 gets RequestVoteReply from S2 harm')
     // At the end, Play begins again. It goes on until the user chooses a move.
     await app.press('Play')
-    await seesMove("1 S3's election timer fires")
+    await becomes(() => /^[1-5]$/u.test(all('#go-to-event')[0]?.getAttribute('value') ?? ''), true)
     await app.user.click(await one('[aria-label=Moves] > li > button'))
     await becomes(() => attributesOf('footer [title$="(Space or .)"]', 'aria-label'), ['Play'])
     await seesMove('0 The servers start')

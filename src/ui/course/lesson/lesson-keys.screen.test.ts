@@ -38,7 +38,7 @@ it('the arrows move by steps with Shift too, since a lesson has nothing smaller'
   await says('All three wait.')
 })
 
-it('under Inspect, an arrow with Shift moves the run by one event, and leaves the step', async () => {
+it('under Inspect, an arrow with Shift moves the run by one event, and the lesson stays at its step', async () => {
   const { user, press, cluster } = await openSlides(scenarioLink(shortLesson))
   await says('All three wait.')
   await user.keyboard('{ArrowRight}')

@@ -55,9 +55,9 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
     [recording, run, index],
   )
   const leave = () => navigate(page.viewStore, { page: 'figure2', line: id })
-  const next = () => player.next() || leave()
-  // One press too many on a clicker must not leave the run.
-  const stepper = playerOf(player, () => player.next())
+  // Only Finish leaves the run, and not one key too many.
+  const next = () => player.next()
+  const stepper = playerOf(player, next)
   const hasLogs = recording.steps.some(({ frames }) =>
     frames.some(({ servers }) => Object.values(servers).some(({ log }) => log.length > 0)),
   )
@@ -94,7 +94,7 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
         timeline={<StepSlider player={stepper} />}
         keys={{ ...stepper, isWatched: true }}
       >
-        <StepButtons player={player} onNext={next} lastLabel="Finish" />
+        <StepButtons player={player} onNext={() => next() || leave()} lastLabel="Finish" />
       </SlidePage>
     </StoresContext>
   )

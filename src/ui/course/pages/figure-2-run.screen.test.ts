@@ -18,7 +18,8 @@ it('a run opens at its beginning, ends in its damage, and leads back to its line
   }
   await showsLeaders(2)
   await sees('Election Safety breaks.')
-  await app.user.keyboard('{PageDown}')
+  find('[data-sentence]').focus()
+  await app.user.keyboard('{Enter}{PageDown}')
   expect(app.viewStore.getState().route.page).toBe('figure2Run')
   await app.press('Back')
   await showsLeaders(1)

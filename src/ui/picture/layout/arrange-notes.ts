@@ -86,7 +86,9 @@ function measure(element: HTMLElement, last: Arrangement) {
   const isOut = width === 0 || (wish.isOptional && box === null)
   // A menu that kept its place would push other notes away.
   const kept = wish.isMenu || box === null ? undefined : box
-  return { ...wish, width, height, kept, element, key, isOut, isLabel: 'label' in dataset }
+  // Only small lines give way to get a label out from behind a server.
+  const isLabel = 'label' in dataset && last.omitted === 0
+  return { ...wish, width, height, kept, element, key, isOut, isLabel }
 }
 
 /** A path from the edge of a box to the edge of a disc, measured from the corner of the box. */

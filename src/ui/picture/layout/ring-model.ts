@@ -10,8 +10,8 @@ import type { Link, StageLayout } from './stage-layout'
 
 /**
  * All that a stage draws of one moment. `worldRing` makes it from a world, and `traceRing` from a step of a trace. Null
- * means that a value is unknown or that there is none, and a missing field is not drawn. A cluster may have a new moment in every frame, so
- * each part is a function that only its drawing calls.
+ * means that a value is unknown or that there is none, and a missing field is not drawn. A cluster may have a new moment
+ * in every frame, so each part is a function that only its drawing calls.
  */
 export interface RingModel {
   readonly servers: readonly ServerId[]

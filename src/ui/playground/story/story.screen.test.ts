@@ -96,7 +96,8 @@ describe('the story', () => {
     const election = /S1 times out[^]*S2 votes for S1[^]*S1 leads term 1/u
     await becomes(() => election.test(rows()), true)
     await app.press(/S2 votes/u)
-    await becomes(() => all('li[aria-current=step]').length > 0 && election.test(rows()), true)
+    await seesTexts('li[aria-current=step]', [expect.stringContaining('S2 votes')])
+    await becomes(() => election.test(rows()), true)
   })
 
   it('lists every event on request, also those after the shown moment', async () => {
