@@ -105,9 +105,9 @@ describe('IndexedDB storage', () => {
     const storage = disk.open()
     await load(storage)
     await clearByBrowser()
-    expect(await write(storage, hardState(1))).toMatch(/^[A-Z].*\.$/)
     // The browser may still be clearing after it said that it was done, and then closes new databases.
     await patiently(async () => expect(await nameSite('/')).not.toBeNull())
+    expect(await write(storage, hardState(1))).toMatch(/^[A-Z].*\.$/)
   })
 
   it('gives way when its database is deleted, and says so at the next write', async () => {

@@ -123,6 +123,8 @@ describe('the panel of an event', () => {
     await click('Show every event')
     await patiently(() => expect(text()).toContain('Back to the story'))
     await patiently(() => expect(rows('ol [aria-current] button')).toContain('Why'))
+    // The servers started before the page was drawn, so the list reads that from the recording.
+    await patiently(() => expect(rows('ol li')[0]).toMatch(/S1 starts/))
     const all = [...document.querySelectorAll('ol li')]
     const [oldest] = all
     oldest?.querySelector('button')?.click()
