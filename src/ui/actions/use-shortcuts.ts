@@ -35,7 +35,7 @@ export function useShortcuts(steps?: StepKeys): void {
       if (binding === null) return
       const { inLesson, isQuiet = false, repeats = false } = binding.key
       const lesson = stepKeys()
-      // Where the learner may change the servers, single events are theirs.
+      // In a puzzle or under Inspect, Shift with an arrow moves the run and not the lesson.
       const isForRun = (inLesson === 'next' || inLesson === 'previous') && !lesson?.isWatched
       if (inLesson !== undefined && lesson !== undefined && !isForRun) {
         event.preventDefault()

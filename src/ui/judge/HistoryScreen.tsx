@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'react'
-import { useStore } from 'zustand'
 
 import {
   describeCalls,
@@ -11,8 +10,6 @@ import type { CheckProgress } from '../../runtime/cluster/live/checker-service'
 import { explainFileInWorker } from '../../runtime/cluster/live/checker-thread'
 import { reasonOf } from '../../core/lib/reason-of'
 import { sections } from '../../route'
-import { useMoveKeys } from '../controls/time/use-move-keys'
-import { useStores } from '../parts/stores'
 import { useSpoken } from '../parts/use-spoken'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
 import { useIsPresenting } from '../playground/present/use-full-screen'
@@ -35,8 +32,7 @@ export function HistoryScreen({ file }: { readonly file: File }) {
   const result = done?.initial === initial ? done.result : null
   const history = typeof result === 'string' ? null : result
   useSpoken(history === null ? '' : headlineOf(history) + sentenceWithAdvice(history, 'page'))
-  const hasKeys = useStore(useStores().viewStore, (state) => state.hasKeys)
-  useMoveKeys(null, hasKeys, usePageKeys())
+  usePageKeys()
   const body =
     result === null ? (
       <div className={styles.buttons}>

@@ -1,7 +1,10 @@
 import { useLayoutEffect, type ReactNode } from 'react'
 import { createPortal } from 'react-dom'
+import { useStore } from 'zustand'
 
+import type { Move } from '../../playground/debug/debugger'
 import { setPresenting } from '../../playground/store/navigate'
+import { useMoveKeys } from '../controls/time/use-move-keys'
 import { useDialogs } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
 import { useFullScreen, useIsPresenting } from '../playground/present/use-full-screen'
@@ -37,12 +40,16 @@ export function PresentButton() {
   )
 }
 
-/** The sandbox's keys for Present and the help, for `useMoveKeys`. */
-export function usePageKeys(): Readonly<Record<string, () => void>> {
+/** The keys of Check and the workshop: those for Present and the help, and any that move through a trace. */
+export function usePageKeys(
+  move: ((to: Move) => void) | null = null,
+  others: Readonly<Record<string, () => void>> = {},
+): void {
   const { viewStore } = useStores()
+  const hasKeys = useStore(viewStore, (state) => state.hasKeys)
   const open = useDialogs()
   const isPresenting = useIsPresenting()
   const present = () => setPresenting(viewStore, !isPresenting)
-  const keys = { present, help: () => open('help') }
-  return isPresenting ? { ...keys, clear: present } : keys
+  const keys = { ...others, present, help: () => open('help') }
+  useMoveKeys(move, hasKeys, isPresenting ? { ...keys, clear: present } : keys)
 }

@@ -1,21 +1,16 @@
 import { useMemo } from 'react'
-import { useStore } from 'zustand'
 
 import { describeStep, shortNames } from '../../judge/trace-run/trace-words'
 import { grouped } from '../../core/explain/words'
 import { timeActions } from '../actions/time-actions'
 import { Icon } from '../parts/Icon'
-import { useStores } from '../parts/stores'
 import { useMedia } from '../parts/use-media'
-import { EventControls, MoveButton, TimeBar } from '../controls/time/TimeBar'
+import { EventControls, MoveButton, Sentence, TimeBar } from '../controls/time/TimeBar'
 import { NumberField } from '../controls/time/NumberField'
-import { Sentence } from '../controls/time/Sentence'
-import { StepSlider } from '../controls/time/StepSlider'
+import { Playhead, StepSlider, TermLine } from '../controls/time/StepSlider'
 import { placeBetween, termsOn } from '../controls/time/story-axis'
-import { Playhead, TermLine } from '../controls/time/TermLine'
 import { TimelineSlider } from '../controls/time/TimelineSlider'
 import styles from '../controls/time/Transport.module.css'
-import { useMoveKeys } from '../controls/time/use-move-keys'
 import { useIsPresenting } from '../playground/present/use-full-screen'
 import { usePageKeys } from './Presentation'
 import type { CursorProps } from './use-cursor'
@@ -60,10 +55,8 @@ export function TraceTimeBar({ cursor, finding }: TraceTimeBarProps) {
 
 /** As in the sandbox, a clicker's keys scroll the page unless the user presents. */
 function useKeys({ move, toggleMotion }: TracePlayer, isPresenting: boolean): void {
-  const hasKeys = useStore(useStores().viewStore, (state) => state.hasKeys)
   const clicker = { remoteNext: () => move('nextStep'), remotePrevious: () => move('previousStep') }
-  useMoveKeys(move, hasKeys, {
-    ...usePageKeys(),
+  usePageKeys(move, {
     ...(isPresenting && clicker),
     toggle: toggleMotion,
     toggleMotion,

@@ -8,9 +8,8 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { ExtraLanes, useHasLanes } from './ExtraLanes'
-import { StepSlider, type StoryAxis } from './StepSlider'
+import { Playhead, StepSlider, TermLine, type StoryAxis } from './StepSlider'
 import { placeBetween, termAt, termsOn, viewOfAxis } from './story-axis'
-import { Playhead, TermLine } from './TermLine'
 
 /** The story as a slider: a dot for each step, on a line in the colours of the terms. */
 export function StoryLine({ hasLanes }: { readonly hasLanes: boolean }) {

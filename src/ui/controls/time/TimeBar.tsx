@@ -1,9 +1,10 @@
-import type { ReactNode } from 'react'
+import { useLayoutEffect, type ReactNode } from 'react'
 
 import type { Move } from '../../../playground/debug/debugger'
 import { timeActions } from '../../actions/time-actions'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { useSize } from '../../parts/use-size'
 import styles from './Transport.module.css'
 import { TransportIcon } from './TransportIcon'
 import type { Moves } from './player'
@@ -47,7 +48,7 @@ export function TimeBar(props: TimeBarProps) {
             className={styles.move}
             aria-label="More time controls"
             aria-expanded={isOpen}
-            title="Single events, any branches, and a lane for each server"
+            title="Single events, and a lane for each server"
             onClick={() => viewStore.setState({ hasTimeDetails: !isOpen })}
           >
             <TransportIcon name="more" />
@@ -119,4 +120,31 @@ export function MoveButton({ player, to }: MoveButtonProps) {
       <TransportIcon name={to} />
     </button>
   )
+}
+
+/** In pixels. A sentence that is too long even at this size scrolls. */
+const leastFontSize = 13
+
+/** The large sentence. Its box has a fixed height, so a long sentence is set smaller. */
+export function Sentence({ text, role }: { readonly text: string; readonly role?: 'status' }) {
+  const [box, size] = useSize<HTMLDivElement>()
+  useLayoutEffect(() => {
+    if (box.current !== null) shrinkToFit(box.current)
+  }, [box, size, text])
+  return (
+    <div ref={box} className={styles.sentence}>
+      <p role={role} data-testid="sentence">
+        {text}
+      </p>
+    </div>
+  )
+}
+
+function shrinkToFit(box: HTMLElement): void {
+  box.style.fontSize = ''
+  let size = Number.parseFloat(getComputedStyle(box).fontSize)
+  while (box.scrollHeight > box.clientHeight + 1 && size > leastFontSize) {
+    size = Math.max(leastFontSize, size - 2)
+    box.style.fontSize = `${size}px`
+  }
 }

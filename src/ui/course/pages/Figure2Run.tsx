@@ -55,7 +55,7 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
     [recording, run, index],
   )
   const leave = () => navigate(page.viewStore, { page: 'figure2', line: id })
-  // Only Finish leaves the run, and not one key too many.
+  // Keys stop at the last step. Only the Finish button leaves the run.
   const next = () => player.next()
   const stepper = playerOf(player, next)
   const hasLogs = recording.steps.some(({ frames }) =>

@@ -86,7 +86,7 @@ function measure(element: HTMLElement, last: Arrangement) {
   const isOut = width === 0 || (wish.isOptional && box === null)
   // A menu that kept its place would push other notes away.
   const kept = wish.isMenu || box === null ? undefined : box
-  // Only small lines give way to get a label out from behind a server.
+  // A label behind another server may cost the small lines, but never a chip or a card.
   const isLabel = 'label' in dataset && last.omitted === 0
   return { ...wish, width, height, kept, element, key, isOut, isLabel }
 }

@@ -57,7 +57,7 @@ export function isLateReply({ message }: InFlight, world: World | null): boolean
   return client.pending.every(({ serial }) => serial !== message.serial)
 }
 
-/** Several parts ask in every frame, and a frozen server may have a long queue. */
+/** Several components need the list in every frame, and a frozen server can make it long. */
 const drawnCache = new WeakMap<World, { perMille: number; flights: readonly InFlight[] }>()
 
 /** The messages of a world that are drawn at this speed. */

@@ -103,7 +103,7 @@ function needShorterTags(
     if (point === undefined) return false
     if (!canShrink && flight.mark == null) return false
     if (flight.part === undefined) return point.isCramped
-    // Without motion to tell its way, a message that is further from its lane would be read as another link's.
+    // A trace's message never moves, so it must stay near its own link to be read correctly.
     const isNear = (end: Point) => distance(point, nearestOn(end, lane.bend, point)) <= 2.5 * font
     return point.isCramped || !(isNear(lane.from) || isNear(lane.to))
   })

@@ -14,7 +14,7 @@ import {
 } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { PictureKey } from '../stage/world/PictureKey'
-import { SlideStage } from '../stage/world/SlideStage'
+import { SlideStage } from '../stage/world/WorldStage'
 import styles from './SlidePicture.module.css'
 
 // A lesson doesn't need the story of a run.

@@ -1,11 +1,15 @@
-import { useState, type ReactNode } from 'react'
+import { useContext, useMemo, useState, type ReactNode } from 'react'
 
 import { modeOf } from '../../../../route'
 import { usePicture } from '../../../parts/picture-context'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
+import { CommandCards } from '../../commands/CommandCards'
+import { StepContext } from '../../layout/stage-context'
+import { FixedStage } from '../FixedStage'
 import { StageFrame } from '../StageFrame'
 import { LinkList } from './LinkList'
+import { BusyLinks, CardLoader } from './Traffic'
 import { useWorldRing, type StageKind } from './use-world-ring'
 
 /** The stage of the cluster in the stores. Its children draw it. */
@@ -23,5 +27,25 @@ export function WorldStage({ children, ...kind }: StageKind & { readonly childre
       {children}
       {hasLinks && <LinkList onFocus={setFocusedLink} />}
     </StageFrame>
+  )
+}
+
+/** The stage of lessons, slides and frames. */
+export function SlideStage() {
+  // A lesson names the world that its changes are marked against. In a frame, the story around the stage does.
+  const { before: ofStep, isAsking, isLikeSandbox = false, parts } = usePicture()
+  const { before = ofStep } = useStores()
+  const ofStory = useContext(StepContext)
+  const ofLesson = useMemo(
+    () => ({ before: isAsking ? null : (before ?? null), from: (before?.count ?? -1) + 1 }),
+    [before, isAsking],
+  )
+  return (
+    <StepContext value={before === undefined ? ofStory : ofLesson}>
+      <WorldStage isOnSlide={!isLikeSandbox} hasSlideDiscs>
+        {parts.has('links') && <BusyLinks />}
+        <FixedStage commands={<CommandCards />} Card={CardLoader} />
+      </WorldStage>
+    </StepContext>
   )
 }

@@ -20,7 +20,7 @@ import { specOf } from '../../slide/picture-spec'
 import { viewOf } from '../../slide/SlidePicture'
 import { showAside, stillOf } from '../../slide/still'
 import { pileUpFaults } from '../../testing/many-faults'
-import { SlideStage } from './SlideStage'
+import { SlideStage } from './WorldStage'
 import { Stage } from './Stage'
 
 /** The boxes that the stage gets beside or above the logs, at 1280×720, 390×844 and 844×390, and in a small frame. */

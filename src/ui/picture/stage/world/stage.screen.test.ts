@@ -18,7 +18,7 @@ import {
 import { inLesson, staleRead, threeInStep } from '../../testing/pictures'
 import { HeroStage } from './HeroStage'
 import { PictureKey } from './PictureKey'
-import { SlideStage } from './SlideStage'
+import { SlideStage } from './WorldStage'
 import { Stage } from './Stage'
 
 const stage = createElement(Fragment, null, createElement(Stage), createElement(PictureKey))

@@ -83,7 +83,7 @@ export function linkState(world: World | null, a: Peer, b: Peer): LinkState {
   return loss > 0 ? 'lossy' : 'ok'
 }
 
-/** A server that is starting is not: it gets the messages that arrive meanwhile. */
+/** A server that is starting is not down: it gets the messages that arrive meanwhile. */
 function isDown(world: World, peer: Peer): boolean {
   return Object.values(world.servers).some(
     ({ id, server, status }) => id === peer && server === null && status !== 'starting',
