@@ -1,15 +1,20 @@
 import { FateLane } from './pages/fate'
 import { expect, test } from './pages/test'
 
+// The futures are a sample, and some live runs have no loss among a hundred. A scenario is the same every time.
+const write = `cluster S1 S2 S3 S4 S5
+timeout S1
+settle
+put c1.a x=1 @S1
+settle`
+
 test('a committed entry survives, and its first moment has a losing future that can be shared', async ({
   raft,
   view,
 }) => {
   const fate = new FateLane(raft.page)
-  await raft.openWithLeader()
-  await raft.put('x', '1')
-  await raft.untilConverged()
-  await raft.page.evaluate(() => window.raft.pause())
+  await raft.open({ speed: 0 })
+  await raft.page.evaluate((lines) => window.raft.scenario(lines), write)
   await fate.ask('S1', 'x=1')
   await fate.expectSurvival('all')
   await fate.pickFirstMoment()
