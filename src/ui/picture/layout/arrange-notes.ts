@@ -1,5 +1,6 @@
 import type { Disc, Point } from './lane'
 import {
+  isStray,
   needsTie,
   placeIfRoomy,
   placeNotes,
@@ -62,7 +63,9 @@ export function arrangeNotes(layer: HTMLElement, ground: Ground, last: Arrangeme
   const measured = elements.map((element) => measure(element, last))
   const wishes = measured.filter(({ isOut }) => !isOut)
   const boxes = (omitted < omissions.length ? placeIfRoomy : placeNotes)(wishes, ground)
-  if (boxes === null)
+  // A label's place is worth the small lines, but never a chip or a card.
+  const hasStray = wishes.some((wish, i) => isStray(boxes?.[i] ?? null, wish, ground.rim))
+  if (boxes === null || (hasStray && omitted === 0))
     return arrangeNotes(layer, ground, { ...emptyArrangement, omitted: omitted + 1 })
   const notes = measured.map((note) => ({ ...note, box: boxes[wishes.indexOf(note)] ?? null }))
   for (const { element, anchor, box } of notes) {
@@ -86,9 +89,7 @@ function measure(element: HTMLElement, last: Arrangement) {
   const isOut = width === 0 || (wish.isOptional && box === null)
   // A menu that kept its place would push other notes away.
   const kept = wish.isMenu || box === null ? undefined : box
-  // A label behind another server may cost the small lines, but never a chip or a card.
-  const isLabel = 'label' in dataset && last.omitted === 0
-  return { ...wish, width, height, kept, element, key, isOut, isLabel }
+  return { ...wish, width, height, kept, element, key, isOut, isLabel: 'label' in dataset }
 }
 
 /** A path from the edge of a box to the edge of a disc, measured from the corner of the box. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import type { Disc } from './lane'
-import { placeIfRoomy, placeNotes, type Box, type NoteWish } from './place-notes'
+import { isStray, placeIfRoomy, placeNotes, type Box, type NoteWish } from './place-notes'
 
 const size = { width: 640, height: 540 }
 
@@ -70,7 +70,7 @@ it.each([
   expect(places[1] === kept).toBe(stays)
 })
 
-it('a label whose only place is behind another server has no room, unlike a card', () => {
+it('a label whose only place is behind another server is stray, unlike a card', () => {
   const own = { x: 35, y: 35, radius: 32 }
   const discs = [own, { ...own, x: 105 }]
   const ground = { size: { width: 300, height: 70 }, discs, rim: 0, boxes: [], linePoints: [] }
@@ -82,6 +82,8 @@ it('a label whose only place is behind another server has no room, unlike a card
     isMenu: false,
     isOptional: false,
   }
-  expect(placeIfRoomy([card], ground)?.[0]?.x).toBeGreaterThan(137)
-  expect(placeIfRoomy([{ ...card, isLabel: true }], ground)).toBeNull()
+  const [box = null] = placeIfRoomy([card], ground) ?? []
+  expect(box?.x).toBeGreaterThan(137)
+  expect(isStray(box, card, 0)).toBe(false)
+  expect(isStray(box, { ...card, isLabel: true }, 0)).toBe(true)
 })

@@ -18,7 +18,7 @@ export interface NoteWish extends Size {
   readonly isMenu: boolean
   /** An optional note is left out unless it finds a free place beside its anchor, and no note is shortened for it. */
   readonly isOptional: boolean
-  /** A server's label has no room behind another server, where it would be read as that one's. */
+  /** A label doesn't name its server, so it must stand beside it. Further off, it would be read as another's. */
   readonly isLabel?: boolean
   /** Its place from the last time on the same ground. It stays there unless another note then finds no place. */
   readonly kept?: Box | undefined
@@ -59,6 +59,7 @@ const costs = {
   behind: 500,
   overlap: 2000,
   overlapPerPx: 200,
+  stray: 10_000,
   farMenu: 100_000,
   missing: 100_000,
   ownServer: 1_000_000,
@@ -88,7 +89,7 @@ export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonl
   return isComplete(wishes, boxes) ? boxes : inTurn.boxes
 }
 
-/** The places of the notes, or null if they fill too much, one that is not optional is left out, or a label has no room. */
+/** The places of the notes, or null if they fill too much, or one that is not optional is left out. */
 export function placeIfRoomy(
   wishes: readonly NoteWish[],
   ground: Ground,
@@ -97,11 +98,12 @@ export function placeIfRoomy(
   const filled = needed.reduce((sum, { width, height }) => sum + width * height, 0)
   if (filled > (ground.mostFilled ?? 1) * ground.size.width * ground.size.height) return null
   const boxes = placeNotes(wishes, ground)
-  const hasLabelBehind = wishes.some(({ isLabel, anchor }, i) => {
-    const box = isLabel === true ? boxes[i] : null
-    return box != null && ground.discs.some((disc) => isBehind(box, disc, anchor))
-  })
-  return isComplete(wishes, boxes) && !hasLabelBehind ? boxes : null
+  return isComplete(wishes, boxes) ? boxes : null
+}
+
+/** Whether a label has found no place beside its server. */
+export function isStray(box: Box | null, { isLabel, anchor }: NoteWish, rim: number): boolean {
+  return isLabel === true && box !== null && gapTo(box, anchor) > 2 * anchor.radius + rim
 }
 
 function isComplete(wishes: readonly NoteWish[], boxes: readonly (Box | null)[]): boolean {
@@ -191,13 +193,14 @@ function overlapOf(a: Box, b: Box): number {
 
 function coveringCost(
   box: Box,
-  { anchor, isMenu }: NoteWish,
-  { size, discs, boxes, linePoints, outline }: Ground,
+  wish: NoteWish,
+  { size, discs, rim, boxes, linePoints, outline }: Ground,
   notes: readonly Box[],
 ): number {
+  const { anchor, isMenu } = wish
   const overlapCost = (depth: number) =>
     depth > 0 ? costs.overlap + depth * costs.overlapPerPx : 0
-  let cost = 0
+  let cost = isStray(box, wish, rim) ? costs.stray : 0
   if (anchor.radius > 0 && sideOf(box, linePoints) !== sideOf(anchor, linePoints))
     cost += costs.line
   if (outline?.some((disc) => gapTo(box, disc) < disc.radius)) cost += costs.line
