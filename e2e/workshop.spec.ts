@@ -10,6 +10,14 @@ import type { Exercise } from '../src/workshop/exercises'
 import { expect, test } from './pages/test'
 import { Workshop } from './pages/workshop'
 
+test('a phone on its side shows the whole ring beside the verdict', async ({ page, share }) => {
+  const workshop = new Workshop(page)
+  await page.setViewportSize({ width: 844, height: 390 })
+  await share.openAt('./#/learn/workshop/the-vanishing-entry')
+  await expect(workshop.headline).toBeInViewport({ ratio: 1 })
+  await expect.poll(() => workshop.coveredRingHeight()).toBeLessThanOrEqual(1)
+})
+
 test('a repair goes from its failure to a pass, and code from a link waits for a click', async ({
   page,
   share,

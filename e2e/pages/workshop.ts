@@ -33,6 +33,14 @@ export class Workshop {
       .press('Enter')
   }
 
+  /** How many pixels of the ring lie below the top of the time bar. */
+  coveredRingHeight(): Promise<number> {
+    return this.page.getByRole('group', { name: 'Servers' }).evaluate((ring) => {
+      const bar = document.querySelector('main footer')?.getBoundingClientRect().top ?? 0
+      return ring.getBoundingClientRect().bottom - bar
+    })
+  }
+
   /** The number of messages on the ring, and those that cover a server's words. */
   messages(): Promise<{ count: number; covering: string[] }> {
     return this.page.getByRole('group', { name: 'Servers' }).evaluate((ring) => {
