@@ -1,6 +1,14 @@
 import { createHash } from 'node:crypto'
-import { once } from 'node:events'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { on } from 'node:events'
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -59,7 +67,7 @@ function hashOf(text: string): string {
  * before the app has arrived.
  */
 function firstFrame(): Plugin {
-  let drawing: Promise<Drawn>
+  let drawing: Promise<Drawing>
   return {
     name: 'first-frame',
     apply: 'build',
@@ -73,41 +81,59 @@ function firstFrame(): Plugin {
         tags: [inHead('meta', { name: 'stills', content: [folder, ...names].join(' ') })],
       }
     },
-    generateBundle: {
+    // The stills take as long as all the rest, and the site works without them. So `npm start` serves it before this.
+    writeBundle: {
       order: 'post',
-      async handler(_, bundle) {
-        const { folder, files } = await drawing
-        const all = { ...files, 'show.css': stylesFor(files, bundle) }
-        for (const [name, source] of Object.entries(all))
-          this.emitFile({ type: 'asset', fileName: folder + name, source })
+      async handler({ dir = '' }, bundle) {
+        const { folder, stills } = await drawing
+        const files = await stills()
+        mkdirSync(join(dir, folder), { recursive: true })
+        for (const [name, text] of Object.entries({
+          ...files,
+          'show.css': stylesFor(files, bundle),
+        }))
+          writeFileSync(join(dir, folder, name), text)
       },
     },
   }
 }
 
-interface Drawn {
+type Files = Readonly<Record<string, string>>
+
+interface Drawing {
   readonly firstPage: string
-  /** The folder of the stills. Its name changes with its content. */
+  /** The folder of the stills. Its name changes with the code that draws them. */
   readonly folder: string
   /** The lessons that have stills. */
   readonly names: readonly string[]
-  readonly files: Readonly<Record<string, string>>
-}
-
-async function drawPages(): Promise<Drawn> {
-  const [{ firstPage, lessons }, script] = await Promise.all([
-    prerender(),
-    buildScript('src/ui/app/lesson-still/show-still.ts', 'es'),
-  ])
-  const files: Record<string, string> = { 'show.js': script }
-  for (const [name, lesson] of Object.entries(lessons))
-    files[`${name}.json`] = JSON.stringify(lesson)
-  const folder = `stills/${versionOf(Object.values(files))}/`
-  return { firstPage, folder, names: Object.keys(lessons), files }
+  /** Waits for the files of that folder. */
+  readonly stills: () => Promise<Files>
 }
 
 /** Runs `prerender.ts` in a thread. As a bundle, it loads and runs much faster than its modules one by one. */
-async function prerender(): Promise<{ firstPage: string; lessons: Record<string, unknown> }> {
+async function drawPages(): Promise<Drawing> {
+  const [program, script] = await Promise.all([
+    buildPrerender(),
+    buildScript('src/ui/app/lesson-still/show-still.ts', 'es'),
+  ])
+  // Drawing makes many short-lived objects, so a larger young generation saves collections.
+  const resourceLimits = { maxYoungGenerationSizeMb: 192 }
+  const thread = new Worker(join(program, 'prerender.mjs'), { resourceLimits })
+  const messages = on(thread, 'message')
+  const [{ firstPage, names }] = (await messages.next()).value
+  const code = readdirSync(program).map((file) => readFileSync(join(program, file), 'utf8'))
+  async function stills(): Promise<Files> {
+    const [lessons] = (await messages.next()).value
+    await thread.terminate()
+    const files: Record<string, string> = { 'show.js': script }
+    for (const name of names) files[`${name}.json`] = JSON.stringify(lessons[name])
+    return files
+  }
+  return { firstPage, names, folder: `stills/${versionOf([script, ...code])}/`, stills }
+}
+
+/** Returns the folder that has the bundle. */
+async function buildPrerender(): Promise<string> {
   const outDir = mkdtempSync(join(tmpdir(), 'raft-prerender-'))
   process.once('exit', () => rmSync(outDir, { recursive: true, force: true }))
   await build({
@@ -127,16 +153,11 @@ async function prerender(): Promise<{ firstPage: string; lessons: Record<string,
       },
     },
   })
-  // Drawing makes many short-lived objects, so a larger young generation saves collections.
-  const resourceLimits = { maxYoungGenerationSizeMb: 192 }
-  const thread = new Worker(join(outDir, 'prerender.mjs'), { resourceLimits })
-  const [pages] = await once(thread, 'message')
-  await thread.terminate()
-  return pages
+  return outDir
 }
 
 /** The style sheets of lazy parts whose classes the stills use, in the app's order. */
-function stylesFor(files: Drawn['files'], bundle: Rolldown.OutputBundle): string {
+function stylesFor(files: Files, bundle: Rolldown.OutputBundle): string {
   const classesIn = (text: string) => text.match(/_[a-z]+_[\w-]{6}/giu) ?? []
   const used = new Set(Object.values(files).flatMap(classesIn))
   const scripts = Object.values(bundle).filter((file) => file.type === 'chunk')
@@ -284,10 +305,7 @@ const offline: Plugin = {
   generateBundle: {
     order: 'post',
     handler(_, bundle) {
-      // Stills are only shown while there is no service worker.
-      const built = Object.keys(bundle).filter(
-        (file) => !/^\.|\.map$|^index\.html$|^stills\//.test(file),
-      )
+      const built = Object.keys(bundle).filter((file) => !/^\.|\.map$|^index\.html$/.test(file))
       const files = ['./', ...built.filter((file) => file.startsWith('assets/'))]
       const copied = publicFiles()
       const extras = [...copied, ...built.filter((file) => !files.includes(file))]

@@ -1,5 +1,8 @@
 // @ts-check
-import { install, run } from './install.mjs'
+import { spawn } from 'node:child_process'
+import { join } from 'node:path'
+
+import { install, root, run } from './install.mjs'
 
 /**
  * `npm start` builds the site and serves it. `npm run dev` serves the sources and updates the page when they
@@ -9,9 +12,19 @@ import { install, run } from './install.mjs'
 const [mode, ...args] = process.argv.slice(2)
 
 install()
-process.exitCode = mode === 'dev' ? vite(args) : vite(['build']) || vite(['preview', ...args])
+if (mode === 'dev') process.exitCode = run('vite', 'bin/vite.js', args)
+else {
+  const { build } = await import('vite')
+  // The build goes on to draw the lessons' first pictures, which only shorten a visit over a slow network.
+  await build({ root, plugins: [{ name: 'serve', writeBundle: serve }] })
+}
 
-/** @param {readonly string[]} words */
-function vite(words) {
-  return run('vite', 'bin/vite.js', words)
+function serve() {
+  const vite = join(root, 'node_modules/vite/bin/vite.js')
+  const server = spawn(process.execPath, [vite, 'preview', ...args], {
+    cwd: root,
+    stdio: 'inherit',
+  })
+  server.once('exit', (code) => (process.exitCode = code ?? 1))
+  process.once('exit', () => server.kill())
 }
