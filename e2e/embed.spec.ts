@@ -24,6 +24,24 @@ test('an article shows lessons and a cluster, and moves them by a script', async
   expect(article.problems).toEqual([])
 })
 
+test('Present fills the screen with a frame, which keeps its step and its height', async ({
+  page,
+}) => {
+  const article = new Article(page)
+  await article.open()
+  const tie = article.picture(1)
+  await tie.show('Four servers without a leader.')
+  await tie.press('Present')
+  await expect.poll(() => tie.presentedShare()).toBe(1)
+  await page.keyboard.press('PageDown')
+  await tie.expectText('S1 and S2 time out together.')
+  await page.keyboard.press('p')
+  await expect.poll(() => tie.presentedShare()).toBe(0)
+  await tie.expectState({ step: 2 })
+  expect(await tie.height()).toBeLessThan(700)
+  expect(article.problems).toEqual([])
+})
+
 test('a frame works in a page with names of its own, which moves and resizes it', async ({
   page,
 }) => {
@@ -87,6 +105,23 @@ test('a page counts through a reordered lesson by its published numbers', async 
   }
   expect(article.problems).toEqual([])
 })
+
+for (const [step, sentence] of [
+  ['figure-8/16', 'S2 and S3 refuse S5'],
+  ['figure-8/17', 'A could wait for ever'],
+  ['split-vote/7', 'so S1 wins'],
+] as const)
+  test(`each label of a small frame stands beside its server: ${step}`, async ({ page }) => {
+    const article = new Article(page)
+    const src = `./?embed#/learn/${step}`
+    await article.openOwn(
+      `<figure><iframe src="${src}" width="400" height="280"></iframe></figure>`,
+    )
+    const lesson = article.figure(1)
+    await lesson.expectText(sentence)
+    await expect.poll(() => lesson.labelGaps()).toHaveLength(5)
+    await expect.poll(async () => Math.max(...(await lesson.labelGaps()))).toBeLessThan(0.7)
+  })
 
 test('a small frame has room for a question, and for a puzzle that the reader plays', async ({
   page,

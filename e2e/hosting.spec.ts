@@ -52,7 +52,7 @@ test('a new version of the site, or no network, takes nothing away from an open 
   await hosting.remove('**')
 
   await hosting.openHelp(raft.page)
-  await expect(raft.screen.text('Each server is a real Raft server')).toBeVisible()
+  await expect(raft.screen.text('each server is a real Raft server')).toBeVisible()
   await raft.crash('S1')
   await raft.restart('S1')
   await raft.until(({ servers }) => servers.every(({ isUp }) => isUp))

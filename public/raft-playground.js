@@ -46,6 +46,7 @@
         return
       }
       const frame = document.createElement('iframe')
+      frame.allow = 'fullscreen'
       frame.src = address.href
       frame.title = this.title || 'Raft playground'
       frame.loading = 'lazy'

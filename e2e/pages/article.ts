@@ -48,6 +48,30 @@ export class Framed {
     await this.frame.getByRole('button', { name: button, exact: true }).click()
   }
 
+  /** How much of the frame's height its picture and words take, if the frame fills the screen; else 0. */
+  presentedShare(): Promise<number> {
+    return this.frame
+      .locator('[data-size=hall]')
+      .evaluateAll(([slide]) =>
+        slide === undefined || document.fullscreenElement === null
+          ? 0
+          : slide.clientHeight / innerHeight,
+      )
+  }
+
+  /** For each label, the gap to its server's disc, in widths of that disc. */
+  labelGaps(): Promise<number[]> {
+    return this.frame.locator('[data-label]').evaluateAll((labels) =>
+      labels.map((label) => {
+        const server = document.querySelector(`[data-server=${label.dataset['label']}]`)
+        if (server === null) return Infinity
+        const [box, disc] = [label.getBoundingClientRect(), server.getBoundingClientRect()]
+        const across = Math.max(box.left - disc.right, disc.left - box.right)
+        return Math.max(across, box.top - disc.bottom, disc.top - box.bottom) / disc.width
+      }),
+    )
+  }
+
   /** Expects that nothing in the frame has to be scrolled. */
   async expectNoScroll(): Promise<void> {
     const hidden = await this.frame

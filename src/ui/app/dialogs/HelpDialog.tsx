@@ -33,9 +33,9 @@ export function HelpDialog({ isOpen, onClose }: HelpDialogProps) {
   return (
     <Dialog title="Help" isOpen={isOpen} onClose={onClose}>
       <p className={styles.text}>
-        Each server is a real Raft server in its own Web Worker, with its own database. Send
-        commands, crash servers and partition the network with the tools below the ring. Select
-        anything to inspect it.{' '}
+        In the sandbox, each server is a real Raft server in its own Web Worker, with its own
+        database. Send commands, crash servers and partition the network with the tools below the
+        ring. Select anything to inspect it.{' '}
         <button type="button" className={styles.link} onClick={() => open('real')}>
           {pageActions.real.label}
         </button>

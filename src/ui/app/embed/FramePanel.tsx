@@ -1,6 +1,5 @@
 import { useState, type MouseEvent, type ReactNode } from 'react'
 
-import type { Move } from '../../../playground/debug/debugger'
 import type { Player } from '../../controls/time/player'
 import { useMoveKeys } from '../../controls/time/use-move-keys'
 import { Icon } from '../../parts/Icon'
@@ -10,6 +9,7 @@ import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
 import { LinkTitle } from '../../playground/sharing/LinkTitle'
 import styles from './Embed.module.css'
 import type { EmbedOptions } from './embed-options'
+import { toggleFullScreen, useIsFullScreen } from './full-screen'
 import { useCommands, useRest, type FramePlayer } from './use-frame'
 
 const smallFrame = '(max-height: 299px)'
@@ -22,7 +22,7 @@ interface FramePanelProps {
   readonly player: FramePlayer
   readonly content: SlideContent
   /** For the keys. Null in a cluster that runs. */
-  readonly stepper: Player | null
+  readonly slidePlayer: Player | null
   /** The pages of a small frame, besides the logs. */
   readonly pages: readonly Page[]
   /** The state and effect of the play button, where they differ from the player's. */
@@ -33,8 +33,8 @@ interface FramePanelProps {
 
 /** A slide that obeys the page around the frame. */
 export function FramePanel(props: FramePanelProps) {
-  const { options, player, content, stepper, pages, button, children } = props
-  useKeys(options.hasControls ? stepper : null)
+  const { options, player, content, slidePlayer, pages, button, children } = props
+  useKeys(slidePlayer, options.hasControls)
   const stayPaused = useRest(player)
   const pause = () => {
     stayPaused()
@@ -44,6 +44,7 @@ export function FramePanel(props: FramePanelProps) {
   const hasRoom = useMedia('(min-width: 560px) and (min-height: 400px), (min-height: 560px)')
   const wanted = options.view === 'auto' ? content.view : options.view
   const isSmall = useMedia(smallFrame)
+  const size = useIsFullScreen() ? 'hall' : 'frame'
   const fitsBoth = !isSmall && (hasRoom || options.view === 'both')
   const all: readonly Page[] = [
     ...(isSmall ? pages : (['Picture'] as const)),
@@ -81,7 +82,7 @@ export function FramePanel(props: FramePanelProps) {
   )
   const timeline = options.hasControls && !isSmall ? content.timeline : null
   return (
-    <Slide {...content} timeline={timeline} size="frame" view={view()} page={shown} bar={verdict}>
+    <Slide {...content} timeline={timeline} size={size} view={view()} page={shown} bar={verdict}>
       {options.hasControls ? (
         <>
           {children(play)}
@@ -93,24 +94,40 @@ export function FramePanel(props: FramePanelProps) {
           <a className={styles.open} href="./" target="_blank" rel="noopener" onClick={leave}>
             Open <span>in the playground</span>
           </a>
+          {document.fullscreenEnabled && <PresentButton />}
         </>
       ) : null}
     </Slide>
   )
 }
 
+function PresentButton() {
+  const isPresenting = useIsFullScreen()
+  const title = isPresenting ? 'Esc' : 'Present (P)'
+  return (
+    <button
+      type="button"
+      className={`btn ${styles.present}`}
+      title={title}
+      onClick={toggleFullScreen}
+    >
+      {isPresenting ? 'Stop presenting' : 'Present'}
+    </button>
+  )
+}
+
 /** A frame has the keys of a lesson, and none of those that change a cluster. */
-function useKeys(stepper: Player | null): void {
-  const move = (to: Move) => stepper?.move(to)
+function useKeys(slidePlayer: Player | null, hasControls: boolean): void {
   // A key that is held must not race past questions.
-  const next = () => move('nextStep')
-  useMoveKeys(move, stepper !== null, {
+  const next = () => slidePlayer?.move('nextStep')
+  const stepKeys = slidePlayer && {
     nextStep: next,
     toggle: next,
     remoteNext: next,
-    remotePrevious: () => move('previousStep'),
-    toggleMotion: () => stepper?.toggleMotion?.(),
-  })
+    remotePrevious: () => slidePlayer.move('previousStep'),
+    toggleMotion: () => slidePlayer.toggleMotion?.(),
+  }
+  useMoveKeys(slidePlayer?.move ?? null, hasControls, { ...stepKeys, present: toggleFullScreen })
 }
 
 /** The page that is shown and the one that follows, unless there is room for everything. */

@@ -50,7 +50,7 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
   const position = usePosition(name, lesson)
   const player = usePlayer(lesson, position)
   const { step: wanted, index, text, phase, isAsking, isPaused, hasMotion } = usePlayerState(player)
-  const { content, puzzle, stepper } = useLessonSlide(player)
+  const { content, puzzle, slidePlayer } = useLessonSlide(player)
   useEffect(() => clearMovesOnLeaving(position), [position])
   const last = lesson.steps.length
   const target = Math.min(wanted, last)
@@ -95,7 +95,7 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
     const timer = setTimeout(() => setAuto(player.next()), timeToRead(text))
     return () => clearTimeout(timer)
   }, [isWaiting, index, text, player])
-  const common = { options, player: frame, content, stepper, button }
+  const common = { options, player: frame, content, slidePlayer, button }
   return puzzle === null ? (
     <FramePanel {...common} pages={content.task == null ? ['Picture'] : ['Picture', 'Question']}>
       {(play) => <StepButtons player={player} play={play} onNext={() => player.nextOrReveal()} />}

@@ -60,18 +60,18 @@ const specs: Readonly<Record<EmbedOptions['look'], PictureSpec>> = {
 
 function PlayedRun({ options }: { readonly options: EmbedOptions }) {
   const { clusterStore } = useStores()
-  const { player, stepper, hasNext, hasPrevious } = useRunPlayer()
+  const { player, slidePlayer, hasNext, hasPrevious } = useRunPlayer()
   const hasLogs = useFrameStore(clusterStore, ({ world }) => hasEntries(world))
   const content = {
     text: <p>{player.text}</p>,
     view: hasLogs ? 'both' : 'ring',
     spec: specs[options.look],
-    timeline: stepper && <StepSlider player={stepper} />,
+    timeline: slidePlayer && <StepSlider player={slidePlayer} />,
   } as const
   return (
-    <FramePanel {...{ options, player, content, stepper }} pages={['Picture']}>
+    <FramePanel {...{ options, player, content, slidePlayer }} pages={['Picture']}>
       {(play) =>
-        stepper === null ? (
+        slidePlayer === null ? (
           <>
             <Crash />
             {play}
@@ -84,7 +84,7 @@ function PlayedRun({ options }: { readonly options: EmbedOptions }) {
               onNext={hasNext ? () => player.move('nextStep') : null}
               play={play}
             />
-            <span>{`${stepper.current + 1} of ${stepper.steps.length}`}</span>
+            <span>{`${slidePlayer.current + 1} of ${slidePlayer.steps.length}`}</span>
           </>
         )
       }
@@ -140,7 +140,7 @@ function useRunPlayer() {
     play: () => (isLive ? ask({ type: 'play' }) : run(replay)),
     pause: () => (isLive ? ask({ type: 'pause' }) : stopReplay()),
   }
-  const stepper: Player = {
+  const slidePlayer: Player = {
     steps,
     current,
     goTo(place) {
@@ -151,7 +151,7 @@ function useRunPlayer() {
     move,
     toggleMotion: () => (player.isPlaying ? player.pause() : player.play()),
   }
-  return { player, stepper: isLive ? null : stepper, hasNext, hasPrevious }
+  return { player, slidePlayer: isLive ? null : slidePlayer, hasNext, hasPrevious }
 }
 
 function eventSentence(recent: readonly RecordedStep[]): string {

@@ -7,6 +7,7 @@ import {
   type LessonStepState,
   type StoryState,
 } from './frame-messages'
+import { isFullScreen } from './full-screen'
 
 /** What a frame shows: a lesson, a recorded run or a cluster that runs. Steps are counted from 1. */
 export interface FramePlayer {
@@ -61,6 +62,7 @@ export function useCommands(player: FramePlayer): void {
     addEventListener('message', listen)
     tell({ raft: 'ready' })
     const observer = new ResizeObserver(() => {
+      if (isFullScreen()) return
       const needed = neededHeight()
       // Until the width changes, the frame doesn't shrink, so that the text below it doesn't jump at every step.
       if (width.current === innerWidth && needed <= height.current) return

@@ -104,7 +104,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
     if (another === undefined) position.setState({ step: ending })
     else openLesson(another.name)
   }
-  const { content, puzzle, stepper } = useLessonSlide(player, next)
+  const { content, puzzle, slidePlayer } = useLessonSlide(player, next)
   const isLooking = puzzle !== null && puzzle.shown !== 'attempt'
   const isPuzzleSolved = puzzle?.state === 'solved'
   const solved = useLessonProgress(name, lesson, { step, solved: solvedNow, isPuzzleSolved })
@@ -123,7 +123,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
       title={lesson.title}
       tools={(inspect) => <LessonMenu name={name} lesson={lesson} onInspect={inspect} />}
       onInspected={() => isLooking && player.showMoves()}
-      keys={{ ...stepper, isWatched: puzzle === null || puzzle.shown === 'solution' }}
+      keys={{ ...slidePlayer, isWatched: puzzle === null || puzzle.shown === 'solution' }}
     >
       {step === ending ? (
         <EndingButtons player={player} label={after?.label} onNext={next} />

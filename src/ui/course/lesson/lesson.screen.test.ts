@@ -372,7 +372,7 @@ describe('a teacher', () => {
   it('embeds and edits the step that is shown', async () => {
     const app = await openLesson('one-server', 'log')
     await app.press('Embed…')
-    const code = `<iframe src="${location.origin}/?embed#/learn/one-server/log" title="Raft playground" width="800" height="580" style="max-width: 100%"></iframe>`
+    const code = `<iframe src="${location.origin}/?embed#/learn/one-server/log" title="Raft playground" width="800" height="580" allow="fullscreen" style="max-width: 100%"></iframe>`
     await waitFor(() => expect((find('textarea') as HTMLTextAreaElement).value).toBe(code))
     await app.press('Copy code')
     await waitFor(() => expect(controls('Code copied')).toHaveLength(1))

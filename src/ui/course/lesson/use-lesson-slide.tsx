@@ -30,7 +30,7 @@ interface LessonSlide {
   readonly content: SlideContent
   /** Null unless the learner is at a puzzle's first step. Its other steps are a solution. */
   readonly puzzle: PuzzleState | null
-  readonly stepper: Player
+  readonly slidePlayer: Player
 }
 
 /**
@@ -42,7 +42,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
   const { lesson } = player
   const { index, text, phase, banner, still, before, problem, isAsking } = usePlayerState(player)
   const puzzle = usePuzzle(player)
-  const stepper = useStepper(player, puzzle, onEnter)
+  const slidePlayer = useSlidePlayer(player, puzzle, onEnter)
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
   const hasLogs = useFrameStore((still ?? stores).clusterStore, ({ world }) => hasEntries(world))
   const earlier = puzzle === null ? before : puzzle.worldBefore
@@ -88,17 +88,21 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     futures: still == null && !isAsking && futuresOf(lesson),
     still,
     banner,
-    timeline: stepper.steps.length > 1 ? <StepSlider player={stepper} /> : null,
+    timeline: slidePlayer.steps.length > 1 ? <StepSlider player={slidePlayer} /> : null,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
   }
-  return { content, puzzle, stepper }
+  return { content, puzzle, slidePlayer }
 }
 
 /** A puzzle shows no steps, because they are its solution. Its keys look through the learner's moves. */
-function useStepper(player: LessonPlayer, puzzle: PuzzleState | null, onNext?: () => void): Player {
+function useSlidePlayer(
+  player: LessonPlayer,
+  puzzle: PuzzleState | null,
+  onNext?: () => void,
+): Player {
   const moveThroughRun = useMove()
-  const stepper = playerOf(player, onNext ?? (() => player.nextOrReveal()))
-  if (player.lesson.goal === null || stepper.current > 0) return stepper
+  const slidePlayer = playerOf(player, onNext ?? (() => player.nextOrReveal()))
+  if (player.lesson.goal === null || slidePlayer.current > 0) return slidePlayer
   function move(to: Move): void {
     if (puzzle === null) return
     if (to === 'previousStep') puzzle.lookBack()
@@ -106,7 +110,7 @@ function useStepper(player: LessonPlayer, puzzle: PuzzleState | null, onNext?: (
     else if (puzzle.shown !== 'attempt') puzzle.lookForward()
     else onNext?.()
   }
-  return { ...stepper, steps: [], move }
+  return { ...slidePlayer, steps: [], move }
 }
 
 /** The random futures of the first entry that a lesson looks at while it shows them. */

@@ -57,7 +57,7 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
   const leave = () => navigate(page.viewStore, { page: 'figure2', line: id })
   // Keys stop at the last step. Only the Finish button leaves the run.
   const next = () => player.next()
-  const stepper = playerOf(player, next)
+  const slidePlayer = playerOf(player, next)
   const hasLogs = recording.steps.some(({ frames }) =>
     frames.some(({ servers }) => Object.values(servers).some(({ log }) => log.length > 0)),
   )
@@ -91,8 +91,8 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
         view={text === '' ? 'none' : hasLogs ? 'both' : 'ring'}
         spec={spec}
         still={still}
-        timeline={<StepSlider player={stepper} />}
-        keys={{ ...stepper, isWatched: true }}
+        timeline={<StepSlider player={slidePlayer} />}
+        keys={{ ...slidePlayer, isWatched: true }}
       >
         <StepButtons player={player} onNext={() => next() || leave()} lastLabel="Finish" />
       </SlidePage>

@@ -12,7 +12,7 @@ export function EmbedCode({ fragment }: { readonly fragment: string }) {
   // The author has come to the end of a run, but its reader begins it.
   const query = linkQuery('run', fragment) === null ? '?embed' : '?embed&start=first&look=sandbox'
   const address = new URL(query + fragment, location.href).href.replaceAll('&', '&amp;')
-  const code = `<iframe src="${address}" title="Raft playground" width="800" height="580" style="max-width: 100%"></iframe>`
+  const code = `<iframe src="${address}" title="Raft playground" width="800" height="580" allow="fullscreen" style="max-width: 100%"></iframe>`
   const [copied, setCopied] = useState('')
   const { run, problem } = useRequest()
   useSpoken(copied === code ? 'Code copied' : '')
