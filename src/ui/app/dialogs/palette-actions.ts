@@ -56,7 +56,7 @@ export function paletteActions(
     ...ofCluster,
     ...(world === null ? [] : serverAndLinkOffers(world)),
     ...branches.flatMap((branch) => named(actions.branch, branch)),
-    ...lessonOffers(),
+    ...onAnyPage(lessonFiles.flatMap((file) => named({ openLesson }, file))),
   ].filter((offer) => offer.whyNot === null || ofCluster.includes(offer))
 }
 
@@ -144,14 +144,6 @@ function sets(label: string, view: Partial<ViewState>): Action<ActionState> {
 const openLesson: Action<(typeof lessonFiles)[number]> = {
   label: (file) => `Lesson: ${readLesson(file).title}`,
   run: ({ viewStore }, file) => navigate(viewStore, lessonPage(file.name)),
-}
-
-let knownLessons: readonly NamedOffer[] | undefined
-
-/** Reading the titles parses every lesson, which is too slow to repeat for each typed letter. */
-function lessonOffers(): readonly NamedOffer[] {
-  knownLessons ??= onAnyPage(lessonFiles.flatMap((file) => named({ openLesson }, file)))
-  return knownLessons
 }
 
 /** Only the inspector reads the event's record, so the search can't offer a replay without it. */

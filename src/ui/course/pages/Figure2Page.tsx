@@ -114,10 +114,6 @@ function Verdict({ line: { id, claim } }: { readonly line: Figure2Line }) {
   )
 }
 
-const titleCache = new Map<string, string>()
-
 function titleOf(name: string): string {
-  const title = titleCache.get(name) ?? courseLesson(name).title
-  titleCache.set(name, title)
-  return title
+  return courseLesson(name).title
 }

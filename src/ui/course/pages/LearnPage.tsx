@@ -1,9 +1,8 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 
 import { formatRoute, lessonLink } from '../../../route'
-import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
+import { chapters, readLesson, type Chapter } from '../../../course/lesson/course'
 import { kindOf, progressName } from '../../../course/lesson/outline'
-import type { Lesson } from '../../../course/lesson/lesson'
 import { practiceName, practiceTitle, type Practice } from '../../../course/practice/practice'
 import { Icon } from '../../parts/Icon'
 import { useOpenLesson, useStores } from '../../parts/stores'
@@ -12,15 +11,6 @@ import styles from './CourseList.module.css'
 import { GlossaryDialog } from '../lesson/Glossary'
 import pageStyles from './Learn.module.css'
 import { MomentPicture, type CardMoment } from './MomentPicture'
-
-interface NamedLesson extends Lesson {
-  readonly name: string
-}
-
-interface ParsedChapter extends Chapter {
-  readonly lessons: readonly NamedLesson[]
-  readonly extraLessons: readonly NamedLesson[]
-}
 
 /** The numbers of the chapters that end a sitting. */
 const breaks = chapters.flatMap(({ endsSitting }, i) => (endsSitting ? [i + 1] : []))
@@ -42,14 +32,13 @@ function CourseList() {
   const { viewStore } = useStores()
   const openLesson = useOpenLesson()
   const done = useFrameStore(viewStore, (state) => state.lessonsDone)
-  const parsed = useMemo(() => chapters.map(parseChapter), [])
-  const core = parsed
-    .flatMap(({ isCore, lessons }) => (isCore ? lessons : []))
-    .filter(({ goal }) => goal === null)
+  const core = chapters
+    .flatMap(({ isCore, files }) => (isCore ? files : []))
+    .filter((file) => readLesson(file).goal === null)
   const finished = core.filter(({ name }) => done.includes(name)).length
   const next = [...core.map(({ name }) => name), 'test'].find((name) => !done.includes(name))
   const sections = (isCore: boolean) =>
-    parsed.map(
+    chapters.map(
       (chapter, i) =>
         chapter.isCore === isCore && (
           <ChapterSection key={i} chapter={chapter} number={i + 1} done={done} next={next} />
@@ -93,20 +82,16 @@ function CourseList() {
   )
 }
 
-function parseChapter(chapter: Chapter): ParsedChapter {
-  const parse = (file: LessonFile) => ({ ...readLesson(file), name: file.name })
-  return { ...chapter, lessons: chapter.files.map(parse), extraLessons: chapter.extras.map(parse) }
-}
-
 interface ChapterSectionProps {
-  readonly chapter: ParsedChapter
+  readonly chapter: Chapter
   readonly number: number
   readonly done: readonly string[]
   readonly next: string | undefined
 }
 
 function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
-  const { title, about, isCore, lessons, extraLessons, practice, summary } = chapter
+  const { title, about, isCore, files, extras, practice, summary } = chapter
+  const lessons = files.map((file) => ({ ...readLesson(file), name: file.name }))
   return (
     <section className={styles.chapter} aria-label={title}>
       <h2>
@@ -131,15 +116,15 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
           <PracticeCard key={kind} kind={kind} done={done} />
         ))}
       </ol>
-      {extraLessons.length > 0 && (
+      {extras.length > 0 && (
         <p className={styles.links}>
           If you want more:
-          {extraLessons.map((lesson) => (
-            <span key={lesson.name}>
-              <a href={lessonLink(lesson.name)}>
-                {kindOf(lesson.name)}: {lesson.title}
+          {extras.map((file) => (
+            <span key={file.name}>
+              <a href={lessonLink(file.name)}>
+                {kindOf(file.name)}: {readLesson(file).title}
               </a>{' '}
-              {done.includes(lesson.name) && <DoneMark />}
+              {done.includes(file.name) && <DoneMark />}
             </span>
           ))}
         </p>
@@ -277,16 +262,7 @@ interface CardProps {
 
 /** A lesson in the list. It is played for its picture only when the card comes into view. */
 function Card(props: CardProps) {
-  const {
-    name,
-    title,
-    about,
-    note,
-    isDone,
-    isNext = false,
-    hasPicture = true,
-    opens = name,
-  } = props
+  const { name, title, about, note, isDone, isNext = false, hasPicture = true } = props
   const item = useRef<HTMLLIElement>(null)
   const [moment, setMoment] = useState<CardMoment>({ world: null })
   useEffect(() => {
@@ -301,7 +277,7 @@ function Card(props: CardProps) {
   }, [name, hasPicture])
   return (
     <li ref={item}>
-      <a href={lessonLink(opens)} className={styles.card} data-next={isNext}>
+      <a href={lessonLink(props.opens ?? name)} className={styles.card} data-next={isNext}>
         {hasPicture && <MomentPicture {...moment} />}
         <span className={styles.note}>
           {note}
