@@ -13,12 +13,16 @@ import { spokenStore } from '../../playground/store/spoken-store'
 import styles from './Dialog.module.css'
 import { Icon } from './Icon'
 
-interface DialogProps {
-  readonly title: string
+/** What every dialog gets from the part that opens it. */
+export interface DialogState {
   readonly isOpen: boolean
+  readonly onClose: () => void
+}
+
+interface DialogProps extends DialogState {
+  readonly title: string
   /** For a short form, which should hide little of the picture. */
   readonly isNarrow?: boolean
-  readonly onClose: () => void
   readonly children: ReactNode
 }
 

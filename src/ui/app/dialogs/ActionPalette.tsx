@@ -9,7 +9,7 @@ import { isTimePaused } from '../../actions/paused'
 import { useTimeSubject } from '../../actions/use-time-subject'
 import { useToolSubject } from '../../actions/tool-actions'
 import { usePerform } from '../../actions/use-perform'
-import { Dialog } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useSpoken } from '../../parts/use-spoken'
@@ -17,13 +17,8 @@ import styles from './ActionPalette.module.css'
 import { filterActions, paletteActions, type NamedOffer } from './palette-actions'
 import { takeTypedAhead } from './typed-ahead'
 
-interface ActionPaletteProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
-
 /** Finds any action or page by its name, or by another word for it. */
-export function ActionPalette({ isOpen, onClose }: ActionPaletteProps) {
+export function ActionPalette({ isOpen, onClose }: DialogState) {
   const { perform } = usePerform('notice')
   const { viewStore } = useStores()
   const choose = (action: NamedOffer) => {

@@ -8,21 +8,16 @@ import {
 import { nameSite } from '../../../runtime/adapters/site-indexeddb'
 import { sizeText } from '../../../runtime/recording/size-text'
 import { reasonOf } from '../../../core/lib/reason-of'
-import { Dialog } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './ClustersDialog.module.css'
-
-interface ClustersDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
 
 /**
  * Lists the clusters that this site has stored in the browser. Each can be opened, or deleted with all its
  * data.
  */
-export function ClustersDialog({ isOpen, onClose }: ClustersDialogProps) {
+export function ClustersDialog({ isOpen, onClose }: DialogState) {
   return (
     <Dialog title="Saved clusters" isOpen={isOpen} onClose={onClose}>
       <Clusters />
@@ -74,7 +69,7 @@ function Clusters() {
 
   return (
     <>
-      {clusters !== null && clusters.length > 0 && (
+      {clusters.length > 0 && (
         <table className={styles.table}>
           <thead>
             <tr>

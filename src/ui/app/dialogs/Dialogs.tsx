@@ -1,18 +1,13 @@
 import { useState, type ComponentType } from 'react'
 
-import { Dialog, type DialogName } from '../../parts/Dialog'
+import { Dialog, type DialogName, type DialogState } from '../../parts/Dialog'
 import { Region, lazy } from '../../parts/Region'
 import { useTypedAhead } from './typed-ahead'
-
-interface DialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
 
 const tools = () => import('../../playground/sandbox/ToolDialogs')
 
 /** Each is loaded when it is first opened. */
-const parts: Readonly<Record<DialogName, ComponentType<DialogProps>>> = {
+const parts: Readonly<Record<DialogName, ComponentType<DialogState>>> = {
   clusters: lazy(async () => ({ default: (await import('./ClustersDialog')).ClustersDialog })),
   commands: lazy(async () => ({
     default: (await import('./ActionPalette')).ActionPalette,

@@ -1,15 +1,10 @@
 import { navigate } from '../../../playground/store/navigate'
 import { keyBindings } from '../../actions/key-bindings'
 import { pageActions } from '../../actions/page-actions'
-import { Dialog, useDialogs } from '../../parts/Dialog'
+import { Dialog, useDialogs, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { useStores } from '../../parts/stores'
 import { ShapeKey } from './ShapeKey'
-
-interface HelpDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
 
 interface KeyLine {
   readonly shown: string
@@ -27,7 +22,7 @@ const allKeys: readonly KeyLine[] = [
 const firstKeys = ['Space or .', '→', '←', '/', '1 … 9', 'C', 'P', 'Esc', 'Ctrl K', '?']
 
 /** Says what the page is, and lists ten keys. All other keys and the symbols are one click further. */
-export function HelpDialog({ isOpen, onClose }: HelpDialogProps) {
+export function HelpDialog({ isOpen, onClose }: DialogState) {
   const open = useDialogs()
   const { viewStore } = useStores()
   return (

@@ -1,20 +1,15 @@
 import { useState, type SubmitEvent } from 'react'
 
 import { serversOf } from '../../../core/world/queries'
-import { Dialog } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 
-interface NewClusterDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
-
 const presets = [3, 5, 7]
 
 /** Asks for the number of servers, and says what will be deleted. */
-export function NewClusterDialog({ isOpen, onClose }: NewClusterDialogProps) {
+export function NewClusterDialog({ isOpen, onClose }: DialogState) {
   const { clusterStore, viewStore } = useStores()
   const { send: ask } = useRequest('notice')
   const [chosen, setChosen] = useState<string | null>(null)

@@ -6,7 +6,7 @@ import {
   raftOptions,
   type RaftOptions,
 } from '../../../core/raft/index'
-import { Dialog } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
 import { Tabs } from '../../parts/Tabs'
@@ -22,18 +22,13 @@ import {
   type ShownOption,
 } from './option-words'
 
-interface OptionsDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
-
 const tabs = [
   { id: 'options', words: 'Options' },
   { id: 'rules', words: 'Rules' },
 ] as const
 
 /** Everything about Raft that can be changed. */
-export function OptionsDialog({ isOpen, onClose }: OptionsDialogProps) {
+export function OptionsDialog({ isOpen, onClose }: DialogState) {
   const [tab, setTab] = useState<'options' | 'rules'>('options')
   return (
     <Dialog title="Options and rules" isOpen={isOpen} onClose={onClose}>

@@ -1,16 +1,11 @@
-import { Dialog } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import text from '../../../../docs/guide/what-is-real.md?raw'
-
-interface RealDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
 
 const [title = '', intro, ...blocks] = text.trim().split('\n\n')
 
 /** Shows a page of the manual. */
-export function RealDialog({ isOpen, onClose }: RealDialogProps) {
+export function RealDialog({ isOpen, onClose }: DialogState) {
   return (
     <Dialog title={title.replace('# ', '')} isOpen={isOpen} onClose={onClose}>
       <p className={styles.text}>{intro}</p>

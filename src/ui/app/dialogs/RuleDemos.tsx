@@ -4,7 +4,7 @@ import { capital } from '../../../core/explain/words'
 import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../../core/raft/rule-table'
 import { navigate } from '../../../playground/store/navigate'
 import { ruleLink } from '../../../route'
-import { Dialog, useDialogs } from '../../parts/Dialog'
+import { Dialog, useDialogs, type DialogState } from '../../parts/Dialog'
 import dialogStyles from '../../parts/Dialog.module.css'
 import { useStores } from '../../parts/stores'
 import styles from './RuleDemos.module.css'
@@ -19,13 +19,8 @@ const firstRules: readonly RuleName[] = [
   'commitOnlyOwnTerm',
 ]
 
-interface RuleDemosProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
-
 /** For each rule, a short run in which it is missing. None of them changes the user's cluster. */
-export function RuleDemos({ isOpen, onClose }: RuleDemosProps) {
+export function RuleDemos({ isOpen, onClose }: DialogState) {
   const open = useDialogs()
   const others = ruleNames.filter((name) => !firstRules.includes(name))
   return (

@@ -21,7 +21,7 @@ export function RuleList() {
     <>
       <p className={styles.text}>
         If you turn a rule off, all servers break it from now on. The page keeps checking the safety
-        rules, and pauses when one is broken. {offText(rules)}{' '}
+        rules, and pauses when one is broken. {offText(off.length)}{' '}
         {off.length > 0 && (
           <button
             type="button"
@@ -97,8 +97,7 @@ function RuleRow({ name, isOn, onChange }: RuleRowProps) {
   )
 }
 
-function offText(rules: Rules): string {
-  const off = ruleNames.filter((name) => !rules[name]).length
+function offText(off: number): string {
   return off === 0
     ? `All ${ruleNames.length} rules are on.`
     : `${count(off, 'rule is', 'rules are')} off.`

@@ -9,16 +9,11 @@ import {
   majorityOf,
   type Standing,
 } from '../../../core/world/queries'
-import { Dialog } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
-
-interface VotersDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
 
 const words: Readonly<Record<Standing, string>> = {
   voter: 'voter',
@@ -33,7 +28,7 @@ function standingText(configuration: Configuration, id: ServerId): string {
 }
 
 /** Lets the user choose the voters, and how the cluster changes to them. */
-export function VotersDialog({ isOpen, onClose }: VotersDialogProps) {
+export function VotersDialog({ isOpen, onClose }: DialogState) {
   return (
     <Dialog title="Change voters" isOpen={isOpen} onClose={onClose}>
       <VotersForm onClose={onClose} />
@@ -41,7 +36,7 @@ export function VotersDialog({ isOpen, onClose }: VotersDialogProps) {
   )
 }
 
-function VotersForm({ onClose }: Pick<VotersDialogProps, 'onClose'>) {
+function VotersForm({ onClose }: Pick<DialogState, 'onClose'>) {
   const { clusterStore } = useStores()
   const { send: ask } = useRequest('notice')
   const world = useFrameStore(clusterStore, (state) => state.world, 200)

@@ -8,7 +8,7 @@ import { formatRoute } from '../../../route'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { CopyLink } from '../../parts/CopyLink'
-import { Dialog } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -21,13 +21,8 @@ import { ShareExports } from './ShareExports'
 import { ShareExtent } from './ShareExtent'
 import { ShareLinkRow, type TypedWords } from './ShareLinkRow'
 
-interface ShareDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
-
 /** Shares the shown run as a link or as files, and opens shared files. */
-export function ShareDialog({ isOpen, onClose }: ShareDialogProps) {
+export function ShareDialog({ isOpen, onClose }: DialogState) {
   return (
     <Dialog title="Share" isOpen={isOpen} onClose={onClose}>
       <ShareForm onClose={onClose} />
@@ -55,7 +50,7 @@ function LessonLink({ fragment }: { readonly fragment: string }) {
 }
 
 /** Shares the run as it was when the dialog was opened, even if the cluster runs on. */
-function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
+function ShareForm({ onClose }: Pick<DialogState, 'onClose'>) {
   const stores = useStores()
   const [shown] = useState(() => shownNow(stores))
   const [steps] = useState(() =>

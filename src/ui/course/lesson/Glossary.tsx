@@ -1,10 +1,10 @@
 import { glossary } from '../../../course/lesson/glossary'
-import { Dialog } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from './Glossary.module.css'
 import { Source } from './Source'
 
 /** All words of the course. */
-export function GlossaryDialog(props: { readonly isOpen: boolean; readonly onClose: () => void }) {
+export function GlossaryDialog(props: DialogState) {
   return (
     <Dialog title="Glossary" {...props}>
       <dl className={styles.list}>
