@@ -1,4 +1,4 @@
-import { useId, useState } from 'react'
+import { useId, useState, type ChangeEvent, type KeyboardEvent } from 'react'
 
 import styles from './Panel.module.css'
 
@@ -18,14 +18,7 @@ export interface DialProps {
  */
 export function Dial({ label, value, min = 0, max, step = 1, unit, onCommit }: DialProps) {
   const id = useId()
-  const [draft, setDraft] = useState<string | null>(null)
-  const shown = draft ?? String(value)
-  const commit = () => {
-    if (draft === null) return
-    setDraft(null)
-    const chosen = Number(draft)
-    if (draft.trim() !== '' && Number.isFinite(chosen) && chosen !== value) onCommit(chosen)
-  }
+  const field = useNumberField(value, onCommit)
   return (
     <div className={styles.dial}>
       <label htmlFor={id}>{label}</label>
@@ -35,25 +28,31 @@ export function Dial({ label, value, min = 0, max, step = 1, unit, onCommit }: D
         min={min}
         max={max}
         step={step}
-        value={shown}
-        onChange={(event) => setDraft(event.target.value)}
-        onPointerUp={commit}
-        onKeyUp={commit}
-        onBlur={commit}
+        value={field.value}
+        onChange={field.onChange}
+        onPointerUp={field.onBlur}
+        onKeyUp={field.onBlur}
+        onBlur={field.onBlur}
       />
-      <input
-        id={id}
-        type="number"
-        inputMode="decimal"
-        step="any"
-        value={shown}
-        onChange={(event) => setDraft(event.target.value)}
-        onKeyDown={(event) => {
-          if (event.key === 'Enter') commit()
-        }}
-        onBlur={commit}
-      />
+      <input id={id} type="number" inputMode="decimal" step="any" {...field} />
       <span>{unit}</span>
     </div>
   )
+}
+
+/** The props of a number field that commits on Enter, or when it loses the focus. */
+export function useNumberField(value: number, onCommit: (value: number) => void) {
+  const [draft, setDraft] = useState<string | null>(null)
+  const commit = () => {
+    if (draft === null) return
+    setDraft(null)
+    const chosen = Number(draft)
+    if (draft.trim() !== '' && Number.isFinite(chosen) && chosen !== value) onCommit(chosen)
+  }
+  return {
+    value: draft ?? String(value),
+    onChange: ({ target }: ChangeEvent<HTMLInputElement>) => setDraft(target.value),
+    onKeyDown: ({ key }: KeyboardEvent) => key === 'Enter' && commit(),
+    onBlur: commit,
+  }
 }

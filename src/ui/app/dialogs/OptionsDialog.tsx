@@ -6,6 +6,7 @@ import {
   raftOptions,
   type RaftOptions,
 } from '../../../core/raft/index'
+import { useNumberField } from '../../parts/Dial'
 import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
@@ -89,42 +90,25 @@ interface RowProps {
 
 function Row({ name, options, set }: RowProps) {
   const id = useId()
-  const help = `${id}-help`
+  const option = raftOptions[name]
+  const { label, help, unit = '', choices = {} }: OptionWords = optionWords[name]
+  const field = useNumberField(Number(options[name] ?? 0), (value) => set({ [name]: value }))
+  const ids = { id, 'aria-describedby': `${id}-help` }
   return (
     <div className={styles.setting}>
-      <label htmlFor={id}>{optionWords[name].label}</label>
-      <Control id={id} help={help} name={name} options={options} set={set} />
-      <p id={help}>{optionWords[name].help}</p>
-    </div>
-  )
-}
-
-function Control({
-  id,
-  help,
-  name,
-  options,
-  set,
-}: RowProps & { readonly id: string; readonly help: string }) {
-  const option = raftOptions[name]
-  const { unit = '', choices = {} }: OptionWords = optionWords[name]
-  switch (option.type) {
-    case 'switch':
-      return (
+      <label htmlFor={id}>{label}</label>
+      {option.type === 'switch' && (
         <input
-          id={id}
+          {...ids}
           type="checkbox"
           role="switch"
-          aria-describedby={help}
           checked={options[name] === true}
           onChange={(event) => set({ [name]: event.target.checked })}
         />
-      )
-    case 'choice':
-      return (
+      )}
+      {option.type === 'choice' && (
         <select
-          id={id}
-          aria-describedby={help}
+          {...ids}
           value={String(options[name])}
           onChange={(event) => set({ [name]: event.target.value })}
         >
@@ -134,56 +118,14 @@ function Control({
             </option>
           ))}
         </select>
-      )
-    case 'number':
-      return (
-        <NumberField
-          id={id}
-          help={help}
-          unit={unit}
-          min={option.min}
-          value={Number(options[name] ?? 0)}
-          onCommit={(value) => set({ [name]: value })}
-        />
-      )
-  }
-}
-
-interface NumberFieldProps {
-  readonly id: string
-  readonly help: string
-  readonly unit: string
-  readonly min: number
-  readonly value: number
-  readonly onCommit: (value: number) => void
-}
-
-/** Commits the number on Enter, or when the field loses the focus. */
-function NumberField({ id, help, unit, min, value, onCommit }: NumberFieldProps) {
-  const [draft, setDraft] = useState<string | null>(null)
-  const commit = () => {
-    if (draft === null) return
-    setDraft(null)
-    const chosen = Number(draft)
-    if (draft.trim() !== '' && chosen !== value) onCommit(chosen)
-  }
-  return (
-    <span>
-      <input
-        id={id}
-        type="number"
-        inputMode="numeric"
-        aria-describedby={help}
-        min={min}
-        step={1}
-        value={draft ?? String(value)}
-        onChange={(event) => setDraft(event.target.value)}
-        onBlur={commit}
-        onKeyDown={(event) => {
-          if (event.key === 'Enter') commit()
-        }}
-      />{' '}
-      {unit}
-    </span>
+      )}
+      {option.type === 'number' && (
+        <span>
+          <input {...ids} {...field} type="number" inputMode="numeric" min={option.min} step={1} />{' '}
+          {unit}
+        </span>
+      )}
+      <p id={`${id}-help`}>{help}</p>
+    </div>
   )
 }
