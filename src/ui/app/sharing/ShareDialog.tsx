@@ -1,7 +1,7 @@
 import { useState } from 'react'
 
 import { digestText } from '../../../core/lib/digest'
-import { wordsIn, type LinkWords } from '../../../playground/sharing/scenario-link'
+import { wordsIn } from '../../../playground/sharing/scenario-link'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { storyOf } from '../../../playground/story/story'
 import { formatRoute } from '../../../route'
@@ -113,22 +113,20 @@ function MakeLesson({ words }: { readonly words: TypedWords }) {
   )
 }
 
-type Words = Readonly<Record<keyof LinkWords, string>>
-
 const drafts = openStored(storageKeys.linkWords)
 
 /** The title and note for the reader. They begin as those of the open link, and outlast the dialog and a reload. */
-function useLinkWords(): readonly [Words, (words: Words) => void] {
+function useLinkWords(): readonly [TypedWords, (words: TypedWords) => void] {
   const { viewStore } = useStores()
   const { route } = viewStore.getState()
   const link = route.page === 'debug' ? (route.link ?? '') : ''
   const cluster = new URLSearchParams(location.search).get('cluster') ?? 'main'
   const draftName = String(digestText(`${location.pathname} ${cluster} ${link}`))
-  const [words, setWords] = useState((): Words => {
+  const [words, setWords] = useState((): TypedWords => {
     const { title, note } = wordsIn(link)
     return drafts.read(draftName) ?? { title: title ?? '', note: note ?? '' }
   })
-  function change(typed: Words): void {
+  function change(typed: TypedWords): void {
     drafts.write(draftName, typed)
     setWords(typed)
   }

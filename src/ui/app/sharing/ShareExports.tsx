@@ -9,7 +9,7 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import { Problem } from '../../parts/Section'
 import { saveFile } from '../../parts/files/save-file'
 import { useStores } from '../../parts/stores'
-import { problemText } from '../../parts/use-request'
+import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import { stillOf } from '../../picture/slide/still'
 import { pictureOf } from '../../picture/slide/svg-of'
@@ -113,10 +113,9 @@ const maxEvents = 5000
 /** Saves the run as files, for this page and for other tools. */
 export function ShareExports({ shown, extent }: ShareExportsProps) {
   const stores = useStores()
-  const [isBusy, setIsBusy] = useState(false)
+  const { run, isBusy, problem } = useRequest()
   const [note, setNote] = useState('')
   useSpoken(note)
-  const [problem, setProblem] = useState<string | null>(null)
   const { selection, stage } = stores.viewStore.getState()
   // The cluster may run on.
   const [still] = useState(() => stillOf(stores, selection))
@@ -132,18 +131,11 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
     picture: async () => (stage === 'space' ? diagramOf(await steps()) : pictureOf(still)),
     scenario: () => scenarioShown(stores, shown),
   }
-  const saveAs = async ({ ending, write }: ExportFormat) => {
+  async function saveAs({ ending, write }: ExportFormat): Promise<void> {
+    setNote('')
     const [file, said] = await write(source)
     saveFile(file, name.replace('raftrun.json', ending))
-    return said
-  }
-  const choose = (format: ExportFormat) => {
-    setIsBusy(true)
-    setNote('')
-    setProblem(null)
-    saveAs(format)
-      .then(setNote, (error: unknown) => setProblem(problemText(error)))
-      .finally(() => setIsBusy(false))
+    setNote(said)
   }
   const buttonOf = (format: ExportFormat) => (
     <button
@@ -151,7 +143,7 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
       type="button"
       className="btn"
       disabled={isBusy}
-      onClick={() => choose(format)}
+      onClick={() => run(() => saveAs(format))}
     >
       {format.label}
     </button>

@@ -23,6 +23,13 @@ export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps
   const hasRange = steps.length > 1 && !shown.compared?.roles
   const what = range === null ? 'this run as you see it' : rangeWords(range)
   const alone = aloneWords(shown)
+  const radio = (words: string, isChosen: boolean, onChoose: () => void) => (
+    <label key={words}>
+      <input type="radio" name="extent" checked={isChosen} onChange={onChoose} />
+      <b>{words}</b>
+    </label>
+  )
+  const chooseRange = () => onChange(rangeOf(steps, 0, steps.length - 1))
   return (
     <>
       <p className={styles.text}>
@@ -32,28 +39,8 @@ export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps
       {(choices.length > 1 || hasRange) && (
         <fieldset className={styles.set}>
           <legend>How much of the run should it contain?</legend>
-          {choices.map(([value, words]) => (
-            <label key={words}>
-              <input
-                type="radio"
-                name="extent"
-                checked={extent === value}
-                onChange={() => onChange(value)}
-              />
-              <b>{words}</b>
-            </label>
-          ))}
-          {hasRange && (
-            <label>
-              <input
-                type="radio"
-                name="extent"
-                checked={range !== null}
-                onChange={() => onChange(rangeOf(steps, 0, steps.length - 1))}
-              />
-              <b>Only some steps</b>
-            </label>
-          )}
+          {choices.map(([value, words]) => radio(words, extent === value, () => onChange(value)))}
+          {hasRange && radio('Only some steps', range !== null, chooseRange)}
           {range !== null && <RangeFields steps={steps} range={range} onChange={onChange} />}
         </fieldset>
       )}
