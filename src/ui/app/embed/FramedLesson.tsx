@@ -102,7 +102,7 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
     </FramePanel>
   ) : (
     <FramePanel {...common} pages={['Goal', 'Moves']}>
-      {() => <PuzzleButtons player={player} puzzle={puzzle} />}
+      {() => <PuzzleButtons puzzle={puzzle} />}
     </FramePanel>
   )
 }

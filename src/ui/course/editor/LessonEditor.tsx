@@ -190,7 +190,7 @@ function PreviewSlide({ lesson, position }: PreviewProps) {
       {puzzle === null ? (
         <StepButtons player={player} onNext={() => player.nextOrReveal()} />
       ) : (
-        <PuzzleButtons player={player} puzzle={puzzle} />
+        <PuzzleButtons puzzle={puzzle} />
       )}
     </Slide>
   )

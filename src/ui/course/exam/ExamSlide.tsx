@@ -11,7 +11,7 @@ import { rehearse, type RehearsedStep } from '../player/rehearsal'
 import { StepCode, StepText } from '../lesson/StepText'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
+import { useIsPresenting } from '../../playground/present/use-full-screen'
 import { problemText } from '../../parts/use-request'
 import { BackAndNext } from '../../controls/time/BackAndNext'
 import { Slide } from '../../picture/slide/Slide'
@@ -34,7 +34,7 @@ interface ExamSlideProps {
 export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamSlideProps) {
   const { name, lesson, question } = asked
   const { viewStore } = useStores()
-  const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
+  const isPresenting = useIsPresenting()
   const { picture, problem } = useFirstPicture(lesson)
   const text = lesson.steps[0]?.say.text ?? ''
   const still = picture?.stores ?? null

@@ -38,7 +38,6 @@ import type { QueuedMove } from '../player/use-move-queue'
 import { readRun } from '../player/puzzle-attempt'
 
 interface BoardProps {
-  readonly lesson: Lesson
   readonly puzzle: PuzzleState
   /** The question that comes before the moves. */
   readonly prediction: ReactNode
@@ -73,12 +72,12 @@ function noteOn({ state, shown, player }: PuzzleState): string | null {
     : null
 }
 
-function MovesOrOutcome({ lesson, puzzle, prediction }: BoardProps) {
+function MovesOrOutcome({ puzzle, prediction }: BoardProps) {
   const { clusterStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world)
-  const { state, shown, obstacle, codes, player, undoLoss } = puzzle
+  const { state, shown, lost, codes, player, undoLoss } = puzzle
   const title = titles[state] ?? ''
-  const why = state === 'solved' ? (lesson.steps.at(-1)?.say.text ?? '') : (obstacle ?? '')
+  const why = state === 'solved' ? (player.lesson.steps.at(-1)?.say.text ?? '') : (lost ?? '')
   useSpoken(title + why)
   // A screen reader can still find the last announcement, so an outcome must not outlast its picture.
   useLayoutEffect(() => (title === '' ? undefined : () => speak('')), [title])

@@ -9,7 +9,7 @@ import { saveInEntry, savedInEntry } from '../../../playground/store/address'
 import { navigate } from '../../../playground/store/navigate'
 import { ending, formatRoute, parseRoute, sections, type Page } from '../../../route'
 import { useOpenLesson, useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
+import { useIsPresenting } from '../../playground/present/use-full-screen'
 import { SlidePage } from '../../playground/present/SlidePage'
 import { EndingButtons, EndingText, chapterSummary } from './Ending'
 import { LessonMenu } from './LessonMenu'
@@ -48,10 +48,10 @@ function textAtHand(name: string): string | undefined {
 }
 
 /** Null if there is no such lesson. */
-export function useLesson(name: string | null, textOf: TextSource): Lesson | null {
+export function useLesson(name: string, textOf: TextSource): Lesson | null {
   return useMemo(() => {
-    const text = name === null ? undefined : textOf(name)
-    return name === null || text === undefined ? null : readLesson({ name, text })
+    const text = textOf(name)
+    return text === undefined ? null : readLesson({ name, text })
   }, [name, textOf])
 }
 
@@ -84,7 +84,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
   const { lesson, position } = player
   const stores = useStores()
   const openLesson = useOpenLesson()
-  const isPresenting = useFrameStore(stores.viewStore, (state) => state.route.isPresenting)
+  const isPresenting = useIsPresenting()
   const { step, solved: solvedNow, phase } = usePlayerState(player)
   const test = useAskingTest(name)
   const isPractice = practiceOf(name) !== null
@@ -128,7 +128,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
       {step === ending ? (
         <EndingButtons player={player} label={after?.label} onNext={next} />
       ) : puzzle !== null ? (
-        <PuzzleButtons player={player} puzzle={puzzle} after={after} />
+        <PuzzleButtons puzzle={puzzle} after={after} />
       ) : (
         <StepButtons
           player={player}

@@ -4,7 +4,6 @@ import { count } from '../../../core/explain/words'
 import type { Goal } from '../../../course/lesson/lesson'
 import { eventsBeforeActions, isBreakIt, progressIn } from '../../../course/lesson/puzzle'
 import { select } from '../../../playground/store/selection-store'
-import type { World } from '../../../core/world/world'
 import type { Overwrites } from '../../parts/picture-context'
 import { useOpenLesson, useStores, type Stores } from '../../parts/stores'
 import styles from './Puzzle.module.css'
@@ -18,24 +17,19 @@ import {
   readRun,
   useKeptMoves,
   useProgress,
+  type BoardProgress,
   type KeptMoves,
   type ShownRun,
 } from '../player/puzzle-attempt'
 
-export interface PuzzleState extends Travel {
+export interface PuzzleState
+  extends Travel, Pick<BoardProgress, 'moves' | 'lost' | 'codes' | 'worldBefore'> {
   readonly goal: Goal
   /** predicting: its question comes before the board. elsewhere: the page shows another run than the puzzle's. */
   readonly state: 'predicting' | 'loading' | 'elsewhere' | 'open' | 'solved' | 'lost'
   readonly shown: ShownRun
-  readonly moves: number
-  /** Why the learner can't go on; null if they can. */
-  readonly obstacle: string | null
   /** The number of hints that were asked for. */
   readonly hints: number
-  /** The moves of a solution, for its link; null if there is none. */
-  readonly codes: readonly string[] | null
-  /** The world before the last move; null if there was no move. */
-  readonly worldBefore: World | null
   readonly overwrites: Overwrites | undefined
   readonly player: LessonPlayer
   readonly queue: MoveQueue
@@ -89,17 +83,8 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   if (!hasBoard && !isResumed) return { ...idle, state: 'predicting' }
   if (progress === null) return { ...idle, state: 'loading' }
   if (progress === 'elsewhere') return { ...idle, state: 'elsewhere', shown: 'other' }
-  const { moves, lost, isReached, codes, worldBefore } = progress
-  return {
-    ...idle,
-    state: lost !== null ? 'lost' : isReached ? 'solved' : 'open',
-    moves,
-    codes,
-    worldBefore,
-    overwrites: progress.overwrites,
-    obstacle: lost,
-    shown: progress.shown,
-  }
+  const state = progress.lost !== null ? 'lost' : progress.isReached ? 'solved' : 'open'
+  return { ...idle, ...progress, state }
 }
 
 /** Each of these reads the run when its turn comes, because moves may be waiting before it. */
@@ -151,7 +136,7 @@ function travelIn(
 const unmoved = {
   shown: 'attempt',
   moves: 0,
-  obstacle: null,
+  lost: null,
   codes: null,
   worldBefore: null,
   overwrites: undefined,
@@ -205,17 +190,16 @@ export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
 }
 
 interface PuzzleButtonsProps {
-  readonly player: LessonPlayer
   readonly puzzle: PuzzleState
   /** What follows the puzzle in the course. */
   readonly after?: { readonly name: string; readonly label: string } | undefined
 }
 
 /** The ways back, and the way on: hints one by one, then a solution. */
-export function PuzzleButtons({ player, puzzle, after }: PuzzleButtonsProps) {
+export function PuzzleButtons({ puzzle, after }: PuzzleButtonsProps) {
   const openLesson = useOpenLesson()
+  const { player, goal, state, moves, hints, showHint, showBoard, undo } = puzzle
   const { chosen } = usePlayerState(player)
-  const { goal, state, moves, hints, showHint, showBoard, undo } = puzzle
   if (state === 'predicting')
     return (
       <button type="button" className={chosen === null ? 'btn' : 'btn ink'} onClick={showBoard}>

@@ -10,6 +10,7 @@ import { Region, lazy } from '../../parts/Region'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { useIsPresenting } from '../../playground/present/use-full-screen'
 import type { SlideContent } from '../../picture/slide/Slide'
 import { hasEntries, viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
@@ -75,7 +76,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     task:
       puzzle !== null ? (
         <Region name="The puzzle">
-          <Board lesson={lesson} puzzle={puzzle} prediction={form} />
+          <Board puzzle={puzzle} prediction={form} />
         </Region>
       ) : (
         form
@@ -130,7 +131,7 @@ interface QuestionProps {
 function Question({ player, question }: QuestionProps) {
   const { chosen, isAsking, phase, still, solved, index } = usePlayerState(player)
   // A lecture hall has given its answers aloud.
-  const isPresenting = useFrameStore(useStores().viewStore, ({ route }) => route.isPresenting)
+  const isPresenting = useIsPresenting()
   return (
     <QuestionForm
       question={question}

@@ -26,7 +26,7 @@ import { pointShown, type Picture } from './lesson-run'
  */
 export type ShownRun = 'attempt' | 'solution' | 'other' | 'timed'
 
-interface BoardProgress extends Progress {
+export interface BoardProgress extends Progress {
   /** The moves of a solution, for its link. Null before the goal, and if a move wasn't one of the board's. */
   readonly codes: readonly string[] | null
   /** The world before the last move, which the picture marks its changes against. Null if there was no move. */
