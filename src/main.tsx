@@ -61,7 +61,7 @@ async function openClusterFirst(): Promise<void> {
   // The lesson editor looks for the user's draft when it is first drawn.
   if (stores.viewStore.getState().route.page === 'edit') await keepScenario(opened)
   await page
-  draw(root, stores)
+  draw(stores)
   startServices(stores, opened)
 }
 
@@ -79,7 +79,7 @@ async function openLessonFirst(lesson: LessonPage): Promise<void> {
   await preloadPage(lesson)
   const drawn = nextFrame()
   delayLazyParts(drawn)
-  const remove = flushSync(() => draw(root, stores))
+  const remove = flushSync(() => draw(stores))
   await drawn
   const opened = await openCluster(new URL(location.href))
   if (opened.type !== 'open') {
@@ -154,9 +154,9 @@ function whenIdle(act: () => void, mostMs = 0): void {
   else setTimeout(act, 1000)
 }
 
-/** Draws the whole page into an element. Returns a function that removes it. */
-function draw(element: HTMLElement, stores: Stores): () => void {
-  const drawn = createRoot(element)
+/** Draws the whole page. Returns a function that removes it. */
+function draw(stores: Stores): () => void {
+  const drawn = createRoot(root)
   drawn.render(
     <StoresContext value={stores}>
       <Region name="The page">

@@ -17,19 +17,13 @@ const shown = 2
 /** Messages for the user, shown above all panels until dismissed. */
 export function Notices() {
   const { clusterStore, viewStore } = useStores()
+  const route = useFrameStore(viewStore, (state) => state.route)
   // A slide names what is broken at its own step, which may be earlier than the servers' present.
-  const isLesson = useFrameStore(viewStore, ({ route }) => modeOf(route) === 'learn')
+  const isLesson = modeOf(route) === 'learn'
   const notices = useFrameStore(clusterStore, (state) => state.notices)
   // The cluster's own notices, whose ids are not negative, say nothing about other servers.
-  const showsOtherServers = useFrameStore(
-    viewStore,
-    ({ route }) =>
-      route.page === 'trace' || route.page === 'workshop' || route.page === 'figure2Run',
-  )
-  const hasCluster = useFrameStore(
-    viewStore,
-    ({ route }) => route.page === 'sandbox' || (route.page === 'debug' && route.link === null),
-  )
+  const showsOtherServers = ['trace', 'workshop', 'figure2Run'].includes(route.page)
+  const hasCluster = route.page === 'sandbox' || (route.page === 'debug' && route.link === null)
   // A notice about a server tells its present, which is not true yet at a past moment.
   const isPast = useFrameStore(clusterStore, (state) => state.present !== null)
   // The cluster's own notice about a server says why it has stopped, so it ends with that failure.
@@ -41,7 +35,6 @@ export function Notices() {
     const failure = failures[server]
     return failure == null || !text.endsWith(failure)
   }
-  const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
   const newest = notices
     .filter(({ isInStory }) => isInStory !== true)
     .filter(({ id }) => !showsOtherServers || id < 0)
@@ -49,7 +42,7 @@ export function Notices() {
     .filter((notice) => !isOver(notice))
     .slice(-shown)
   return (
-    <div className={styles.notices} data-presenting={isPresenting}>
+    <div className={styles.notices} data-presenting={route.isPresenting}>
       {!isLesson && !showsOtherServers && <Alarm />}
       {hasCluster && (
         <Region name="The offer" isSmall>

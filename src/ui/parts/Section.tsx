@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 
 import { select } from '../../playground/store/selection-store'
+import { Icon } from './Icon'
 import styles from './Panel.module.css'
 import { useStores } from './stores'
 
@@ -59,9 +60,7 @@ export function PanelHead({ title, icon, children }: PanelHeadProps) {
         title="Clear the selection (Esc)"
         onClick={() => select(viewStore, null)}
       >
-        <svg className="ic" viewBox="0 0 16 16" aria-hidden="true">
-          <path d="m4 4 8 8m0-8-8 8" />
-        </svg>
+        <Icon name="close" />
       </button>
     </div>
   )

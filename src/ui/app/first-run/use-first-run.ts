@@ -32,12 +32,6 @@ interface FirstRunProgressProps {
  * after the first page, which needs it only once there is a leader.
  */
 export function FirstRunProgress({ isFirstPage, onChange }: FirstRunProgressProps) {
-  const firstRun = useFirstRun(isFirstPage)
-  useEffect(() => onChange(firstRun), [firstRun, onChange])
-  return null
-}
-
-function useFirstRun(isFirstPage: boolean): FirstRun {
   const stores = useStores()
   const { cluster, clusterStore, debugStore, viewStore } = stores
   const [servers] = useState(() =>
@@ -67,10 +61,11 @@ function useFirstRun(isFirstPage: boolean): FirstRun {
     if (isLeft) send({ type: 'end' })
   }, [isLeft, send])
   const canCrash = isBegun && snapshot.can({ type: 'crash' })
-  return useMemo(
-    () => ({ state: value, story: context, canCrash, send }),
-    [value, context, canCrash, send],
+  useEffect(
+    () => onChange({ state: value, story: context, canCrash, send }),
+    [value, context, canCrash, send, onChange],
   )
+  return null
 }
 
 /** At this speed, a message takes between one and two seconds. */

@@ -1,4 +1,4 @@
-import { useEffect, useRef, type ReactNode } from 'react'
+import { useEffect, useRef } from 'react'
 
 import { count } from '../../../core/explain/words'
 import { courseLesson } from '../../../course/lesson/course-text'
@@ -6,7 +6,7 @@ import type { ExamQuestion, ExamSeed } from '../../../course/lesson/exam'
 import type { Answer } from '../../../course/lesson/lesson'
 import { practiceOf } from '../../../course/practice/practice'
 import { navigate } from '../../../playground/store/navigate'
-import { formatRoute, lessonPage } from '../../../route'
+import { formatRoute, lessonLink } from '../../../route'
 import { printSheet } from '../lesson/PracticeSheet'
 import { CopyLink } from '../../parts/CopyLink'
 import { Icon } from '../../parts/Icon'
@@ -26,7 +26,8 @@ interface ExamOverviewProps {
 }
 
 /** What the test is, and once it is begun, the score and what to repeat. */
-export function ExamOverview({ seed, questions, given, goTo, onClear }: ExamOverviewProps) {
+export function ExamOverview(props: ExamOverviewProps) {
+  const { seed, questions, given, goTo } = props
   const { viewStore } = useStores()
   const open = given.filter((answer) => answer === null).length
   const score = given.filter((answer) => answer?.isRight === true).length
@@ -55,16 +56,10 @@ export function ExamOverview({ seed, questions, given, goTo, onClear }: ExamOver
           <button type="button" className={open > 0 ? 'btn' : 'btn ink'} onClick={another}>
             Another test
           </button>
-          {open === 0 && <LessonLink name="workshop">Next: write your own Raft</LessonLink>}
+          {open === 0 && <a href={lessonLink('workshop')}>Next: write your own Raft</a>}
         </div>
-        {isBegun && <Results {...{ seed, questions, given }} />}
-        <ForTeachers seed={seed} questions={questions}>
-          {isBegun && (
-            <button type="button" className="btn" onClick={onClear}>
-              Delete these answers
-            </button>
-          )}
-        </ForTeachers>
+        {isBegun && <Results {...props} />}
+        <ForTeachers {...props} />
       </div>
     </main>
   )
@@ -83,11 +78,7 @@ function resultWords(open: number, wrong: number): string {
     : 'Each mistake below leads to what you should repeat.'
 }
 
-function Results({
-  seed,
-  questions,
-  given,
-}: Pick<ExamOverviewProps, 'seed' | 'questions' | 'given'>) {
+function Results({ seed, questions, given }: ExamOverviewProps) {
   return (
     <ol className={styles.results} aria-label="Your answers">
       {questions.map(({ name, lesson, teaching }, i) => {
@@ -104,13 +95,13 @@ function Results({
             </a>
             {isRight === false && (
               <p>
-                <LessonLink name={teaching}>
+                <a href={lessonLink(teaching)}>
                   {teaching === name ? 'Break it' : 'Repeat'}: {courseLesson(teaching).title}
-                </LessonLink>
+                </a>
                 {teaching !== name && (
-                  <LessonLink name={name}>
+                  <a href={lessonLink(name)}>
                     {isPractice ? 'Run it, and practise' : 'See the run'}
-                  </LessonLink>
+                  </a>
                 )}
               </p>
             )}
@@ -121,14 +112,7 @@ function Results({
   )
 }
 
-function LessonLink({ name, children }: { readonly name: string; readonly children: ReactNode }) {
-  return <a href={formatRoute(lessonPage(name))}>{children}</a>
-}
-
-function ForTeachers(
-  props: Pick<ExamOverviewProps, 'seed' | 'questions'> & { readonly children: ReactNode },
-) {
-  const { seed, questions, children } = props
+function ForTeachers({ seed, questions, given, onClear }: ExamOverviewProps) {
   const { run } = useRequest('notice')
   const link = location.origin + location.pathname + formatRoute({ page: 'exam', seed, step: null })
   return (
@@ -146,7 +130,11 @@ function ForTeachers(
         >
           Print
         </button>
-        {children}
+        {given.some((answer) => answer !== null) && (
+          <button type="button" className="btn" onClick={onClear}>
+            Delete these answers
+          </button>
+        )}
       </div>
     </section>
   )

@@ -3,7 +3,7 @@ import { useRef, useState } from 'react'
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
 import { practiceOf } from '../../../course/practice/practice'
 import { navigate } from '../../../playground/store/navigate'
-import { ending, formatRoute, lessonPage, type StepLabel } from '../../../route'
+import { ending, lessonLink, type StepLabel } from '../../../route'
 import menuStyles from '../../parts/menu/Menu.module.css'
 import { Dialog } from '../../parts/Dialog'
 import { Region, lazy } from '../../parts/Region'
@@ -40,7 +40,7 @@ export function LessonMenu({ name, lesson, onInspect }: LessonMenuProps) {
     Edit: () => navigate(viewStore, { page: 'edit', name, step: stepNow() }),
     'Embed…': () => {
       const step = stepNow()
-      setEmbedded(formatRoute(lessonPage(name, step === ending ? null : step)))
+      setEmbedded(lessonLink(name, step === ending ? null : step))
     },
   }
   return (

@@ -4,7 +4,7 @@ import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/index'
 import { courseLesson } from '../../../course/lesson/course-text'
 import type { Lesson, LessonStep, Question } from '../../../course/lesson/lesson'
 import { practiceName, practiceOf, practiceTitle } from '../../../course/practice/practice'
-import { formatRoute, lessonPage } from '../../../route'
+import { lessonLink } from '../../../route'
 import { logOf } from '../../../core/world/queries'
 import { diskOf } from '../../../core/world/disk-of'
 import type { World } from '../../../core/world/world'
@@ -122,7 +122,7 @@ function AnswerKey({ title, questions }: SheetProps) {
             )}
           </b>
           <Reasons answers={answers} />
-          <small>{location.origin + location.pathname + formatRoute(lessonPage(name))}</small>
+          <small>{location.origin + location.pathname + lessonLink(name)}</small>
         </div>
       ))}
     </section>

@@ -28,14 +28,8 @@ interface QuestionFormProps {
 }
 
 /** A question with its answers and their reasons. What an answer means can be clicked in the picture, too. */
-export function QuestionForm({
-  question,
-  chosen,
-  isRevealed = false,
-  state,
-  still,
-  onAnswer,
-}: QuestionFormProps) {
+export function QuestionForm(props: QuestionFormProps) {
+  const { question, chosen, state, still, onAnswer } = props
   const { text, answers, isBuilt, isOrdered = false } = question
   const [marked, setMarked] = useState<readonly Answer[]>([])
   const isOpen = state === 'open'
@@ -86,7 +80,7 @@ export function QuestionForm({
           />
         )}
       </div>
-      <Feedback question={question} chosen={chosen} isRevealed={isRevealed} state={state} />
+      <Feedback {...props} />
     </fieldset>
   )
 }
@@ -140,22 +134,33 @@ function judge(
 }
 
 /** The verdict and the reasons. A slide gives them a fixed height, so that its picture keeps its size. */
-function Feedback({
-  question,
-  chosen,
-  isRevealed = false,
-  state,
-}: Pick<QuestionFormProps, 'isRevealed' | 'question' | 'chosen' | 'state'>) {
+function Feedback({ question, chosen, isRevealed = false, state }: QuestionFormProps) {
   const { answers, isBuilt, isOrdered = false } = question
   const given = chosen === null ? [] : partsOf(question, chosen)
   const explained = isBuilt ? mistakesIn(question, given) : given
+  const verdict = useRef<HTMLParagraphElement>(null)
+  useEffect(() => {
+    // A frame must not scroll the page around it, unless the reader is at work in it.
+    if (chosen !== null && document.hasFocus())
+      verdict.current?.scrollIntoView({ block: 'nearest' })
+  }, [chosen])
   return (
     <div data-feedback={isOrdered ? 'short' : 'long'}>
-      <Verdict
-        isRevealed={isRevealed}
-        chosen={chosen}
-        why={isBuilt && chosen?.isRight === true ? '' : chosen?.why}
-      />
+      <p ref={verdict} className={styles.why} role="status">
+        {chosen !== null && (
+          <>
+            {isRevealed ? (
+              <b>The answer is marked.</b>
+            ) : (
+              <b data-right={chosen.isRight}>
+                <Icon name={chosen.isRight ? 'ok' : 'bad'} />
+                {chosen.isRight ? 'Right.' : 'Not quite.'}
+              </b>
+            )}{' '}
+            {isBuilt && chosen.isRight ? '' : chosen.why}
+          </>
+        )}
+      </p>
       {chosen !== null && (
         <details
           key={state}
@@ -202,38 +207,4 @@ function layoutOf({
   const longest = answers.length > 3 && !isBuilt ? 12 : 20
   if (answers.some((each) => answerWords(each).length > longest)) return 'long'
   return isBuilt ? 'marks' : 'short'
-}
-
-function Verdict({
-  chosen,
-  isRevealed,
-  why,
-}: {
-  readonly chosen: Answer | null
-  readonly isRevealed: boolean
-  readonly why: string | undefined
-}) {
-  const element = useRef<HTMLParagraphElement>(null)
-  useEffect(() => {
-    // A frame must not scroll the page around it, unless the reader is at work in it.
-    if (chosen !== null && document.hasFocus())
-      element.current?.scrollIntoView({ block: 'nearest' })
-  }, [chosen])
-  return (
-    <p ref={element} className={styles.why} role="status">
-      {chosen !== null && (
-        <>
-          {isRevealed ? (
-            <b>The answer is marked.</b>
-          ) : (
-            <b data-right={chosen.isRight}>
-              <Icon name={chosen.isRight ? 'ok' : 'bad'} />
-              {chosen.isRight ? 'Right.' : 'Not quite.'}
-            </b>
-          )}{' '}
-          {why}
-        </>
-      )}
-    </p>
-  )
 }

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject }
 
 import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
-import { formatRoute, lessonPage } from '../../../route'
+import { lessonLink } from '../../../route'
 import { ReadingPage } from './ReadingPage'
 import { Source } from '../lesson/Source'
 import type { Stores } from '../../parts/stores'
@@ -148,7 +148,7 @@ function LessonText({ file }: { readonly file: LessonFile }) {
   const steps = lesson.steps.map(({ say }, i) => (
     <div key={i} className={styles.step}>
       <a
-        href={formatRoute(lessonPage(file.name, stepLabel(lesson, i + 1)))}
+        href={lessonLink(file.name, stepLabel(lesson, i + 1))}
         aria-label={`Step ${i + 1} of ${lesson.title}`}
       >
         {i + 1}
@@ -165,7 +165,7 @@ function LessonText({ file }: { readonly file: LessonFile }) {
   return (
     <article data-section={file.name} aria-busy={sentences === null}>
       <h3>
-        <a href={formatRoute(lessonPage(file.name))}>{lesson.title}</a>
+        <a href={lessonLink(file.name)}>{lesson.title}</a>
       </h3>
       <p>
         {lesson.about} <Source text={lesson.source} />
