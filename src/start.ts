@@ -1,10 +1,12 @@
-import { isBrowserSupported, tooOld } from './browser-support'
 import { parseRoute, type LessonPage } from './route'
 import { isOtherPage, nextFrame, showFirstFrame } from './ui/app/first-run/first-frame'
 import type * as Still from './ui/app/lesson-still/show-still'
 
 /** The longest time for which a still keeps the app from loading. */
 const stillWaitMs = 2000
+
+const tooOld =
+  'This browser is too old for the Raft playground, which needs Chrome or Edge 125, Firefox 126, Safari 17, or later.'
 
 /*
  * The first script. It is small, and everything else waits until its picture is drawn. The build puts it into the page,
@@ -17,6 +19,15 @@ if (tag !== null) {
   tag.removeAttribute('data-app')
   if (isBrowserSupported()) void start(file)
   else showSentence(tooOld)
+}
+
+/** Whether the browser has the newest features without which the page fails. Those that only refine its looks don't count. */
+function isBrowserSupported(): boolean {
+  return (
+    'toSorted' in Array.prototype &&
+    'popover' in HTMLElement.prototype &&
+    CSS.supports('selector(:has(a))')
+  )
 }
 
 async function start(file: string): Promise<void> {

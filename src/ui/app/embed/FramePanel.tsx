@@ -9,8 +9,13 @@ import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
 import { LinkTitle } from '../../playground/sharing/LinkTitle'
 import styles from './Embed.module.css'
 import type { EmbedOptions } from './embed-options'
-import { toggleFullScreen, useIsFullScreen } from './full-screen'
-import { useCommands, useRest, type FramePlayer } from './use-frame'
+import {
+  toggleFullScreen,
+  useCommands,
+  useIsFullScreen,
+  useRest,
+  type FramePlayer,
+} from './use-frame'
 
 const smallFrame = '(max-height: 299px)'
 

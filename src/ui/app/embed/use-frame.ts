@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } from 'react'
 
 import type { Move } from '../../../playground/debug/debugger'
 import {
@@ -7,7 +7,6 @@ import {
   type LessonStepState,
   type StoryState,
 } from './frame-messages'
-import { isFullScreen } from './full-screen'
 
 /** What a frame shows: a lesson, a recorded run or a cluster that runs. Steps are counted from 1. */
 export interface FramePlayer {
@@ -150,4 +149,24 @@ function useIsSeen(): boolean {
     }
   }, [])
   return isInView && isVisible
+}
+
+/** A frame presents exactly while it fills the screen: inside its page, it has no more room to take. */
+export function useIsFullScreen(): boolean {
+  return useSyncExternalStore(subscribe, isFullScreen)
+}
+
+function isFullScreen(): boolean {
+  return document.fullscreenElement != null
+}
+
+/** Does nothing unless the page around the frame allows full screen. */
+export function toggleFullScreen(): void {
+  if (isFullScreen()) void document.exitFullscreen()
+  else if (document.fullscreenEnabled) void document.documentElement.requestFullscreen()
+}
+
+function subscribe(onChange: () => void): () => void {
+  document.addEventListener('fullscreenchange', onChange)
+  return () => document.removeEventListener('fullscreenchange', onChange)
 }

@@ -1,7 +1,9 @@
+import { Fragment } from 'react'
+
 import { glossary } from '../../../course/lesson/glossary'
+import { sourceLinks } from '../../../course/lesson/source-links'
 import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from './Glossary.module.css'
-import { Source } from './Source'
 
 /** All words of the course. */
 export function GlossaryDialog(props: DialogState) {
@@ -20,5 +22,25 @@ export function GlossaryDialog(props: DialogState) {
           ))}
       </dl>
     </Dialog>
+  )
+}
+
+/** Where to read more. Sections and figures link to their page in the paper. */
+export function Source({ text }: { readonly text: string }) {
+  return (
+    <span className={styles.source}>
+      {sourceLinks(text).map((part, i) => (
+        <Fragment key={i}>
+          {i > 0 && ', '}
+          {part.href === null ? (
+            part.text
+          ) : (
+            <a href={part.href} target="_blank" rel="noreferrer">
+              {part.text}
+            </a>
+          )}
+        </Fragment>
+      ))}
+    </span>
   )
 }

@@ -2,7 +2,7 @@ import { useId, useState } from 'react'
 
 import { splitAtGlossaryWords, type GlossaryEntry } from '../../../course/lesson/glossary'
 import styles from './Glossary.module.css'
-import { Source } from './Source'
+import { Source } from './Glossary'
 
 /** More would make the sentence hard to read, and the way to the answers slow to tab through. */
 const maxMarkedWords = { alone: 3, withQuestion: 1 }

@@ -6,7 +6,7 @@ import { saveInEntry } from '../../../playground/store/address'
 import { formatRoute, lessonLink } from '../../../route'
 import styles from './Figure2Page.module.css'
 import { ReadingPage } from './ReadingPage'
-import { Source } from '../lesson/Source'
+import { Source } from '../lesson/Glossary'
 
 /** The whole algorithm on one page. `line` is the id of the line to go to. */
 export function Figure2Page({ line }: { readonly line: string | null }) {

@@ -4,7 +4,7 @@ import { chapters, readLesson, type Chapter, type LessonFile } from '../../../co
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
 import { lessonLink } from '../../../route'
 import { ReadingPage } from './ReadingPage'
-import { Source } from '../lesson/Source'
+import { Source } from '../lesson/Glossary'
 import type { Stores } from '../../parts/stores'
 import { StepPicture, StepWords } from '../lesson/Handout'
 import styles from './WholeCourse.module.css'
