@@ -10,13 +10,13 @@ import { useRequest } from '../../parts/use-request'
 import { Diamond } from './CompareStates'
 import styles from './CompareView.module.css'
 import { countWords, sideOf } from './compare-words'
-import { maxCompared, type ComparedRow } from './differences'
+import { maxCompared, type Both, type ComparedRow } from './differences'
 import { describeContent } from './differences-content'
 import type { Compared } from './read-comparison'
 
 interface CompareEventsProps {
   readonly compared: Compared
-  readonly names: { readonly a: string; readonly b: string }
+  readonly names: Both<string>
   readonly side: 'a' | 'b' | 'both'
 }
 
@@ -98,7 +98,7 @@ interface RowProps {
   readonly row: ComparedRow
   readonly a: string
   readonly b: string
-  readonly names: { readonly a: string; readonly b: string }
+  readonly names: Both<string>
   readonly here: string
   readonly onGo: (event: number, branch: string) => void
 }

@@ -6,12 +6,13 @@ import { EntryCell } from '../../picture/logs/EntryCell'
 import { Disc } from '../../picture/stage/server/ServerDisc'
 import styles from './CompareView.module.css'
 import { columnsOf, termsOf, cellsOf, statesWords } from './compare-words'
+import type { Both } from './differences'
 import type { FieldPair, ServerDifference } from './differences-state'
 import type { Compared } from './read-comparison'
 
 interface CompareStatesProps {
   readonly compared: Compared
-  readonly names: { readonly a: string; readonly b: string }
+  readonly names: Both<string>
 }
 
 /** Each server's state in both branches: the logs entry by entry, and the fields that differ. */

@@ -2,11 +2,13 @@ import { useEffect, useState } from 'react'
 
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { useStores } from '../../parts/stores'
+import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { CompareEvents } from './CompareEvents'
 import { CompareStates } from './CompareStates'
 import styles from './CompareView.module.css'
 import { headline } from './compare-words'
+import type { Both } from './differences'
 import type { Compared } from './read-comparison'
 import { useComparison, comparedPair, isComparedAtEnds } from './use-comparison'
 
@@ -16,42 +18,40 @@ type Side = 'a' | 'b' | 'both'
 /** Two branches side by side: whether the outcome differs, their servers, and every event since they parted. */
 export function CompareView() {
   const { debugStore, viewStore } = useStores()
-  const branches = useFrameStore(debugStore, (state) =>
-    listedBranches(state).map(({ id, name }) => `${id}\n${name}`),
-  ).map(named)
+  const branches = useDataStore(debugStore, (state) =>
+    listedBranches(state).map(({ id, name }) => ({ id, name })),
+  )
   const chosen = useFrameStore(viewStore, (state) => state.compared)
   const pair = useFrameStore(debugStore, (state) => comparedPair(state, chosen))
   usePair()
   if (pair === null) return <Alone />
   const { a, b } = pair
-  const choose = (pair: { readonly a: string; readonly b: string }) =>
-    viewStore.setState({ compared: pair })
+  const choose = (compared: Both<string>) => viewStore.setState({ compared })
+  const nameOf = (wanted: string) => branches.find(({ id }) => id === wanted)?.name ?? ''
+  const branchSelect = (side: 'a' | 'b', label: string) => (
+    <select
+      aria-label={label}
+      value={pair[side]}
+      onChange={({ target }) => choose({ ...pair, [side]: target.value })}
+    >
+      {branches.map(({ id, name }) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ))}
+    </select>
+  )
   return (
     <section className={styles.view} aria-label="Compare" data-tall>
       <div className={styles.choice}>
-        <BranchSelect
-          label="First branch"
-          value={a}
-          branches={branches}
-          onChoose={(id) => choose({ a: id, b })}
-        />
+        {branchSelect('a', 'First branch')}
         <span className={styles.beside}>and</span>
-        <BranchSelect
-          label="Second branch"
-          value={b}
-          branches={branches}
-          onChoose={(id) => choose({ a, b: id })}
-        />
+        {branchSelect('b', 'Second branch')}
         <button type="button" className={styles.swap} onClick={() => choose({ a: b, b: a })}>
           Swap
         </button>
       </div>
-      <Both
-        key={`${a} ${b}`}
-        a={a}
-        b={b}
-        names={{ a: nameOf(branches, a), b: nameOf(branches, b) }}
-      />
+      <Pair key={`${a} ${b}`} a={a} b={b} names={{ a: nameOf(a), b: nameOf(b) }} />
     </section>
   )
 }
@@ -69,18 +69,11 @@ function usePair(): void {
   }, [debugStore, viewStore])
 }
 
-interface Named {
-  readonly id: string
-  readonly name: string
+interface PairProps extends Both<string> {
+  readonly names: Both<string>
 }
 
-interface BothProps {
-  readonly a: string
-  readonly b: string
-  readonly names: { readonly a: string; readonly b: string }
-}
-
-function Both({ a, b, names }: BothProps) {
+function Pair({ a, b, names }: PairProps) {
   const { viewStore } = useStores()
   const wantsEnds = useFrameStore(viewStore, (state) => isComparedAtEnds(state, a, b))
   const compared = useComparison(a, b, wantsEnds)
@@ -149,25 +142,6 @@ function OtherMoment({ compared: { a, b, ends } }: { readonly compared: Compared
   )
 }
 
-interface BranchSelectProps {
-  readonly label: string
-  readonly value: string
-  readonly branches: readonly Named[]
-  readonly onChoose: (id: string) => void
-}
-
-function BranchSelect({ label, value, branches, onChoose }: BranchSelectProps) {
-  return (
-    <select aria-label={label} value={value} onChange={(event) => onChoose(event.target.value)}>
-      {branches.map(({ id, name }) => (
-        <option key={id} value={id}>
-          {name}
-        </option>
-      ))}
-    </select>
-  )
-}
-
 function Alone() {
   return (
     <section className={styles.view} aria-label="Compare">
@@ -177,13 +151,4 @@ function Alone() {
       </p>
     </section>
   )
-}
-
-function named(text: string): Named {
-  const [id = '', name = ''] = text.split('\n')
-  return { id, name }
-}
-
-function nameOf(branches: readonly Named[], id: string): string {
-  return branches.find((branch) => branch.id === id)?.name ?? ''
 }

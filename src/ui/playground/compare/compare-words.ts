@@ -12,9 +12,9 @@ import {
 } from '../../../core/raft/index'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { cellText, fitText } from '../../picture/logs/log-texts'
-import type { ComparedRow, Comparison } from './differences'
+import type { Both, ComparedRow, Comparison, Side } from './differences'
 import type { ServerDifference } from './differences-state'
-import { endsSentence, outcomeSentence, type Names } from './outcome'
+import { endsSentence, outcomeSentence } from './outcome'
 import type { Compared } from './read-comparison'
 
 /** One log entry, drawn beside the entry at the same index of the other log. */
@@ -100,13 +100,13 @@ export function countWords({ counts }: Comparison, a: string, b: string): string
 }
 
 /** Says first how far the branches are compared, and then what came of them. */
-export function headline(compared: Compared, names: Names): string {
+export function headline(compared: Compared, names: Both<string>): string {
   const { a, b } = compared.outcomes
   const sentence = compared.duration === null ? endsSentence : outcomeSentence
   return `${scopeWords(compared, names)} ${sentence(a, b, names)}`
 }
 
-function scopeWords({ partedAt, duration, goesOn }: Compared, names: Names): string {
+function scopeWords({ partedAt, duration, goesOn }: Compared, names: Both<string>): string {
   if (partedAt === null)
     return 'These branches have no stored moment in common, so each is shown at its own end.'
   if (duration === null) return 'Each branch is shown at its own end.'
@@ -130,7 +130,7 @@ export function statesWords(states: readonly ServerDifference[]): string {
 }
 
 /** The row as one branch has it, or null if the event is not in that branch. */
-export function sideOf(row: ComparedRow, side: 'a' | 'b'): RecordedStep | null {
+export function sideOf(row: ComparedRow, side: Side): RecordedStep | null {
   if (side === 'a') return 'a' in row ? row.a : null
   return 'b' in row ? row.b : null
 }

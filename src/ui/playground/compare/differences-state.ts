@@ -13,8 +13,10 @@ import {
 } from '../../../core/raft/index'
 import { committedThrough } from '../../../core/world/committed'
 import { diskOf } from '../../../core/world/disk-of'
+import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import { drawnRole, roleWord, serverView, type ServerView } from '../../parts/server/server-view'
+import type { Both } from './differences'
 
 /** One server's state in two worlds. */
 export interface ServerDifference {
@@ -22,10 +24,10 @@ export interface ServerDifference {
   /** All fields, equal or not, always in the same order. */
   readonly fields: readonly FieldPair[]
   /** Null where a branch doesn't have this server. */
-  readonly views: { readonly a: ServerView | null; readonly b: ServerView | null }
-  readonly logs: { readonly a: Log | null; readonly b: Log | null }
+  readonly views: Both<ServerView | null>
+  readonly logs: Both<Log | null>
   /** How far each log is committed, even if the server is down or doesn't know it. */
-  readonly committed: { readonly a: number; readonly b: number }
+  readonly committed: Both<number>
   /** Where the logs begin to differ, or null if they are equal. */
   readonly log: LogDifference | null
   /** The keys whose values differ in the two key-value stores, in order. */
@@ -83,11 +85,12 @@ type Texts = ReturnType<typeof textsOf>
 
 function pairsOf(one: Texts, other: Texts): readonly FieldPair[] {
   const names = ['role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const
-  return names.map((name) => pairOf(name, one[name], other[name]))
-}
-
-function pairOf(name: FieldPair['name'], a: string, b: string): FieldPair {
-  return { name, a, b, isSame: a === b }
+  return names.map((name) => ({
+    name,
+    a: one[name],
+    b: other[name],
+    isSame: one[name] === other[name],
+  }))
 }
 
 const none = '–'
@@ -103,10 +106,6 @@ function textsOf(slot: ServerSlot | null) {
     commitIndex: String(raft?.commitIndex ?? none),
     lastApplied: String(slot?.server?.lastApplied ?? none),
   }
-}
-
-function logOf(slot: ServerSlot): Log {
-  return slot.server?.raft.log ?? diskOf(slot).log
 }
 
 /** Skips entries that either log has compacted. */

@@ -2,6 +2,9 @@ import { assert } from '../../../core/lib/assert'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { contentOf, type EventContent } from './differences-content'
 
+export type Side = 'a' | 'b'
+export type Both<T> = Readonly<Record<Side, T>>
+
 /** The comparison of two branches, event by event. */
 export interface Comparison {
   readonly rows: readonly ComparedRow[]
@@ -9,7 +12,7 @@ export interface Comparison {
   readonly firstDifference: number | null
   readonly counts: Readonly<Record<ComparedRow['type'], number>>
   /** Whether a branch has more events than are compared. */
-  readonly isCut: { readonly a: boolean; readonly b: boolean }
+  readonly isCut: Both<boolean>
 }
 
 /** One event of one branch, or a pair of matching events. */
@@ -31,8 +34,8 @@ export const maxCompared = 2000
 export function compare(a: readonly RecordedStep[], b: readonly RecordedStep[]): Comparison {
   const left = countedOf(a)
   const right = countedOf(b)
-  const partners = pairUp(left.events, right.events)
-  const rows = inRows(left.events, right.events, partners)
+  pairUp(left.events, right.events)
+  const rows = inRows(left.events, right.events)
   const first = rows.findIndex(({ type }) => type !== 'both')
   const counts = { both: 0, differs: 0, onlyA: 0, onlyB: 0 }
   for (const { type } of rows) counts[type]++
@@ -44,9 +47,13 @@ export function compare(a: readonly RecordedStep[], b: readonly RecordedStep[]):
   }
 }
 
-interface Counted {
+interface Counted extends EventContent {
   readonly step: RecordedStep
-  readonly content: EventContent
+  /** Its index among the compared events of its branch. */
+  readonly place: number
+  /** The matching event of the other branch. */
+  partner?: Counted
+  hasRow?: true
 }
 
 function countedOf(steps: readonly RecordedStep[]): {
@@ -58,151 +65,87 @@ function countedOf(steps: readonly RecordedStep[]): {
     const content = contentOf(step)
     if (content === null) continue
     if (events.length === maxCompared) return { events, isCut: true }
-    events.push({ step, content })
+    events.push({ ...content, step, place: events.length })
   }
   return { events, isCut: false }
-}
-
-interface Partner {
-  readonly place: number
-  readonly isSame: boolean
-}
-
-/** For each matched event of `a` and of `b`, its partner in the other branch. */
-interface Partners {
-  readonly ofA: ReadonlyMap<number, Partner>
-  readonly ofB: ReadonlyMap<number, Partner>
 }
 
 /**
  * Matches events server by server: first the equal ones, then, in the gaps between them, those with the same
  * cause.
  */
-function pairUp(a: readonly Counted[], b: readonly Counted[]): Partners {
-  const ofA = new Map<number, Partner>()
-  const ofB = new Map<number, Partner>()
-  const pair = (i: number, j: number, isSame: boolean) => {
-    ofA.set(i, { place: j, isSame })
-    ofB.set(j, { place: i, isSame })
-  }
-  const lanes = { a: placesByLane(a), b: placesByLane(b) }
-  for (const [lane, inA] of lanes.a) {
-    const inB = lanes.b.get(lane) ?? []
-    const same = paired(
-      inA,
-      inB,
-      (i) => a[i]?.content.text ?? '',
-      (j) => b[j]?.content.text ?? '',
-    )
+function pairUp(a: readonly Counted[], b: readonly Counted[]): void {
+  for (const lane of new Set(a.map((event) => event.lane))) {
+    const inA = a.filter((event) => event.lane === lane)
+    const inB = b.filter((event) => event.lane === lane)
+    const same = pairBy('text', inA, inB)
     let [fromA, fromB] = [0, 0]
     for (const [i, j] of [...same, [inA.length, inB.length] as const]) {
-      const gapA = inA.slice(fromA, i)
-      const gapB = inB.slice(fromB, j)
-      const alike = paired(
-        gapA,
-        gapB,
-        (k) => a[k]?.content.kind ?? '',
-        (k) => b[k]?.content.kind ?? '',
-      )
-      for (const [k, l] of alike) pair(gapA[k] ?? -1, gapB[l] ?? -1, false)
-      const [placeA, placeB] = [inA[i], inB[j]]
-      if (placeA !== undefined && placeB !== undefined) pair(placeA, placeB, true)
+      pairBy('kind', inA.slice(fromA, i), inB.slice(fromB, j))
       fromA = i + 1
       fromB = j + 1
     }
   }
-  return { ofA, ofB }
 }
 
-function paired(
-  inA: readonly number[],
-  inB: readonly number[],
-  textInA: (place: number) => string,
-  textInB: (place: number) => string,
-): Pairs {
-  return commonPairs(inA.map(textInA), inB.map(textInB))
-}
-
-function placesByLane(events: readonly Counted[]): ReadonlyMap<string, readonly number[]> {
-  const lanes = new Map<string, number[]>()
-  events.forEach(({ content }, place) => {
-    const lane = lanes.get(content.lane)
-    if (lane === undefined) lanes.set(content.lane, [place])
-    else lane.push(place)
-  })
-  return lanes
+/** Makes partners of the events that agree in a field, keeping their order. */
+function pairBy(field: 'text' | 'kind', a: readonly Counted[], b: readonly Counted[]): Pairs {
+  const pairs = commonPairs(
+    a.map((event) => event[field]),
+    b.map((event) => event[field]),
+  )
+  for (const [i, j] of pairs) {
+    const [one, other] = [a[i], b[j]]
+    assert(one !== undefined && other !== undefined, 'a pair has two events')
+    one.partner = other
+    other.partner = one
+  }
+  return pairs
 }
 
 /** Merges both branches into rows. An event without a partner comes before the next one that has a partner. */
-function inRows(
-  a: readonly Counted[],
-  b: readonly Counted[],
-  { ofA, ofB }: Partners,
-): readonly ComparedRow[] {
+function inRows(a: readonly Counted[], b: readonly Counted[]): readonly ComparedRow[] {
   const rows: ComparedRow[] = []
-  const left = sideOf(a, ofA, ({ step }) => rows.push({ type: 'onlyA', a: step }))
-  const right = sideOf(b, ofB, ({ step }) => rows.push({ type: 'onlyB', b: step }))
+  const left = sideOf(a, (step) => rows.push({ type: 'onlyA', a: step }))
+  const right = sideOf(b, (step) => rows.push({ type: 'onlyB', b: step }))
   for (;;) {
-    const [i, j] = [left.next(), right.next()]
-    const [forA, forB] = [ofA.get(i), ofB.get(j)]
-    if (forA === undefined || forB === undefined) return rows
+    const [nextA, nextB] = [left.next(), right.next()]
+    if (nextA?.partner === undefined || nextB?.partner === undefined) return rows
     // The partners are in a different order in the two branches: take the pair whose events are closer
     // together.
-    const [waitA, waitB] = [forA.place - j, forB.place - i]
-    const isAFirst = waitA < waitB || (waitA === waitB && textAt(a, i) <= textAt(b, j))
-    const [placeA, placeB] = isAFirst ? [i, forA.place] : [forB.place, j]
-    const [one, other] = [left.take(placeA), right.take(placeB)]
-    const isSame = ofA.get(placeA)?.isSame === true
-    rows.push({ type: isSame ? 'both' : 'differs', a: one.step, b: other.step })
+    const [waitA, waitB] = [nextA.partner.place - nextB.place, nextB.partner.place - nextA.place]
+    const isAFirst = waitA < waitB || (waitA === waitB && nextA.text <= nextB.text)
+    const [one, other] = isAFirst ? [nextA, nextA.partner] : [nextB.partner, nextB]
+    left.take(one)
+    right.take(other)
+    rows.push({ type: one.text === other.text ? 'both' : 'differs', a: one.step, b: other.step })
   }
 }
 
 /** One branch while it is merged into rows. */
-interface Side {
-  /**
-   * Emits the events without a partner, and returns the index of the next one that has a partner, or of the
-   * end.
-   */
-  next(): number
-  /** Takes an event that has a partner. Earlier events of the same server or client are emitted before it. */
-  take(place: number): Counted
-}
-
-function sideOf(
-  events: readonly Counted[],
-  partners: ReadonlyMap<number, Partner>,
-  emit: (event: Counted) => void,
-): Side {
-  const done = new Set<number>()
+function sideOf(events: readonly Counted[], emit: (step: RecordedStep) => void) {
   let at = 0
-  const putAlone = (place: number, event: Counted) => {
-    if (done.has(place) || partners.has(place)) return
-    done.add(place)
-    emit(event)
+  const putAlone = (event: Counted) => {
+    if (event.hasRow || event.partner !== undefined) return
+    event.hasRow = true
+    emit(event.step)
   }
   return {
-    next() {
+    /** Emits the events without a partner, and returns the next one that has a partner. */
+    next(): Counted | undefined {
       for (let event = events[at]; event !== undefined; event = events[++at]) {
-        putAlone(at, event)
-        if (!done.has(at)) return at
+        putAlone(event)
+        if (!event.hasRow) return event
       }
-      return at
+      return undefined
     },
-    take(place) {
-      const taken = events[place]
-      assert(taken !== undefined, 'an event with a partner is there')
-      for (let before = at; before < place; before++) {
-        const event = events[before]
-        if (event?.content.lane === taken.content.lane) putAlone(before, event)
-      }
-      done.add(place)
-      return taken
+    /** Takes an event that has a partner. Earlier events of the same server or client are emitted before it. */
+    take(taken: Counted): void {
+      for (const event of events.slice(at, taken.place))
+        if (event.lane === taken.lane) putAlone(event)
+      taken.hasRow = true
     },
   }
-}
-
-function textAt(events: readonly Counted[], place: number): string {
-  return events[place]?.content.text ?? ''
 }
 
 /** Indexes of matching elements of two lists. Elements without a match are left out. */

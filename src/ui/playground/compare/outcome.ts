@@ -10,6 +10,7 @@ import { entryAt, logIndex, type Entry } from '../../../core/raft/index'
 import { committedLog } from '../../../core/world/committed'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
+import type { Both } from './differences'
 
 /** What came of a branch since it left another one, as its users would judge it. */
 export interface Outcome {
@@ -25,12 +26,6 @@ export interface Outcome {
 interface Fact {
   readonly key: number
   readonly words: string
-}
-
-/** The names of two branches. */
-export interface Names {
-  readonly a: string
-  readonly b: string
 }
 
 /** The outcome of the events between two worlds. */
@@ -51,7 +46,7 @@ export function outcomeOf(
  * One sentence that says whether two outcomes differ, and names the difference that matters most. Both must begin at
  * the same moment and cover the same time.
  */
-export function outcomeSentence(a: Outcome, b: Outcome, names: Names): string {
+export function outcomeSentence(a: Outcome, b: Outcome, names: Both<string>): string {
   const difference = differenceOf(a, b, names)
   if (difference !== null) return `Up to there, the outcome differs: ${difference}.`
   const leaders = a.leaders.length === 0 ? 'neither has a leader' : `both are led by ${ledBy(a)}`
@@ -66,7 +61,7 @@ export function outcomeSentence(a: Outcome, b: Outcome, names: Names): string {
 }
 
 /** Says how each branch ends. It gives no verdict, because their events don't cover the same time. */
-export function endsSentence(a: Outcome, b: Outcome, names: Names): string {
+export function endsSentence(a: Outcome, b: Outcome, names: Both<string>): string {
   const endIn = (name: string, outcome: Outcome) => {
     const leaders = outcome.leaders.length === 0 ? 'has no leader' : `is led by ${ledBy(outcome)}`
     return `${name} ${leaders}${outcome.isSafe ? '' : ' and has broken a safety rule'}`
@@ -74,7 +69,7 @@ export function endsSentence(a: Outcome, b: Outcome, names: Names): string {
   return `There, ${endIn(names.a, a)}, and ${endIn(names.b, b)}.`
 }
 
-function differenceOf(a: Outcome, b: Outcome, names: Names): string | null {
+function differenceOf(a: Outcome, b: Outcome, names: Both<string>): string | null {
   if (a.isSafe !== b.isSafe)
     return `a safety rule is broken only in ${a.isSafe ? names.b : names.a}`
   const committed = onlyInOne(a.committed, b.committed, names)
@@ -105,7 +100,11 @@ interface Surplus {
 }
 
 /** The surplus of each branch that has one. */
-function onlyInOne(a: readonly Fact[], b: readonly Fact[], names: Names): readonly Surplus[] {
+function onlyInOne(
+  a: readonly Fact[],
+  b: readonly Fact[],
+  names: Both<string>,
+): readonly Surplus[] {
   const sides = [
     { name: names.a, facts: surplusOf(a, b) },
     { name: names.b, facts: surplusOf(b, a) },

@@ -5,12 +5,9 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { partingOf } from '../../../playground/debug/branches/branch-relations'
 import type { Branch, Debugger } from '../../../playground/debug/debugger'
-import { compare, type Comparison } from './differences'
+import { compare, type Both, type Comparison, type Side } from './differences'
 import { stateDifferences, type ServerDifference } from './differences-state'
 import { outcomeOf, type Outcome } from './outcome'
-
-type Side = 'a' | 'b'
-export type Both<T> = Readonly<Record<Side, T>>
 
 /** Two branches, compared up to the latest world time that both have reached, or each at its end. */
 export interface Compared extends Both<string> {

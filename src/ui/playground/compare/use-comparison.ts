@@ -5,7 +5,8 @@ import type { DebugState } from '../../../playground/debug/debugger'
 import type { ViewState } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
-import { comparisonReader, endOf, type Both, type Compared } from './read-comparison'
+import type { Both } from './differences'
+import { comparisonReader, endOf, type Compared } from './read-comparison'
 
 /** How often a growing branch is compared again, in milliseconds. */
 const restMs = 1000
