@@ -4,6 +4,7 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { showBranch } from '../../actions/time-actions'
 import { Icon } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
+import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import styles from './BranchesSection.module.css'
@@ -13,7 +14,7 @@ export function BranchStrip() {
   const stores = useStores()
   const { debugStore } = stores
   const { run: go } = useRequest('notice')
-  const stations = useFrameStore(debugStore, stationsOf)
+  const stations = useDataStore(debugStore, stationsOf)
   const shown = useFrameStore(debugStore, (state) => state.shown)
   const name = useFrameStore(debugStore, (state) => shownBranch(state).name)
   if (stations.length < 2) return name
@@ -23,32 +24,27 @@ export function BranchStrip() {
         <Icon name="fork" />
       </span>
       <ol className={styles.strip}>
-        {stations.map((station) => {
-          const [id = '', name = '', event = ''] = station.split('\n')
-          return (
-            <li key={id}>
-              <button
-                type="button"
-                aria-current={id === shown ? 'true' : undefined}
-                title={event === '' ? name : `${name}, from event ${event}`}
-                onClick={() => go(() => showBranch(stores, id))}
-              >
-                {name}
-              </button>
-            </li>
-          )
-        })}
+        {stations.map(({ id, name, parent }) => (
+          <li key={id}>
+            <button
+              type="button"
+              aria-current={id === shown ? 'true' : undefined}
+              title={parent === null ? name : `${name}, from event ${parent.event}`}
+              onClick={() => go(() => showBranch(stores, id))}
+            >
+              {name}
+            </button>
+          </li>
+        ))}
       </ol>
     </nav>
   )
 }
 
-/** Each branch as text, `id name event` on three lines, so that equal lists compare as equal. */
-function stationsOf({ branches, shown }: DebugState): readonly string[] {
-  const way = lineOf(branches, shown).map(({ branch }) => branch)
-  const on = branches.filter(({ parent }) => parent?.branch === shown).map(({ id }) => id)
-  return [...way.toReversed(), ...on].map((id) => {
-    const branch = branches.find((each) => each.id === id)
-    return `${id}\n${branch?.name ?? ''}\n${branch?.parent?.event ?? ''}`
-  })
+function stationsOf({ branches, shown }: DebugState) {
+  const way = lineOf(branches, shown).flatMap(({ branch }) =>
+    branches.filter(({ id }) => id === branch),
+  )
+  const on = branches.filter(({ parent }) => parent?.branch === shown)
+  return [...way.toReversed(), ...on].map(({ id, name, parent }) => ({ id, name, parent }))
 }

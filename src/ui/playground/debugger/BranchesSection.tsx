@@ -1,25 +1,33 @@
-import { useRef, useState, useSyncExternalStore, type KeyboardEvent } from 'react'
+import { useCallback, useRef, useState, useSyncExternalStore, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
+import { count, grouped } from '../../../core/explain/words'
 import {
   listedBranches,
   treeOf,
   type BranchNode,
 } from '../../../playground/debug/branches/branch-list'
+import { beforeReload } from '../../../playground/debug/branches/branch-names'
+import { withFreeNames } from '../../../playground/debug/branches/free-names'
+import { maxBranches, maxEvents } from '../../../playground/debug/branches/kept-branches'
 import type { Branch } from '../../../playground/debug/debugger'
-import { count } from '../../../core/explain/words'
-import { offerOf } from '../../actions/action'
+import { addNotice } from '../../../playground/store/cluster-store'
+import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
+import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import { maxNameLength } from '../../../runtime/recording/shared-run'
 import { ActionButton } from '../../actions/ActionButton'
-import { debuggerActions } from '../../actions/debugger-actions'
+import { offerOf } from '../../actions/action'
+import { branchActions, branchSubjectOf, debuggerActions } from '../../actions/debugger-actions'
 import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { Section } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { BranchActions, BranchName } from './BranchActions'
+import { problemText } from '../../parts/use-request'
+import { openRunFile } from '../sharing/show-run'
+import { useOpenRun } from '../sharing/use-open-run'
 import styles from './BranchesSection.module.css'
-import { KeptBranches, KeptLimit } from './KeptBranches'
 
 /** How often the lengths of branches are updated, in milliseconds. */
 const restMs = 500
@@ -221,5 +229,136 @@ function ReplayReportSection() {
         </>
       )}
     </Section>
+  )
+}
+
+/** Stored branches of earlier visits. Each is a button that opens the branch at its end. */
+function KeptBranches() {
+  const { clusterStore, debugStore } = useStores()
+  const { open, opening } = useOpenRun(openRunFile)
+  const kept = useFrameStore(keptBranchesStore, ({ branches }) => branches ?? [])
+  const here = useFrameStore(debugStore, ({ branches }) => branches.map(({ id }) => id))
+  const names = useFrameStore(debugStore, ({ branches }) => branches.map(({ name }) => name))
+
+  async function openKept({ id, name }: KeptBranch): Promise<void> {
+    const text = await keptBranchesStore.getState().read(id)
+    if (text === null) addNotice(clusterStore, `${name} is no longer stored.`)
+    else await open(new File([text], name))
+  }
+
+  return withFreeNames(
+    names,
+    kept.filter(({ id }) => !here.includes(id)),
+  ).map((branch) => (
+    <li key={branch.id} data-branch={branch.id}>
+      <button
+        type="button"
+        className={styles.branch}
+        tabIndex={-1}
+        title="Open"
+        disabled={opening !== null}
+        onClick={() => void openKept(branch)}
+      >
+        <span className={styles.dot} data-live={false} aria-hidden="true" />
+        <b>{branch.name}</b>
+        <span>{count(branch.length, 'event')}, from before</span>
+      </button>
+    </li>
+  ))
+}
+
+/** Says how many branches are stored, and how much of each. Empty if branches can't be stored. */
+function KeptLimit() {
+  const isKept = useFrameStore(keptBranchesStore, ({ branches }) => branches !== null)
+  if (!isKept) return null
+  return (
+    <p className="kicker">
+      {maxBranches} branches survive a reload, named ones first, each with its last{' '}
+      {grouped(maxEvents)} events. Your cluster’s run is kept as “{beforeReload}”.
+    </p>
+  )
+}
+
+/** The actions for one branch: show its end, continue there, compare it, rename it. */
+function BranchActions({ id }: { readonly id: string }) {
+  const { perform } = usePerform('notice')
+  const branch = useFrameStore(useStores().debugStore, (state) => branchSubjectOf(state, id))
+  return (
+    <div className={styles.actions}>
+      {(['show', 'continue', 'compare', 'rename'] as const).map((name) => {
+        const offer = offerOf(branchActions[name], branch)
+        if (offer.whyNot !== null) return null
+        return (
+          <ActionButton
+            key={name}
+            className={controls.small}
+            offer={offer}
+            perform={perform}
+            onClickCapture={({ currentTarget }) => {
+              if (name === 'show' || name === 'continue') focusBranch(currentTarget)
+            }}
+          />
+        )
+      })}
+    </div>
+  )
+}
+
+/** Moves the focus to the branch itself, because the pressed button disappears. */
+function focusBranch(pressed: HTMLElement): void {
+  pressed.closest('[data-branch]')?.querySelector<HTMLElement>('button')?.focus()
+}
+
+interface BranchNameProps {
+  readonly id: string
+  readonly name: string
+  /** `isByKey` tells whether the keyboard ended the renaming, so that the focus returns to the branch. */
+  readonly onDone: (isByKey: boolean) => void
+}
+
+/** The field for a branch's new name. Enter accepts it, Esc cancels. */
+function BranchName({ id, name, onDone }: BranchNameProps) {
+  const { cluster, clusterStore } = useStores()
+  const isDone = useRef(false)
+  const begin = useCallback((field: HTMLInputElement | null) => {
+    field?.focus()
+    field?.select()
+  }, [])
+  const leave = (isByKey: boolean) => {
+    isDone.current = true
+    onDone(isByKey)
+  }
+  const take = (text: string) => {
+    if (text.trim() === name) return true
+    try {
+      cluster.rename(id, text)
+      return true
+    } catch (error) {
+      addNotice(clusterStore, problemText(error))
+      return false
+    }
+  }
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
+    event.stopPropagation()
+    if (event.key !== 'Enter' && event.key !== 'Escape') return
+    event.preventDefault()
+    if (event.key === 'Escape' || take(event.currentTarget.value)) leave(true)
+  }
+  return (
+    <input
+      ref={begin}
+      className={styles.name}
+      aria-label={`Name of ${name}`}
+      defaultValue={name}
+      maxLength={maxNameLength}
+      autoComplete="off"
+      spellCheck={false}
+      onKeyDown={onKeyDown}
+      onBlur={(event) => {
+        if (isDone.current) return
+        take(event.currentTarget.value)
+        leave(false)
+      }}
+    />
   )
 }

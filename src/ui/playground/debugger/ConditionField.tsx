@@ -43,7 +43,7 @@ export function ConditionField({ text, onChange }: ConditionFieldProps) {
           }}
         />
       </div>
-      <p id="condition-hint" className={hint.isWrong ? panel.problem : styles.hint}>
+      <p id="condition-hint" className={hint.isWrong ? panel.problem : `kicker ${styles.hint}`}>
         {hint.sentence}
       </p>
       <ConditionHelp />
@@ -97,7 +97,7 @@ function ConditionHelp() {
         {rows.map(([sign, words]) => (
           <div key={sign}>
             <dt>{sign}</dt>
-            <dd>{words}</dd>
+            <dd className="kicker">{words}</dd>
           </div>
         ))}
       </dl>

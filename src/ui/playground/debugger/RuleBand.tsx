@@ -3,7 +3,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
-import styles from './RuleBand.module.css'
+import styles from './Bands.module.css'
 
 /** Says what came of a rule's run while one of its two branches is shown, and switches between them. */
 export function RuleBand() {
@@ -30,7 +30,7 @@ function Outcome({ opened, side }: { readonly opened: OpenedRuleRun; readonly si
   }
   const compared = { a: opened.off.branch, b: opened.on.branch }
   return (
-    <div className={styles.band} role="group" aria-label="What this rule protects">
+    <div className={styles.rule} role="group" aria-label="What this rule protects">
       <p>
         <span>
           {labels[side]} “{opened.title}”:

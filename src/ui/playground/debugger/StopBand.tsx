@@ -5,7 +5,7 @@ import { hitActions } from '../../actions/debugger-actions'
 import { usePerform } from '../../actions/use-perform'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import styles from './StopBand.module.css'
+import styles from './Bands.module.css'
 
 /**
  * Says why time has been paused and where the user can go from there, or else that a stop may come late. Usually
@@ -21,19 +21,17 @@ export function StopBand() {
   const late = lateText(behind, unread)
   if (stop === null)
     return late === null ? null : (
-      <div className={styles.band} role="group" aria-label="Breakpoints">
+      <div className={styles.stop} role="group" aria-label="Breakpoints">
         <p>{late}</p>
       </div>
     )
   const show = offerOf(hitActions.show, { hit: stop.event, shown })
   return (
-    <div className={styles.band} role="group" aria-label="Paused at breakpoint">
+    <div className={styles.stop} role="group" aria-label="Paused at breakpoint">
       <p>
         Paused at event {grouped(stop.event)}: {stop.sentence}.
       </p>
-      {show.whyNot === null && (
-        <ActionButton className={styles.way} offer={show} perform={perform} />
-      )}
+      {show.whyNot === null && <ActionButton className="" offer={show} perform={perform} />}
     </div>
   )
 }

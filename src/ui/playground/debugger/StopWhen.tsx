@@ -145,7 +145,7 @@ function StopProgress({ hasOwnStop }: StopProgressProps) {
   const work = useFrameStore(debugStore, (state) => state.work, 100)
   if (work === null) return null
   return (
-    <p className={styles.progress}>
+    <p className={`kicker ${styles.progress}`}>
       <span>
         {work.what}: {grouped(work.done)}
         {work.of === null ? '' : ` of ${grouped(work.of)}`} events

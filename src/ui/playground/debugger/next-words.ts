@@ -53,7 +53,7 @@ const mostSentences = 3
 
 /** The expected effect of an event: "If delivered: S5 votes for S3 in term 4, 2 of 5 votes." */
 export function foreseenWords({ kind }: NextEvent, steps: readonly RecordedStep[]): string {
-  const notable = steps.filter(({ record, applied }) => !isAside({ record, applied }))
+  const notable = steps.filter((step) => !isAside(step))
   const sentences = notable.flatMap((step) =>
     sentencesOf(step).map(({ subject, text }) => `${subject} ${text}`),
   )
@@ -72,7 +72,7 @@ const conditions: Readonly<Record<NextEvent['kind'], string>> = {
 }
 
 /** Whether the step only completes a write, advances time or records a hash. */
-function isAside({ record }: Pick<RecordedStep, 'record' | 'applied'>): boolean {
+function isAside({ record }: RecordedStep): boolean {
   if (record.type === 'advance' || record.type === 'hash') return true
   return record.type === 'step' && record.inputs.every(({ type }) => type === 'stored')
 }
@@ -91,10 +91,10 @@ function votesAfter({ applied }: RecordedStep): readonly string[] {
 
 /** The messages that the steps send, such as heartbeats or a retry, if they decide nothing. */
 function sentWords(steps: readonly RecordedStep[]): string {
-  const [first] = steps.flatMap(({ applied }) => applied.sent)
+  const sent = steps.flatMap(({ applied }) => applied.sent)
+  const [first] = sent
   if (first === undefined) return 'nothing changes'
   const { from, message } = first
-  const sent = steps.flatMap(({ applied }) => applied.sent)
   const to = [...new Set(sent.filter((each) => each.from === from).map((each) => each.to))]
   const name = messageName(message)
   const many = to.length > 1 && name === 'heartbeat' ? 's' : ''
