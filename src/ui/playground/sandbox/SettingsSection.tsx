@@ -1,16 +1,17 @@
 import { count } from '../../../core/explain/words'
-import { allRules } from '../../../core/raft/index'
+import { allRules, defaultRaftOptions, fromMs } from '../../../core/raft/index'
 import { offerOf } from '../../actions/action'
 import { clusterActions, isProduction } from '../../actions/cluster-actions'
 import { pageActions } from '../../actions/page-actions'
 import { usePerform, useWorldOffer } from '../../actions/use-perform'
+import { KeptLine } from '../../controls/time/KeptLine'
 import styles from '../../parts/Controls.module.css'
+import { Dial } from '../../parts/Dial'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
 import { ClusterButton } from './ClusterButton'
-import { KeptLine } from '../../controls/time/KeptLine'
-import { TimingSection } from './TimingSection'
 
 /** The kind of Raft, its timeouts, the way to options and rules, and where the cluster is stored. */
 export function SettingsSection() {
@@ -68,6 +69,56 @@ function StorageNote() {
         </p>
       )}
       <KeptLine />
+    </>
+  )
+}
+
+/** Raft's timeouts, as measured by each server's own clock (§5.2, §5.6). */
+function TimingSection() {
+  const { clusterStore } = useStores()
+  const { send, problem } = useRequest()
+  const options = useFrameStore(clusterStore, ({ world }) => world?.options ?? defaultRaftOptions)
+  const min = options.electionTimeoutMin / 1000
+  const max = options.electionTimeoutMax / 1000
+  const heartbeat = options.heartbeatInterval / 1000
+  const setRange = (from: number, to: number) =>
+    send({
+      type: 'setOptions',
+      options: { electionTimeoutMin: fromMs(from), electionTimeoutMax: fromMs(to) },
+    })
+  return (
+    <>
+      <h3>Timing</h3>
+      <Dial
+        label="Election from"
+        unit="ms"
+        min={50}
+        max={2000}
+        value={min}
+        onCommit={(ms) => setRange(ms, Math.max(ms, max))}
+      />
+      <Dial
+        label="Election to"
+        unit="ms"
+        min={50}
+        max={2000}
+        value={max}
+        onCommit={(ms) => setRange(Math.min(ms, min), ms)}
+      />
+      <Dial
+        label="Heartbeat"
+        unit="ms"
+        min={10}
+        max={500}
+        value={heartbeat}
+        onCommit={(ms) => send({ type: 'setOptions', options: { heartbeatInterval: fromMs(ms) } })}
+      />
+      {heartbeat * 2 > min && (
+        <p className={styles.warn}>
+          ! Heartbeats this rare let election timers run out: leaders will not last.
+        </p>
+      )}
+      <Problem text={problem} />
     </>
   )
 }

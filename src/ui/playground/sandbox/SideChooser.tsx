@@ -11,7 +11,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 
 /** Any partition in two: the user chooses a side for each server, then applies it. */
-export function SideChooser({ onApplied }: { readonly onApplied: () => void }) {
+export function SideChooser({ onDone }: { readonly onDone: () => void }) {
   const { cluster, clusterStore } = useStores()
   const { run, problem } = useRequest()
   /** The user's choice before it is applied. Null shows the current partition. */
@@ -24,7 +24,7 @@ export function SideChooser({ onApplied }: { readonly onApplied: () => void }) {
   const apply = () =>
     run(async () => {
       if (groups !== null) await cluster.request({ type: 'partition', groups })
-      onApplied()
+      onDone()
     })
   return (
     <>

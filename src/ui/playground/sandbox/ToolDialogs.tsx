@@ -1,9 +1,22 @@
-import { useState } from 'react'
+import { useState, type ComponentType } from 'react'
 
-import { serverId, type ServerId } from '../../../core/raft/index'
+import { capital, count } from '../../../core/explain/words'
+import { isJoint, serverId, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, type LinkRule } from '../../../core/server/links'
-import { serversOf } from '../../../core/world/queries'
+import {
+  halvesOf,
+  membersOf,
+  serversOf,
+  standingOf,
+  type Members,
+  type Standing,
+} from '../../../core/world/queries'
+import { loadOf, type LoadCounts } from '../../../playground/store/load-store'
+import { ActionButton } from '../../actions/ActionButton'
+import { offerOf, type Action } from '../../actions/action'
 import { clusterActions } from '../../actions/cluster-actions'
+import { pageActions } from '../../actions/page-actions'
+import { toolActions, useToolSubject, type ToolSubject } from '../../actions/tool-actions'
 import { usePerform, type Perform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { Dialog } from '../../parts/Dialog'
@@ -13,8 +26,6 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { logRestMs } from '../../picture/logs/log-view'
 import { ClusterButton } from './ClusterButton'
 import { DiskFaults } from './DiskFaults'
-import { LoadSection } from './LoadSection'
-import { MembersSection } from './MembersSection'
 import { RuleDials } from './RuleDials'
 import { SettingsSection } from './SettingsSection'
 import { SideChooser } from './SideChooser'
@@ -26,61 +37,31 @@ interface ToolDialogProps {
   readonly onClose: () => void
 }
 
-export function SidesDialog(props: ToolDialogProps) {
-  return (
-    <Dialog title="Choose sides" isNarrow {...props}>
-      <SideChooser onApplied={props.onClose} />
-    </Dialog>
-  )
-}
+export const SidesDialog = dialogOf('Choose sides', SideChooser)
+export const LoadDialog = dialogOf('Load', LoadSection)
+export const NetworkDialog = dialogOf('Delay, loss and copies', NetworkSection)
+export const MembersDialog = dialogOf('Members', MembersSection)
+export const SettingsDialog = dialogOf('Settings', SettingsSection)
+export const DisksDialog = dialogOf('Disk faults', DiskForm)
 
-export function LoadDialog(props: ToolDialogProps) {
-  return (
-    <Dialog title="Load" isNarrow {...props}>
-      <LoadSection />
-    </Dialog>
-  )
-}
-
-export function NetworkDialog(props: ToolDialogProps) {
-  return (
-    <Dialog title="Delay, loss and copies" isNarrow {...props}>
-      <NetworkSection />
-    </Dialog>
-  )
-}
-
-export function MembersDialog(props: ToolDialogProps) {
-  return (
-    <Dialog title="Members" isNarrow {...props}>
-      <MembersSection />
-    </Dialog>
-  )
-}
-
-export function SettingsDialog(props: ToolDialogProps) {
-  return (
-    <Dialog title="Settings" isNarrow {...props}>
-      <SettingsSection />
-    </Dialog>
-  )
-}
-
-export function DisksDialog(props: ToolDialogProps) {
-  return (
-    <Dialog title="Disk faults" isNarrow {...props}>
-      <DiskForm onCrash={props.onClose} />
-    </Dialog>
-  )
+/** A form calls `onDone` if its result is to be seen behind the dialog. */
+function dialogOf(title: string, Form: ComponentType<{ readonly onDone: () => void }>) {
+  return function ToolDialog(props: ToolDialogProps) {
+    return (
+      <Dialog title={title} isNarrow {...props}>
+        <Form onDone={props.onClose} />
+      </Dialog>
+    )
+  }
 }
 
 /** Begins with the selected server, if there is one. */
-function DiskForm({ onCrash }: { readonly onCrash: () => void }) {
+function DiskForm({ onDone }: { readonly onDone: () => void }) {
   const { clusterStore, viewStore } = useStores()
   const { perform } = usePerform('notice')
   const performAndShow: Perform = (offer) => {
     perform(offer)
-    if (offer.requests.some(({ type }) => type === 'crash')) onCrash()
+    if (offer.requests.some(({ type }) => type === 'crash')) onDone()
   }
   const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
   const [chosen, setChosen] = useState<ServerId | null>(() => {
@@ -129,4 +110,95 @@ function NetworkSection() {
       <Problem text={problem} />
     </div>
   )
+}
+
+/** Sends many puts to the cluster, so that there is something that could be lost. */
+function LoadSection() {
+  const counts = useFrameStore(loadOf(useStores().cluster).store, (state) => state.counts)
+  const subject = useToolSubject()
+  const { perform, problem } = usePerform()
+  const button = (action: Action<ToolSubject>, isPressed?: boolean) => (
+    <ActionButton
+      className={controls.small}
+      aria-pressed={isPressed}
+      offer={offerOf(action, subject)}
+      perform={perform}
+    />
+  )
+  return (
+    <div className={controls.form}>
+      <p className={controls.say}>Puts go to twenty keys. The load goes on after you close this.</p>
+      <div className={controls.row}>
+        {button(toolActions.lightLoad, subject.loadRate === 2)}
+        {button(toolActions.heavyLoad, subject.loadRate === 10)}
+        {button(toolActions.burst)}
+      </div>
+      <Problem text={problem} />
+      {counts.asked > 0 && (
+        <p>
+          {counts.asked} puts sent: {summary(counts)}
+        </p>
+      )}
+    </div>
+  )
+}
+
+function summary({ asked, done, unknown, refused }: LoadCounts): string {
+  const waiting = asked - done - unknown - refused
+  return [
+    `${done} done`,
+    ...(waiting > 0 ? [`${waiting} waiting`] : []),
+    ...(unknown > 0 ? [`${unknown} unknown`] : []),
+    ...(refused > 0 ? [`${refused} refused`] : []),
+  ].join(', ')
+}
+
+/** The voters, and buttons that change the membership. A single server is promoted or removed in the inspector. */
+function MembersSection() {
+  const { clusterStore } = useStores()
+  const { perform, problem } = usePerform()
+  const members = useFrameStore(clusterStore, ({ world }) =>
+    world === null ? null : membersOf(world),
+  )
+  const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
+  if (members === null) return null
+  return (
+    <div className={controls.form}>
+      <h3>{capital(noteOf(members))}</h3>
+      <p className={controls.say}>{sentenceOf(members, servers)}</p>
+      <div className={controls.row}>
+        <ClusterButton action={clusterActions.addServer} perform={perform} />
+        <ClusterButton action={clusterActions.addLearner} perform={perform} />
+        <ClusterButton action={pageActions.voters} perform={perform} />
+      </div>
+      <p className={controls.say}>Select a server to promote, demote or remove it.</p>
+      <Problem text={problem} />
+    </div>
+  )
+}
+
+function noteOf({ configuration, isCommitted }: Members): string {
+  const { voters, learners } = configuration
+  const all = [
+    count(voters.length, 'voter'),
+    ...(learners.length === 0 ? [] : [count(learners.length, 'learner')]),
+  ].join(', ')
+  if (isJoint(configuration)) return 'joint consensus'
+  return isCommitted ? all : `${all}, not committed`
+}
+
+function sentenceOf({ configuration }: Members, servers: readonly ServerId[]): string {
+  const deciding = halvesOf(configuration).map(({ name, voters, needed }) => {
+    const title = name === 'voters' ? 'Voters' : name === 'old' ? 'Old' : 'New'
+    return `${title} ${voters.join(' ')}: majority ${needed} of ${voters.length}.`
+  })
+  const having = (standing: Standing) =>
+    servers.filter((id) => standingOf(configuration, id) === standing)
+  const learners = having('learner')
+  const outside = having('outside')
+  return [
+    ...deciding,
+    ...(learners.length === 0 ? [] : [`Learners: ${learners.join(' ')}.`]),
+    ...(outside.length === 0 ? [] : [`Not members: ${outside.join(' ')}.`]),
+  ].join(' ')
 }

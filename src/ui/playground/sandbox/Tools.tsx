@@ -8,7 +8,7 @@ import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { logRestMs } from '../../picture/logs/log-view'
-import { menuOf, type MenuName } from './tool-menus'
+import { toolMenus, type MenuName } from './tool-menus'
 import styles from './Tools.module.css'
 
 const menuNames: readonly MenuName[] = ['Crash', 'Partition', 'Drop', 'More']
@@ -39,7 +39,7 @@ function Items({ name, perform }: { readonly name: MenuName; readonly perform: P
     isPresenting: useFrameStore(viewStore, ({ route }) => route.isPresenting),
   }
   if (world === null) return null
-  return menuOf(name, { ...subject, world }).map((group, place) => (
+  return toolMenus[name]({ ...subject, world }).map((group, place) => (
     <Fragment key={place}>
       {place > 0 && <hr />}
       {group.map(({ offer, note, isChosen }, row) => (

@@ -25,12 +25,8 @@ interface MenuSubject extends ClusterSubject, ToolSubject {
 export type MenuName = 'Crash' | 'Partition' | 'Drop' | 'More'
 type Groups = readonly (readonly ToolItem[])[]
 
-/** The items of a menu in the row of tools, in groups. */
-export function menuOf(name: MenuName, subject: MenuSubject): Groups {
-  return toolMenus[name](subject)
-}
-
-const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Groups>> = {
+/** The items of each menu in the row of tools, in groups. */
+export const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Groups>> = {
   Crash: (subject) => [
     forEachServer(serverActions.crashOrRestart, subject),
     items(subject, clusterActions.crashLeader, clusterActions.crashAll, clusterActions.restartAll),
