@@ -4,41 +4,27 @@ import type { DiskDump, DiskRow } from '../../../runtime/cluster/cluster'
 import { count } from '../../../core/explain/words'
 import type { ServerId } from '../../../core/raft/index'
 import type { ServerSlot } from '../../../core/world/world'
-import type { Perform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
 import { Section, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
-import { DiskFaults } from '../sandbox/DiskFaults'
-
-interface DiskSectionProps {
-  readonly slot: ServerSlot
-  readonly perform: Perform
-}
 
 const most = 6
 
-/** The server's real database, while the present is shown, and the faults that the user can cause. */
-export function DiskSection({ slot, perform }: DiskSectionProps) {
-  const { debugStore } = useStores()
-  const isPast = useFrameStore(debugStore, ({ moment }) => moment !== null)
+/** The server's real database, while the present is shown. */
+export function DiskSection({ slot }: { readonly slot: ServerSlot }) {
+  const isPast = useFrameStore(useStores().debugStore, ({ moment }) => moment !== null)
+  if (!isPast) return <Database slot={slot} />
   return (
-    <>
-      {isPast ? (
-        <Section title="Database">
-          <p className={panel.note}>The database can only be read in the live run.</p>
-        </Section>
-      ) : (
-        <Database slot={slot} />
-      )}
-      <DiskFaults slot={slot} perform={perform} />
-    </>
+    <Section title="Database">
+      <p className={panel.note}>The database can only be read in the live run.</p>
+    </Section>
   )
 }
 
 /** The worker's name and the current rows of its database. */
-function Database({ slot }: Pick<DiskSectionProps, 'slot'>) {
+function Database({ slot }: { readonly slot: ServerSlot }) {
   const { id, disk, incarnation } = slot
   const { clusterStore } = useStores()
   const kind = useFrameStore(clusterStore, ({ storage }) =>

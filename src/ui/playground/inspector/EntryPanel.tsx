@@ -1,5 +1,5 @@
 import { describeConfiguration } from '../../../core/explain/member-words'
-import { peerName } from '../../../core/explain/words'
+import { capital, peerName } from '../../../core/explain/words'
 import { decodeCommand } from '../../../core/kv/command'
 import {
   entryAt,
@@ -56,7 +56,7 @@ export function EntryPanel({
             <ActionButton key={offer.label} offer={offer} perform={perform} />
           ))}
       </div>
-      <p className={panel.why}>{sentenceOf(words.fate)}</p>
+      <p className={panel.why}>{`${capital(words.fate)}.`}</p>
       {entry !== undefined && (
         <>
           <Section title="Entry">
@@ -126,8 +126,4 @@ function placeAt(world: World, id: ServerId, index: LogIndex, entry: Entry): str
 function knownTo(commitIndex: number, index: number, committed: number): string {
   if (index <= commitIndex) return 'stored, committed'
   return index <= committed ? 'stored; does not know yet that it is committed' : 'stored'
-}
-
-function sentenceOf(text: string): string {
-  return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`
 }

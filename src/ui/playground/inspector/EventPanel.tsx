@@ -3,23 +3,22 @@ import { useState } from 'react'
 import { figure2 } from '../../../core/explain/figure-2/figure-2'
 import { messageName } from '../../../core/explain/messages'
 import { allSentencesOf } from '../../../core/explain/sentences'
-import { serverOf, stateChanges, type Change } from '../../../core/explain/state-changes'
-import { peerName } from '../../../core/explain/words'
-import type { ServerId } from '../../../core/raft/index'
+import { serverOf, stateChanges } from '../../../core/explain/state-changes'
+import { capital, peerName } from '../../../core/explain/words'
+import type { InFlight } from '../../../core/world/world'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { select } from '../../../playground/store/selection-store'
-import type { InFlight } from '../../../core/world/world'
-import { offerOf } from '../../actions/action'
+import { requestsIn } from '../../../runtime/scenario/from-run/requests-in'
 import { ActionButton } from '../../actions/ActionButton'
-import { eventMessageActions } from '../../actions/event-actions'
+import { offerOf } from '../../actions/action'
+import { eventActions, eventMessageActions } from '../../actions/event-actions'
 import { usePerform } from '../../actions/use-perform'
-import { MessageBody } from '../../picture/message-card/MessageBody'
 import panel from '../../parts/Panel.module.css'
-import { Section, PanelHead, Problem } from '../../parts/Section'
+import { PanelHead, Problem, Section } from '../../parts/Section'
 import { tintOf } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { EventActions } from './EventActions'
+import { MessageBody } from '../../picture/message-card/MessageBody'
 import styles from './EventPanel.module.css'
 import { Reason, WhySection } from './WhySection'
 import { useEvent, type SeenEvent } from './use-event'
@@ -53,12 +52,12 @@ export function EventPanel({ event }: { readonly event: number }) {
       </>
     )
   }
-  return <Told event={seen.step.event} seen={seen} />
+  return <Told seen={seen} />
 }
 
-function Told({ event, seen }: { readonly event: number; readonly seen: SeenEvent }) {
+function Told({ seen }: { readonly seen: SeenEvent }) {
   const { step, before } = seen
-  const { applied } = step
+  const { event, applied } = step
   const id = serverOf(step)
   const term = id === null ? undefined : applied.world.servers[id]?.server?.raft.currentTerm
   const boxes = figure2(step, before)
@@ -73,18 +72,22 @@ function Told({ event, seen }: { readonly event: number; readonly seen: SeenEven
           </span>
         )}
       </PanelHead>
-      <EventActions event={event} seen={seen} />
+      <EventActions seen={seen} />
       <Reason boxes={boxes} />
       <Sentences seen={seen} />
       <WhySection boxes={boxes} />
       {applied.taken.slice(0, mostMessages).map(({ id: message, message: content }) => (
-        <Section key={message} title={messageTitle(content)} note={content.type}>
+        <Section
+          key={message}
+          title={`${capital(messageName(content))} from ${peerName(content.from)}`}
+          note={content.type}
+        >
           <MessageBody message={content} receiver={null} />
         </Section>
       ))}
       {more > 0 && <p className={panel.note}>And {more} more messages in the same step.</p>}
-      <ChangesSection changes={stateChanges(step, before)} isKnown={before !== null} server={id} />
-      <SentSection event={event} sent={applied.sent} lost={applied.lost} />
+      <ChangesSection seen={seen} />
+      <SentSection seen={seen} />
       {applied.divergence !== null && <p className={panel.problem}>{applied.divergence}</p>}
     </>
   )
@@ -117,30 +120,20 @@ function Sentences({ seen: { step } }: { readonly seen: SeenEvent }) {
   )
 }
 
-function messageTitle(content: Parameters<typeof messageName>[0]): string {
-  const name = messageName(content)
-  return `${name.slice(0, 1).toUpperCase()}${name.slice(1)} from ${peerName(content.from)}`
-}
-
 function ms(at: number): string {
   return (at / 1000).toLocaleString('en', { maximumFractionDigits: 1 })
 }
 
-interface ChangesSectionProps {
-  readonly changes: readonly Change[]
-  /** Whether the state before the event is known. */
-  readonly isKnown: boolean
-  readonly server: ServerId | null
-}
-
 /** The fields of the server that the event changed, as before → after. */
-function ChangesSection({ changes, isKnown, server }: ChangesSectionProps) {
+function ChangesSection({ seen: { step, before: world } }: { readonly seen: SeenEvent }) {
+  const server = serverOf(step)
   if (server === null) return null
+  const changes = stateChanges(step, world)
   return (
     <Section title="Changes" note={`at ${server}`}>
       {changes.length === 0 ? (
         <p className={panel.note}>
-          {isKnown
+          {world !== null
             ? 'No change in the state of Figure 2.'
             : 'The state before this event is no longer stored.'}
         </p>
@@ -162,20 +155,15 @@ function ChangesSection({ changes, isKnown, server }: ChangesSectionProps) {
   )
 }
 
-interface SentSectionProps {
-  readonly event: number
-  readonly sent: readonly InFlight[]
-  readonly lost: readonly InFlight[]
-}
-
 /** The messages that the event sent. Each can be selected, or followed to its arrival. */
-function SentSection({ event, sent, lost }: SentSectionProps) {
+function SentSection({ seen: { step } }: { readonly seen: SeenEvent }) {
+  const { sent, lost } = step.applied
   const { viewStore } = useStores()
   const { perform, problem } = usePerform()
   if (sent.length + lost.length === 0) return null
   const arrivals = sent.map((flying) => ({
     flying,
-    offer: offerOf(eventMessageActions.goToArrival, { event, flying }),
+    offer: offerOf(eventMessageActions.goToArrival, { event: step.event, flying }),
   }))
   return (
     <Section title="Sent" note={`${sent.length + lost.length}`}>
@@ -207,4 +195,43 @@ function SentSection({ event, sent, lost }: SentSectionProps) {
 
 function nameOf({ message, to }: InFlight): string {
   return `${messageName(message)} to ${peerName(to)}`
+}
+
+/** The most messages with a button that goes to their sending. For the others, the user selects the message. */
+const mostSends = 3
+
+/** The actions for an event: go there, begin a branch there, replay the run without it, or go to its cause. */
+function EventActions({ seen: { step, before } }: { readonly seen: SeenEvent }) {
+  const { event } = step
+  const { debugStore } = useStores()
+  const { perform, isBusy, problem } = usePerform()
+  const isShown = useFrameStore(debugStore, ({ moment }) => moment?.event === event)
+  const isRequested = before !== null && requestsIn(step, before).length > 0
+  const subject = { event, isShown, isRequested }
+  const replayWithout = offerOf(eventActions.replayWithout, subject)
+  const sends = step.applied.taken.slice(0, mostSends)
+  const hasOthers = sends.length > 1
+  // No second move may begin while one is under way.
+  const shared = isBusy ? { perform, disabled: true } : { perform }
+  return (
+    <>
+      <div className={panel.actions}>
+        <ActionButton offer={offerOf(eventActions.goTo, subject)} {...shared} />
+        <ActionButton offer={offerOf(eventActions.fork, subject)} {...shared} />
+        {sends.map((flying) => {
+          const offer = offerOf(eventMessageActions.goToSending, { event, flying, hasOthers })
+          return (
+            <ActionButton
+              key={flying.id}
+              aria-label={offer.searchLabel ?? undefined}
+              offer={offer}
+              {...shared}
+            />
+          )
+        })}
+        {replayWithout.whyNot === null && <ActionButton offer={replayWithout} {...shared} />}
+      </div>
+      <Problem text={problem} />
+    </>
+  )
 }

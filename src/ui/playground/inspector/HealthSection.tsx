@@ -1,18 +1,19 @@
-import { useContext } from 'react'
-
 import { count, grouped } from '../../../core/explain/words'
 import type { ServerId } from '../../../core/raft/index'
 import type { Health } from '../../../playground/store/health'
+import { healthOf } from '../../../playground/store/health-store'
 import { quantile, type Latencies } from '../../../playground/store/latencies'
 import controls from '../../parts/Controls.module.css'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
 import { usePolled } from '../../parts/use-polled'
-import { HealthContext } from './health-context'
 
 /** The server's metrics. */
 export function HealthSection({ id }: { readonly id: ServerId }) {
-  const health = useHealth(id)
+  const store = healthOf(useStores().cluster)
+  // Updated slowly enough to be read. Null before the server's first record.
+  const health = usePolled(() => store.getState()[id] ?? null, 250)
   if (health === null) return null
   const rows = messageRows(health)
   const total = rows.reduce((sum, [, sent, received]) => sum + sent + received, 0)
@@ -144,10 +145,4 @@ function ms(micros: number): string {
 function some(...parts: readonly (readonly [number, string, string?])[]): string {
   const said = parts.filter(([n]) => n > 0).map(([n, one, many]) => count(n, one, many))
   return said.length === 0 ? 'none' : said.join(', ')
-}
-
-/** A server's metrics, updated slowly enough to be read. Null before the server's first record. */
-function useHealth(id: ServerId): Health | null {
-  const store = useContext(HealthContext)
-  return usePolled(() => store?.getState()[id] ?? null, 250)
 }

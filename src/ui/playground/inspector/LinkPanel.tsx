@@ -1,13 +1,12 @@
 import { count, peerName } from '../../../core/explain/words'
 import { entries } from '../../../core/lib/persistent-map'
-import { isCut, linkKey, ruleOf, type LinkRule } from '../../../core/server/links'
+import { isCut, linkKey, ruleOf } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
-import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { linkActions } from '../../actions/link-actions'
-import { usePerform, type Perform } from '../../actions/use-perform'
+import { usePerform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
 import { Section, PanelHead, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -22,10 +21,22 @@ export function LinkPanel({ a, b }: { readonly a: Peer; readonly b: Peer }) {
   if (world === null) return null
   const { links } = world
   const cuts = [isCut(links, a, b), isCut(links, b, a)]
-  const both = [
-    [a, b],
-    [b, a],
-  ] as const
+  /** The rules of one direction: whether it is cut, and the delay, loss and copies of its messages. */
+  const direction = (from: Peer, to: Peer) => {
+    const cutOrHeal = offerOf(linkActions.cutOrHealOneWay, { world, a: from, b: to })
+    const isOwn = linkKey(from, to) in links.single
+    return (
+      <Section
+        title={`${peerName(from)} → ${peerName(to)}${isOwn ? ', own settings' : ''}`}
+        note={<ActionButton className="" offer={cutOrHeal} perform={perform} />}
+      >
+        <RuleDials
+          rule={ruleOf(links, from, to)}
+          onChange={(rule) => send({ type: 'link', which: { type: 'one', from, to }, rule })}
+        />
+      </Section>
+    )
+  }
   return (
     <>
       <PanelHead title={`${peerName(a)} – ${peerName(b)}`}>
@@ -40,9 +51,8 @@ export function LinkPanel({ a, b }: { readonly a: Peer; readonly b: Peer }) {
       </div>
       <Problem text={problem} />
       <InFlightCount a={a} b={b} />
-      {both.map(([from, to]) => (
-        <LinkDirection key={from} from={from} to={to} world={world} perform={perform} send={send} />
-      ))}
+      {direction(a, b)}
+      {direction(b, a)}
     </>
   )
 }
@@ -66,32 +76,4 @@ function inFlight(world: World, a: Peer, b: Peer): string {
   let n = 0
   for (const [, flight] of entries(world.inFlight)) if (isOn(flight)) n++
   return n === 0 ? 'No messages in flight.' : `${count(n, 'message')} in flight.`
-}
-
-interface LinkDirectionProps {
-  readonly from: Peer
-  readonly to: Peer
-  readonly world: World
-  readonly perform: Perform
-  readonly send: (...requests: readonly Request[]) => void
-}
-
-/** The rules of one direction: whether it is cut, and the delay, loss and copies of its messages. */
-function LinkDirection({ from, to, world, perform, send }: LinkDirectionProps) {
-  const { links } = world
-  const cutOrHeal = offerOf(linkActions.cutOrHealOneWay, { world, a: from, b: to })
-  const isOwn = linkKey(from, to) in links.single
-  const which = { type: 'one', from, to } as const
-  const name = `${peerName(from)} → ${peerName(to)}`
-  return (
-    <Section
-      title={`${name}${isOwn ? ', own settings' : ''}`}
-      note={<ActionButton className="" offer={cutOrHeal} perform={perform} />}
-    >
-      <RuleDials
-        rule={ruleOf(links, from, to)}
-        onChange={(rule: LinkRule) => send({ type: 'link', which, rule })}
-      />
-    </Section>
-  )
 }

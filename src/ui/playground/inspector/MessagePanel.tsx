@@ -1,5 +1,3 @@
-import { useEffect, useState } from 'react'
-
 import { figure2 } from '../../../core/explain/figure-2/figure-2'
 import { messageName, termOf } from '../../../core/explain/messages'
 import { describeStep } from '../../../core/explain/sentences'
@@ -28,7 +26,7 @@ import { usePolled } from '../../parts/use-polled'
 import styles from './EventPanel.module.css'
 import { WhySection } from './WhySection'
 import { findLatestArrival, isArrivalOf } from '../../../playground/debug/moves/find-message'
-import { useEvent } from './use-event'
+import { useEvent, useReadInBranch } from './use-event'
 
 /**
  * One message: its progress, what the user can do with it, and its fields unless its card shows them. After it has arrived or was lost,
@@ -145,30 +143,10 @@ function ArrivalSection({ arrival }: { readonly arrival: RecordedStep }) {
  * Undefined during the search, null if the event is not found.
  */
 function useArrival(id: MessageId, isGone: boolean): RecordedStep | null | undefined {
-  const { cluster, clusterStore, debugStore } = useStores()
-  const branch = useFrameStore(debugStore, (state) => state.shown)
-  const [found, setFound] = useState<Found | null>(null)
-  useEffect(() => {
-    if (!isGone) return
-    let isWanted = true
-    const settle = (step: RecordedStep | null) => {
-      if (isWanted) setFound({ branch, step })
-    }
-    const { recent } = clusterStore.getState()
-    const late = recent.findLast((step) => isArrivalOf(step, id))
-    const { length } = shownBranch(cluster.state())
-    const found =
-      late === undefined ? findLatestArrival(cluster, id, length) : Promise.resolve(late)
-    found.then(settle, () => settle(null))
-    return () => {
-      isWanted = false
-    }
-  }, [branch, cluster, clusterStore, id, isGone])
-  if (!isGone) return null
-  return found?.branch === branch ? found.step : undefined
-}
-
-interface Found {
-  readonly branch: string
-  readonly step: RecordedStep | null
+  const { cluster, clusterStore } = useStores()
+  const arrival = useReadInBranch(isGone ? id : null, async () => {
+    const late = clusterStore.getState().recent.findLast((step) => isArrivalOf(step, id))
+    return late ?? findLatestArrival(cluster, id, shownBranch(cluster.state()).length)
+  })
+  return isGone ? arrival : null
 }

@@ -1,7 +1,4 @@
-import type { ReactNode } from 'react'
-
 import type { Request } from '../../../core/world/request'
-import type { FoldId } from '../../../playground/store/selection-store'
 import { hasWindows } from '../../../runtime/cluster/windows/switchboard'
 import { ActionButton } from '../../actions/ActionButton'
 import { offerOf, type Action } from '../../actions/action'
@@ -44,13 +41,22 @@ interface MoreActionsProps extends ServerActionsProps {
   readonly send: (request: Request) => void
 }
 
-/** The rare actions, folded. */
+/** The rare actions. They are folded at first, and stay as the user left them. */
 export function MoreActions({ subject, perform, send }: MoreActionsProps) {
   const { id: server, clock } = subject.slot
   const { compact, demote, popOut } = serverActions
   const actions = hasWindows ? [compact, demote, popOut] : [compact, demote]
+  const { viewStore } = useStores()
+  const isOpen = useFrameStore(viewStore, ({ unfolded }) => unfolded.includes('serverActions'))
+  const setOpen = (isNowOpen: boolean) =>
+    viewStore.setState({ unfolded: isNowOpen ? ['serverActions'] : [] })
   return (
-    <Fold id="serverActions" title="More">
+    <details
+      className={styles.folded}
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>More</summary>
       <Buttons actions={actions} subject={subject} perform={perform} />
       <Dial
         label="Clock rate"
@@ -61,7 +67,7 @@ export function MoreActions({ subject, perform, send }: MoreActionsProps) {
         unit="×"
         onCommit={(rate) => send({ type: 'skewClock', server, rate })}
       />
-    </Fold>
+    </details>
   )
 }
 
@@ -76,31 +82,5 @@ function Buttons({ actions, subject, perform }: ButtonsProps) {
         <ActionButton key={place} offer={offerOf(action, subject)} perform={perform} />
       ))}
     </div>
-  )
-}
-
-interface FoldProps {
-  readonly id: FoldId
-  readonly title: string
-  readonly children: ReactNode
-}
-
-/** A section that is folded at first, and stays as the user left it. */
-function Fold({ id, title, children }: FoldProps) {
-  const { viewStore } = useStores()
-  const isOpen = useFrameStore(viewStore, ({ unfolded }) => unfolded.includes(id))
-  const setOpen = (isNowOpen: boolean) =>
-    viewStore.setState(({ unfolded }) => ({
-      unfolded: [...unfolded.filter((other) => other !== id), ...(isNowOpen ? [id] : [])],
-    }))
-  return (
-    <details
-      className={styles.folded}
-      open={isOpen}
-      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
-    >
-      <summary>{title}</summary>
-      {children}
-    </details>
   )
 }

@@ -11,8 +11,8 @@ import { ownTime } from '../../../core/server/own-clock'
 import type { Server } from '../../../core/server/server'
 import { windowsStore } from '../../../playground/store/cluster-store'
 import { diskOf } from '../../../core/world/disk-of'
-import { currentTermOf, placedOf } from '../../../core/world/queries'
-import type { ServerSlot, World } from '../../../core/world/world'
+import { currentTermOf } from '../../../core/world/queries'
+import type { ServerSlot } from '../../../core/world/world'
 import { usePerform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
@@ -21,6 +21,7 @@ import { drawnRole, roleWord, tintOf } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { usePolled } from '../../parts/use-polled'
+import { DiskFaults } from '../sandbox/DiskFaults'
 import { DiskSection } from './DiskSection'
 import { HealthSection } from './HealthSection'
 import { MoreActions, ServerActions } from './ServerActions'
@@ -52,14 +53,15 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
           ' It runs in a window of its own, and closing that is a crash.'}
       </p>
       <MoreActions subject={{ world, slot }} perform={perform} send={send} />
-      <VotesOf world={world} slot={slot} />
+      <VotesSection world={world} slot={slot} />
       <Section title="On disk" note="survives a crash">
         <Fields of={durableFields(slot)} />
       </Section>
       <MemorySections id={id} />
       <ConfigurationSection world={world} slot={slot} />
       {server !== null && <ValuesSection values={server.store.values} />}
-      <DiskSection slot={slot} perform={perform} />
+      <DiskSection slot={slot} />
+      <DiskFaults slot={slot} perform={perform} />
       {!isPast && <HealthSection id={id} />}
     </>
   )
@@ -100,26 +102,6 @@ function PanelHeadOf({ slot }: { readonly slot: ServerSlot }) {
         term {term}
       </span>
     </PanelHead>
-  )
-}
-
-/** The votes that a candidate has received. */
-function VotesOf({ world, slot }: { readonly world: World; readonly slot: ServerSlot }) {
-  const raft = slot.server?.raft
-  if (raft?.role.type !== 'candidate' && raft?.role.type !== 'preCandidate') return null
-  const { type, votes } = raft.role
-  const title =
-    type === 'candidate'
-      ? `Votes in term ${raft.currentTerm}`
-      : `Pre-votes for term ${raft.currentTerm + 1}`
-  return (
-    <VotesSection
-      world={world}
-      id={slot.id}
-      title={title}
-      configuration={placedOf(slot).configuration}
-      votes={votes}
-    />
   )
 }
 

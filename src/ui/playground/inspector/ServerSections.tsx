@@ -9,7 +9,6 @@ import {
   type Leader,
   type Progress,
   type RaftNode,
-  type Configuration,
   type ServerId,
 } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
@@ -17,9 +16,11 @@ import type { Message } from '../../../core/server/messages'
 import { committedThrough } from '../../../core/world/committed'
 import { halvesOf, logOf, placedOf, standingOf } from '../../../core/world/queries'
 import { neededText } from '../../../core/world/quorum-texts'
-import type { ServerSlot, World } from '../../../core/world/world'
+import type { World } from '../../../core/world/world'
+import type { ServerSubject } from '../../actions/server-actions'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields } from '../../parts/Section'
+import { ms } from './server-words'
 
 interface LeaderSectionProps {
   readonly raft: RaftNode
@@ -123,10 +124,6 @@ function leaseText(raft: RaftNode, role: Leader, own: number): string {
   return end > own ? `for ${ms(end - own)} more` : 'ended: no quorum has answered recently'
 }
 
-function ms(micros: number): string {
-  return `${Math.max(0, Math.round(micros / 1000))} ms`
-}
-
 const standingWords = {
   voter: 'a voter',
   learner: 'a learner, without a vote',
@@ -134,13 +131,7 @@ const standingWords = {
 }
 
 /** The members according to this server's log. A configuration applies as soon as it is in the log (§6). */
-export function ConfigurationSection({
-  world,
-  slot,
-}: {
-  readonly world: World
-  readonly slot: ServerSlot
-}) {
+export function ConfigurationSection({ world, slot }: ServerSubject) {
   const { id } = slot
   const { index, configuration } = placedOf(slot)
   const isCommitted = index <= committedThrough(world, logOf(slot))
@@ -196,16 +187,16 @@ export function ValuesSection({ values }: { readonly values: PersistentMap<strin
   )
 }
 
-interface VotesSectionProps {
-  readonly world: World
-  readonly id: ServerId
-  readonly title: string
-  readonly configuration: Configuration
-  readonly votes: Readonly<Record<ServerId, boolean>>
-}
-
 /** The votes of a candidate: granted, refused, or why there is no answer yet. */
-export function VotesSection({ world, id, title, configuration, votes }: VotesSectionProps) {
+export function VotesSection({ world, slot }: ServerSubject) {
+  const raft = slot.server?.raft
+  if (raft?.role.type !== 'candidate' && raft?.role.type !== 'preCandidate') return null
+  const { type, votes } = raft.role
+  const title =
+    type === 'candidate'
+      ? `Votes in term ${raft.currentTerm}`
+      : `Pre-votes for term ${raft.currentTerm + 1}`
+  const { configuration } = placedOf(slot)
   const voters = votersOf(configuration)
   const granted = voters.filter((voter) => votes[voter] === true).length
   return (
@@ -221,7 +212,7 @@ export function VotesSection({ world, id, title, configuration, votes }: VotesSe
               <td>
                 <Ballot answer={votes[voter]} />
               </td>
-              <td>{answerOf(world, id, voter, votes[voter])}</td>
+              <td>{answerOf(world, slot.id, voter, votes[voter])}</td>
             </tr>
           ))}
         </tbody>

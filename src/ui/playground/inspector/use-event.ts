@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useEffectEvent, useState } from 'react'
 
 import type { Debugger } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
@@ -16,31 +16,37 @@ export interface SeenEvent {
 }
 
 /** Undefined while the event is being read, null if there is no such event. */
-export function useEvent(event: number | null): SeenEvent | null | undefined {
+export function useEvent(event: number): SeenEvent | null | undefined {
   const { cluster, debugStore } = useStores()
-  const branch = useFrameStore(debugStore, (state) => state.shown)
   // Reads again once the branch has grown to this event.
-  const isThere = useFrameStore(debugStore, (state) => (event ?? 0) <= shownBranch(state).length)
-  const key = event === null ? null : `${branch} ${event} ${isThere}`
-  const [read, setRead] = useState<Read | null>(null)
+  const isThere = useFrameStore(debugStore, (state) => event <= shownBranch(state).length)
+  return useReadInBranch(`${event} ${isThere}`, () => readEvent(cluster, event))
+}
+
+/**
+ * Calls `read` again for each key and each branch that is shown, but not for a null key. Undefined until it has
+ * answered, null if it has failed.
+ */
+export function useReadInBranch<T>(
+  key: string | null,
+  read: () => Promise<T | null>,
+): T | null | undefined {
+  const branch = useFrameStore(useStores().debugStore, (state) => state.shown)
+  const wanted = key === null ? null : `${branch} ${key}`
+  const [last, setLast] = useState<{ readonly key: string; readonly value: T | null } | null>(null)
+  const readNow = useEffectEvent(read)
   useEffect(() => {
-    if (event === null || key === null) return
+    if (wanted === null) return
     let isWanted = true
-    const settle = (seen: SeenEvent | null) => {
-      if (isWanted) setRead({ key, seen })
+    const settle = (value: T | null) => {
+      if (isWanted) setLast({ key: wanted, value })
     }
-    readEvent(cluster, event).then(settle, () => settle(null))
+    readNow().then(settle, () => settle(null))
     return () => {
       isWanted = false
     }
-  }, [cluster, event, key])
-  if (event === null) return null
-  return read?.key === key ? read.seen : undefined
-}
-
-interface Read {
-  readonly key: string
-  readonly seen: SeenEvent | null
+  }, [wanted])
+  return last?.key === wanted ? last.value : undefined
 }
 
 async function readEvent(

@@ -1,6 +1,5 @@
 import { healthOf } from '../../../playground/store/health-store'
 import { showMode } from '../../../playground/store/navigate'
-import { HealthContext } from '../inspector/health-context'
 import { Inspector } from '../inspector/Inspector'
 import { useStores } from '../../parts/stores'
 import { Transport } from '../transport/Transport'
@@ -10,8 +9,10 @@ import styles from './Inspect.module.css'
 /** What a slide leaves out: all verdicts, the events or the selection, and the timeline. */
 export function Inspect() {
   const { cluster, viewStore } = useStores()
+  // The servers' health is counted from now on, and not only once a server is selected.
+  healthOf(cluster)
   return (
-    <HealthContext value={healthOf(cluster)}>
+    <>
       <section ref={scrollIntoView} className={styles.inspect} aria-label="Inspector">
         <div className={styles.top}>
           <Verdicts />
@@ -22,7 +23,7 @@ export function Inspect() {
         <Inspector />
       </section>
       <Transport />
-    </HealthContext>
+    </>
   )
 }
 

@@ -1,22 +1,25 @@
 import { useEffect, useRef, type ComponentType } from 'react'
 
+import { peerName } from '../../../core/explain/words'
+import { get } from '../../../core/lib/persistent-map'
+import type { MessageId } from '../../../core/server/messages'
+import type { World } from '../../../core/world/world'
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
-import type { StageView } from '../../../runtime/recording/shared-run'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { panelOf } from '../../../playground/store/navigate'
-import { showPanel } from '../../actions/page-actions'
 import type { Selection } from '../../../playground/store/selection-store'
 import type { DebugTab } from '../../../route'
-import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
+import type { StageView } from '../../../runtime/recording/shared-run'
+import { showPanel } from '../../actions/page-actions'
 import { Region, lazy } from '../../parts/Region'
 import { Tabs } from '../../parts/Tabs'
+import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { cardStore } from '../../picture/message-card/card-store'
 import { SelectionPanel } from '../inspector/Inspector'
 import { LinkTitle } from '../sharing/LinkTitle'
 import { StoryList } from '../story/StoryList'
-import { hasOwnCard, tabsOf } from './panel-tabs'
 import styles from './Panels.module.css'
 
 const parts: Readonly<Record<Exclude<DebugTab, 'story'>, ComponentType>> = {
@@ -152,4 +155,54 @@ function ViewMenu() {
       ))}
     </MenuButton>
   )
+}
+
+interface Tab {
+  readonly id: DebugTab | 'selection'
+  readonly words: string
+}
+
+/** The tabs above the panels. Those of the commands, of chaos and of the selection come when they are needed. */
+function tabsOf(panel: DebugTab, selection: Selection | null, hasChaos: boolean): Tab[] {
+  const tabs: Tab[] = [
+    { id: 'story', words: 'Story' },
+    { id: 'next', words: 'Next events' },
+    { id: 'breakpoints', words: 'Breakpoints' },
+    { id: 'branches', words: 'Branches' },
+    { id: 'scenario', words: 'Scenario' },
+  ]
+  if (panel === 'commands') tabs.push({ id: 'commands', words: 'Commands' })
+  if (panel === 'chaos' || hasChaos) tabs.push({ id: 'chaos', words: 'Chaos' })
+  if (selection !== null) tabs.push({ id: 'selection', words: nameOf(selection) })
+  return tabs
+}
+
+function nameOf(selection: Selection): string {
+  switch (selection.type) {
+    case 'server':
+      return selection.server
+    case 'client':
+      return peerName(selection.client)
+    case 'link':
+      return 'Link'
+    case 'message':
+      return 'Message'
+    case 'entry':
+      return 'Entry'
+    case 'event':
+      return 'Event'
+  }
+}
+
+interface Picture {
+  readonly world: World
+  readonly view: StageView
+  /** The message whose card is open. */
+  readonly card: MessageId | null
+}
+
+/** Whether the selection is a message that has its card on the ring, or will have it in the next frame. */
+function hasOwnCard(selection: Selection | null, { world, view, card }: Picture): boolean {
+  if (selection?.type !== 'message' || view !== 'ring') return false
+  return selection.id === card || get(world.inFlight, selection.id) !== undefined
 }

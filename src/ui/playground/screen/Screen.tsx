@@ -3,8 +3,9 @@ import { useEffect, useRef, type CSSProperties } from 'react'
 import { serversOf } from '../../../core/world/queries'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { healthOf } from '../../../playground/store/health-store'
-import { panelOf } from '../../../playground/store/navigate'
+import { panelOf, setPresenting } from '../../../playground/store/navigate'
 import { useShortcuts } from '../../actions/use-shortcuts'
+import { Icon } from '../../parts/Icon'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -12,13 +13,11 @@ import { LogGrid } from '../../picture/logs/world/LogGrid'
 import { Stage } from '../../picture/stage/world/Stage'
 import { headlineOf } from '../../picture/stage/world/stage-words'
 import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
-import { HealthContext } from '../inspector/health-context'
 import { Tools } from '../sandbox/Tools'
 import { LinkTitle } from '../sharing/LinkTitle'
 import { Transport } from '../transport/Transport'
 import { Panels } from './Panels'
 import styles from './Screen.module.css'
-import { StopPresenting } from './StopPresenting'
 
 const SpaceTime = lazy(async () => ({
   default: (await import('../../picture/space-time/SpaceTime')).SpaceTime,
@@ -50,47 +49,47 @@ export function Screen() {
     if (view === 'compare') main.current?.scrollTo(0, 0)
   }, [view])
   useShortcuts()
+  // The servers' health is counted from now on, and not only once a server is selected.
+  healthOf(cluster)
   return (
-    <HealthContext value={healthOf(cluster)}>
-      <div className={styles.screen} data-presenting={isPresenting}>
-        {/* First in the page, so that Pause is a few presses of Tab away. */}
-        <Region name="The time bar" area="foot">
-          <Transport size={isPresenting ? 'present' : 'usual'} />
-        </Region>
-        <main
-          ref={main}
-          className={styles.main}
-          style={variables}
-          data-view={view}
-          data-front={isPresenting ? 'none' : panel}
-        >
-          <h1 className="vh">Raft playground</h1>
-          <Summary />
-          <div className={styles.stage}>
-            <Region key={view} name="This view">
-              {view === 'ring' && <Stage />}
-              {view === 'space' && <SpaceTime />}
-              {view === 'history' && <HistoryView />}
-              {view === 'compare' && <CompareView />}
+    <div className={styles.screen} data-presenting={isPresenting}>
+      {/* First in the page, so that Pause is a few presses of Tab away. */}
+      <Region name="The time bar" area="foot">
+        <Transport size={isPresenting ? 'present' : 'usual'} />
+      </Region>
+      <main
+        ref={main}
+        className={styles.main}
+        style={variables}
+        data-view={view}
+        data-front={isPresenting ? 'none' : panel}
+      >
+        <h1 className="vh">Raft playground</h1>
+        <Summary />
+        <div className={styles.stage}>
+          <Region key={view} name="This view">
+            {view === 'ring' && <Stage />}
+            {view === 'space' && <SpaceTime />}
+            {view === 'history' && <HistoryView />}
+            {view === 'compare' && <CompareView />}
+          </Region>
+        </div>
+        <div className={styles.tools}>
+          <Region name="The tools" isSmall>
+            <Tools />
+          </Region>
+        </div>
+        {/* Compare shows logs of its own. */}
+        {view !== 'compare' && (
+          <div className={styles.logs}>
+            <Region name="The logs">
+              <LogGrid />
             </Region>
           </div>
-          <div className={styles.tools}>
-            <Region name="The tools" isSmall>
-              <Tools />
-            </Region>
-          </div>
-          {/* Compare shows logs of its own. */}
-          {view !== 'compare' && (
-            <div className={styles.logs}>
-              <Region name="The logs">
-                <LogGrid />
-              </Region>
-            </div>
-          )}
-          {isPresenting ? <PresentCorner /> : <Panels className={styles.panels} />}
-        </main>
-      </div>
-    </HealthContext>
+        )}
+        {isPresenting ? <PresentCorner /> : <Panels className={styles.panels} />}
+      </main>
+    </div>
   )
 }
 
@@ -123,5 +122,20 @@ function PresentCorner() {
       <SafetyVerdict />
       <StopPresenting />
     </div>
+  )
+}
+
+export function StopPresenting() {
+  const { viewStore } = useStores()
+  return (
+    <button
+      type="button"
+      className={styles.leave}
+      aria-label="Stop presenting"
+      title="Stop presenting (Esc)"
+      onClick={() => setPresenting(viewStore, false)}
+    >
+      <Icon name="close" />
+    </button>
   )
 }
