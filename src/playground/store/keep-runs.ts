@@ -1,16 +1,8 @@
-import type { Debugger } from '../debug/debugger'
-import type { ClusterStore } from './cluster-store'
 import { startKeepingBranches } from './kept-branches-store'
+import type { Stores } from './new-branch'
 import { keepOpenBranch } from './open-branch'
 import { keepAcrossReload } from './keep-across-reload'
 import { modeOf } from '../../route'
-import type { ViewStore } from './selection-store'
-
-interface Stores {
-  readonly cluster: Debugger
-  readonly clusterStore: ClusterStore
-  readonly viewStore: ViewStore
-}
 
 /**
  * Stores the branches of the cluster with this name from now on. If `isRestored`, the page also shows or offers what was

@@ -5,7 +5,7 @@ import type { Branch, Debugger } from '../debug/debugger'
 import { addNotice, type ClusterStore } from './cluster-store'
 import type { ViewStore } from './selection-store'
 
-interface Stores {
+export interface Stores {
   readonly cluster: Debugger
   readonly clusterStore: ClusterStore
   readonly viewStore: ViewStore

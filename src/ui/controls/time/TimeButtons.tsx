@@ -2,10 +2,12 @@ import type { ComponentProps } from 'react'
 
 import { speed } from '../../../core/explain/words'
 import type { DebugState } from '../../../playground/debug/debugger'
-import { storyOf } from '../../../playground/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
-import type { Action } from '../../actions/action'
+import { storyOf } from '../../../playground/story/story'
 import { ActionButton } from '../../actions/ActionButton'
+import type { Action } from '../../actions/action'
+import { isOwnWork, wayToLive } from '../../actions/playback/live'
+import { speeds } from '../../actions/playback/playbacks'
 import { useMove } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { isPast as isPastShown } from '../../actions/playback/use-shown'
@@ -17,9 +19,9 @@ import { Icon } from '../../parts/Icon'
 import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import type { Moves } from './player'
 import styles from './Transport.module.css'
-import { speeds } from '../../actions/playback/playbacks'
+import { TransportIcon } from './TransportIcon'
+import type { Moves } from './player'
 
 /** The moves through the branch that the sandbox shows. */
 export function useMoves(): Moves {
@@ -99,3 +101,48 @@ export function SpeedMenu() {
     </div>
   )
 }
+
+/** The one way back. Where there is none to go, it says whether time runs. */
+export function LiveButton() {
+  const { state, isReplaying } = usePlayback()
+  const { way, work, isPast, note } = useFrameStore(useStores().debugStore, placeOf)
+  const status = work !== null ? 'working' : !isPast ? state : isReplaying ? 'replaying' : 'past'
+  return (
+    <div className={styles.live} data-testid="playback" data-state={status}>
+      {way === null || work !== null ? (
+        <span className={styles.status}>{work === null ? stateWords[state] : `${work}…`}</span>
+      ) : (
+        <WayButton action={timeActions.live} className={styles.toLive} data-way={way}>
+          {timeActions.live.label} <TransportIcon name="nextStep" />
+        </WayButton>
+      )}
+      {note !== null && <small title={note}>{note}</small>}
+    </div>
+  )
+}
+
+function placeOf(state: DebugState) {
+  return {
+    way: wayToLive(state),
+    work: state.work?.what ?? null,
+    isPast: isPastShown(state),
+    note: noteOf(state),
+  }
+}
+
+/** Names a branch that the user has made, because nothing else on the screen does. */
+function noteOf(state: DebugState): string | null {
+  if (state.shown === state.own) return null
+  const { name } = shownBranch(state)
+  if (wayToLive(state) !== 'own') return name
+  return isOwnWork(state) ? `leaves ${name}` : 'to my cluster'
+}
+
+const stateWords = {
+  waiting: 'Starting',
+  playing: 'Live',
+  pausing: 'Live',
+  paused: 'Paused',
+  resuming: 'Paused',
+  late: 'Waiting…',
+} as const

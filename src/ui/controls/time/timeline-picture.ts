@@ -140,23 +140,18 @@ type Drawn = 'crash' | 'restart' | 'truncation' | 'note'
 
 /** The user's changes and faults, at most one every two pixels. */
 function drawMarks({ marks }: Timeline, view: View, width: number) {
-  const found: Readonly<Record<Drawn, Map<string, number[]>>> = {
-    crash: new Map(),
-    restart: new Map(),
-    truncation: new Map(),
-    note: new Map(),
-  }
+  const found = new Map<string, number[]>()
   const { first, last } = eventsIn(view)
   for (const mark of between(marks, first, last)) {
     const drawn = drawnAs(mark)
     if (drawn === null) continue
-    const server = 'server' in mark ? mark.server : ''
+    const key = `${drawn} ${'server' in mark ? mark.server : ''}`
     const x = xOf(view, width, mark.event)
-    const places = found[drawn].get(server)
-    if (places === undefined) found[drawn].set(server, [x])
+    const places = found.get(key)
+    if (places === undefined) found.set(key, [x])
     else if (x - (places.at(-1) ?? -Infinity) >= 2) places.push(x)
   }
-  return { of: (what: Drawn, server: string) => found[what].get(server) ?? [] }
+  return { of: (what: Drawn, server: string) => found.get(`${what} ${server}`) ?? [] }
 }
 
 function drawnAs(mark: TimelineMark): Drawn | null {

@@ -1,17 +1,22 @@
-import type { ReactNode } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 
 import { grouped } from '../../../core/explain/words'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { useShown } from '../../actions/playback/use-shown'
 import { tintOf } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
-import { useShown } from '../../actions/playback/use-shown'
+import { problemText, useRequest } from '../../parts/use-request'
 import styles from './Fate.module.css'
-import { lossName, type Sample } from './fate-sampler'
+import {
+  lossName,
+  openFateSampler,
+  type FateSampler,
+  type Sample,
+  type Samples,
+} from './fate-sampler'
 import { answerWords, caveatWords, futuresIn, sampleFor, tallyWords } from './fate-words'
 import type { TrackedEntry } from './moments'
-import { useFate, type Fate } from './use-fate'
 
 interface FateChartProps {
   readonly tracked: TrackedEntry
@@ -147,4 +152,55 @@ function LossButton({ tracked, fate, sample }: LossButtonProps) {
       {origin === null ? 'Show a loss' : 'Leave this future'}
     </button>
   )
+}
+
+interface Fate {
+  /** Null until the first futures of the shown branch have run. */
+  readonly samples: readonly Sample[] | null
+  readonly isPreview: boolean
+  readonly problem: string | null
+  readonly openLoss: (event: number, seed: number) => Promise<void>
+}
+
+const throttleMs = 200
+
+/** Keeps the samples up to date with the shown branch. The workers end with the component. */
+function useFate(tracked: TrackedEntry): Fate {
+  const { cluster, debugStore } = useStores()
+  const shown = useFrameStore(debugStore, (state) => state.shown)
+  const current = useRef<FateSampler>(null)
+  const [result, setResult] = useState<Samples | null>(null)
+  const [problem, setProblem] = useState<string | null>(null)
+  useEffect(() => {
+    const sampler = (current.current = openFateSampler(cluster, tracked))
+    const loop = { isBusy: false, isStale: false, isClosed: false }
+    const preview = (first: Samples) =>
+      setResult((old) => (old?.branch === first.branch ? old : first))
+    async function refresh(): Promise<void> {
+      loop.isStale = true
+      if (loop.isBusy) return
+      loop.isBusy = true
+      while (loop.isStale && !loop.isClosed) {
+        loop.isStale = false
+        const next = await sampler.sample(preview).catch(problemText)
+        if (loop.isClosed) return
+        setProblem(typeof next === 'string' ? next : null)
+        setResult(typeof next === 'string' ? null : next)
+        await new Promise((resolve) => setTimeout(resolve, throttleMs))
+      }
+      loop.isBusy = false
+    }
+    const unsubscribe = cluster.watch(() => void refresh())
+    return () => {
+      loop.isClosed = true
+      unsubscribe()
+      sampler.close()
+    }
+  }, [cluster, tracked])
+  return {
+    samples: result?.branch === shown ? result.samples : null,
+    isPreview: result?.isPreview === true,
+    problem,
+    openLoss: async (event, seed) => current.current?.openLoss(shown, event, seed),
+  }
 }

@@ -1,9 +1,9 @@
 import { memo, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
 
 import { grouped } from '../../../core/explain/words'
-import type { StoryStep } from '../../../playground/story/story-step'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { lookAtEvent } from '../../../playground/store/selection-store'
+import type { StoryStep, TermVotes } from '../../../playground/story/story-step'
 import { useStory } from '../../actions/playback/use-story'
 import { rove } from '../../parts/roving'
 import { useStores } from '../../parts/stores'
@@ -12,7 +12,6 @@ import { useRequest } from '../../parts/use-request'
 import { AllEvents } from './AllEvents'
 import styles from './Story.module.css'
 import { reveal, useFollow } from './use-follow'
-import { VoteTable } from './VoteTable'
 
 /** The steps of the shown branch, oldest first, or on request its single events. It fills its box and scrolls in it. */
 export function StoryList() {
@@ -135,3 +134,41 @@ const Row = memo(function Row({ step, place, isTabStop }: RowProps) {
     </li>
   )
 })
+
+const signs = { yes: '✓', no: '✕', missing: '–' }
+
+/** Why each loser of a term lost, and each voter's answer to each candidate. */
+function VoteTable({ votes }: { readonly votes: TermVotes }) {
+  const { term, candidates, rows, losers } = votes
+  return (
+    <div className={styles.votes}>
+      {losers.map((sentence) => (
+        <p key={sentence}>{sentence}</p>
+      ))}
+      <table aria-label={`Votes in term ${term}`}>
+        <thead>
+          <tr>
+            <th scope="col">term {term}</th>
+            {candidates.map((candidate) => (
+              <th key={candidate} scope="col">
+                for {candidate}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ voter, answers }) => (
+            <tr key={voter}>
+              <th scope="row">{voter}</th>
+              {answers.map(({ type, text }, i) => (
+                <td key={candidates[i]} data-answer={type}>
+                  <span aria-hidden="true">{signs[type]}</span> {text}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}

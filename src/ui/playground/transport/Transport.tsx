@@ -1,10 +1,15 @@
 import { usePlayback } from '../../actions/playback/use-playback'
 import { timeActions } from '../../actions/time-actions'
-import { LiveButton } from '../../controls/time/LiveButton'
+import {
+  LiveButton,
+  PlayButton,
+  SpeedMenu,
+  useMoves,
+  WayButton,
+} from '../../controls/time/TimeButtons'
 import { Sentence, TimeBar, useHasTimeDetails } from '../../controls/time/TimeBar'
 import { useShownSentence } from '../../controls/time/shown-sentence'
 import { StoryLine } from '../../controls/time/StoryLine'
-import { PlayButton, SpeedMenu, useMoves, WayButton } from '../../controls/time/TimeButtons'
 import { useFollowTime } from '../../controls/time/use-follow-time'
 import { useReplay } from '../../controls/time/use-replay'
 import { Region, lazy } from '../../parts/Region'
