@@ -10,6 +10,7 @@ import {
 import type { HostOrder } from '../../core/server/host-order'
 import { nextServer } from '../../core/world/new-world'
 import { whyBusy } from '../../core/world/next-events'
+import { leaderOf } from '../../core/world/queries'
 import { isOperation, type Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import { RequestError } from '../../core/lib/request-error'
@@ -47,7 +48,7 @@ export async function carryOutAsk(
     const outcome = await ports.ask(server, wanted)
     if (outcome.type === 'refused') throw new RequestError(sentenceOf(server, outcome.because))
   }
-  const leader = () => leaderOf(ports.world())
+  const leader = () => requiredLeader(ports.world())
   if (isOperation(request)) {
     const { server, mode, as, ...operation } = request
     if (as === null) throw onlyByHand(request)
@@ -93,19 +94,15 @@ export async function carryOutAsk(
   }
 }
 
+function requiredLeader(world: World): ServerId {
+  const leader = leaderOf(world)
+  if (leader === null) throw new RequestError('There is no leader.')
+  return leader
+}
+
 /** The refusal of a request that only a cluster with its own clocks and clients can carry out. */
 export function onlyByHand({ type }: Request): RequestError {
   return new RequestError(`This cluster moves by hand only: it knows no ${type}.`)
-}
-
-/** The leader of the latest term. */
-function leaderOf({ servers }: World): ServerId {
-  const leaders = Object.values(servers).flatMap(({ server }) =>
-    server?.raft.role.type === 'leader' ? [server.raft] : [],
-  )
-  const latest = leaders.sort((a, b) => b.currentTerm - a.currentTerm)[0]
-  if (latest === undefined) throw new RequestError('There is no leader.')
-  return latest.id
 }
 
 function sentenceOf(server: ServerId, because: AdminRefusal): string {

@@ -1,8 +1,11 @@
+import { entries } from '../../core/lib/persistent-map'
 import { difference } from '../../core/server/difference'
 import type { Disk } from '../../core/server/disk'
 import { applyDiskFault, type DiskFault } from '../../core/server/disk-fault'
 import type { HostImage, HostOptions } from '../../core/server/host-options'
-import type { ServerSlot } from '../../core/world/world'
+import type { Peer } from '../../core/server/messages'
+import type { Envelope } from '../../core/server/ports'
+import type { ServerSlot, World } from '../../core/world/world'
 
 /** How a server of an image starts in a new run, on a disk of its own. */
 export type HostStart = Pick<HostOptions, 'firstDisk' | 'image'>
@@ -42,4 +45,15 @@ export function startOnExistingDisk(slot: ServerSlot): HostStart {
 /** The disk after its fault, as far as that is known without its bytes. */
 export function leftBy(disk: Disk, fault: DiskFault | null): Disk {
   return fault === null ? disk : (applyDiskFault(disk, fault) ?? disk)
+}
+
+/**
+ * The messages that wait for a server or a client while time is paused, in the form that its host receives.
+ */
+export function inboxOf({ inFlight, perMille }: World, id: Peer): readonly Envelope[] {
+  if (perMille !== 0) return []
+  const waiting = [...entries(inFlight)].map(([, flying]) => flying)
+  return waiting
+    .filter(({ to, isHeld, isStray }) => to === id && !isHeld && !isStray)
+    .map(({ id: name, due, message }) => ({ id: name, due, message }))
 }

@@ -33,7 +33,7 @@ export function changeLinks(before: LinkRules, request: LinkRequest): LinkRules 
 }
 
 /** Both directions of every link between two sides. */
-function cutsBetween(groups: readonly (readonly Peer[])[]): string[] {
+export function cutsBetween(groups: readonly (readonly Peer[])[]): string[] {
   return groups.flatMap((group, i) =>
     groups.flatMap((other, j) =>
       i === j ? [] : group.flatMap((from) => other.map((to) => linkKey(from, to))),

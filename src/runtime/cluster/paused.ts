@@ -23,28 +23,13 @@ import type { InFlight, ServerSlot, World } from '../../core/world/world'
 import { RequestError } from '../../core/lib/request-error'
 
 /** Requests that are possible only while time is paused. */
-export type PausedRequest = Extract<
-  Request,
-  {
-    readonly type:
-      | 'deliver'
-      | 'hold'
-      | 'release'
-      | 'duplicate'
-      | 'complete'
-      | 'setDisk'
-      | 'advance'
-      | 'drop'
-      | 'step'
-      | 'wake'
-  }
->
+export type PausedRequest = Extract<Request, { readonly type: (typeof pausedTypes)[number] }>
 
 export function isPausedRequest(request: Request): request is PausedRequest {
-  return pausedTypes.includes(request.type)
+  return pausedTypes.some((type) => type === request.type)
 }
 
-const pausedTypes: readonly Request['type'][] = [
+const pausedTypes = [
   'deliver',
   'hold',
   'release',
@@ -55,7 +40,7 @@ const pausedTypes: readonly Request['type'][] = [
   'drop',
   'step',
   'wake',
-]
+] as const
 
 /** A cluster whose time is paused. One thing happens to it at a time, and is folded before the next. */
 export interface PausedPorts {

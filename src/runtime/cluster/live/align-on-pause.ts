@@ -2,7 +2,7 @@ import type { ServerId } from '../../../core/raft/index'
 import type { HostOrder } from '../../../core/server/host-order'
 import type { PageRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
-import { inboxOf } from '../inbox-of'
+import { inboxOf } from '../host-start'
 import type { LiveRun } from './live-run'
 
 /** What is needed to align a paused cluster of workers. */

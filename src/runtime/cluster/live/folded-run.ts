@@ -4,14 +4,12 @@ import type { RunHeader } from '../../../core/world/record'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { ClusterEvent } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
-import { isToStart, ordinaryStart, type HostStart } from '../host-start'
-import { inboxOf } from '../inbox-of'
+import { inboxOf, isToStart, ordinaryStart, type HostStart } from '../host-start'
 import type { ClusterStorage, ClusterStorageOptions } from '../reload/cluster-storage'
 import type { Subscribers } from '../subscribers'
 import { createTaskQueue, type TaskQueue } from '../task-queue'
 import { createFoldWaits, type FoldWaits } from './fold-waits'
-import type { LiveRun } from './live-run'
-import { startLiveRun } from './live-start'
+import { LiveRun } from './live-run'
 import { windowClosed, type Threads } from './live-threads'
 import { foldForPage } from './page-fold'
 import { watchSlowStarts } from './slow-start'
@@ -49,9 +47,10 @@ export function startFoldedRun(
   const starts = header.image === null ? new Map() : startsOf(world, clusterStorage)
   const { cluster: spill, storage } = opened
   const cluster = clusterStorage.living().disks
-  const run = startLiveRun({ header, cluster, spill, storage, perMille, threads, onFailure })
-  const waits = createFoldWaits(() => world, run.lastEvent)
-  const stopFolding = foldForPage(world, run.next, onEvent)
+  const run = new LiveRun({ header, cluster, spill, storage, perMille, threads, onFailure })
+  const lastEvent = () => run.lastEvent()
+  const waits = createFoldWaits(() => world, lastEvent)
+  const stopFolding = foldForPage(world, run.recorder.next, onEvent)
   const stopWatching = watchSlowStarts(run, () => world, subscribers.tell)
 
   function onFailure(server: ServerId | null, reason: string): void {

@@ -15,7 +15,7 @@ import { clientId, type ClientId } from '../../../core/server/messages'
 import type { Clock, Envelope, Network } from '../../../core/server/ports'
 import type { World } from '../../../core/world/world'
 import { RequestError } from '../../../core/lib/request-error'
-import { inboxOf } from '../inbox-of'
+import { inboxOf } from '../host-start'
 import type { PostCounts } from '../recorder/post-buffer'
 import { clientsChannel } from '../worker-types'
 

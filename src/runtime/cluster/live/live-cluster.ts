@@ -5,7 +5,7 @@ import type { ServerSlot, World } from '../../../core/world/world'
 import type { Audit, Cluster, RequestResult } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { createClusterStorage, type ClusterStorageOptions } from '../reload/cluster-storage'
-import { headerFrom, newHeader, newRunName } from '../reload/settings'
+import { headerAfter, newHeader, newRunName } from '../reload/settings'
 import { createSubscribers } from '../subscribers'
 import { loadOnce } from '../task-queue'
 import { startFoldedRun, ignoreEndedRun, type FoldedRun, type FoldedRunPorts } from './folded-run'
@@ -49,10 +49,11 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       await continueFromImage(cluster, image, clusterStorage.returnToOwn)
       if (!wasPaused) await request(cluster, { type: 'play' })
     },
-    readRecords: (name, first, count) => cluster.current.run.readRecords(name, first, count),
+    readRecords: (name, first, count) =>
+      cluster.current.run.recorder.readRecords(name, first, count),
     worldNow: () => cluster.current.run.now(),
     async readDisk(server) {
-      if (opened.storage === 'memory') return cluster.current.run.readDisk(server)
+      if (opened.storage === 'memory') return cluster.current.run.recorder.readDisk(server)
       const { readDatabase } = await import('../../adapters/disk/disk-indexeddb')
       return readDatabase(clusterStorage.living().disks, server)
     },
@@ -220,7 +221,7 @@ async function replaceRun(
   end(cluster, startingOver, true)
   const name = newRunName()
   takePlace(name)
-  begin(cluster, headerFrom(opened.build, name, clusterStorage.living(), image))
+  begin(cluster, headerAfter(image, newHeader(opened.build, name, clusterStorage.living())))
   const settling = settle(cluster, image)
   cluster.settled = settling.catch(ignoreEndedRun)
   await settling

@@ -15,23 +15,15 @@ import {
   type Configured,
   type DispatchPorts,
 } from '../dispatch'
-import { type HostStart } from '../host-start'
 import { startFromInitialSnapshot } from '../initial-snapshot'
-import { inboxOf } from '../inbox-of'
+import { inboxOf } from '../host-start'
 import { isPausedRequest } from '../paused'
-import { afterMs, frameMs, type TaskQueue } from '../task-queue'
+import { afterMs, frameMs } from '../task-queue'
 import { alignOnPause, notYetUp } from './align-on-pause'
-import type { FoldWaits } from './fold-waits'
-import type { LiveRun } from './live-run'
+import type { FoldedRun } from './folded-run'
 
 /** The parts of a live cluster that requests work on. */
-export interface LiveParts {
-  readonly run: LiveRun
-  readonly waits: FoldWaits
-  readonly queue: TaskQueue
-  world(): World
-  /** How a server that has not run in this run yet starts. */
-  firstStart(server: ServerId): HostStart
+export interface LiveParts extends Omit<FoldedRun, 'open' | 'close'> {
   /** Adds a server to the cluster and to what a reload brings back. */
   newServer(): Promise<ServerId>
   setSpeed(request: Extract<Request, { readonly type: 'pause' | 'play' | 'setSpeed' }>): void
@@ -111,7 +103,7 @@ function portsOf(live: Moment): Ports {
     },
     async record(said) {
       if (said.type === 'advance') run.setTime(said.at)
-      run.record(said)
+      run.recorder.record(said)
       await waits.caughtUp()
     },
     async ask(server, ask) {
@@ -123,7 +115,7 @@ function portsOf(live: Moment): Ports {
     },
     addServer: () => addServer(live),
     isRunning: (server) => run.live(server) !== null,
-    links: () => run.links(),
+    links: () => run.links,
     setLinks: (links) => setLinks(links, ports),
     configure: (changed) => configure(changed, ports),
     crash: (server, fault) => run.crash(server, null, fault),
@@ -133,7 +125,7 @@ function portsOf(live: Moment): Ports {
     },
     setRate: async (server, ratePerMille) => run.setRate(server, ratePerMille),
     async setDisk(server, delayMs, isFull) {
-      run.record({ type: 'disk', server, delayMs, isFull, at: run.now() })
+      run.recorder.record({ type: 'disk', server, delayMs, isFull, at: run.now() })
       await run.live(server)?.ask((worker) => worker.setDisk(delayMs, isFull))
       await waits.caughtUp()
     },

@@ -3,12 +3,11 @@ import { transfer, type Remote } from 'comlink'
 import type { DiskDump } from '../../adapters/disk/disk-dump'
 import { createReporter } from '../../adapters/reporter-port'
 import type { ServerId } from '../../../core/raft/index'
-import type { PageRecord, WorldRecord } from '../../../core/world/record'
-import type { Audit } from '../cluster'
+import type { PageRecord, RunHeader, WorldRecord } from '../../../core/world/record'
+import type { Audit, StorageKind } from '../cluster'
 import type { Batch } from '../recorder/recorder'
 import type { PostCounts } from '../recorder/post-buffer'
-import type { LiveRunOptions } from './live-run'
-import { endThread } from './live-threads'
+import { endThread, type Threads } from './live-threads'
 import { createOpenAnswers } from './open-answers'
 import type { RecorderWorker } from '../worker-types'
 
@@ -28,10 +27,22 @@ export interface RecorderLink {
   next(): Promise<Batch>
   lastEvent(posted: PostCounts): Promise<number>
   settle(hashes: number): Promise<Audit>
+  /** Reads records of this run, or of an earlier one that it continues. */
   readRecords(run: string, first: number, count: number): Promise<readonly WorldRecord[]>
+  /** Reads the rows of a disk that the recorder keeps. */
   readDisk(server: ServerId): Promise<DiskDump>
   /** With `isLeaving`, the recorder's thread is kept for the next run. */
   close(why: string, isLeaving: boolean): void
+}
+
+export interface RecorderOptions {
+  readonly header: RunHeader
+  /** The name under which the recorder spills records, for this run and those that it continues. */
+  readonly spill: string
+  readonly storage: StorageKind
+  readonly threads: Threads
+  /** The thread of a server or of the recorder threw. */
+  readonly onFailure: (server: ServerId | null, reason: string) => void
 }
 
 export function connectRecorder({
@@ -40,7 +51,7 @@ export function connectRecorder({
   storage,
   threads,
   onFailure,
-}: LiveRunOptions): RecorderLink {
+}: RecorderOptions): RecorderLink {
   const answers = createOpenAnswers()
   const thread = threads.recorder()
   thread.worker.onerror = (event) =>

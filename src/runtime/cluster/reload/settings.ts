@@ -166,16 +166,11 @@ export function newHeader(build: string, run: string, living: StoredCluster): Ru
   }
 }
 
-/** The header of a run that continues from an image, paused. */
-export function headerFrom(
-  build: string,
-  run: string,
-  living: StoredCluster,
-  image: World,
-): RunHeader {
+/** The header of a run that continues from an image, with paused time. */
+export function headerAfter(image: World, header: RunHeader): RunHeader {
   const { seed, servers, spares } = image.header
-  const known = { parent: parentOf(image), seed, servers, spares }
-  return { ...newHeader(build, run, living), ...known, image: { ...image, perMille: 0 } }
+  const parent = parentOf(image)
+  return { ...header, parent, seed, servers, spares, image: { ...image, perMille: 0 } }
 }
 
 /** A new, unique name for a run. */

@@ -1,9 +1,9 @@
-import { parentOf } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/record'
 import { isSubmitted, type Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import type { Cluster, RequestResult } from '../cluster'
 import { dispatch, validRequest } from '../dispatch'
+import { headerAfter } from '../reload/settings'
 import { createSubscribers } from '../subscribers'
 import { createTaskQueue } from '../task-queue'
 import { startSimulatedRun } from './simulated-run'
@@ -64,11 +64,4 @@ export function openSimulatedCluster(header: RunHeader): Cluster {
     verify: async () => current.verify(),
     close: async () => current.close(),
   }
-}
-
-/** The header of a run that continues from an image, with paused time. */
-function headerAfter(image: World, header: RunHeader): RunHeader {
-  const { seed, servers, spares } = image.header
-  const parent = parentOf(image)
-  return { ...header, parent, seed, servers, spares, image: { ...image, perMille: 0 } }
 }

@@ -33,9 +33,8 @@ import type { ServerSlot } from '../../../core/world/world'
 import type { Audit, ClusterEvent, RecordedStep } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { orderInTurn, type DispatchPorts } from '../dispatch'
-import { isToStart, ordinaryStart, startFrom, type HostStart } from '../host-start'
+import { inboxOf, isToStart, ordinaryStart, startFrom, type HostStart } from '../host-start'
 import { startFromInitialSnapshot } from '../initial-snapshot'
-import { inboxOf } from '../inbox-of'
 import { createTape, type Tape } from '../recorder/tape'
 
 /** One run of hosts in one thread, whose time is paused. The effects of each call are folded before it ends. */

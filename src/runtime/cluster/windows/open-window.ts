@@ -4,7 +4,7 @@ import { acquireServerLock, tryTabLock } from '../../adapters/lock-web'
 import { reasonOf } from '../../../core/lib/reason-of'
 import type { ServerId } from '../../../core/raft/index'
 import type { WorldRecord } from '../../../core/world/record'
-import { recordedStep } from '../../../core/world/recorded-step'
+import { replayFrom } from '../../../core/world/replay'
 import type { World } from '../../../core/world/world'
 import type { Cluster, ClusterEvent } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
@@ -76,13 +76,9 @@ function createWindow(onEvent: WindowPorts['onEvent']): ServerWindow {
         return onEvent({ type: 'world', world, isNewRun })
       }
       if (world === null) return
-      let last = world
-      const steps = (JSON.parse(news) as readonly WorldRecord[]).map((record) => {
-        const step = recordedStep(last, record)
-        last = step.applied.world
-        return step
-      })
-      world = last
+      const records: readonly WorldRecord[] = JSON.parse(news)
+      const steps = [...replayFrom(world, { records, stood: [] })]
+      world = steps.at(-1)?.applied.world ?? world
       onEvent({ type: 'records', steps, world })
     },
   }
