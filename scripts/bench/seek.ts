@@ -5,7 +5,7 @@ import { median, quantile } from '../../src/bench/closed-loop'
 import { inMs, table } from '../../src/bench/report'
 import { createDice } from '../../src/core/lib/dice'
 import { newWorld } from '../../src/core/world/new-world'
-import { createBranchTree, type BranchTree } from '../../src/playground/debug/branches/branch-tree'
+import { BranchTree } from '../../src/playground/debug/branches/branch-tree'
 import type { SpillStore } from '../../src/runtime/adapters/spill-indexeddb'
 import { openLongRun } from './long-run'
 import { atMost, temporaryFolder, type Result } from './runner'
@@ -28,7 +28,7 @@ export async function* seek(): AsyncGenerator<Result> {
 async function* measureRun(name: string, perSecond: number): AsyncGenerator<Result> {
   const run = `bench-${perSecond}`
   const { header, second, read } = openLongRun(run, perSecond, createFileChunks())
-  const tree = createBranchTree()
+  const tree = new BranchTree()
   tree.add({ id: run, name: run, header, first: newWorld(header), parent: null, read })
   const rows = [[name, 'events', 'checkpoints', 'seek: median', 'p95', 'heap']]
   let [seconds, medianMs] = [0, Number.NaN]

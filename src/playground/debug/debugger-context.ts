@@ -1,6 +1,7 @@
 import type { Cluster, ClusterEvent } from '../../runtime/cluster/cluster'
+import { createSubscribers } from '../../runtime/cluster/subscribers'
 import type { World } from '../../core/world/world'
-import { createBranchTree, type BranchTree } from './branches/branch-tree'
+import { BranchTree } from './branches/branch-tree'
 import { createBreakpointState, type BreakpointState } from './breakpoints/breakpoint-state'
 import type { DebugState, Moment } from './debugger'
 
@@ -41,9 +42,9 @@ export interface DebuggerContext {
 export type ReportProgress = (done: number, of: number | null) => void
 
 export function createDebuggerContext(cluster: Cluster): DebuggerContext {
-  const tree = createBranchTree()
+  const tree = new BranchTree()
   const breakpointState = createBreakpointState()
-  const listeners = new Set<(event: ClusterEvent) => void>()
+  const { add: listen, tell: emit } = createSubscribers()
   const watchers = new Set<(state: DebugState) => void>()
   let live = ''
   let isRunning = false
@@ -53,10 +54,6 @@ export function createDebuggerContext(cluster: Cluster): DebuggerContext {
   function change(changed: Partial<DebugState>): void {
     state = { ...state, ...changed, branches: tree.branches(), live }
     for (const watcher of watchers) watcher(state)
-  }
-
-  function emit(event: ClusterEvent): void {
-    for (const listener of listeners) listener(event)
   }
 
   return {
@@ -78,10 +75,7 @@ export function createDebuggerContext(cluster: Cluster): DebuggerContext {
       listener(state)
       return () => watchers.delete(listener)
     },
-    listen(listener) {
-      listeners.add(listener)
-      return () => listeners.delete(listener)
-    },
+    listen,
     emit,
     notice(text) {
       // Notices of the cluster have positive numbers.

@@ -68,8 +68,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     },
     worldAt: (event, branch) => tree.worldAt(branch, event),
     rename(branch, name) {
-      tree.rename(branch, givenName(tree, branch, name))
-      tree.setWatched(branch, false)
+      tree.update(branch, { name: givenName(tree, branch, name), isWatched: false })
       context.change({})
     },
     byLesson: (act) => byLesson(parts, act),
@@ -121,7 +120,7 @@ function onClusterEvent(parts: Parts, event: ClusterEvent): void {
       tree.addSteps(context.live(), event.steps)
       const isAction = isByUser(parts, event.steps)
       if (tree.branch(context.live()).isWatched === true && isAction)
-        tree.setWatched(context.live(), false)
+        tree.update(context.live(), { isWatched: false })
       context.setRunning(event.world.perMille > 0)
       context.emit(event)
       context.grow()
@@ -168,7 +167,8 @@ function onWorld(
   if (isNewRun) {
     stopper.begin(world)
     beginRun(context, runs, world)
-    if (lessonActs > 0 && context.live() !== runs.own) tree.setWatched(context.live(), true)
+    if (lessonActs > 0 && context.live() !== runs.own)
+      tree.update(context.live(), { isWatched: true })
   } else {
     const before = tree.last(context.live())
     tree.jump(context.live(), world)
@@ -266,7 +266,7 @@ async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
   const { openRun } = await import('./branches/open-branches')
   return context.work('Opening', async (report) => {
     const opened = await openRun(tree, run, () => nextName(tree, 'opened'), report)
-    if (parts.lessonActs > 0) tree.setWatched(opened.branch, true)
+    if (parts.lessonActs > 0) tree.update(opened.branch, { isWatched: true })
     if (context.isRunning()) {
       await cluster.request({ type: 'pause' })
       parts.isHeld = context.live() === runs.own

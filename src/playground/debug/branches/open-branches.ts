@@ -4,7 +4,7 @@ import { newWorld } from '../../../core/world/new-world'
 import { pausedIfForked } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { freeName } from './free-names'
-import type { BranchTree } from './branch-tree'
+import type { AddedBranch, BranchTree } from './branch-tree'
 import type { Branch, OpenedBranches } from '../debugger'
 import type { SharedRun } from '../../../runtime/recording/shared-run'
 
@@ -61,7 +61,7 @@ export async function addFork(
   return id
 }
 
-type Added = Pick<Parameters<BranchTree['add']>[0], 'id' | 'name' | 'header' | 'parent'> &
+type Added = Pick<AddedBranch, 'id' | 'name' | 'header' | 'parent'> &
   Pick<SharedRun, 'records' | 'stood'>
 
 async function add(
