@@ -1,24 +1,23 @@
-import type { HistoryOperation } from '../../judge/linearizability/history'
-import type { WriteNames } from '../../judge/linearizability/linearizability-words'
-import type { AnswerCheck } from '../../judge/linearizability/wrong-answers'
 import { newClient, pageClientOptions } from '../../core/client/client'
-import { RequestError } from '../../core/lib/request-error'
-import { afterMs } from '../../runtime/cluster/task-queue'
 import { reasonOf } from '../../core/lib/reason-of'
+import { RequestError } from '../../core/lib/request-error'
 import { seedOf } from '../../core/lib/seed-of'
 import { serverId } from '../../core/raft/index'
 import { defaultLinks } from '../../core/server/links'
-import { runningServers } from '../../runtime/sim/target'
 import { newWorld } from '../../core/world/new-world'
 import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
+import type { HistoryOperation } from '../../judge/linearizability/history'
+import type { WriteNames } from '../../judge/linearizability/linearizability-words'
+import type { AnswerCheck } from '../../judge/linearizability/wrong-answers'
+import { afterMs } from '../../runtime/cluster/task-queue'
+import { runningServers } from '../../runtime/sim/target'
 import { freeName } from '../debug/branches/free-names'
 import type { Debugger } from '../debug/debugger'
 import { historyOfRun } from '../sharing/run-history'
 import { drawFault, repairsOf } from './faults'
 import { chaosClients, createLoad, type Load } from './load'
-import { createMeter, sampleMs, type Meter } from './meter'
-import type { ChaosProgress, ChaosResult, ChaosStore, ChaosVerdict } from './report'
+import type { ChaosProgress, ChaosResult, ChaosSample, ChaosStore, ChaosVerdict } from './report'
 import { chaosLink, type ChaosSettings } from './settings'
 import { unknown, verdictOf } from './verdict'
 
@@ -323,4 +322,41 @@ async function throttle(run: Run): Promise<void> {
 function publish(run: Run, change: Partial<ChaosProgress>): void {
   run.progress = { ...run.progress, ...change }
   run.store.setState({ report: run.progress })
+}
+
+const sampleMs = 400
+
+/** Collects measurements by world time, because a busy page folds a commit long after the client has its answer. */
+interface Meter {
+  addWorld(world: World): void
+  addLatency(atMs: number, latencyMs: number): void
+  /** The samples that are complete. */
+  samples(): readonly ChaosSample[]
+}
+
+function createMeter(): Meter {
+  const rates: number[] = []
+  const latencies = new Map<number, number>()
+  let committed = 0
+  return {
+    addWorld({ at, committed: { index } }) {
+      // Several samples end at once if the page has skipped events.
+      const ended = Math.floor(at / 1000 / sampleMs) - rates.length
+      if (ended <= 0) return
+      const rate = Math.round(((index - committed) * 1000) / (ended * sampleMs))
+      for (let i = 0; i < ended; i++) rates.push(rate)
+      committed = index
+    },
+    addLatency(atMs, latencyMs) {
+      const i = Math.floor(atMs / sampleMs)
+      latencies.set(i, Math.max(latencyMs, latencies.get(i) ?? 0))
+    },
+    samples: () =>
+      rates.map((commitsPerSecond, i) => ({
+        fromMs: i * sampleMs,
+        toMs: (i + 1) * sampleMs,
+        commitsPerSecond,
+        latencyMs: latencies.get(i) ?? null,
+      })),
+  }
 }

@@ -1,26 +1,17 @@
-import type { ClientOptions } from '../../core/client/client'
 import type { Operation } from '../../core/kv/operation'
-import type { RaftOptions, ReadMode, Rules, ServerId, Timer } from '../../core/raft/index'
+import type { RaftOptions, ReadMode, ServerId, Timer } from '../../core/raft/index'
 import type { DiskFault } from '../../core/server/disk-fault'
-import type { LinkRule, LinkRules } from '../../core/server/links'
+import type { LinkRule } from '../../core/server/links'
 import type { ClientId } from '../../core/server/messages'
 import type { CrashPoint } from './crash-point'
 import type { Shape } from './partition'
+import type { SimulationOptions } from './simulation'
 import type { Target } from './target'
 import type { FaultKind } from './fault-kinds'
 
 /** A whole run as plain data, before it begins: the cluster, and all actions. */
-export interface Plan {
-  readonly seed: number
-  readonly servers: readonly ServerId[]
+export interface Plan extends Omit<SimulationOptions, 'isJudged' | 'watch' | 'onDeath'> {
   readonly spares: readonly ServerId[]
-  readonly clients: readonly ClientId[]
-  readonly options: RaftOptions
-  readonly rules: Rules
-  readonly links: LinkRules
-  readonly clientOptions: ClientOptions
-  readonly diskMinMs: number
-  readonly diskMaxMs: number
   /** The kinds of faults in this run. Each run has only some. */
   readonly faultKinds: readonly FaultKind[]
   /** How clients read. */

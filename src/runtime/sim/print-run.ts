@@ -2,9 +2,8 @@ import { sentencesOf, sentenceText } from '../../core/explain/sentences'
 import { describeOperation } from '../../core/kv/spelling'
 import { unreachable } from '../../core/lib/assert'
 import { defaultRaftOptions } from '../../core/raft/index'
-import { apply } from '../../core/world/apply'
-import { newWorld } from '../../core/world/new-world'
 import type { RunHeader, WorldRecord } from '../../core/world/record'
+import { replay } from '../../core/world/replay'
 import type { Action, Plan } from './plan'
 import type { Shape } from './partition'
 
@@ -12,7 +11,7 @@ import type { Shape } from './partition'
 export function printPlan(plan: Plan): readonly string[] {
   const { seed, servers, spares, clients, options, rules, faultKinds } = plan
   const changed = Object.entries(options).filter(
-    ([name, value]) => value !== Object.entries(defaultRaftOptions).find(([n]) => n === name)?.[1],
+    ([name, value]) => value !== Reflect.get(defaultRaftOptions, name),
   )
   const off = Object.entries(rules).flatMap(([name, isOn]) => (isOn ? [] : [name]))
   return [
@@ -34,13 +33,10 @@ export function printRecording(
   records: readonly WorldRecord[],
   most: number,
 ): readonly string[] {
-  let world = newWorld(header)
   const told: string[] = []
-  for (const record of records) {
-    const applied = apply(world, record)
-    world = applied.world
+  for (const { record, applied } of replay({ header, records, stood: [] })) {
     if (record.type === 'discard') continue
-    const at = (world.at / 1000).toFixed(1).padStart(8)
+    const at = (applied.world.at / 1000).toFixed(1).padStart(8)
     for (const line of sentencesOf({ record, applied, isTranscript: true }))
       if (line.isMilestone) told.push(`${at} ms  ${sentenceText(line)}`)
   }

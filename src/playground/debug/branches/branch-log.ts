@@ -2,6 +2,7 @@ import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import type { WorldRecord } from '../../../core/world/record'
 import { replayFrom } from '../../../core/world/replay'
 import type { World } from '../../../core/world/world'
+import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { createCheckpoints, type Checkpoints } from './checkpoints'
 
 /** Reads records of one run: at most `count` from event `first` on, as far as they are kept. */
@@ -57,7 +58,7 @@ export function createBranchLog(
   let folded: readonly Segment[] = []
   let passed: readonly World[] = []
   /** Only one fold runs at a time. A second caller for the same events then finds them ready. */
-  let folding: Promise<unknown> = Promise.resolve()
+  const folding = createTaskQueue()
 
   /** Folds from the nearest known world before an event to a point after it. */
   async function fold(event: number): Promise<Segment> {
@@ -103,9 +104,7 @@ export function createBranchLog(
     async segmentOf(event) {
       if (event >= tail.before.count) return tail
       if (older !== null && isIn(older, event)) return older
-      const segment = folding.then(() => foldedAt(event))
-      folding = segment.catch(() => {})
-      return segment
+      return folding.run(() => foldedAt(event))
     },
     checkpoints,
   }

@@ -70,25 +70,14 @@ export function createCheckpoints(first: World, limits = usualLimits): Checkpoin
     for (const [i, { world }] of left.entries()) if (i > 0) put(world, left[i - 1]?.world ?? first)
   }
 
-  /** The position of the last world that is not after an event. */
-  function indexOfEvent(event: number): number {
-    let [low, high] = [0, kept.length - 1]
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2)
-      if ((kept[middle]?.world.count ?? 0) <= event) low = middle
-      else high = middle - 1
-    }
-    return low
-  }
-
   return {
     offer(world) {
       const last = kept.at(-1)?.world ?? first
       if (world.count - last.count >= interval) add(world)
     },
     add,
-    notAfter: (event) => kept[indexOfEvent(event)]?.world ?? first,
-    after: (event) => kept[indexOfEvent(event) + 1]?.world ?? null,
+    notAfter: (event) => kept.findLast(({ world }) => world.count <= event)?.world ?? first,
+    after: (event) => kept.find(({ world }, i) => i > 0 && world.count > event)?.world ?? null,
     before(event) {
       const copy = createCheckpoints(first, { ...limits, interval })
       for (const { world } of kept) if (world.count < event) copy.add(world)

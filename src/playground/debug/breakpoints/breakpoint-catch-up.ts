@@ -2,7 +2,7 @@ import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { yieldToBrowser } from '../../../runtime/cluster/task-queue'
 import type { WorldRecord } from '../../../core/world/record'
-import { recordedStep } from '../../../core/world/recorded-step'
+import { replayFrom } from '../../../core/world/replay'
 import type { World } from '../../../core/world/world'
 import type { DebuggerContext } from '../debugger-context'
 
@@ -44,14 +44,11 @@ export async function checkWaiting({
   /** Checks the events of a stretch one after the other, as long as they matter. */
   async function checkEvents(
     unchecked: UncheckedEvents,
-    count: number,
-    stepAt: (i: number, before: World) => RecordedStep | null,
+    steps: Iterable<RecordedStep>,
   ): Promise<void> {
-    for (let i = 0; i < count; i++) {
+    for (const step of steps) {
       if (waiting[0] !== unchecked || unchecked.before.count >= unchecked.until) return
       const { before } = unchecked
-      const step = stepAt(i, before)
-      if (step === null) return
       unchecked.before = step.applied.world
       check(before, step)
       if (performance.now() >= sliceEnd) await yieldToPage()
@@ -81,10 +78,7 @@ export async function checkWaiting({
     const records = await read(unchecked)
     if (waiting[0] !== unchecked) return
     if (records.length > 0)
-      return checkEvents(unchecked, records.length, (i, before) => {
-        const record = records[i]
-        return record === undefined ? null : recordedStep(before, record)
-      })
+      return checkEvents(unchecked, replayFrom(unchecked.before, { records, stood: [] }))
     context.change({ unread: context.state().unread + unchecked.until - unchecked.before.count })
     waiting.shift()
   }
@@ -94,7 +88,7 @@ export async function checkWaiting({
     const first = before.count + 1 - (steps?.[0]?.event ?? 0)
     if (!context.breakpointState.isLooking()) waiting.length = 0
     else if (steps === null) await readBack(unchecked)
-    else await checkEvents(unchecked, steps.length - first, (i) => steps[first + i] ?? null)
+    else await checkEvents(unchecked, steps.slice(first))
     if (waiting[0] === unchecked && unchecked.before.count >= unchecked.until) waiting.shift()
   }
 }

@@ -1,9 +1,7 @@
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { yieldToBrowser } from '../../../runtime/cluster/task-queue'
-import { newWorld } from '../../../core/world/new-world'
-import type { WorldRecord } from '../../../core/world/record'
-import { recordedStep } from '../../../core/world/recorded-step'
+import { replay } from '../../../core/world/replay'
 import { isSubmitted, type Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 
@@ -21,19 +19,12 @@ export async function foresee(world: World, request: Request): Promise<readonly 
     await Promise.race(isSubmitted(request) ? [answer, yieldToBrowser()] : [answer])
     // Servers that continue from the image first process what they have missed.
     const records = await cluster.readRecords(header.run, world.count + 1, Infinity)
-    return fold(newWorld(header), records).filter(({ record }) => record.type !== 'hash')
+    return [...replay({ header, records, stood: [] })].filter(
+      ({ record }) => record.type !== 'hash',
+    )
   } finally {
     await cluster.close()
   }
-}
-
-function fold(first: World, records: readonly WorldRecord[]): readonly RecordedStep[] {
-  let world = first
-  return records.map((record) => {
-    const step = recordedStep(world, record)
-    world = step.applied.world
-    return step
-  })
 }
 
 /** The number of events that match the expected ones; null if something else happened. */

@@ -13,9 +13,12 @@ import type {
   RecordedInput,
   StepReport,
 } from '../../../core/server/report'
+import type { Server } from '../../../core/server/server'
+import { applySkip } from '../../../core/world/apply-server'
 import type {
   DuplicateRecord,
   HandledRecord,
+  SkippedServer,
   SkipRecord,
   WorldRecord,
 } from '../../../core/world/record'
@@ -25,8 +28,7 @@ import type { InFlight, ServerSlot, World } from '../../../core/world/world'
 import { diskFull } from '../../../runtime/adapters/disk/storage-faulty'
 import { leftBy } from '../../../runtime/cluster/host-start'
 import { changeLinks, isLinkRequest } from '../../../runtime/cluster/links-change'
-import { requestsIn } from '../../../runtime/scenario/from-run/requests-in'
-import { repeatSkip } from './repeat-skip'
+import { differing, requestsIn } from '../../../runtime/scenario/from-run/requests-in'
 
 /** An event of one run, about to happen in another. */
 export interface Repetition {
@@ -78,8 +80,8 @@ export function repeatRecord(again: Repetition): readonly WorldRecord[] {
       return [{ ...record, links: { ...links, version: record.links.version }, at }]
     }
     case 'options': {
-      const options = { ...world.options, ...changed(before.options, record.options) }
-      const rules = { ...world.rules, ...changed(before.rules, record.rules) }
+      const options = { ...world.options, ...differing(before.options, record.options) }
+      const rules = { ...world.rules, ...differing(before.rules, record.rules) }
       return [{ ...record, options, rules, at }]
     }
     case 'skip':
@@ -129,13 +131,6 @@ const noMessage = 'there is no such message in flight.'
 
 const isSame = (a: unknown, b: unknown): boolean => digest(a) === digest(b)
 
-function changed<T extends object>(before: T, after: T): Partial<T> {
-  const differing = Object.entries(after).filter(
-    ([name, value]) => Reflect.get(before, name) !== value,
-  )
-  return Object.fromEntries(differing) as Partial<T>
-}
-
 function whileRunning(
   { world, skip }: Repetition,
   id: ServerSlot['id'],
@@ -177,8 +172,8 @@ function repeatStep(
         return [
           {
             ...input,
-            options: { ...input.options, ...changed(step.before.options, world.options) },
-            rules: { ...input.rules, ...changed(step.before.rules, world.rules) },
+            options: { ...input.options, ...differing(step.before.options, world.options) },
+            rules: { ...input.rules, ...differing(step.before.rules, world.rules) },
           },
         ]
       case 'ask':
@@ -332,7 +327,40 @@ function repeatStart(
   const { serial } = leftBy((hasLanded ? slot.writing : null) ?? slot.disk, slot.fault)
   const { dropped: _, ...plain } = record
   const boot = isSameDisk ? record : { ...plain, serial, disk: null }
-  const options = { ...record.options, ...changed(step.before.options, world.options) }
-  const rules = { ...record.rules, ...changed(step.before.rules, world.rules) }
+  const options = { ...record.options, ...differing(step.before.options, world.options) }
+  const rules = { ...record.rules, ...differing(step.before.rules, world.rules) }
   return [{ ...boot, options, rules, at }]
+}
+
+/**
+ * A quiet stretch of one run in another. A server that differs only in its timers and counters ends the stretch as it did
+ * in the first run. Any other stays as it is, and then so does a leader, because it would count copies that aren't there.
+ */
+function repeatSkip(
+  record: SkipRecord,
+  before: World,
+  world: World,
+): { readonly record: SkipRecord; readonly isWhole: boolean } {
+  const isAlike = (id: SkippedServer['id']): boolean =>
+    substanceOf(before.servers[id]?.server) === substanceOf(world.servers[id]?.server)
+  const isWhole = Object.values(world.servers).every(({ id }) => isAlike(id))
+  const servers = record.servers.flatMap(({ hardState, ...skipped }): SkippedServer | [] => {
+    const [was, is] = [before, world].map((each) => each.servers[skipped.id]?.server)
+    const isRepeated = skipped.role.type === 'leader' ? isWhole : isAlike(skipped.id)
+    if (was == null || is == null || !isRepeated) return []
+    const moved = { ...skipped, n: skipped.n + is.n - was.n }
+    if (hardState === undefined) return moved
+    const serial = hardState.serial + is.lastSerial - was.lastSerial
+    return { ...moved, hardState: { ...hardState, serial } }
+  })
+  const repeated = { ...record, servers, placed: record.placed + world.placed - before.placed }
+  const hash = digest(applySkip(world, repeated).world.servers)
+  return { record: { ...repeated, hash }, isWhole }
+}
+
+/** The hash of a server without its timers and counters. */
+function substanceOf(server: Server | null | undefined): number | null {
+  if (server == null) return null
+  const raft = { ...server.raft, role: server.raft.role.type, random: null }
+  return digest({ ...server, raft, n: null, lastSerial: null })
 }

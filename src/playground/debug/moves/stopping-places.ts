@@ -40,8 +40,12 @@ export async function stoppingPlaceAfter(
   const { length } = tree.branch(branch)
   for (let reach = lookAhead; event < length; reach *= 4) {
     const isAll = event + reach >= length
-    const place = nextStoppingPlace(await tree.events(branch, event + 1, event + reach), isAll)
-    if (place !== null || isAll) return place
+    const steps = await tree.events(branch, event + 1, event + reach)
+    // Whether the last one is a place depends on the event after it.
+    const place = (isAll ? steps : steps.slice(0, -1)).find((step, i) =>
+      stopsAt(step, steps[i + 1]),
+    )
+    if (place !== undefined || isAll) return place?.event ?? null
   }
   return null
 }
@@ -55,38 +59,15 @@ export async function stoppingPlaceBefore(
   const { earliest } = tree.branch(branch)
   for (let reach = lookAhead; event > earliest; reach *= 4) {
     const steps = await tree.events(branch, Math.max(earliest + 1, event - reach), event)
-    const place = previousStoppingPlace(steps.slice(0, -1), steps.at(-1))
-    if (place !== null) return place
+    const place = steps.slice(0, -1).findLast((step, i) => stopsAt(step, steps[i + 1]))
+    if (place !== undefined) return place.event
     if (event - reach <= earliest) return earliest
   }
   return null
 }
 
-/** The next stopping place after the first of these events; null if there is none. */
-function nextStoppingPlace(steps: readonly RecordedStep[], isEnd: boolean): number | null {
-  for (const [i, { event, record, applied }] of steps.entries()) {
-    const next = steps[i + 1]
-    if (next === undefined && !isEnd) return null
-    if (isPassing(record, applied.world, next)) continue
-    if (isStoppingPlace(applied.world, next)) return event
-  }
-  return null
-}
-
-/** The last stopping place among these past events; `after` are the events that follow them. */
-function previousStoppingPlace(
-  steps: readonly RecordedStep[],
-  after: RecordedStep | undefined,
-): number | null {
-  for (let i = steps.length - 1; i >= 0; i--) {
-    const step = steps[i]
-    const next = steps[i + 1] ?? after
-    if (step === undefined) continue
-    const { event, record, applied } = step
-    if (isPassing(record, applied.world, next)) continue
-    if (isStoppingPlace(applied.world, next)) return event
-  }
-  return null
+function stopsAt({ record, applied }: RecordedStep, next: RecordedStep | undefined): boolean {
+  return !isPassing(record, applied.world, next) && isStoppingPlace(applied.world, next)
 }
 
 /** Time that passes only to make the next event possible, or a message that reaches a crashed server. */

@@ -19,6 +19,7 @@ import type { OptionsRecord, SpeedRecord } from '../../../core/world/record'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
+import { cutsBetween } from '../../cluster/links-change'
 
 /**
  * The requests that repeat what happened in one record, whether the user did it or, in a running cluster, the
@@ -141,12 +142,7 @@ function speedRequest({ perMille }: SpeedRecord, before: World): Request {
 
 /** The options and rules that changed. If none did, a request that sets the same again. */
 function optionRequests({ options, rules }: OptionsRecord, before: World): readonly Request[] {
-  const changed = Object.fromEntries(
-    Object.entries(options).filter(
-      ([name, value]) =>
-        Object.entries(before.options).find(([key]) => key === name)?.[1] !== value,
-    ),
-  )
+  const changed = differing(before.options, options)
   const names = Object.keys(rules) as (keyof typeof rules)[]
   const turned = names.filter((name) => rules[name] !== before.rules[name])
   const isSaidOfOptions = Object.keys(changed).length > 0 || turned.length === 0
@@ -154,6 +150,14 @@ function optionRequests({ options, rules }: OptionsRecord, before: World): reado
     ...(isSaidOfOptions ? [{ type: 'setOptions', options: changed } as const] : []),
     ...turned.map((rule) => ({ type: 'setRule', rule, isOn: rules[rule] === true }) as const),
   ]
+}
+
+/** The options or rules that have changed. */
+export function differing<T extends object>(before: T, after: T): Partial<T> {
+  const fields = Object.entries(after).filter(
+    ([name, value]) => value !== Reflect.get(before, name),
+  )
+  return Object.fromEntries(fields) as Partial<T>
 }
 
 /** The state that is known when a step is read. */
@@ -313,12 +317,7 @@ function groupsOf(cuts: readonly string[]): readonly (readonly Peer[])[] | null 
     if (own === undefined) groups.push([peer])
     else own.push(peer)
   }
-  const made = groups.flatMap((group, i) =>
-    groups.flatMap((other, j) =>
-      i === j ? [] : group.flatMap((from) => other.map((to) => linkKey(from, to))),
-    ),
-  )
-  return isSameList(made, cuts) ? groups : null
+  return isSameList(cutsBetween(groups), cuts) ? groups : null
 }
 
 /** The two ends in a `linkKey`. */

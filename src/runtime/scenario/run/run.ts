@@ -174,7 +174,7 @@ interface Run {
   /** The effects of the current line. */
   steps: RecordedStep[]
   /** The failures of the current line. */
-  readonly failures: ScenarioFailure[]
+  failures: ScenarioFailure[]
   /** Whether `world` is one of the scenario's recording, and not the cluster's. */
   isInRecording: boolean
   isLoading: boolean
@@ -203,20 +203,18 @@ function onClusterEvent(run: Run, event: ClusterEvent): void {
 
 async function take(run: Run, line: ScenarioLine): Promise<TakenLine> {
   run.steps = []
-  run.failures.length = 0
+  run.failures = []
+  let isEnd = false
   try {
     if (run.isOver) throw new RequestError(otherRun)
     if (line.statement !== null) await carryOut(run, line.statement, line)
   } catch (error) {
     if (!(error instanceof RequestError)) throw error
-    fail(run, line, 0, error.message)
+    fail(run, line, 1, error.message)
+    isEnd = true
   }
-  return {
-    transcript: transcriptOf(line, run.steps),
-    steps: run.steps,
-    failures: run.failures.map(atLeastFirstColumn),
-    isEnd: run.failures.some(({ column }) => column === 0),
-  }
+  const { steps, failures } = run
+  return { transcript: transcriptOf(line, steps), steps, failures, isEnd }
 }
 
 function fail(run: Run, line: ScenarioLine, column: number, sentence: string): void {
@@ -443,8 +441,4 @@ function differing<T extends object>(before: T, after: T): Partial<T> {
     ([name, value]) => value !== (before as Record<string, unknown>)[name],
   )
   return Object.fromEntries(fields) as Partial<T>
-}
-
-function atLeastFirstColumn(failure: ScenarioFailure): ScenarioFailure {
-  return failure.column > 0 ? failure : { ...failure, column: 1 }
 }
