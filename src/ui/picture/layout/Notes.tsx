@@ -1,31 +1,18 @@
-import {
-  createContext,
-  useContext,
-  useLayoutEffect,
-  useRef,
-  type ComponentProps,
-  type ReactNode,
-} from 'react'
-import type { StoreApi } from 'zustand/vanilla'
+import { useLayoutEffect, useRef, type ComponentProps, type ReactNode } from 'react'
 
 import { arrangeNotes, emptyArrangement, groundOf, pointOutsideRing } from './arrange-notes'
 import type { Point } from './lane'
 import styles from './Notes.module.css'
-import type { Box, Ground } from './place-notes'
-import type { StageLayout } from './stage-layout'
+import type { Ground } from './place-notes'
+import { useStage } from './stage-context'
 
 interface NotesProps extends Pick<Ground, 'mostFilled' | 'outline'> {
-  readonly layout: StageLayout
-  /** Is told the places of the notes whenever they change. */
-  readonly places?: StoreApi<readonly Box[]>
   /** The points of lines that should stay in view. */
   readonly linePoints?: readonly Point[] | undefined
   /** While this stays the same and is not null, notes keep their places and what has given way doesn't come back. */
   readonly steadyKey?: string | null
   readonly children: ReactNode
 }
-
-const LayoutContext = createContext<StageLayout | null>(null)
 
 const noPoints: readonly Point[] = []
 
@@ -34,14 +21,13 @@ const noPoints: readonly Point[] = []
  * nothing overprints. Earlier notes get the better places, and are the last to be left out.
  */
 export function Notes({
-  layout,
-  places,
   linePoints = noPoints,
   steadyKey = null,
   mostFilled,
   outline,
   children,
 }: NotesProps) {
+  const { layout, notes: places } = useStage()
   const layer = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const { current } = layer
@@ -51,7 +37,7 @@ export function Notes({
       const ground = { ...groundOf(current, layout, linePoints), mostFilled, outline }
       last = arrangeNotes(current, ground, steadyKey === null ? emptyArrangement : last)
       const boxes = last.notes.flatMap(({ box }) => box ?? [])
-      places?.setState(boxes, true)
+      places.setState(boxes, true)
     }
     const observer = new MutationObserver(arrange)
     const changes = { childList: true, characterData: true, attributeFilter: ['data-note'] }
@@ -67,7 +53,7 @@ export function Notes({
   }, [layout, linePoints, places, steadyKey, mostFilled, outline])
   return (
     <div ref={layer} className={styles.layer} data-outline={outline !== undefined}>
-      <LayoutContext value={layout}>{children}</LayoutContext>
+      {children}
     </div>
   )
 }
@@ -90,9 +76,9 @@ export function Note({
   className = '',
   ...attributes
 }: NoteProps) {
-  const layout = useContext(LayoutContext)
-  const point = typeof at === 'string' ? layout?.servers.get(at) : at
-  if (layout === null || point === undefined) return null
+  const { layout } = useStage()
+  const point = typeof at === 'string' ? layout.servers.get(at) : at
+  if (point === undefined) return null
   const isServer = typeof at === 'string'
   const anchor = { ...point, radius: isServer ? layout.disc / 2 : 0 }
   const wish = {

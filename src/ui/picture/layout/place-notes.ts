@@ -186,7 +186,7 @@ function isFree(box: Box, taken: readonly Box[], discs: readonly Disc[], rim: nu
 }
 
 /** How deep two boxes overlap; negative if they are apart. */
-function overlapOf(a: Box, b: Box): number {
+export function overlapOf(a: Box, b: Box): number {
   const across = (a.width + b.width) / 2 - Math.abs(a.x - b.x)
   return Math.min(across, (a.height + b.height) / 2 - Math.abs(a.y - b.y))
 }

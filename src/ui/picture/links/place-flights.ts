@@ -1,5 +1,5 @@
 import { offsetFrom, pointAt, type Lane, type Point } from '../layout/lane'
-import type { Box } from '../layout/place-notes'
+import { overlapOf, type Box } from '../layout/place-notes'
 import type { StageLayout } from '../layout/stage-layout'
 import type { Size } from '../../parts/use-size'
 
@@ -114,11 +114,11 @@ function coveringCost(box: Box, { words, discs }: Obstacles, earlier: readonly B
   let cost = 0
   for (const other of words) {
     // One pixel more, because places are rounded.
-    if (overlapOf(box, other, 1) > 0) cost += costs.words
-    cost += overlapOf(box, other, tipRoom) * costs.tipPerPx
+    if (depthIn(box, other, 1) > 0) cost += costs.words
+    cost += depthIn(box, other, tipRoom) * costs.tipPerPx
   }
-  for (const other of discs) cost += overlapOf(box, other, tipRoom) * costs.discPerPx
-  for (const other of earlier) cost += overlapOf(box, other, 2 * tipRoom) * costs.messagePerPx
+  for (const other of discs) cost += depthIn(box, other, tipRoom) * costs.discPerPx
+  for (const other of earlier) cost += depthIn(box, other, 2 * tipRoom) * costs.messagePerPx
   return cost
 }
 
@@ -137,10 +137,8 @@ function reachesOver({ x, y, width, height }: Box, line: readonly Point[], from:
 }
 
 /** How far one box has to move to be `gap` pixels away from the other. */
-function overlapOf(a: Box, b: Box, gap: number): number {
-  const across = (a.width + b.width) / 2 - Math.abs(a.x - b.x)
-  const down = (a.height + b.height) / 2 - Math.abs(a.y - b.y)
-  return Math.max(0, Math.min(across, down) + gap)
+function depthIn(a: Box, b: Box, gap: number): number {
+  return Math.max(0, overlapOf(a, b) + gap)
 }
 
 function within(value: number, least: number, most: number): number {

@@ -223,30 +223,24 @@ function usePlace(
       const ends = `[data-server="${CSS.escape(from)}"], [data-server="${CSS.escape(to)}"]`
       const message = boxesOf(layer, selectedMessage, 20_000, 10)
       const servers = boxesOf(stage, ends, 3000, 8)
-      const others = boxesOf(stage, '[data-server], [data-note], [data-message] button', 60, 0)
-      const controls = boxesOf(document, '#root :is(.btn, input, select)', 60, 0)
-      const words = boxesOf(document, '[data-panel=narration]', 4000, 0)
-      const logNames = boxesOf(document, 'th[scope=row]', 2000, 4)
-      const entries = boxesOf(document, '[data-slide] td > *', 300, 0)
-      // A negative cost draws the card onto the stage.
-      const room = boxesOf(stage, ':scope > *', -500, 0).slice(0, 1)
+      const obstacles = [
+        ...message,
+        ...servers,
+        ...boxesOf(stage, '[data-server], [data-note], [data-message] button', 60, 0),
+        ...boxesOf(document, '#root :is(.btn, input, select)', 60, 0),
+        ...boxesOf(document, '[data-panel=narration]', 4000, 0),
+        ...boxesOf(document, 'th[scope=row]', 2000, 4),
+        ...boxesOf(document, '[data-slide] td > *', 300, 0),
+        // A negative cost draws the card onto the stage.
+        ...boxesOf(stage, ':scope > *', -500, 0).slice(0, 1),
+      ]
       const near = message[0] ?? servers[0] ?? stage.getBoundingClientRect()
       const { clientWidth: width, clientHeight: height } = document.documentElement
-      const { x, y } = placeCard(
-        current.getBoundingClientRect(),
-        { x: near.x + near.width / 2, y: near.y + near.height / 2 },
-        [
-          ...message,
-          ...servers,
-          ...others,
-          ...controls,
-          ...words,
-          ...logNames,
-          ...entries,
-          ...room,
-        ],
-        { width, height },
-      )
+      const anchor = { x: near.x + near.width / 2, y: near.y + near.height / 2 }
+      const { x, y } = placeCard(current.getBoundingClientRect(), anchor, obstacles, {
+        width,
+        height,
+      })
       current.style.setProperty('translate', `${x}px ${y}px`)
     }
     place()

@@ -44,12 +44,11 @@ interface DiagramProps {
  */
 export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: DiagramProps) {
   const { width, height } = view
-  const drawn = useMemo(() => {
+  const { layout, labels } = useMemo(() => {
     const layout = layOut(model, view, lit)
     const labels = placeLabels(layout, view, lit)
     return { layout, labels }
   }, [model, view, lit])
-  const { layout, labels } = drawn
   const { begin, end, isDown } = layout
 
   function hitOf(event: MouseEvent<SVGSVGElement>) {
@@ -75,7 +74,6 @@ export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: D
       className={styles.diagram}
       width={width}
       height={height}
-      data-lit={lit !== null}
       onClick={onClick}
       onDoubleClick={onDoubleClick}
     >

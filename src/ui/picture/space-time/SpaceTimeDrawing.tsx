@@ -172,7 +172,7 @@ const crossed = { stroke: token('bad'), strokeWidth: 2, strokeLinecap: 'round' }
  */
 export function SpaceTimeLines({ layout }: LayerProps) {
   return messagePaths(layout).map(({ stroke, tone, d, heads, marks }) => (
-    <g key={`${stroke} ${tone}`} data-stroke={stroke} data-tone={tone} {...tones[tone]}>
+    <g key={`${stroke} ${tone}`} data-tone={tone} {...tones[tone]}>
       <path d={d} fill="none" strokeDasharray={dashes[stroke]} />
       {heads !== '' && <path d={heads} fill={tones[tone].stroke} stroke="none" />}
       {marks !== '' && (
@@ -205,8 +205,6 @@ export function SpaceTimePoints({ layout, steps, focused }: PointsProps) {
         role="option"
         tabIndex={isTabStop ? 0 : -1}
         data-event={point.event}
-        data-kind={point.kind}
-        data-run={point.events.length > 1}
         data-standing={standing}
         aria-selected={standing === 'picked'}
         aria-label={point.name ?? nameOf(point, steps[point.event - first])}

@@ -15,7 +15,12 @@ export interface Causality {
 }
 
 export function causalityOf(steps: readonly RecordedStep[]): Causality {
-  const known = newKnown()
+  const known: Known = {
+    process: new Map(),
+    message: new Map(),
+    links: new Map(),
+    single: new Map(),
+  }
   const causes = new Map<number, readonly number[]>()
   for (const step of steps) {
     causes.set(step.event, directCauses(known, step))
@@ -60,10 +65,6 @@ interface Known {
   readonly message: Map<MessageId, number>
   readonly links: Map<number, number>
   readonly single: Map<'links' | 'options' | 'newServer' | 'setDisk', number>
-}
-
-function newKnown(): Known {
-  return { process: new Map(), message: new Map(), links: new Map(), single: new Map() }
 }
 
 function directCauses(known: Known, { record, applied }: RecordedStep): readonly number[] {

@@ -18,26 +18,19 @@ export interface MessagePath {
 }
 
 export function messagePaths(layout: Layout): readonly MessagePath[] {
-  const groups = new Map<string, LineAt[]>()
-  for (const each of layout.lines) {
-    const key = `${strokeOf(each)} ${toneOf(each.standing)}`
-    groups.set(key, [...(groups.get(key) ?? []), each])
-  }
-  return [...groups.values()]
-    .flatMap((lines): readonly MessagePath[] => {
-      const [first] = lines
-      if (first === undefined) return []
-      return [
-        {
-          stroke: strokeOf(first),
-          tone: toneOf(first.standing),
-          d: lines.map(({ from, to }) => `M${xy(layout, from)}L${xy(layout, to)}`).join(''),
-          heads: lines.map((each) => headOf(layout, each)).join(''),
-          marks: lines.map((each) => markOf(layout, each)).join(''),
-        },
-      ]
+  const paths = new Map<string, MessagePath>()
+  for (const line of layout.lines) {
+    const [stroke, tone] = [strokeOf(line), toneOf(line.standing)]
+    const { d = '', heads = '', marks = '' } = paths.get(`${stroke} ${tone}`) ?? {}
+    paths.set(`${stroke} ${tone}`, {
+      stroke,
+      tone,
+      d: `${d}M${xy(layout, line.from)}L${xy(layout, line.to)}`,
+      heads: heads + headOf(layout, line),
+      marks: marks + markOf(layout, line),
     })
-    .toSorted((a, b) => tones.indexOf(a.tone) - tones.indexOf(b.tone))
+  }
+  return [...paths.values()].toSorted((a, b) => tones.indexOf(a.tone) - tones.indexOf(b.tone))
 }
 
 const tones: readonly MessagePath['tone'][] = ['far', 'lit', 'picked', 'proof', 'forbidden']

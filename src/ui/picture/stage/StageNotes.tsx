@@ -35,7 +35,7 @@ const mostFilled = 0.25
 
 /** Says each thing where it acts: roles and commands beside their servers, and faults on what they break. */
 export function StageNotes({ sides, Chip, Summary, commands, children }: StageNotesProps) {
-  const { ring, layout, notes, isOnSlide } = useStage()
+  const { ring, layout, isOnSlide } = useStage()
   const { parts } = usePicture()
   const divide = useMemo(() => divideOf(sides, layout), [sides, layout])
   const outline = useHalvesOutline()
@@ -55,8 +55,6 @@ export function StageNotes({ sides, Chip, Summary, commands, children }: StageNo
         </svg>
       )}
       <Notes
-        layout={layout}
-        places={notes}
         linePoints={divide?.points}
         outline={parts.has('members') ? outline : undefined}
         steadyKey={steadyKey}

@@ -55,7 +55,7 @@ export function HeroStage() {
           </Region>
           <Links />
           <FixedServers />
-          <Notes layout={shared.layout} places={notes}>
+          <Notes>
             {servers.map((id) => (
               <Label key={id} id={id} />
             ))}

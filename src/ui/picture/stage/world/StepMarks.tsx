@@ -1,4 +1,4 @@
-import { useMemo, type ReactNode } from 'react'
+import { useContext, useMemo, type ReactNode } from 'react'
 
 import { partitionOf } from '../../../../core/world/partition'
 import { useStory } from '../../../actions/playback/use-story'
@@ -22,7 +22,7 @@ export function StepMarks({ children }: { readonly children: ReactNode }) {
 /** A faint line where a partition was before the current step. */
 export function HealedDivide() {
   const { layout } = useStage()
-  const before = useWorldBefore() ?? null
+  const { before } = useContext(StepContext)
   const isWhole = useFrameStore(
     useStores().clusterStore,
     ({ world }) => world?.links.cuts.length === 0,
