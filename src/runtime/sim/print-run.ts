@@ -1,6 +1,7 @@
 import { sentencesOf, sentenceText } from '../../core/explain/sentences'
 import { describeOperation } from '../../core/kv/spelling'
 import { unreachable } from '../../core/lib/assert'
+import { changedFields } from '../../core/lib/changed-fields'
 import { defaultRaftOptions } from '../../core/raft/index'
 import type { RunHeader, WorldRecord } from '../../core/world/record'
 import { replay } from '../../core/world/replay'
@@ -10,9 +11,7 @@ import type { Shape } from './partition'
 /** A plan as lines of text: options that differ from the defaults, and all actions. */
 export function printPlan(plan: Plan): readonly string[] {
   const { seed, servers, spares, clients, options, rules, faultKinds } = plan
-  const changed = Object.entries(options).filter(
-    ([name, value]) => value !== Reflect.get(defaultRaftOptions, name),
-  )
+  const changed = Object.entries(changedFields(defaultRaftOptions, options))
   const off = Object.entries(rules).flatMap(([name, isOn]) => (isOn ? [] : [name]))
   return [
     `seed ${seed}: ${servers.join(' ')}${spares.length === 0 ? '' : `, to be added ${spares.join(' ')}`}; ${clients.join(' ')}`,

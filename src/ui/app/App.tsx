@@ -11,13 +11,13 @@ import { Header } from '../controls/header/Header'
 import { useTheme } from '../parts/use-theme'
 import { partOf, viewOf } from './pages'
 
-const FirstRunProgress = lazy(async () => ({
-  default: (await import('./first-run/use-first-run')).FirstRunProgress,
-}))
-const OpenRun = lazy(async () => ({ default: (await import('./sharing/OpenRun')).OpenRun }))
-const Notices = lazy(async () => ({ default: (await import('./Notices')).Notices }))
-const Announcer = lazy(async () => ({ default: (await import('./Announcer')).Announcer }))
-const Overlays = lazy(async () => ({ default: (await import('./Overlays')).Overlays }))
+const FirstRunProgress = lazy(
+  async () => (await import('./first-run/use-first-run')).FirstRunProgress,
+)
+const OpenRun = lazy(async () => (await import('./sharing/OpenRun')).OpenRun)
+const Notices = lazy(async () => (await import('./Notices')).Notices)
+const Announcer = lazy(async () => (await import('./Announcer')).Announcer)
+const Overlays = lazy(async () => (await import('./Overlays')).Overlays)
 
 /** Loads the code of a page. On a slow network it resolves first, so that the app can say that it is loading. */
 export async function preloadPage(page: Page): Promise<void> {

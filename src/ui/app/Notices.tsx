@@ -10,7 +10,7 @@ import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './Notices.module.css'
 
-const ReloadOffer = lazy(async () => ({ default: (await import('./ReloadOffer')).ReloadOffer }))
+const ReloadOffer = lazy(async () => (await import('./ReloadOffer')).ReloadOffer)
 
 const shown = 2
 

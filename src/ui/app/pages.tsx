@@ -7,43 +7,23 @@ import { FirstRunPage } from './first-run/FirstRunPage'
 import type { FirstRun } from './first-run/use-first-run'
 
 // A new visitor needs none of these before the first click.
-const Screen = lazy(async () => ({ default: (await import('../playground/screen/Screen')).Screen }))
-const LearnPage = lazy(async () => ({
-  default: (await import('../course/pages/LearnPage')).LearnPage,
-}))
-const LessonPage = lazy(async () => ({
-  default: (await import('../course/lesson/LessonPage')).LessonPage,
-}))
-const CourseLessonPage = lazy(async () => ({
-  default: (await import('../course/lesson/CourseLessonPage')).CourseLessonPage,
-}))
-const PracticePage = lazy(async () => ({
-  default: (await import('../course/lesson/PracticePage')).PracticePage,
-}))
-const Figure2Page = lazy(async () => ({
-  default: (await import('../course/pages/Figure2Page')).Figure2Page,
-}))
-const Figure2Run = lazy(async () => ({
-  default: (await import('../course/pages/Figure2Run')).Figure2Run,
-}))
-const ExamPage = lazy(async () => ({ default: (await import('../course/exam/ExamPage')).ExamPage }))
-const WholeCourse = lazy(async () => ({
-  default: (await import('../course/pages/WholeCourse')).WholeCourse,
-}))
-const SolutionPage = lazy(async () => ({
-  default: (await import('../course/pages/SolutionPage')).SolutionPage,
-}))
-const LessonEditor = lazy(async () => ({
-  default: (await import('../course/editor/LessonEditor')).LessonEditor,
-}))
-const Introduction = lazy(async () => ({
-  default: (await import('./first-run/Introduction')).Introduction,
-}))
-const CheckPage = lazy(async () => ({ default: (await import('../judge/CheckPage')).CheckPage }))
-const WorkshopPage = lazy(async () => ({
-  default: (await import('../workshop/WorkshopPage')).WorkshopPage,
-}))
-const LinkPage = lazy(async () => ({ default: (await import('./sharing/LinkPage')).LinkPage }))
+const Screen = lazy(async () => (await import('../playground/screen/Screen')).Screen)
+const LearnPage = lazy(async () => (await import('../course/pages/LearnPage')).LearnPage)
+const LessonPage = lazy(async () => (await import('../course/lesson/LessonPage')).LessonPage)
+const CourseLessonPage = lazy(
+  async () => (await import('../course/lesson/CourseLessonPage')).CourseLessonPage,
+)
+const PracticePage = lazy(async () => (await import('../course/lesson/PracticePage')).PracticePage)
+const Figure2Page = lazy(async () => (await import('../course/pages/Figure2Page')).Figure2Page)
+const Figure2Run = lazy(async () => (await import('../course/pages/Figure2Run')).Figure2Run)
+const ExamPage = lazy(async () => (await import('../course/exam/ExamPage')).ExamPage)
+const WholeCourse = lazy(async () => (await import('../course/pages/WholeCourse')).WholeCourse)
+const SolutionPage = lazy(async () => (await import('../course/pages/SolutionPage')).SolutionPage)
+const LessonEditor = lazy(async () => (await import('../course/editor/LessonEditor')).LessonEditor)
+const Introduction = lazy(async () => (await import('./first-run/Introduction')).Introduction)
+const CheckPage = lazy(async () => (await import('../judge/CheckPage')).CheckPage)
+const WorkshopPage = lazy(async () => (await import('../workshop/WorkshopPage')).WorkshopPage)
+const LinkPage = lazy(async () => (await import('./sharing/LinkPage')).LinkPage)
 
 interface LazyPart {
   preload(): Promise<void>

@@ -13,7 +13,7 @@ import { sections } from '../../route'
 import { useSpoken } from '../parts/use-spoken'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
 import { useIsPresenting } from '../playground/present/use-full-screen'
-import { StopPresenting } from '../playground/screen/Screen'
+import { StopPresenting } from '../playground/screen/StopPresenting'
 import { Presentation, usePageKeys } from './Presentation'
 import styles from './Trace.module.css'
 

@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react'
 
 import screenStyles from '../playground/screen/Screen.module.css'
-import { StopPresenting } from '../playground/screen/Screen'
+import { StopPresenting } from '../playground/screen/StopPresenting'
 import { Presentation } from './Presentation'
 import styles from './Trace.module.css'
 import { TraceTimeBar } from './TraceTimeBar'

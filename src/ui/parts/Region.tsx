@@ -92,13 +92,13 @@ function forgetFailures(): void {
  * suspending, which saves the 300 ms for which React keeps a fallback on the screen.
  */
 export function lazy<P extends object>(
-  load: () => Promise<{ readonly default: ComponentType<P> }>,
+  load: () => Promise<ComponentType<P>>,
 ): ComponentType<P> & { readonly preload: () => Promise<void> } {
   let loading: Promise<ComponentType<P>> | null = null
 
   function start(): Promise<ComponentType<P>> {
     const started: Promise<ComponentType<P>> = gate.then(load).then(
-      ({ default: value }) => {
+      (value) => {
         // React reads a promise with these fields at once.
         void Object.assign(started, { status: 'fulfilled', value })
         return value

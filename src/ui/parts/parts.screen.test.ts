@@ -43,7 +43,7 @@ it('a part that could not be loaded is loaded again by Try again', async () => {
   let isOnline = false
   const Part = lazy(async () => {
     if (!isOnline) throw new Error('offline')
-    return { default: () => 'three entries' }
+    return () => 'three entries'
   })
   const region = { name: 'The log', isSmall: true, children: createElement(Part) }
   const only = createElement(Region, region)
@@ -61,7 +61,7 @@ it('a part that failed to load in the background is loaded again when it is need
   let isOnline = false
   const Part = lazy(async () => {
     if (!isOnline) throw new Error('offline')
-    return { default: () => 'three entries' }
+    return () => 'three entries'
   })
   await Part.preload()
   isOnline = true

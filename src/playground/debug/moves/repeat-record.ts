@@ -1,3 +1,4 @@
+import { changedFields } from '../../../core/lib/changed-fields'
 import type { ClientStepReport, RecordedClientInput } from '../../../core/client/report'
 import { unreachable } from '../../../core/lib/assert'
 import { digest } from '../../../core/lib/digest'
@@ -28,7 +29,7 @@ import type { InFlight, ServerSlot, World } from '../../../core/world/world'
 import { diskFull } from '../../../runtime/adapters/disk/storage-faulty'
 import { leftBy } from '../../../runtime/cluster/host-start'
 import { changeLinks, isLinkRequest } from '../../../runtime/cluster/links-change'
-import { differing, requestsIn } from '../../../runtime/scenario/from-run/requests-in'
+import { requestsIn } from '../../../runtime/scenario/from-run/requests-in'
 
 /** An event of one run, about to happen in another. */
 export interface Repetition {
@@ -80,8 +81,8 @@ export function repeatRecord(again: Repetition): readonly WorldRecord[] {
       return [{ ...record, links: { ...links, version: record.links.version }, at }]
     }
     case 'options': {
-      const options = { ...world.options, ...differing(before.options, record.options) }
-      const rules = { ...world.rules, ...differing(before.rules, record.rules) }
+      const options = { ...world.options, ...changedFields(before.options, record.options) }
+      const rules = { ...world.rules, ...changedFields(before.rules, record.rules) }
       return [{ ...record, options, rules, at }]
     }
     case 'skip':
@@ -172,8 +173,8 @@ function repeatStep(
         return [
           {
             ...input,
-            options: { ...input.options, ...differing(step.before.options, world.options) },
-            rules: { ...input.rules, ...differing(step.before.rules, world.rules) },
+            options: { ...input.options, ...changedFields(step.before.options, world.options) },
+            rules: { ...input.rules, ...changedFields(step.before.rules, world.rules) },
           },
         ]
       case 'ask':
@@ -327,8 +328,8 @@ function repeatStart(
   const { serial } = leftBy((hasLanded ? slot.writing : null) ?? slot.disk, slot.fault)
   const { dropped: _, ...plain } = record
   const boot = isSameDisk ? record : { ...plain, serial, disk: null }
-  const options = { ...record.options, ...differing(step.before.options, world.options) }
-  const rules = { ...record.rules, ...differing(step.before.rules, world.rules) }
+  const options = { ...record.options, ...changedFields(step.before.options, world.options) }
+  const rules = { ...record.rules, ...changedFields(step.before.rules, world.rules) }
   return [{ ...boot, options, rules, at }]
 }
 

@@ -1,3 +1,4 @@
+import { changedFields } from '../../../core/lib/changed-fields'
 import type { Submission } from '../../../core/client/client'
 import type { ClientStepReport } from '../../../core/client/report'
 import { decodeCommand } from '../../../core/kv/command'
@@ -142,7 +143,7 @@ function speedRequest({ perMille }: SpeedRecord, before: World): Request {
 
 /** The options and rules that changed. If none did, a request that sets the same again. */
 function optionRequests({ options, rules }: OptionsRecord, before: World): readonly Request[] {
-  const changed = differing(before.options, options)
+  const changed = changedFields(before.options, options)
   const names = Object.keys(rules) as (keyof typeof rules)[]
   const turned = names.filter((name) => rules[name] !== before.rules[name])
   const isSaidOfOptions = Object.keys(changed).length > 0 || turned.length === 0
@@ -150,14 +151,6 @@ function optionRequests({ options, rules }: OptionsRecord, before: World): reado
     ...(isSaidOfOptions ? [{ type: 'setOptions', options: changed } as const] : []),
     ...turned.map((rule) => ({ type: 'setRule', rule, isOn: rules[rule] === true }) as const),
   ]
-}
-
-/** The options or rules that have changed. */
-export function differing<T extends object>(before: T, after: T): Partial<T> {
-  const fields = Object.entries(after).filter(
-    ([name, value]) => value !== Reflect.get(before, name),
-  )
-  return Object.fromEntries(fields) as Partial<T>
 }
 
 /** The state that is known when a step is read. */

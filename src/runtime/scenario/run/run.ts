@@ -1,3 +1,4 @@
+import { changedFields } from '../../../core/lib/changed-fields'
 import type { Cluster, ClusterEvent, RecordedStep } from '../../cluster/cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { optionsConflict } from '../../cluster/reload/settings'
@@ -321,9 +322,9 @@ async function applyOptions(
   before: ScenarioOptions,
   after: ScenarioOptions,
 ): Promise<void> {
-  const changed = differing(before.options, after.options)
+  const changed = changedFields(before.options, after.options)
   if (Object.keys(changed).length > 0) await ask(run, { type: 'setOptions', options: changed })
-  const rules = differing(before.rules, after.rules)
+  const rules = changedFields(before.rules, after.rules)
   for (const rule of Object.keys(after.rules) as (keyof typeof rules)[]) {
     const isOn = rules[rule]
     if (isOn !== undefined) await ask(run, { type: 'setRule', rule, isOn })
@@ -433,12 +434,4 @@ const coreModes = { log: 'log', readindex: 'readIndex', lease: 'lease', local: '
 
 function isDeclaration({ type }: Statement): boolean {
   return traitsOf(type).role === 'declaration'
-}
-
-/** The fields that have changed. */
-function differing<T extends object>(before: T, after: T): Partial<T> {
-  const fields = Object.entries(after).filter(
-    ([name, value]) => value !== (before as Record<string, unknown>)[name],
-  )
-  return Object.fromEntries(fields) as Partial<T>
 }

@@ -8,28 +8,22 @@ const tools = () => import('../../playground/sandbox/ToolDialogs')
 
 /** Each is loaded when it is first opened. */
 const parts: Readonly<Record<DialogName, ComponentType<DialogState>>> = {
-  clusters: lazy(async () => ({ default: (await import('./ClustersDialog')).ClustersDialog })),
-  commands: lazy(async () => ({
-    default: (await import('./ActionPalette')).ActionPalette,
-  })),
-  help: lazy(async () => ({ default: (await import('./HelpDialog')).HelpDialog })),
-  http: lazy(async () => ({
-    default: (await import('../../playground/http/HttpDialog')).HttpDialog,
-  })),
-  newCluster: lazy(async () => ({
-    default: (await import('./NewClusterDialog')).NewClusterDialog,
-  })),
-  options: lazy(async () => ({ default: (await import('./OptionsDialog')).OptionsDialog })),
-  real: lazy(async () => ({ default: (await import('./RealDialog')).RealDialog })),
-  rules: lazy(async () => ({ default: (await import('./RuleDemos')).RuleDemos })),
-  share: lazy(async () => ({ default: (await import('../sharing/ShareDialog')).ShareDialog })),
-  voters: lazy(async () => ({ default: (await import('./VotersDialog')).VotersDialog })),
-  disks: lazy(async () => ({ default: (await tools()).DisksDialog })),
-  load: lazy(async () => ({ default: (await tools()).LoadDialog })),
-  members: lazy(async () => ({ default: (await tools()).MembersDialog })),
-  network: lazy(async () => ({ default: (await tools()).NetworkDialog })),
-  settings: lazy(async () => ({ default: (await tools()).SettingsDialog })),
-  sides: lazy(async () => ({ default: (await tools()).SidesDialog })),
+  clusters: lazy(async () => (await import('./ClustersDialog')).ClustersDialog),
+  commands: lazy(async () => (await import('./ActionPalette')).ActionPalette),
+  help: lazy(async () => (await import('./HelpDialog')).HelpDialog),
+  http: lazy(async () => (await import('../../playground/http/HttpDialog')).HttpDialog),
+  newCluster: lazy(async () => (await import('./NewClusterDialog')).NewClusterDialog),
+  options: lazy(async () => (await import('./OptionsDialog')).OptionsDialog),
+  real: lazy(async () => (await import('./RealDialog')).RealDialog),
+  rules: lazy(async () => (await import('./RuleDemos')).RuleDemos),
+  share: lazy(async () => (await import('../sharing/ShareDialog')).ShareDialog),
+  voters: lazy(async () => (await import('./VotersDialog')).VotersDialog),
+  disks: lazy(async () => (await tools()).DisksDialog),
+  load: lazy(async () => (await tools()).LoadDialog),
+  members: lazy(async () => (await tools()).MembersDialog),
+  network: lazy(async () => (await tools()).NetworkDialog),
+  settings: lazy(async () => (await tools()).SettingsDialog),
+  sides: lazy(async () => (await tools()).SidesDialog),
 }
 
 interface DialogsProps {

@@ -23,8 +23,8 @@ import styles from './Embed.module.css'
 import { FramedProblem } from './FramedProblem'
 import { embedOptions, type EmbedOptions } from './embed-options'
 
-const FramedLesson = lazy(async () => ({ default: (await import('./FramedLesson')).FramedLesson }))
-const FramedRun = lazy(async () => ({ default: (await import('./FramedRun')).FramedRun }))
+const FramedLesson = lazy(async () => (await import('./FramedLesson')).FramedLesson)
+const FramedRun = lazy(async () => (await import('./FramedRun')).FramedRun)
 
 /**
  * Shows the page inside another one. It stores nothing, so it works in every frame, and an article may have several:

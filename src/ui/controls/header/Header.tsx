@@ -12,10 +12,8 @@ import styles from './Header.module.css'
 import menuStyles from '../../parts/menu/Menu.module.css'
 
 /** Loaded later, because the first page doesn't show them. */
-const Verdicts = lazy(async () => ({
-  default: (await import('../../picture/verdicts/Verdicts')).Verdicts,
-}))
-const MenuItems = lazy(async () => ({ default: (await import('./MenuItems')).MenuItems }))
+const Verdicts = lazy(async () => (await import('../../picture/verdicts/Verdicts')).Verdicts)
+const MenuItems = lazy(async () => (await import('./MenuItems')).MenuItems)
 
 interface HeaderProps {
   /** Whether the page shows the user's cluster, which has a verdict and can be shared. */

@@ -12,9 +12,7 @@ import { useRequest } from '../../parts/use-request'
 import { GlossaryDialog } from './Glossary'
 import { positionIn } from '../player/position'
 
-const EmbedCode = lazy(async () => ({
-  default: (await import('../../playground/sharing/EmbedCode')).EmbedCode,
-}))
+const EmbedCode = lazy(async () => (await import('../../playground/sharing/EmbedCode')).EmbedCode)
 
 interface LessonMenuProps {
   readonly name: string

@@ -21,11 +21,9 @@ import { isMoving, type LessonPlayer } from '../player/lesson-player'
 import { playerOf, usePlayerState } from '../player/use-player'
 
 // Most lessons have no puzzle.
-const Board = lazy(async () => ({ default: (await import('./Board')).Board }))
+const Board = lazy(async () => (await import('./Board')).Board)
 
-const SlideFate = lazy(async () => ({
-  default: (await import('../../playground/fate/SlideFate')).SlideFate,
-}))
+const SlideFate = lazy(async () => (await import('../../playground/fate/SlideFate')).SlideFate)
 
 interface LessonSlide {
   readonly content: SlideContent

@@ -104,7 +104,7 @@ function Ring({ world }: { readonly world: World }) {
         const style = squareAt(0.58 * a.x + 0.42 * b.x, 0.58 * a.y + 0.42 * b.y, 8)
         return (
           <span key={key} className={styles.part} style={style}>
-            <MessageShape message={message} heading={0} form="quiet" />
+            <MessageShape message={message} form="quiet" />
           </span>
         )
       })}

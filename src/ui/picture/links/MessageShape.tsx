@@ -9,20 +9,20 @@ import { envelopeOf, tagIn } from './tag'
 
 interface MessageShapeProps {
   readonly message: Message
-  /** The direction in which it flies, in degrees. In a list it has none, and no tip. */
-  readonly heading?: number | undefined
   /** listed: for a narrow column. quiet: a dot. */
   readonly form: 'listed' | 'quiet'
 }
 
 /** A message of our own cluster, outside the stage. */
-export function MessageShape({ message, heading, form }: MessageShapeProps) {
+export function MessageShape({ message, form }: MessageShapeProps) {
   const spec = usePicture()
   const tag = form === 'quiet' ? null : tagIn(message, form, spec)
-  return <TaggedShape {...envelopeOf(message)} tag={tag} heading={heading} />
+  return <TaggedShape {...envelopeOf(message)} tag={tag} />
 }
 
-interface TaggedShapeProps extends Pick<MessageShapeProps, 'heading'> {
+interface TaggedShapeProps {
+  /** The direction in which it flies, in degrees. In a list it has none, and no tip. */
+  readonly heading?: number | undefined
   /** Null for a client's message, or if a trace doesn't show the term. */
   readonly term: number | null
   readonly isReply: boolean

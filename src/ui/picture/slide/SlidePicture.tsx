@@ -18,23 +18,15 @@ import { SlideStage } from '../stage/world/WorldStage'
 import styles from './SlidePicture.module.css'
 
 // A lesson doesn't need the story of a run.
-const LogGrid = lazy(async () => ({ default: (await import('../logs/world/LogGrid')).LogGrid }))
+const LogGrid = lazy(async () => (await import('../logs/world/LogGrid')).LogGrid)
 
-const SlideHistory = lazy(async () => ({
-  default: (await import('../history/SlideHistory')).SlideHistory,
-}))
+const SlideHistory = lazy(async () => (await import('../history/SlideHistory')).SlideHistory)
 
-const SlideMessage = lazy(async () => ({
-  default: (await import('../message-card/SlideMessage')).SlideMessage,
-}))
+const SlideMessage = lazy(async () => (await import('../message-card/SlideMessage')).SlideMessage)
 
-const ElectionTiming = lazy(async () => ({
-  default: (await import('../timing/ElectionTiming')).ElectionTiming,
-}))
+const ElectionTiming = lazy(async () => (await import('../timing/ElectionTiming')).ElectionTiming)
 
-const SupposedLeader = lazy(async () => ({
-  default: (await import('./SupposedLeader')).SupposedLeader,
-}))
+const SupposedLeader = lazy(async () => (await import('./SupposedLeader')).SupposedLeader)
 
 /** Loads the lazy parts of lessons' pictures, for a page that may have to draw them at once. */
 export function preloadPictures(): void {

@@ -7,12 +7,12 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 
 /** Loaded when first needed, because nothing can be selected before the page is shown. */
-const ClientPanel = lazy(async () => ({ default: (await import('./ClientPanel')).ClientPanel }))
-const EntryPanel = lazy(async () => ({ default: (await import('./EntryPanel')).EntryPanel }))
-const EventPanel = lazy(async () => ({ default: (await import('./EventPanel')).EventPanel }))
-const LinkPanel = lazy(async () => ({ default: (await import('./LinkPanel')).LinkPanel }))
-const MessagePanel = lazy(async () => ({ default: (await import('./MessagePanel')).MessagePanel }))
-const ServerPanel = lazy(async () => ({ default: (await import('./ServerPanel')).ServerPanel }))
+const ClientPanel = lazy(async () => (await import('./ClientPanel')).ClientPanel)
+const EntryPanel = lazy(async () => (await import('./EntryPanel')).EntryPanel)
+const EventPanel = lazy(async () => (await import('./EventPanel')).EventPanel)
+const LinkPanel = lazy(async () => (await import('./LinkPanel')).LinkPanel)
+const MessagePanel = lazy(async () => (await import('./MessagePanel')).MessagePanel)
+const ServerPanel = lazy(async () => (await import('./ServerPanel')).ServerPanel)
 
 /** Shows what is selected, or the list of events if nothing is. */
 export function Inspector() {

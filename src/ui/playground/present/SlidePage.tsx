@@ -11,7 +11,7 @@ import { Slide, type SlideContent } from '../../picture/slide/Slide'
 import styles from './SlidePage.module.css'
 import { useIsPresenting } from './use-full-screen'
 
-const Inspect = lazy(async () => ({ default: (await import('./Inspect')).Inspect }))
+const Inspect = lazy(async () => (await import('./Inspect')).Inspect)
 
 interface SlidePageProps extends SlideContent {
   readonly title: string

@@ -3,9 +3,7 @@ import { useState } from 'react'
 import { Region, lazy } from '../../parts/Region'
 import styles from './Scenario.module.css'
 
-const ScenarioLanguage = lazy(async () => ({
-  default: (await import('./ScenarioLanguage')).ScenarioLanguage,
-}))
+const ScenarioLanguage = lazy(async () => (await import('./ScenarioLanguage')).ScenarioLanguage)
 
 /** The description of the scenario language, loaded when it is first opened. */
 export function ScenarioHelp() {

@@ -23,18 +23,12 @@ import { StoryList } from '../story/StoryList'
 import styles from './Panels.module.css'
 
 const parts: Readonly<Record<Exclude<DebugTab, 'story'>, ComponentType>> = {
-  next: lazy(async () => ({ default: (await import('../debugger/NextSection')).NextSection })),
-  breakpoints: lazy(async () => ({ default: (await import('../debugger/StopWhen')).StopWhen })),
-  branches: lazy(async () => ({
-    default: (await import('../debugger/BranchesSection')).BranchesSection,
-  })),
-  scenario: lazy(async () => ({
-    default: (await import('../scenarios/ScenarioPanel')).ScenarioPanel,
-  })),
-  commands: lazy(async () => ({
-    default: (await import('../sandbox/CommandsPanel')).CommandsPanel,
-  })),
-  chaos: lazy(async () => ({ default: (await import('../chaos/ChaosPanel')).ChaosPanel })),
+  next: lazy(async () => (await import('../debugger/NextSection')).NextSection),
+  breakpoints: lazy(async () => (await import('../debugger/StopWhen')).StopWhen),
+  branches: lazy(async () => (await import('../debugger/BranchesSection')).BranchesSection),
+  scenario: lazy(async () => (await import('../scenarios/ScenarioPanel')).ScenarioPanel),
+  commands: lazy(async () => (await import('../sandbox/CommandsPanel')).CommandsPanel),
+  chaos: lazy(async () => (await import('../chaos/ChaosPanel')).ChaosPanel),
 }
 
 /** The story, and beside it one more panel: the selection, or the one whose tab the user chose. */

@@ -3,9 +3,8 @@ import { useEffect, useRef, type CSSProperties } from 'react'
 import { serversOf } from '../../../core/world/queries'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { healthOf } from '../../../playground/store/health-store'
-import { panelOf, setPresenting } from '../../../playground/store/navigate'
+import { panelOf } from '../../../playground/store/navigate'
 import { useShortcuts } from '../../actions/use-shortcuts'
-import { Icon } from '../../parts/Icon'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -18,19 +17,14 @@ import { LinkTitle } from '../sharing/LinkTitle'
 import { Transport } from '../transport/Transport'
 import { Panels } from './Panels'
 import styles from './Screen.module.css'
+import { StopPresenting } from './StopPresenting'
 
-const SpaceTime = lazy(async () => ({
-  default: (await import('../../picture/space-time/SpaceTime')).SpaceTime,
-}))
-const HistoryView = lazy(async () => ({
-  default: (await import('../../picture/history/HistoryView')).HistoryView,
-}))
-const CompareView = lazy(async () => ({
-  default: (await import('../compare/CompareView')).CompareView,
-}))
-const ChaosSummary = lazy(async () => ({
-  default: (await import('../chaos/ChaosReport')).ChaosSummary,
-}))
+const SpaceTime = lazy(async () => (await import('../../picture/space-time/SpaceTime')).SpaceTime)
+const HistoryView = lazy(
+  async () => (await import('../../picture/history/HistoryView')).HistoryView,
+)
+const CompareView = lazy(async () => (await import('../compare/CompareView')).CompareView)
+const ChaosSummary = lazy(async () => (await import('../chaos/ChaosReport')).ChaosSummary)
 
 /**
  * The sandbox: the stage with its tools, the logs with the panels, and the time bar. Present is the same screen
@@ -122,20 +116,5 @@ function PresentCorner() {
       <SafetyVerdict />
       <StopPresenting />
     </div>
-  )
-}
-
-export function StopPresenting() {
-  const { viewStore } = useStores()
-  return (
-    <button
-      type="button"
-      className={styles.leave}
-      aria-label="Stop presenting"
-      title="Stop presenting (Esc)"
-      onClick={() => setPresenting(viewStore, false)}
-    >
-      <Icon name="close" />
-    </button>
   )
 }

@@ -14,9 +14,9 @@ import { useFollowTime } from '../../controls/time/use-follow-time'
 import { useReplay } from '../../controls/time/use-replay'
 import { Region, lazy } from '../../parts/Region'
 
-const RuleBand = lazy(async () => ({ default: (await import('../debugger/RuleBand')).RuleBand }))
-const StopBand = lazy(async () => ({ default: (await import('../debugger/StopBand')).StopBand }))
-const TimeDetails = lazy(async () => ({ default: (await import('./TimeDetails')).TimeDetails }))
+const RuleBand = lazy(async () => (await import('../debugger/RuleBand')).RuleBand)
+const StopBand = lazy(async () => (await import('../debugger/StopBand')).StopBand)
+const TimeDetails = lazy(async () => (await import('./TimeDetails')).TimeDetails)
 
 /** The time bar of the sandbox, with its speed, *Live*, and the story as a line. */
 export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'present' }) {

@@ -17,8 +17,8 @@ import { useStageBox } from '../use-stage-box'
 import { worldRing } from './world-ring'
 
 // No message is sent before the first election timeout.
-const BusyLinks = lazy(async () => ({ default: (await import('./Traffic')).BusyLinks }))
-const Flights = lazy(async () => ({ default: (await import('./Traffic')).HeroFlights }))
+const BusyLinks = lazy(async () => (await import('./Traffic')).BusyLinks)
+const Flights = lazy(async () => (await import('./Traffic')).HeroFlights)
 
 /** The stage of the first page: the cluster as a picture, without anything to move. It does without React Flow. */
 export function HeroStage() {

@@ -16,9 +16,7 @@ import { Flights } from '../../links/Flights'
 import { createTraffic } from './world-flights'
 import { shownPerMille, worldRing } from './world-ring'
 
-const MessageCard = lazy(async () => ({
-  default: (await import('../../message-card/MessageCard')).MessageCard,
-}))
+const MessageCard = lazy(async () => (await import('../../message-card/MessageCard')).MessageCard)
 
 /** Loads the card of a message once a page may need it. */
 export function CardLoader({ layer }: { readonly layer: HTMLElement }) {
