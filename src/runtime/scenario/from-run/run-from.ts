@@ -23,9 +23,9 @@ import { isUnsaidFault, lineOf } from './from-run-lines'
 import { createPaper, type Paper, type WrittenScenario } from './from-run-paper'
 import { createRequestWriter, type RequestWriter } from './from-run-requests'
 import { createTextWriter } from './from-run-texts'
-import { rename } from './rename'
+import { piecesOf, rename } from './rename'
 import { isCommandCutOff, requestReader } from './requests-in'
-import { isStandIn } from './stand-in'
+import { asksForSnapshot, isStandIn } from './stand-in'
 
 /** A scenario has at most five thousand lines, and few events become less than one. */
 const maxEvents = 40_000
@@ -136,6 +136,15 @@ async function writeRequest(writing: Writing, request: Request, step: RecordedSt
     writing.passed += Math.round(request.ms * 1000)
     return
   }
+  if (request.type === 'deliver' || request.type === 'drop') {
+    const meant = get(writing.before.inFlight, request.message)
+    const pieces =
+      meant === undefined || meant.isHeld ? [] : piecesOf(meant, stageWorld(writing.running))
+    if (pieces.length > 0) {
+      await writeWait(writing, step)
+      return writeEach(writing, request.type, pieces)
+    }
+  }
   if (isCommandCutOff(step)) return
   const isHeld = await letGo(writing, request)
   const statement = statementFor(writing, request, step)
@@ -220,20 +229,33 @@ function asStatement(writing: Writing, request: Request, world: World): Statemen
       writing.paper.pass('No message in flight matches.')
     return null
   }
-  return lineOf(renamed, world)
+  const written = lineOf(renamed, world)
+  if (written?.type !== 'unsaid') return written
+  writing.paper.note(`Left out: ${written.why}.`)
+  return null
 }
 
 /**
- * Writes what happened by itself: messages that a link copied or lost, and in a running cluster the
- * messages that were lost with a crashed server.
+ * Writes what happened by itself: messages that a link copied or lost, a log compaction, and in a
+ * running cluster the messages that were lost with a crashed server.
  */
-async function writeFates(writing: Writing, { record, applied }: RecordedStep): Promise<void> {
+async function writeFates(writing: Writing, step: RecordedStep): Promise<void> {
+  const { record, applied } = step
   for (const flying of applied.sent) {
     if (!isBetweenServers(flying) || !flying.id.endsWith('+1')) continue
-    await writeFate(writing, 'duplicate', flying)
+    await writeFate(writing, { type: 'duplicate', message: flying.id }, flying)
   }
   for (const flying of applied.lost)
-    if (isBetweenServers(flying)) await writeFate(writing, 'drop', flying)
+    if (isBetweenServers(flying))
+      await writeFate(writing, { type: 'drop', message: flying.id }, flying)
+  // The scenario has the same threshold, but takes a batch one by one, so it may not have reached it.
+  if (
+    record.type === 'step' &&
+    isCompactedByItself(step) &&
+    snapshotIndex(stageWorld(writing.running), record.server) <
+      snapshotIndex(applied.world, record.server)
+  )
+    await write(writing, { type: 'snapshot', server: record.server })
   const isBirthOrDeath = record.type === 'crash' || record.type === 'boot'
   if (isBirthOrDeath && applied.world.perMille !== 0)
     await dropStrays(writing, record.server, applied.world)
@@ -251,28 +273,38 @@ async function dropStrays(writing: Writing, to: ServerId, recorded: World): Prom
     return renamed !== null && 'message' in renamed ? [renamed.message] : []
   })
   const waiting = queueOf(world).filter((flying) => flying.to === to)
-  const strays = waiting.filter((flying) => !kept.includes(flying.id))
+  // A recorded server sends after its write, when the receiver is up. Here it has sent already.
+  const isEarly = ({ from }: InFlight) =>
+    recorded.servers[to]?.server != null &&
+    recorded.servers[serverId(from)]?.server?.writing != null
+  const strays = waiting.filter((flying) => !kept.includes(flying.id) && !isEarly(flying))
   if (strays.length > 0 && strays.length === waiting.length) {
     const link = { from: '*', to: [to] } as const
     return write(writing, { type: 'drop', pattern: { types: '*', link, nth: null } })
   }
-  for (const { id } of strays) await writeLine(writing, { type: 'drop', message: id })
+  await writeEach(writing, 'drop', strays)
 }
 
-async function writeFate(
+/** These messages are those of the scenario, not of the recording. */
+async function writeEach(
   writing: Writing,
-  type: 'drop' | 'duplicate',
-  flying: InFlight,
+  type: 'deliver' | 'drop',
+  messages: readonly InFlight[],
 ): Promise<void> {
-  const sent = { ...writing.before, inFlight: set(emptyMap<InFlight>(), flying.id, flying) }
-  const renamed = rename({ type, message: flying.id }, sent, stageWorld(writing.running))
-  if (renamed !== null) await writeLine(writing, renamed)
+  for (const { id: message } of messages) {
+    const line = lineOf({ type, message }, stageWorld(writing.running))
+    if (line !== null && line.type !== 'unsaid') await write(writing, line)
+  }
 }
 
-/** The request's message is one of the scenario, not of the recording. */
-async function writeLine(writing: Writing, request: Request): Promise<void> {
-  const line = lineOf(request, stageWorld(writing.running))
-  if (line !== null) await write(writing, line)
+async function writeFate(writing: Writing, request: Request, flying: InFlight): Promise<void> {
+  const sent = { ...writing.before, inFlight: only(flying) }
+  const world = stageWorld(writing.running)
+  const pieces = request.type === 'drop' ? piecesOf(flying, world) : []
+  if (pieces.length > 0) return writeEach(writing, 'drop', pieces)
+  const renamed = rename(request, sent, world)
+  const written = renamed === null ? null : lineOf(renamed, world)
+  if (written !== null && written.type !== 'unsaid') await write(writing, written)
 }
 
 function expectAll(paper: Paper, world: World, recorded: World): void {
@@ -319,10 +351,22 @@ function stageWorld(running: RunningScenario): World {
   return world
 }
 
+function isCompactedByItself({ record, applied }: RecordedStep): boolean {
+  return !asksForSnapshot(record) && applied.decisions.some(({ type }) => type === 'compacted')
+}
+
+function snapshotIndex({ servers }: World, server: ServerId): number {
+  return servers[server]?.server?.raft.snapshot?.lastIncludedIndex ?? 0
+}
+
 function isByItself({ record }: RecordedStep): boolean {
   return record.type === 'crash' && record.failure !== null
 }
 
 function isBetweenServers({ from, to }: InFlight): boolean {
   return isServer(from) && isServer(to)
+}
+
+function only(flying: InFlight): World['inFlight'] {
+  return set(emptyMap<InFlight>(), flying.id, flying)
 }

@@ -6,7 +6,7 @@ export const standInComment = 'not by hand'
 
 /**
  * Whether a line that is written for this record is a stand-in: it reads like an act of the user, but only repeats what
- * a link did by itself, or what the language needs to say a move.
+ * a link, a disk or a server did by itself.
  */
 export function isStandIn({ type }: Statement, record: WorldRecord): boolean {
   switch (type) {
@@ -17,6 +17,8 @@ export function isStandIn({ type }: Statement, record: WorldRecord): boolean {
     case 'hold':
     case 'release':
       return record.type !== type
+    case 'snapshot':
+      return !asksForSnapshot(record)
     default:
       return false
   }
@@ -24,4 +26,11 @@ export function isStandIn({ type }: Statement, record: WorldRecord): boolean {
 
 export function hasStandInComment({ comment }: ScenarioLine): boolean {
   return comment?.text.trim().startsWith(standInComment) === true
+}
+
+export function asksForSnapshot(record: WorldRecord): boolean {
+  return (
+    record.type === 'step' &&
+    record.inputs.some((input) => input.type === 'ask' && input.ask.type === 'snapshot')
+  )
 }
