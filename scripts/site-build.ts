@@ -125,6 +125,8 @@ async function drawPages(): Promise<Drawing> {
   async function stills(): Promise<Files> {
     const [lessons] = (await messages.next()).value
     await thread.terminate()
+    // `npm start` ends by a signal, after which nothing is cleaned up.
+    rmSync(program, { recursive: true })
     const files: Record<string, string> = { 'show.js': script }
     for (const name of names) files[`${name}.json`] = JSON.stringify(lessons[name])
     return files

@@ -65,7 +65,7 @@ export class LiveRun {
     // The page must notice a sleep as quickly as the servers do: if it counted the sleep as time, it
     // would impose that on all of them. In a hidden tab, whose timers fire once a second, this only
     // means that it asks the servers for the time more often. On a slow machine the clock may report a
-    // delay before the state exists.
+    // delay before the constructor has ended.
     const onLate = () => queueMicrotask(() => void this.#resync())
     const clock = (this.#clock = createWorldClock(this.#mapping, { onLate }))
     this.recorder = connectRecorder(started)

@@ -205,6 +205,7 @@ export function SpaceTimePoints({ layout, steps, focused }: PointsProps) {
         role="option"
         tabIndex={isTabStop ? 0 : -1}
         data-event={point.event}
+        data-kind={point.kind}
         data-standing={standing}
         aria-selected={standing === 'picked'}
         aria-label={point.name ?? nameOf(point, steps[point.event - first])}

@@ -19,7 +19,7 @@ import { pageActions } from '../../actions/page-actions'
 import { toolActions, useToolSubject, type ToolSubject } from '../../actions/tool-actions'
 import { usePerform, type Perform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
-import { Dialog } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -32,11 +32,6 @@ import { SideChooser } from './SideChooser'
 
 // The short forms that the menus of the tools lead to.
 
-interface ToolDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
-
 export const SidesDialog = dialogOf('Choose sides', SideChooser)
 export const LoadDialog = dialogOf('Load', LoadSection)
 export const NetworkDialog = dialogOf('Delay, loss and copies', NetworkSection)
@@ -46,7 +41,7 @@ export const DisksDialog = dialogOf('Disk faults', DiskForm)
 
 /** A form calls `onDone` if its result is to be seen behind the dialog. */
 function dialogOf(title: string, Form: ComponentType<{ readonly onDone: () => void }>) {
-  return function ToolDialog(props: ToolDialogProps) {
+  return function ToolDialog(props: DialogState) {
     return (
       <Dialog title={title} isNarrow {...props}>
         <Form onDone={props.onClose} />
