@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from 'react'
 
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { isWorthASentence, type ClusterState } from '../../../playground/store/cluster-store'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
@@ -36,22 +37,31 @@ export function AllEvents() {
     isRunning ? runningRestMs : 0,
   )
   const [steps, setSteps] = useState(latest)
-  const ofPresent = useWithRecorded(steps.later ?? steps.recent)
-  const recent = isLive ? ofPresent : steps.recent
-  const later = steps.later && ofPresent
-  const { isInside, paneProps } = useFollow(isLive, recent)
+  const recorded = useRecorded(cursor)
+  const listed = useMemo(() => {
+    if (recorded.steps === null) return steps.recent
+    const seen = mergeSteps(steps.recent, steps.later ?? [])
+    // The page's own steps reach further, but it has not seen those of a run that was replayed, opened or reloaded.
+    const events = new Set(seen.map(({ event }) => event))
+    return recorded.steps.every(({ event }) => events.has(event)) ? seen : recorded.steps
+  }, [steps, recorded.steps])
+  const { isInside, paneProps } = useFollow(isLive, listed)
   const isHeld = isInside && isRunning && isLive
   if (!isHeld && steps !== latest) setSteps(latest)
   const [most, setMost] = useState(page)
-  const before = useMemo(() => eventRows(recent, () => true, most), [recent, most])
-  const after = useMemo(() => {
-    const coming = later?.filter(({ event }) => event > (recent.at(-1)?.event ?? 0)) ?? []
-    return eventRows(coming.slice(0, maxLaterEvents), () => true, Infinity)
-  }, [recent, later])
+  const [before, after] = useMemo(() => {
+    const split = listed.findLastIndex(({ event }) => event <= (cursor ?? Infinity)) + 1
+    const later = listed.slice(split, split + maxLaterEvents)
+    return [eventRows(listed.slice(0, split), isAny, most), eventRows(later, isAny, Infinity)]
+  }, [listed, cursor, most])
+  function showOlder(): void {
+    if (before.length < most) recorded.readOlder?.()
+    setMost(before.length + page)
+  }
   return (
     <div className={styles.pane} data-events {...paneProps}>
-      {before.length >= most && (
-        <button type="button" className={styles.more} onClick={() => setMost(most + page)}>
+      {(before.length >= most || recorded.readOlder !== null) && (
+        <button type="button" className={styles.more} onClick={showOlder}>
           Show older
         </button>
       )}
@@ -67,34 +77,50 @@ export function AllEvents() {
   )
 }
 
-/** How many events before a paused present are read from the recording. */
-const recordedEvents = 400
+const isAny = (): boolean => true
 
-/** The page has not seen the events of a run that was replayed or reloaded, so it reads the last ones while time is paused. */
-function useWithRecorded(recent: readonly RecordedStep[]): readonly RecordedStep[] {
-  const { cluster, clusterStore } = useStores()
-  const { run, pausedAt } = useFrameStore(clusterStore, (state) => {
-    const { world } = state.present ?? state
-    return { run: world?.header.run, pausedAt: world?.perMille === 0 ? world.count : null }
+function mergeSteps(...lists: readonly (readonly RecordedStep[])[]): readonly RecordedStep[] {
+  const byEvent = new Map(lists.flat().map((step) => [step.event, step]))
+  return [...byEvent.values()].toSorted((a, b) => a.event - b.event)
+}
+
+/** How many events are read on each side of the shown one, and how many more for older rows. */
+const [aroundEvents, olderEvents] = [400, 2000]
+
+interface Recorded {
+  /** Null while time runs, and until the branch has been read once. */
+  readonly steps: readonly RecordedStep[] | null
+  /** Null if no older event is stored. */
+  readonly readOlder: (() => void) | null
+}
+
+/** The steps around the shown event that are worth a sentence, from the recording and without a gap. */
+function useRecorded(cursor: number | null): Recorded {
+  const { cluster, debugStore } = useStores()
+  const { id, earliest } = useFrameStore(debugStore, (state) => {
+    const branch = shownBranch(state)
+    return { id: branch.id, earliest: branch.earliest }
   })
-  const [read, setRead] = useState<{ run: unknown; steps: readonly RecordedStep[] } | null>(null)
+  const [older, setOlder] = useState({ cursor, events: 0 })
+  const more = older.cursor === cursor ? older.events : 0
+  const first = Math.max(earliest + 1, (cursor ?? 0) - aroundEvents - more)
+  const [read, setRead] = useState<{ id: string; steps: readonly RecordedStep[] } | null>(null)
+  if (cursor === null && read !== null) setRead(null)
   useEffect(() => {
-    if (pausedAt === null) return
+    if (cursor === null) return
     let isWanted = true
     const keep = (steps: readonly RecordedStep[]) =>
-      isWanted && setRead({ run, steps: steps.filter(isWorthASentence) })
+      isWanted && setRead({ id, steps: steps.filter(isWorthASentence) })
     // Old events may no longer be stored. Then the list has only those that the page has seen.
-    const first = Math.max(1, pausedAt - recordedEvents + 1)
-    cluster.events(first, pausedAt, cluster.state().live).then(keep, () => keep([]))
+    cluster.events(first, cursor + aroundEvents, id).then(keep, () => keep([]))
     return () => {
       isWanted = false
     }
-  }, [cluster, run, pausedAt])
-  return useMemo(() => {
-    if (read === null || read.run !== run) return recent
-    const byEvent = new Map([...read.steps, ...recent].map((step) => [step.event, step]))
-    return [...byEvent.values()].toSorted((a, b) => a.event - b.event)
-  }, [read, run, recent])
+  }, [cluster, id, first, cursor])
+  return {
+    steps: read?.id === id ? read.steps : null,
+    readOlder: first > earliest + 1 ? () => setOlder({ cursor, events: more + olderEvents }) : null,
+  }
 }
 
 function isTimeRunning({ present, world }: ClusterState): boolean {

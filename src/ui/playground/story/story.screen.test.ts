@@ -5,7 +5,7 @@ import { s1, s2 } from '../../../core/server/testing/servers'
 import { logIndex, serverId } from '../../../core/raft/index'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { Selection } from '../../../runtime/recording/shared-run'
-import { openApp, sees } from '../../app/testing/open-app'
+import { openApp, sees, waitFor } from '../../app/testing/open-app'
 import { drawn } from '../../app/testing/clock'
 import { all, becomes, seesTexts, textsOf } from '../../app/testing/read-page'
 import { EventsAt } from './EventsAt'
@@ -98,6 +98,23 @@ describe('the story', () => {
     await app.press(/S2 votes/u)
     await seesTexts('li[aria-current=step]', [expect.stringContaining('S2 votes')])
     await becomes(() => election.test(rows()), true)
+  })
+
+  it('leads back to the first event of a long replay, and leaves no gap after an early one', async () => {
+    const puts = Array.from({ length: 60 }, (_, i) => `put c1.k${i} x=${i} @S1\nsettle`)
+    const scenario = ['cluster S1 S2 S3\ncrash S3\ntimeout S1\nsettle', ...puts].join('\n')
+    const app = await openApp('#/sandbox', { scenario, only })
+    const crash = app.clusterStore.getState().recent.find(({ record }) => record.type === 'crash')
+    await app.cluster.replayWithout(crash?.event ?? NaN)
+    await app.press('Show every event')
+    const rows = () => textsOf('li').join('\n')
+    await becomes(() => rows().includes('x=59'), true)
+    await waitFor(async () => {
+      if (textsOf('button').includes('Show older')) await app.press('Show older')
+      expect(rows()).toContain('S1 times out')
+    })
+    await app.cluster.goTo(20)
+    await becomes(() => /x=0\b[^]*x=1\b[^]*x=2\b/u.test(rows()), true)
   })
 
   it('lists every event on request, also those after the shown moment', async () => {
