@@ -150,7 +150,8 @@ const handling = {
 export function byHandWords({ action, message, count: n }: EpisodeOf<'byHand'>): StepWords {
   const [done, ofOne, ofMany] = handling[action]
   const title = `${n === 1 ? `${messageText(message)} is` : `${n} messages are`} ${done}`
-  const sentence = `${title} by hand. ${n === 1 ? ofOne : ofMany}`
+  // Not “by hand”: a scenario does this too, also in place of a link that lost the message.
+  const sentence = `${title}. ${n === 1 ? ofOne : ofMany}`
   return { kind: action === 'release' ? 'repair' : 'fault', title, sentence }
 }
 

@@ -87,8 +87,8 @@ describe('a run that is written as a scenario, and then narrated,', () => {
       ),
     )
     expect(said.slice(2)).toEqual([
-      expect.stringContaining('is held back by hand'),
-      expect.stringContaining('is dropped by hand'),
+      expect.stringContaining('is held back. It waits'),
+      expect.stringContaining('is dropped. It never arrives.'),
       expect.stringContaining('Disk writes are held'),
     ])
   })
