@@ -21,6 +21,8 @@ export interface PictureSpec {
   readonly isBoard?: boolean
   /** Whether a slide draws a run as the sandbox does. */
   readonly isLikeSandbox?: boolean
+  /** Whether a lesson shows a recording, whose clients have retried as they do in the sandbox. */
+  readonly isRecorded?: boolean
   readonly supposition?: Supposition | undefined
   /** Up to this term, an entry without a command only stands for its term, as in Figure 7. Later ones are no-ops. */
   readonly bareTerm: number

@@ -9,6 +9,8 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
   const opensWithChange = lesson.opening.some(({ statement }) => statement?.type === 'conf')
   const declared = servers.flatMap(({ log }) => log)
   const isBare = declared.every(({ put }) => put === null)
+  const has = (type: 'write' | 'recording') =>
+    lesson.scenario.lines.some(({ statement }) => statement?.type === type)
   return {
     parts: step.parts,
     look: step.look,
@@ -18,9 +20,8 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
     isBoard: lesson.goal !== null && index === 0,
     supposition: step.supposition,
     before: null,
-    hasWrites: lesson.scenario.lines.some(
-      ({ statement }) => statement?.type === 'write' || statement?.type === 'recording',
-    ),
+    hasWrites: has('write') || has('recording'),
+    isRecorded: has('recording'),
     votersRoom: opensWithChange ? servers.map(({ id }) => id).join(' ').length : 0,
     bareTerm: isBare ? Math.max(0, ...declared.map(({ term }) => term)) : 0,
   }

@@ -65,6 +65,15 @@ describe('what has changed', () => {
     expect(logChange(was, is, serverId('S1')).gone?.first).toBe(3)
   })
 
+  it('has the tries of a command in one cell, unless a lesson’s commands wrote them', async () => {
+    const tries = ['a', 'b', 'c'].map((name) => `put c1.${name} y=1 @S1 seq=1`).join('; ')
+    const world = await after(`${repaired}; part S1|S2,S3; ${tries}; settle`)
+    const runs = (spec: object) =>
+      rowsOf(world, null, logsView(world), { ...usualSpec, ...spec }, 3)[0]?.runs.length
+    const specs = [{}, { before: null, isRecorded: true }, { before: null }]
+    expect(specs.map(runs)).toEqual([1, 1, 0])
+  })
+
   it('has no ghost of entries that went into a snapshot', async () => {
     const [was, is] = [await after(repaired), await after(`${repaired}; snapshot S3`)]
     expect(logChange(was, is, s3)).toMatchObject({ isSnapshotNew: true, gone: null })

@@ -64,8 +64,9 @@ export function rowsOf(
     const change = applied === null ? latest : { ...latest, gone: applied }
     const ends = [row.commitIndex, row.snapshotIndex, row.matchIndex ?? 0]
     const breaks = [...ends.map((index) => index + 1), row.nextIndex ?? 0, tear?.first ?? 0]
-    // A lesson speaks of single entries, and without sessions each attempt is executed.
-    const folds = spec.before === undefined && world?.rules.executeOnce === true
+    // A written lesson speaks of single entries, and without sessions each attempt is executed.
+    const isOfRun = spec.before === undefined || spec.isRecorded === true
+    const folds = isOfRun && world?.rules.executeOnce === true
     const runs = folds ? runsOf(log, breaks).filter(({ first, last }) => last > first) : []
     const torn = tear && { ghosts: [], lines: tear.words }
     const { gone } = change
