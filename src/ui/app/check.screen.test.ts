@@ -78,6 +78,13 @@ it('a history is presented by P, until Esc', async () => {
   expect(verdicts()).toEqual(['illegal'])
 })
 
+it('a scenario that is chosen on Check opens as a dropped one does', async () => {
+  const { user, viewStore } = await openApp('#/check')
+  const file = new File(['cluster S1 S2 S3\ntimeout S1'], 'a.raft')
+  await user.upload(await one('[aria-label="File to check"]'), file)
+  await becomes(() => viewStore.getState().route.page, 'debug')
+})
+
 it('a file that is named as a history is refused as one', async () => {
   const { user } = await openApp('#/check')
   await user.upload(await one('[aria-label="File to check"]'), new File(['Dear diary'], 'a.edn'))

@@ -3,6 +3,7 @@ import { createElement, type ReactNode } from 'react'
 import { isLinked, type Page, type PageName, type PageNamed } from '../../route'
 import { earlyText } from '../course/lesson/early-text'
 import { lazy } from '../parts/Region'
+import type { Stores } from '../parts/stores'
 import { FirstRunPage } from './first-run/FirstRunPage'
 import type { FirstRun } from './first-run/use-first-run'
 
@@ -116,7 +117,7 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
   trace: {
     part: CheckPage,
     isSilent: true,
-    draw: (route) => <CheckPage route={route} />,
+    draw: (route) => <CheckPage route={route} openElsewhere={openAnyFile} />,
   },
   link: {
     part: LinkPage,
@@ -140,4 +141,8 @@ export function partOf(page: Page): LazyPart | null {
 function lessonPart(name: string): typeof PracticePage {
   if (/^(practice|what-if)-/u.test(name)) return PracticePage
   return isLinked(name) || earlyText(name) !== undefined ? LessonPage : CourseLessonPage
+}
+
+async function openAnyFile(file: File, stores: Stores): Promise<void> {
+  return (await import('./sharing/open-any-file')).openAnyFile(file, stores, () => {})
 }

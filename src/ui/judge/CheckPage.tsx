@@ -12,20 +12,37 @@ import type { TraceRun, TraceStep } from '../../judge/trace-run/trace-run'
 import { reasonOf } from '../../core/lib/reason-of'
 import { formatRoute, type TracePage } from '../../route'
 import { PageBar } from '../controls/header/PageBar'
-import { useStores } from '../parts/stores'
+import { useStores, type Stores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
 import { CheckStart } from './CheckStart'
 import { HistoryScreen } from './HistoryScreen'
 import styles from './Trace.module.css'
 import { PresentButton } from './Presentation'
 import { TraceScreen } from './TraceScreen'
-import { isHistory, loadFile, openInCheck, saveTraceView, savedTraceView } from './trace-source'
+import {
+  isHistory,
+  isRunOrScenario,
+  loadFile,
+  openInCheck,
+  saveTraceView,
+  savedTraceView,
+} from './trace-source'
+
+interface CheckPageProps {
+  readonly route: TracePage
+  /** Opens a run or a scenario, which belong to another page. */
+  readonly openElsewhere: (file: File, stores: Stores) => Promise<void>
+}
 
 /** The page of somebody else's Raft, from a trace or a history. */
-export function CheckPage({ route }: { readonly route: TracePage }) {
-  const { viewStore } = useStores()
+export function CheckPage({ route, openElsewhere }: CheckPageProps) {
+  const stores = useStores()
   const { run } = useRequest('notice')
-  const onOpen = (file: File) => run(() => openInCheck(file, viewStore))
+  const onOpen = (file: File) =>
+    run(async () => {
+      if (await isRunOrScenario(file)) await openElsewhere(file, stores)
+      else await openInCheck(file, stores.viewStore)
+    })
   const picker = useRef<HTMLInputElement>(null)
   return (
     <>

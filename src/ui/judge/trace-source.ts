@@ -8,7 +8,7 @@ import {
 import { readText, readTextStart, withoutFence } from '../../runtime/adapters/decode-text'
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
-import { kindOfInput, sniffLength } from '../../judge/input-kind'
+import { kindOfInput, sniffLength, type InputKind } from '../../judge/input-kind'
 import { pageLimits } from '../../judge/trace-run/read-trace'
 import sample from '../../judge/trace-run/sample.jsonl?raw'
 import { saveInEntry, savedInEntry } from '../../playground/store/address'
@@ -60,8 +60,17 @@ export async function loadFile({ id, file }: Pick<TracePage, 'id' | 'file'>): Pr
 
 /** The name counts only if the content doesn't tell. Any other file is read as a trace, whose reader says what is wrong with it. */
 export async function isHistory(file: File): Promise<boolean> {
-  const kind = kindOfInput(withoutFence(await readTextStart(file, sniffLength)))
+  const kind = await kindOf(file)
   return kind === 'history' || (kind === 'unknown' && /\.edn$/iu.test(file.name))
+}
+
+/** Whether the file belongs in the sandbox. */
+export async function isRunOrScenario(file: File): Promise<boolean> {
+  return ['run', 'scenario'].includes(await kindOf(file))
+}
+
+async function kindOf(file: File): Promise<InputKind> {
+  return kindOfInput(withoutFence(await readTextStart(file, sniffLength)))
 }
 
 /** The newest first. */
