@@ -24,9 +24,11 @@ export type FoundViolation = Branch['violations'][number]
  * branch has the event at which it happened.
  */
 export function asInLiveBranch(
-  { branches, live }: DebugState,
+  { branches, live, shown }: DebugState,
   found: FoundViolation,
-): FoundViolation {
+): FoundViolation | undefined {
+  // Above another branch, it would be taken for that branch's.
+  if (shown !== live) return undefined
   const violations = branches.find(({ id }) => id === live)?.violations ?? []
   return violations.find(({ invariant }) => invariant === found.invariant) ?? found
 }

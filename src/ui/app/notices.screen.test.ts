@@ -102,6 +102,9 @@ describe('notices', () => {
     await seesTexts('[role=alert]', [
       `Leader Completeness was broken at event ${event}: S3 led term 2 without what was committed up to entry 1 in term 1.`,
     ])
+    // The alarm is about the running servers, and would be false above another run.
+    await cluster.goTo(1, id)
+    await seesTexts('[role=alert]', [''])
   })
 
   it.each([
