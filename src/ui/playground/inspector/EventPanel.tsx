@@ -47,7 +47,9 @@ export function EventPanel({ event }: { readonly event: number }) {
             ? 'Loading…'
             : isForgotten
               ? `This event is no longer stored. The first stored one is event ${earliest}.`
-              : 'This branch has no such event.'}
+              : event === 0
+                ? 'This is the start, before the first event.'
+                : 'This branch has no such event.'}
         </p>
       </>
     )
