@@ -84,6 +84,6 @@ it('a label whose only place is behind another server is stray, unlike a card', 
   }
   const [box = null] = placeIfRoomy([card], ground) ?? []
   expect(box?.x).toBeGreaterThan(137)
-  expect(isStray(box, card, 0)).toBe(false)
-  expect(isStray(box, { ...card, isLabel: true }, 0)).toBe(true)
+  expect(isStray(box, card)).toBe(false)
+  expect(isStray(box, { ...card, isLabel: true })).toBe(true)
 })

@@ -18,7 +18,7 @@ export interface NoteWish extends Size {
   readonly isMenu: boolean
   /** An optional note is left out unless it finds a free place beside its anchor, and no note is shortened for it. */
   readonly isOptional: boolean
-  /** A label doesn't name its server, so it must stand beside it. Further off, it would be read as another's. */
+  /** A label doesn't name its server, so it must stand beside it and on its side of a partition. */
   readonly isLabel?: boolean
   /** Its place from the last time on the same ground. It stays there unless another note then finds no place. */
   readonly kept?: Box | undefined
@@ -101,9 +101,9 @@ export function placeIfRoomy(
   return isComplete(wishes, boxes) ? boxes : null
 }
 
-/** Whether a label has found no place beside its server. */
-export function isStray(box: Box | null, { isLabel, anchor }: NoteWish, rim: number): boolean {
-  return isLabel === true && box !== null && gapTo(box, anchor) > 2 * anchor.radius + rim
+/** Whether more than a disc would fit between a label and its server. For a nearer one, its line is enough. */
+export function isStray(box: Box | null, { isLabel, anchor }: NoteWish): boolean {
+  return isLabel === true && box !== null && gapTo(box, anchor) > 3.5 * anchor.radius
 }
 
 function isComplete(wishes: readonly NoteWish[], boxes: readonly (Box | null)[]): boolean {
@@ -194,15 +194,15 @@ export function overlapOf(a: Box, b: Box): number {
 function coveringCost(
   box: Box,
   wish: NoteWish,
-  { size, discs, rim, boxes, linePoints, outline }: Ground,
+  { size, discs, boxes, linePoints, outline }: Ground,
   notes: readonly Box[],
 ): number {
   const { anchor, isMenu } = wish
   const overlapCost = (depth: number) =>
     depth > 0 ? costs.overlap + depth * costs.overlapPerPx : 0
-  let cost = isStray(box, wish, rim) ? costs.stray : 0
+  let cost = isStray(box, wish) ? costs.stray : 0
   if (anchor.radius > 0 && sideOf(box, linePoints) !== sideOf(anchor, linePoints))
-    cost += costs.line
+    cost += wish.isLabel === true ? costs.stray : costs.line
   if (outline?.some((disc) => gapTo(box, disc) < disc.radius)) cost += costs.line
   const toEdge = Math.min(box.x, size.width - box.x) - box.width / 2
   if (size.height >= lowStage) cost += Math.max(0, edgeRoom - toEdge) * costs.edgePerPx
