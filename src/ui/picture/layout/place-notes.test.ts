@@ -72,7 +72,7 @@ it.each([
 
 it('a label whose only place is behind another server is stray, unlike a card', () => {
   const own = { x: 35, y: 35, radius: 32 }
-  const discs = [own, { ...own, x: 105 }]
+  const discs = [own, { ...own, x: 115 }]
   const ground = { size: { width: 300, height: 70 }, discs, rim: 0, boxes: [], linePoints: [] }
   const card = {
     anchor: own,
@@ -83,7 +83,7 @@ it('a label whose only place is behind another server is stray, unlike a card', 
     isOptional: false,
   }
   const [box = null] = placeIfRoomy([card], ground) ?? []
-  expect(box?.x).toBeGreaterThan(137)
+  expect(box?.x).toBeGreaterThan(147)
   expect(isStray(box, card)).toBe(false)
   expect(isStray(box, { ...card, isLabel: true })).toBe(true)
 })

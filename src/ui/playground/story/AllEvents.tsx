@@ -37,22 +37,26 @@ export function AllEvents() {
     isRunning ? runningRestMs : 0,
   )
   const [steps, setSteps] = useState(latest)
-  const recorded = useRecorded(cursor)
+  const recorded = useRecorded(cursor, isLive)
   const listed = useMemo(() => {
     if (recorded.steps === null) return steps.recent
+    if (cursor === null) return mergeSteps(recorded.steps, steps.recent)
     const seen = mergeSteps(steps.recent, steps.later ?? [])
     // The page's own steps reach further, but it has not seen those of a run that was replayed, opened or reloaded.
     const events = new Set(seen.map(({ event }) => event))
     return recorded.steps.every(({ event }) => events.has(event)) ? seen : recorded.steps
-  }, [steps, recorded.steps])
-  const { isInside, paneProps } = useFollow(isLive, listed)
+  }, [steps, recorded.steps, cursor])
+  // Older rows are no news, or reading them would scroll back to the shown event.
+  const { isInside, paneProps } = useFollow(isLive, `${cursor} ${listed.at(-1)?.event}`)
   const isHeld = isInside && isRunning && isLive
   if (!isHeld && steps !== latest) setSteps(latest)
   const [most, setMost] = useState(page)
-  const [before, after] = useMemo(() => {
+  const [before, after, end] = useMemo(() => {
     const split = listed.findLastIndex(({ event }) => event <= (cursor ?? Infinity)) + 1
     const later = listed.slice(split, split + maxLaterEvents)
-    return [eventRows(listed.slice(0, split), isAny, most), eventRows(later, isAny, Infinity)]
+    const readTo = later.length < maxLaterEvents ? (cursor ?? Infinity) + aroundEvents : 0
+    const rows = eventRows(listed.slice(0, split), isAny, most)
+    return [rows, eventRows(later, isAny, Infinity), Math.max(readTo, later.at(-1)?.event ?? 0)]
   }, [listed, cursor, most])
   function showOlder(): void {
     if (before.length < most) recorded.readOlder?.()
@@ -73,7 +77,21 @@ export function AllEvents() {
         cursor={cursor}
         onChoose={(event) => run(() => cluster.goTo(event))}
       />
+      <GoFurther end={end} />
     </div>
+  )
+}
+
+/** Leads to the last event that the list covers, unless the branch ends there. */
+function GoFurther({ end }: { readonly end: number }) {
+  const { cluster, debugStore } = useStores()
+  const { run } = useRequest('notice')
+  const hasLater = useFrameStore(debugStore, (state) => shownBranch(state).length > end)
+  if (!hasLater) return null
+  return (
+    <button type="button" className={styles.more} onClick={() => run(() => cluster.goTo(end))}>
+      Go on to later events
+    </button>
   )
 }
 
@@ -87,15 +105,22 @@ function mergeSteps(...lists: readonly (readonly RecordedStep[])[]): readonly Re
 /** How many events are read on each side of the shown one, and how many more for older rows. */
 const [aroundEvents, olderEvents] = [400, 2000]
 
+interface Read {
+  readonly id: string
+  /** Whether the steps end at the present, so that those of running time follow without a gap. */
+  readonly isLive: boolean
+  readonly steps: readonly RecordedStep[]
+}
+
 interface Recorded {
-  /** Null while time runs, and until the branch has been read once. */
+  /** Null until the branch has been read. While time runs, these are the steps before the last pause. */
   readonly steps: readonly RecordedStep[] | null
   /** Null if no older event is stored. */
   readonly readOlder: (() => void) | null
 }
 
 /** The steps around the shown event that are worth a sentence, from the recording and without a gap. */
-function useRecorded(cursor: number | null): Recorded {
+function useRecorded(cursor: number | null, isLive: boolean): Recorded {
   const { cluster, debugStore } = useStores()
   const { id, earliest } = useFrameStore(debugStore, (state) => {
     const branch = shownBranch(state)
@@ -104,19 +129,19 @@ function useRecorded(cursor: number | null): Recorded {
   const [older, setOlder] = useState({ cursor, events: 0 })
   const more = older.cursor === cursor ? older.events : 0
   const first = Math.max(earliest + 1, (cursor ?? 0) - aroundEvents - more)
-  const [read, setRead] = useState<{ id: string; steps: readonly RecordedStep[] } | null>(null)
-  if (cursor === null && read !== null) setRead(null)
+  const [read, setRead] = useState<Read | null>(null)
+  if (cursor === null && read?.isLive === false) setRead(null)
   useEffect(() => {
     if (cursor === null) return
     let isWanted = true
     const keep = (steps: readonly RecordedStep[]) =>
-      isWanted && setRead({ id, steps: steps.filter(isWorthASentence) })
+      isWanted && setRead({ id, isLive, steps: steps.filter(isWorthASentence) })
     // Old events may no longer be stored. Then the list has only those that the page has seen.
     cluster.events(first, cursor + aroundEvents, id).then(keep, () => keep([]))
     return () => {
       isWanted = false
     }
-  }, [cluster, id, first, cursor])
+  }, [cluster, id, first, cursor, isLive])
   return {
     steps: read?.id === id ? read.steps : null,
     readOlder: first > earliest + 1 ? () => setOlder({ cursor, events: more + olderEvents }) : null,

@@ -115,6 +115,8 @@ describe('the story', () => {
     })
     await app.cluster.goTo(20)
     await becomes(() => /x=0\b[^]*x=1\b[^]*x=2\b/u.test(rows()), true)
+    await app.press('Go on to later events')
+    await becomes(() => (app.debugStore.getState().moment?.event ?? 0) > 200, true)
   })
 
   it('lists every event on request, also those after the shown moment', async () => {
