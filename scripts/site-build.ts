@@ -81,7 +81,7 @@ function firstFrame(): Plugin {
         tags: [inHead('meta', { name: 'stills', content: [folder, ...names].join(' ') })],
       }
     },
-    // The stills take as long as all the rest, and the site works without them. So `npm start` serves it before this.
+    // The stills are written last, so that `npm start` can serve the site without waiting for them.
     writeBundle: {
       order: 'post',
       async handler({ dir = '' }, bundle) {

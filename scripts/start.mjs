@@ -15,7 +15,7 @@ install()
 if (mode === 'dev') process.exitCode = run('vite', 'bin/vite.js', args)
 else {
   const { build } = await import('vite')
-  // The build goes on to draw the lessons' first pictures, which only shorten a visit over a slow network.
+  // The server starts as soon as the app is written. The lessons' stills follow, and pages work without them.
   await build({ root, plugins: [{ name: 'serve', writeBundle: serve }] })
 }
 

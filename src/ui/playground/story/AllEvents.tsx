@@ -42,11 +42,11 @@ export function AllEvents() {
     if (recorded.steps === null) return steps.recent
     if (cursor === null) return mergeSteps(recorded.steps, steps.recent)
     const seen = mergeSteps(steps.recent, steps.later ?? [])
-    // The page's own steps reach further, but it has not seen those of a run that was replayed, opened or reloaded.
+    // The store's steps cover more of the run, but have gaps if it was replayed, opened or reloaded.
     const events = new Set(seen.map(({ event }) => event))
     return recorded.steps.every(({ event }) => events.has(event)) ? seen : recorded.steps
   }, [steps, recorded.steps, cursor])
-  // Older rows are no news, or reading them would scroll back to the shown event.
+  // The list must not scroll back to the shown event when older rows are added.
   const { isInside, paneProps } = useFollow(isLive, `${cursor} ${listed.at(-1)?.event}`)
   const isHeld = isInside && isRunning && isLive
   if (!isHeld && steps !== latest) setSteps(latest)
@@ -77,13 +77,13 @@ export function AllEvents() {
         cursor={cursor}
         onChoose={(event) => run(() => cluster.goTo(event))}
       />
-      <GoFurther end={end} />
+      <LaterEventsButton end={end} />
     </div>
   )
 }
 
 /** Leads to the last event that the list covers, unless the branch ends there. */
-function GoFurther({ end }: { readonly end: number }) {
+function LaterEventsButton({ end }: { readonly end: number }) {
   const { cluster, debugStore } = useStores()
   const { run } = useRequest('notice')
   const hasLater = useFrameStore(debugStore, (state) => shownBranch(state).length > end)
@@ -102,8 +102,10 @@ function mergeSteps(...lists: readonly (readonly RecordedStep[])[]): readonly Re
   return [...byEvent.values()].toSorted((a, b) => a.event - b.event)
 }
 
-/** How many events are read on each side of the shown one, and how many more for older rows. */
-const [aroundEvents, olderEvents] = [400, 2000]
+/** How many events are read on each side of the shown one. */
+const aroundEvents = 400
+/** How many more are read when the older rows run out. */
+const olderEvents = 2000
 
 interface Read {
   readonly id: string
