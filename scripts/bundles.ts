@@ -65,11 +65,7 @@ const bundles = {
   ],
   window: ['ui/playground/window/open-server-window.tsx'],
   // The editor and frames need these, and little else of the later bundles.
-  scenario: [
-    'playground/store/scenario-store.ts',
-    'playground/store/until.ts',
-    'runtime/scenario/from-run/rename.ts',
-  ],
+  scenario: ['playground/store/scenario-store.ts', 'playground/store/until.ts'],
   services: [
     'playground/api/serve-api.ts',
     'playground/debug/branches/branch-recording.ts',

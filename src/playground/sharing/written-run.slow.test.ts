@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto'
+
 import { describe, expect, it } from 'vitest'
 
 import { RequestError } from '../../core/lib/request-error'
@@ -211,4 +213,28 @@ it.each([
   const run = await linkedRun(name)
   const end = run.steps.at(-1)?.applied.world ?? run.first
   expect(looks(await rerun((await scenarioOf(run)).text))).toEqual(looks(end))
+})
+
+it('ends the commands where a leader took several at once, though they would come to the same end', async () => {
+  const run = await linkedRun('batches')
+  const { text, notes } = await scenarioOf(run)
+  expect(notes).toEqual([
+    'The commands repeat the run up to event 594. Its recording has the rest.',
+    'Commands can’t make S1 send the run’s next AppendEntries to S5.',
+  ])
+  expect(looks(await rerun(text))).toEqual(looks(run.steps.at(-1)?.applied.world ?? run.first))
+})
+
+it('carries the first part of a run that is too long for a scenario, and says so', async () => {
+  const { first, steps, ask } = toldCluster(plainHeader)
+  await ask({ type: 'crash', server: s2, fault: { type: 'flipBit', record: 0, bit: 1 } })
+  for (let serial = 1; serial <= 400; serial++) {
+    const value = createHash('shake256', { outputLength: 700 }).update(`${serial}`).digest('base64')
+    await ask({ type: 'put', key: 'x', value, server: s1, mode: null, as: { client: 'A', serial } })
+  }
+  const all = steps.map(({ step }) => step)
+  const { text, notes } = await scenarioOf(recordingOf(first, all))
+  const [, last] = /goes on up to event (\d+)\. The rest is too long/u.exec(notes[0] ?? '') ?? []
+  expect(Number(last)).toBeGreaterThan(100)
+  expect((await rerun(text)).count).toBeGreaterThanOrEqual(Number(last))
 })

@@ -7,7 +7,7 @@ import { startScenario } from '../run/run'
 import { headOf } from './from-run-head'
 import { createTextWriter } from './from-run-texts'
 
-it('notes a command that it can’t declare once, however many logs hold it', async () => {
+it('names a command that it can’t declare, and then only names the servers', async () => {
   const parsed = parseScenario('cluster S1 S2 S3\ntimeout S1\nsettle\nincr A n @S1\nsettle')
   if (parsed.type === 'bad') expect.fail('the scenario is valid')
   const run = startScenario(parsed.scenario, openSimulatedCluster(scenarioHeader))
@@ -15,7 +15,8 @@ it('notes a command that it can’t declare once, however many logs hold it', as
   const world = run.world() ?? expect.fail('the run has begun')
   run.end()
   const texts = createTextWriter(() => {})
-  expect(headOf(world, [], texts).notes).toEqual([
-    'The logs begin with increment commands; here those entries have no command.',
-  ])
+  expect(headOf(world, [], texts)).toEqual({
+    statements: [{ type: 'cluster', servers: ['S1', 'S2', 'S3'] }],
+    whyNot: 'The log of S1 begins with increment commands.',
+  })
 })

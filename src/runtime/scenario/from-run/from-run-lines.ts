@@ -5,19 +5,16 @@ import type { DiskFault as SufferedFault } from '../../../core/server/disk-fault
 import { isServer } from '../../../core/server/links'
 import type { MessageId, Peer } from '../../../core/server/messages'
 import { nextServer } from '../../../core/world/new-world'
-import { isOperation, type Request } from '../../../core/world/request'
+import { inPerMille, isOperation, type Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
-import { codeOf, isMatch, type MessageCode, type Pattern } from '../language/pattern'
+import { chosenBy, codeOf, type Pattern } from '../language/pattern'
 import type { DiskFault, Statement } from '../language/syntax'
-
-/** The line for a request, or the reason why the language can't express it; null if it needs no line. */
-export type Written = Statement | { readonly type: 'unsaid'; readonly why: string } | null
 
 /**
  * The line that repeats a request in the scenario's current world. A message pattern in it matches only that
- * message. Operations and options are written elsewhere, since they depend on earlier lines.
+ * message. Operations and options are written elsewhere, since they depend on earlier lines. Null if there is no line.
  */
-export function lineOf(request: Request, world: World): Written {
+export function lineOf(request: Request, world: World): Statement | null {
   if (isOperation(request)) return null
   switch (request.type) {
     case 'deliver':
@@ -29,12 +26,14 @@ export function lineOf(request: Request, world: World): Written {
     case 'timeout':
       return timeoutLine(request.server, request.timer)
     case 'crash':
-      return crashLine(request.server, request.fault)
+      return { type: 'crash', server: request.server, faults: faultsOf(request.fault) }
     case 'restart':
     case 'snapshot':
     case 'complete':
     case 'freeze':
     case 'thaw':
+    case 'promote':
+    case 'demote':
       return { type: request.type, server: request.server }
     case 'advance':
       return { type: 'wait', duration: micros(Math.round(request.ms * 1000)) }
@@ -51,19 +50,21 @@ export function lineOf(request: Request, world: World): Written {
       return groups.length < 2 ? null : { type: 'part', groups }
     }
     case 'skewClock':
-      return {
-        type: 'clock',
-        server: request.server,
-        ratePerMille: Math.round(request.rate * 1000),
-      }
+      return { type: 'clock', server: request.server, ratePerMille: inPerMille(request.rate) }
     case 'transfer':
-    case 'changeVoters':
+      return request.server && { type: 'transfer', from: request.server, to: request.to }
+    case 'changeVoters': {
+      const { server, voters, how } = request
+      return server && { type: how === 'joint' ? 'joint' : 'conf', server, voters }
+    }
     case 'setConfiguration':
-    case 'addServer':
-    case 'promote':
-    case 'demote':
+      return { type: 'setconf', servers: request.servers, voters: request.voters }
+    case 'addServer': {
+      const next = nextServer(world)
+      return next.type === 'none' ? null : { type: 'add', server: next.server, as: request.as }
+    }
     case 'removeServer':
-      return membersLine(request, world)
+      return { type: 'remove', server: request.server }
     // Speed and link rules need no line: their effects appear as delivered and lost messages.
     case 'pause':
     case 'play':
@@ -82,81 +83,22 @@ export function lineOf(request: Request, world: World): Written {
   }
 }
 
-function unsaid(why: string): Written {
-  return { type: 'unsaid', why }
-}
-
-type MembersRequest = Extract<
-  Request,
-  {
-    readonly type:
-      | ('transfer' | 'changeVoters' | 'setConfiguration')
-      | ('addServer' | 'promote' | 'demote' | 'removeServer')
-  }
->
-
-/** Changes of leadership and members. */
-function membersLine(request: MembersRequest, world: World): Written {
-  switch (request.type) {
-    case 'transfer':
-      return request.server === null
-        ? unsaid('leadership is asked of whoever leads')
-        : { type: 'transfer', from: request.server, to: request.to }
-    case 'changeVoters': {
-      const { server, voters, how } = request
-      return server === null
-        ? unsaid('new voters are asked of whoever leads')
-        : { type: how === 'joint' ? 'joint' : 'conf', server, voters }
-    }
-    case 'setConfiguration':
-      return { type: 'setconf', servers: request.servers, voters: request.voters }
-    case 'addServer': {
-      const next = nextServer(world)
-      return next.type === 'none'
-        ? unsaid(next.why)
-        : { type: 'add', server: next.server, as: request.as }
-    }
-    case 'promote':
-    case 'demote':
-      return { type: request.type, server: request.server }
-    case 'removeServer':
-      return { type: 'remove', server: request.server }
-  }
-}
-
 function messageLine(
   type: 'deliver' | 'drop' | 'hold' | 'duplicate' | 'release',
   id: MessageId,
   world: World,
-): Written {
+): Statement | null {
   const flying = get(world.inFlight, id)
   const code = codeOf(flying?.message.type ?? '')
   if (flying === undefined || code === null || !isServer(flying.from) || !isServer(flying.to))
     return null
   const queue = type === 'release' ? heldIn(world) : queueOf(world)
-  const pattern = patternOf(id, code, { from: flying.from, to: flying.to }, queue)
-  if (pattern === null) return unsaid('a message that is held can be released only')
-  return { type: type === 'duplicate' ? 'dup' : type, pattern }
-}
-
-/** The shortest pattern that matches only this message; null if the message isn't in the queue. */
-function patternOf(
-  id: MessageId,
-  code: MessageCode,
-  { from, to }: { readonly from: ServerId; readonly to: ServerId },
-  queue: ReturnType<typeof queueOf>,
-): Pattern | null {
-  const pattern = { types: [code], link: { from: [from], to: [to] } }
-  const matching = queue.filter(({ message }) =>
-    message.type === 'ClientRequest' ||
-    message.type === 'ClientRead' ||
-    message.type === 'ClientResponse'
-      ? false
-      : isMatch(pattern, message),
-  )
+  const all: Pattern = { types: [code], link: { from: [flying.from], to: [flying.to] }, nth: null }
+  const matching = chosenBy(all, queue)
   const place = matching.findIndex((each) => each.id === id)
   if (place < 0) return null
-  return { ...pattern, nth: matching.length === 1 ? null : place + 1 }
+  const pattern = matching.length === 1 ? all : { ...all, nth: place + 1 }
+  return { type: type === 'duplicate' ? 'dup' : type, pattern }
 }
 
 function timeoutLine(
@@ -175,11 +117,7 @@ function timeoutLine(
   }
 }
 
-/** Disk faults that the language can't express are left out and mentioned in a note, see `unsaidFaults`. */
-function crashLine(server: ServerId, fault: SufferedFault | null): Statement {
-  return { type: 'crash', server, faults: faultsOf(fault) }
-}
-
+/** Disk faults that the language can't express are left out and mentioned in a note, see `isUnsaidFault`. */
 function faultsOf(fault: SufferedFault | null): readonly DiskFault[] {
   switch (fault?.type) {
     case 'loseEntries':

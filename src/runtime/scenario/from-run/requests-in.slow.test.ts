@@ -11,7 +11,7 @@ import { worldHash } from '../../../core/world/hash'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
-import { rename } from './rename'
+import { counterpartOf } from './counterpart'
 import { requestReader } from './requests-in'
 
 const lives = Array.from({ length: 60 }, (_, seed) => ({ seed }))
@@ -117,8 +117,7 @@ describe('a message is found again', () => {
 
   it('under its own name, where that says the same', async () => {
     const [here, there] = [await afterCampaigns(s1), await afterCampaigns(s1, s2)]
-    const { id: message } = first(here)
-    expect(rename({ type: 'deliver', message }, here, there)).toEqual({ type: 'deliver', message })
+    expect(counterpartOf(first(here), there)?.id).toBe(first(here).id)
   })
 
   it('under another name, where the same is said there', async () => {
@@ -127,25 +126,18 @@ describe('a message is found again', () => {
     await told.ask({ type: 'heal', from: null, to: null }, campaign(s1))
     const [meant, other] = [first(here), first(told.world())]
     expect(other.id).not.toBe(meant.id)
-    expect(rename({ type: 'drop', message: meant.id }, here, told.world())).toEqual({
-      type: 'drop',
-      message: other.id,
-    })
+    expect(counterpartOf(meant, told.world())).toBe(other)
   })
 
-  it('as the oldest of its kind on its link, where nothing says the same', async () => {
+  it('but not as one of its kind that says something else', async () => {
     const here = await afterCampaigns(s1, s1)
     const there = await afterCampaigns(s1)
     const later = queueOf(here)[2] ?? expect.fail('two campaigns send four')
-    expect(rename({ type: 'deliver', message: later.id }, here, there)).toEqual({
-      type: 'deliver',
-      message: first(there).id,
-    })
+    expect(counterpartOf(later, there)).toBeUndefined()
   })
 
   it('or not at all', async () => {
     const here = await afterCampaigns(s1)
-    const message = first(here).id
-    expect(rename({ type: 'deliver', message }, here, await afterCampaigns(s2))).toBeNull()
+    expect(counterpartOf(first(here), await afterCampaigns(s2))).toBeUndefined()
   })
 })

@@ -369,7 +369,7 @@ describe('a run of servers that ran by themselves', () => {
     expect(looks(await rerun(text))).toEqual(looks(endOf({ first, steps })))
   })
 
-  /** Here, batches are taken one by one, and disk faults differ in detail. The recording covers the differences. */
+  /** Commands can't repeat a batch, or every disk fault. The recording goes on from there. */
   it.each(Array.from({ length: 6 }, (_, i) => ({ seed: i + 5 })))(
     'under faults comes to the same: seed $seed',
     async ({ seed }) => {

@@ -1,0 +1,269 @@
+import type { RecordedStep } from '../../cluster/cluster'
+import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
+import { entries, get, set } from '../../../core/lib/persistent-map'
+import { micros, serverId } from '../../../core/raft/index'
+import { isServer } from '../../../core/server/links'
+import type { MessageId } from '../../../core/server/messages'
+import type { Request } from '../../../core/world/request'
+import type { InFlight, World } from '../../../core/world/world'
+import { settingsBetween } from '../language/options'
+import type { ScenarioLine, Statement } from '../language/syntax'
+import { scenarioHeader } from '../run/first-world'
+import { startScenario, type RunningScenario } from '../run/run'
+import { counterpartOf } from './counterpart'
+import { looksAlike } from './from-run-expect'
+import { headOf } from './from-run-head'
+import { isUnsaidFault, lineOf } from './from-run-lines'
+import { createPaper, type Paper } from './from-run-paper'
+import { createRequestWriter, type RequestWriter } from './from-run-requests'
+import { createTextWriter } from './from-run-texts'
+import { isCommandCutOff, requestReader } from './requests-in'
+import { asksForSnapshot, isStandIn } from './stand-in'
+
+/**
+ * Writes the commands of each step, for as long as they repeat the run. The simulator carries out each line as it is
+ * written, so that messages have the ids that they get there, and a line that can't be carried out is noticed.
+ */
+export async function writeCommands(
+  first: World,
+  steps: readonly RecordedStep[],
+  breathe: (part: number) => Promise<void>,
+): Promise<Paper> {
+  const paper = createPaper()
+  const texts = createTextWriter(paper.note)
+  const head = headOf(first, steps, texts)
+  const cluster = openSimulatedCluster(scenarioHeader)
+  const requests = createRequestWriter(texts)
+  const declared = declaredLines(head.statements, requests.clientsOf(first, steps))
+  const running = startScenario({ lines: declared }, cluster)
+  const writing: Writing = {
+    paper,
+    running,
+    requests,
+    taken: new Set(steps.flatMap(({ applied }) => applied.taken.map(({ id }) => id))),
+    record: null,
+    before: first,
+    passed: 0,
+  }
+  const read = requestReader()
+  try {
+    for (const statement of head.statements) await write(writing, statement)
+    paper.checkpoint(first.count)
+    if (head.whyNot !== null) paper.stop(head.whyNot)
+    for (const [i, step] of steps.entries()) {
+      if (paper.isStopped()) break
+      if (i % stepsABreath === 0) await breathe(i / steps.length)
+      writing.record = step.record
+      const length = paper.lines.length
+      for (const request of read(step, writing.before)) await writeRequest(writing, request, step)
+      if (paper.lines.length > length) paper.comment(paper.lines.length - 1, step)
+      await writeFates(writing, step)
+      await writeCompaction(writing, step)
+      writing.before = step.applied.world
+      // A recorded server's state may be ahead of its disk, so the two may agree again a few events later.
+      if (!paper.isStopped() && looksAlike(stageWorld(running), writing.before))
+        paper.checkpoint(step.event)
+    }
+    return paper
+  } finally {
+    running.end()
+    await cluster.close()
+  }
+}
+
+/** A scenario that is being written. Each line on the paper has been carried out. */
+interface Writing {
+  readonly paper: Paper
+  readonly running: RunningScenario
+  readonly requests: RequestWriter
+  /** The messages that arrive or are discarded at some step of the run. */
+  readonly taken: ReadonlySet<MessageId>
+  /** The record of the step that is written now; null during the declarations. */
+  record: RecordedStep['record'] | null
+  /** The recorded world before the step that is written now. */
+  before: World
+  /** Microseconds that have passed in the recording since the last line. Negative if the scenario is ahead. */
+  passed: number
+}
+
+/** Writes a line if it can be carried out. */
+async function write(writing: Writing, statement: Statement, wasRefused = false): Promise<void> {
+  const { failures } = await writing.running.take(lineWith(statement))
+  const [failure] = failures
+  const { paper, record } = writing
+  if (failure === undefined) paper.line(statement, record !== null && isStandIn(statement, record))
+  else if (!wasRefused) paper.stop(`The next command fails: ${failure.sentence}`)
+}
+
+async function writeRequest(writing: Writing, request: Request, step: RecordedStep): Promise<void> {
+  if (request.type === 'advance') {
+    writing.passed += Math.round(request.ms * 1000)
+    return
+  }
+  if (isCommandCutOff(step)) return
+  const isHeld = await letGo(writing, request)
+  const statement = statementFor(writing, request, step)
+  if (statement === null) return
+  await writeWait(writing, step)
+  const wasRefused = step.applied.decisions.some(
+    (decision) => decision.type === 'asked' && decision.outcome.type === 'refused',
+  )
+  await write(writing, statement, wasRefused)
+  if (isHeld && request.type === 'duplicate') await writeFor(writing, { ...request, type: 'hold' })
+}
+
+/**
+ * The language can only release a message that is held. So it is released first, and then dropped
+ * or copied.
+ */
+async function letGo(writing: Writing, request: Request): Promise<boolean> {
+  if (request.type !== 'drop' && request.type !== 'duplicate') return false
+  const flying = get(writing.before.inFlight, request.message)
+  if (flying?.isHeld !== true) return false
+  await writeFor(writing, { ...request, type: 'release' })
+  writing.before = {
+    ...writing.before,
+    inFlight: set(writing.before.inFlight, flying.id, { ...flying, isHeld: false }),
+  }
+  return true
+}
+
+async function writeFor(writing: Writing, request: Request): Promise<void> {
+  const statement = asStatement(writing, request)
+  if (statement !== null) await write(writing, statement)
+}
+
+/**
+ * Writes the time that has passed: exactly if the user advanced it, to the millisecond if it ran.
+ */
+async function writeWait(writing: Writing, { applied }: RecordedStep): Promise<void> {
+  const isByHand = applied.world.perMille === 0
+  const duration = isByHand ? writing.passed : Math.floor(writing.passed / 1000) * 1000
+  if (duration <= 0) return
+  writing.passed -= duration
+  for (let left = duration; left > 0 && !writing.paper.isStopped(); left -= maxAtOnce)
+    await write(writing, { type: 'wait', duration: micros(Math.min(left, maxAtOnce)) })
+}
+
+function statementFor(writing: Writing, request: Request, step: RecordedStep): Statement | null {
+  const world = stageWorld(writing.running)
+  switch (request.type) {
+    case 'setOptions':
+    case 'setRule':
+    case 'setDisk': {
+      const settings = settingsBetween(world, step.applied.world)
+      return settings.length === 0 ? null : { type: 'opt', settings }
+    }
+    case 'disk': {
+      const { server, isFull, delayMs } = request
+      if (delayMs > 0)
+        writing.paper.note(
+          `The disk of ${server} was slow in the run. The writes of commands take no time.`,
+        )
+      const wasFull = world.servers[server]?.diskSetting?.isFull === true
+      return isFull === wasFull ? null : { type: 'disk', server, isFull }
+    }
+    case 'crash':
+      // The server failed in the recording, and has already failed here too.
+      if (isByItself(step) && world.servers[request.server]?.server === null) return null
+      if (isUnsaidFault(request.fault))
+        writing.paper.stop(
+          `The disk of ${request.server} is damaged in a way that a scenario cannot say.`,
+        )
+      return asStatement(writing, request)
+    default:
+      return writing.requests.line(request, writing.before) ?? asStatement(writing, request)
+  }
+}
+
+/** The line for a request of the run. The commands end if it is about a message between servers that they haven't sent. */
+function asStatement(writing: Writing, request: Request): Statement | null {
+  const world = stageWorld(writing.running)
+  if (!('message' in request)) return lineOf(request, world)
+  const meant = get(writing.before.inFlight, request.message)
+  if (meant === undefined || !isBetweenServers(meant)) return null
+  const found = counterpartOf(meant, world)
+  if (found !== undefined) return lineOf({ ...request, message: found.id }, world)
+  writing.paper.stop(
+    `Commands can’t make ${meant.from} send the run’s next ${meant.message.type} to ${meant.to}.`,
+  )
+  return null
+}
+
+/** Writes what happened by itself: messages that a link copied or lost, or that were lost with a server. */
+async function writeFates(writing: Writing, step: RecordedStep): Promise<void> {
+  const { sent, lost } = step.applied
+  for (const flying of sent)
+    if (flying.id.endsWith('+1')) await writeFate(writing, 'duplicate', flying)
+  for (const flying of [...lost, ...straysOf(step, writing.taken)])
+    await writeFate(writing, 'drop', flying)
+}
+
+/** While time runs, the messages to a server that is down are lost without a record. Returns those that this step dooms. */
+function straysOf({ record, applied }: RecordedStep, taken: Writing['taken']): readonly InFlight[] {
+  const { perMille, inFlight, servers } = applied.world
+  if (perMille === 0) return []
+  const candidates =
+    record.type === 'crash'
+      ? [...entries(inFlight)].flatMap(([, flying]) => (flying.to === record.server ? flying : []))
+      : applied.sent
+  return candidates.filter(({ id, to }) => isServer(to) && !servers[to]?.server && !taken.has(id))
+}
+
+async function writeFate(
+  writing: Writing,
+  type: 'drop' | 'duplicate',
+  flying: InFlight,
+): Promise<void> {
+  const world = stageWorld(writing.running)
+  const found = counterpartOf(flying, world)
+  const line = found && lineOf({ type, message: found.id }, world)
+  if (line) await write(writing, line)
+}
+
+/** The threshold counts bytes, and a scenario's commands and sessions have other sizes, so it may compact later. */
+async function writeCompaction(writing: Writing, { record, applied }: RecordedStep): Promise<void> {
+  if (record.type !== 'step' || asksForSnapshot(record)) return
+  if (!applied.decisions.some(({ type }) => type === 'compacted')) return
+  const indexIn = ({ servers }: World) =>
+    servers[record.server]?.server?.raft.snapshot?.lastIncludedIndex ?? 0
+  if (indexIn(stageWorld(writing.running)) < indexIn(applied.world))
+    await write(writing, { type: 'snapshot', server: record.server })
+}
+
+const stepsABreath = 25
+
+/** The most microseconds in one `wait`. */
+const maxAtOnce = 3_600_000_000
+
+/**
+ * The lines that declare the initial world: the declarations, and one read for each client that has
+ * a session.
+ */
+function declaredLines(
+  statements: readonly Statement[],
+  clients: readonly string[],
+): readonly ScenarioLine[] {
+  const asking = clients.map((name): Statement => {
+    return { type: 'read', name, key: 'x', server: serverId('S1'), mode: null }
+  })
+  return [...statements, ...asking].map(lineWith)
+}
+
+function lineWith(statement: Statement): ScenarioLine {
+  return { number: 1, statement, columns: [], comment: null }
+}
+
+function stageWorld(running: RunningScenario): World {
+  const world = running.world()
+  if (world === null) throw new Error('the cluster sent no world to its subscriber')
+  return world
+}
+
+function isByItself({ record }: RecordedStep): boolean {
+  return record.type === 'crash' && record.failure !== null
+}
+
+function isBetweenServers({ from, to }: InFlight): boolean {
+  return isServer(from) && isServer(to)
+}
