@@ -27,14 +27,22 @@ export function Notes({
   outline,
   children,
 }: NotesProps) {
-  const { layout, notes: places } = useStage()
+  const { ring, layout, notes: places } = useStage()
   const layer = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const { current } = layer
     if (current === null) return
     let last = emptyArrangement
     const arrange = () => {
-      const ground = { ...groundOf(current, layout, linePoints), mostFilled, outline }
+      const { perMille, flights } = ring.getState()
+      const standing = perMille === 0 ? (flights?.(layout) ?? []) : []
+      const keepsMiddleFree = standing.some(({ tags }) => tags[0]?.cells[0] !== undefined)
+      const ground = {
+        ...groundOf(current, layout, linePoints),
+        mostFilled,
+        outline,
+        keepsMiddleFree,
+      }
       last = arrangeNotes(current, ground, steadyKey === null ? emptyArrangement : last)
       const boxes = last.notes.flatMap(({ box }) => box ?? [])
       places.setState(boxes, true)
@@ -50,7 +58,7 @@ export function Notes({
       observer.disconnect()
       fonts?.removeEventListener('loadingdone', arrange)
     }
-  }, [layout, linePoints, places, steadyKey, mostFilled, outline])
+  }, [ring, layout, linePoints, places, steadyKey, mostFilled, outline])
   return (
     <div ref={layer} className={styles.layer} data-outline={outline !== undefined}>
       {children}

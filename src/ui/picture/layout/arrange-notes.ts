@@ -64,7 +64,7 @@ export function arrangeNotes(layer: HTMLElement, ground: Ground, last: Arrangeme
   const wishes = measured.filter(({ isOut }) => !isOut)
   const boxes = (omitted < omissions.length ? placeIfRoomy : placeNotes)(wishes, ground)
   // A label's place is worth the small lines, but never a chip or a card.
-  const hasStray = wishes.some((wish, i) => isStray(boxes?.[i] ?? null, wish))
+  const hasStray = wishes.some((wish, i) => isStray(boxes?.[i] ?? null, wish, ground.discs))
   if (boxes === null || (hasStray && omitted === 0))
     return arrangeNotes(layer, ground, { ...emptyArrangement, omitted: omitted + 1 })
   const notes = measured.map((note) => ({ ...note, box: boxes[wishes.indexOf(note)] ?? null }))

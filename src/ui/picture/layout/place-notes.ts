@@ -37,6 +37,8 @@ export interface Ground {
   readonly linePoints: readonly Point[]
   /** Circles that together cover the lines around groups of servers. A note keeps off them if it can. */
   readonly outline?: readonly Disc[] | undefined
+  /** Messages that stand still are placed after the notes, and one with entries may have room only in the middle of the ring. */
+  readonly keepsMiddleFree?: boolean
 }
 
 const stepPx = 6
@@ -48,6 +50,8 @@ const margin = 3
 const lineRoom = 6
 /** The space to the left and right edges that a note keeps if it can. A low stage has none to spare. */
 const edgeRoom = 14
+/** How many other orders are tried on a crowded stage. */
+const mostTries = 10
 
 /** In pixels of distance from the anchor. */
 const costs = {
@@ -56,7 +60,10 @@ const costs = {
   nearerDisc: 70,
   edgePerPx: 5,
   leftOut: 300,
+  apart: 1000,
   behind: 500,
+  middle: 1500,
+  across: 500,
   overlap: 2000,
   overlapPerPx: 200,
   stray: 10_000,
@@ -66,27 +73,27 @@ const costs = {
 }
 
 /**
- * Places the notes in turn, each as near to its anchor as it can be. If that leaves one without room or nearer to
- * another server, the largest notes choose first.
+ * Places the notes in turn, each as near to its anchor as it can be. If that leaves one without a good place, it
+ * chooses first in the next try.
  *
  * Invariant: only a menu covers a disc or another note, or leaves the stage. Any other note without a free place is
  * left out, and its place is null.
  */
 export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonly (Box | null)[] {
-  const inTurn = placeInTurn(wishes, ground)
+  let best = placeInTurn(wishes, wishes, ground)
   if (wishes.some(({ kept }) => kept)) {
     const freed = wishes.map((wish) => ({ ...wish, kept: undefined }))
-    return isComplete(wishes, inTurn.boxes) ? inTurn.boxes : placeNotes(freed, ground)
+    return isComplete(wishes, best.boxes) ? best.boxes : placeNotes(freed, ground)
   }
-  if (inTurn.cost < costs.overlap && !inTurn.hasMisplaced) return inTurn.boxes
-  // A menu must not push other notes away.
-  const areaOf = ({ width, height, isMenu }: NoteWish) => (isMenu ? 0 : width * height)
-  const sorted = wishes.toSorted((a, b) => areaOf(b) - areaOf(a))
-  const bySize = placeInTurn(sorted, ground)
-  if (bySize.cost >= inTurn.cost) return inTurn.boxes
-  const boxes = wishes.map((wish) => bySize.boxes[sorted.indexOf(wish)] ?? null)
-  // If a note has to give way, the order decides which, and not the size.
-  return isComplete(wishes, boxes) ? boxes : inTurn.boxes
+  let [order, { worst }] = [wishes, best]
+  for (let tries = 0; tries < mostTries && worst !== null && worst !== order[0]; tries++) {
+    order = [worst, ...order.filter((wish) => wish !== worst)]
+    const tried = placeInTurn(wishes, order, ground)
+    // If a note has to give way, the first order decides which.
+    if (tried.cost < best.cost && isComplete(wishes, tried.boxes)) best = tried
+    worst = tried.worst
+  }
+  return best.boxes
 }
 
 /** The places of the notes, or null if they fill too much, or one that is not optional is left out. */
@@ -101,33 +108,35 @@ export function placeIfRoomy(
   return isComplete(wishes, boxes) ? boxes : null
 }
 
-/** Whether more than a disc would fit between a label and its server. For a nearer one, its line is enough. */
-export function isStray(box: Box | null, { isLabel, anchor }: NoteWish): boolean {
-  return isLabel === true && box !== null && gapTo(box, anchor) > 3.5 * anchor.radius
+/** Whether about a disc would fit between a label and its server, and another server is nearer. Otherwise its line is enough. */
+export function isStray(box: Box | null, wish: NoteWish, discs: readonly Disc[]): boolean {
+  const { isLabel = false, anchor } = wish
+  if (!isLabel || box === null || gapTo(box, anchor) <= 2.9 * anchor.radius) return false
+  return discs.some((disc) => isNearer(box, disc, anchor))
 }
 
 function isComplete(wishes: readonly NoteWish[], boxes: readonly (Box | null)[]): boolean {
   return wishes.every((wish, i) => wish.isOptional || boxes[i] !== null)
 }
 
-function placeInTurn(wishes: readonly NoteWish[], ground: Ground) {
+/** The places of the notes if they choose in this order, and the note that fares worst, unless all fare well. */
+function placeInTurn(wishes: readonly NoteWish[], order: readonly NoteWish[], ground: Ground) {
   const boxes = wishes.map(({ kept }) => kept ?? null)
-  let cost = 0
-  let hasMisplaced = false
-  for (const [i, wish] of wishes.entries()) {
+  let total = 0
+  let worst: NoteWish | null = null
+  let worstCost = costs.nearerDisc
+  for (const wish of order) {
     if (wish.kept) continue
-    const best = bestPlace(
-      wish,
-      ground,
-      boxes.filter((box) => box !== null),
-    )
-    boxes[i] = best.box
+    const placed = boxes.filter((box) => box !== null)
+    const { box, cost } = bestPlace(wish, ground, placed)
+    boxes[wishes.indexOf(wish)] = box
+    // A menu must not push other notes away.
     if (wish.isMenu) continue
-    const { box } = best
-    cost += box !== null ? best.cost : wish.isOptional ? costs.overlap : costs.missing
-    hasMisplaced ||= box !== null && ground.discs.some((disc) => isNearer(box, disc, wish.anchor))
+    const paid = box !== null ? cost : wish.isOptional ? costs.overlap : costs.missing
+    total += paid
+    if (paid > worstCost) [worst, worstCost] = [wish, paid]
   }
-  return { boxes, cost, hasMisplaced }
+  return { boxes, cost: total, worst }
 }
 
 interface Place {
@@ -194,15 +203,18 @@ export function overlapOf(a: Box, b: Box): number {
 function coveringCost(
   box: Box,
   wish: NoteWish,
-  { size, discs, boxes, linePoints, outline }: Ground,
+  { size, discs, boxes, linePoints, outline, keepsMiddleFree = false }: Ground,
   notes: readonly Box[],
 ): number {
   const { anchor, isMenu } = wish
   const overlapCost = (depth: number) =>
     depth > 0 ? costs.overlap + depth * costs.overlapPerPx : 0
-  let cost = isStray(box, wish) ? costs.stray : 0
+  let cost = isStray(box, wish, discs) ? costs.stray : 0
+  if (wish.isLabel === true && gapTo(box, anchor) > 2.4 * anchor.radius) cost += costs.apart
+  const middle = { x: size.width / 2, y: size.height / 2 }
+  if (keepsMiddleFree && !isMenu && gapTo(box, middle) < anchor.radius / 2) cost += costs.middle
   if (anchor.radius > 0 && sideOf(box, linePoints) !== sideOf(anchor, linePoints))
-    cost += wish.isLabel === true ? costs.stray : costs.line
+    cost += wish.isLabel === true ? costs.stray : costs.across
   if (outline?.some((disc) => gapTo(box, disc) < disc.radius)) cost += costs.line
   const toEdge = Math.min(box.x, size.width - box.x) - box.width / 2
   if (size.height >= lowStage) cost += Math.max(0, edgeRoom - toEdge) * costs.edgePerPx
