@@ -2,6 +2,7 @@ import { count, grouped } from '../../../core/explain/words'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { hitActions } from '../../actions/debugger-actions'
+import { usePlayback } from '../../actions/playback/use-playback'
 import { usePerform } from '../../actions/use-perform'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -17,6 +18,7 @@ export function StopBand() {
   const shown = useFrameStore(debugStore, ({ moment }) => moment?.event ?? null)
   const behind = useFrameStore(debugStore, (state) => state.behind, 100)
   const unread = useFrameStore(debugStore, (state) => state.unread)
+  const { isReplaying } = usePlayback()
   const { perform } = usePerform('notice')
   const late = lateText(behind, unread)
   if (stop === null)
@@ -26,12 +28,20 @@ export function StopBand() {
       </div>
     )
   const show = offerOf(hitActions.show, { hit: stop.event, shown })
+  const isShown = show.whyNot !== null
+  // The band keeps its room while the past plays, so that the picture doesn't move.
+  const visibility = isReplaying ? 'hidden' : undefined
   return (
-    <div className={styles.stop} role="group" aria-label="Paused at breakpoint">
+    <div
+      className={styles.stop}
+      style={{ visibility }}
+      role="group"
+      aria-label="Paused at breakpoint"
+    >
       <p>
-        Paused at event {grouped(stop.event)}: {stop.sentence}.
+        {isShown ? 'Paused' : 'The run stopped'} at event {grouped(stop.event)}: {stop.sentence}.
       </p>
-      {show.whyNot === null && <ActionButton className="" offer={show} perform={perform} />}
+      {!isShown && <ActionButton className="" offer={show} perform={perform} />}
     </div>
   )
 }

@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { serverId } from '../../../core/raft/index'
 import { plainHeader } from '../../../core/world/testing/header'
 import { spokenStore } from '../../../playground/store/spoken-store'
+import { playbackOf } from '../../actions/playback/use-playback'
 import { StopBand } from './StopBand'
 import { StopWhen } from './StopWhen'
 import { openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
@@ -177,6 +178,12 @@ describe('running on', () => {
     expect(step?.applied.decisions.map(({ type }) => type)).toContain('becameLeader')
 
     await stores.cluster.goTo(3)
+    await becomes(band, [`The run stopped at event ${event}: ${server} becomes leader.`])
+    const visibility = () => all('[aria-label="Paused at breakpoint"]')[0]?.style.visibility
+    playbackOf(stores).getState().send({ type: 'toggle' })
+    await becomes(visibility, 'hidden')
+    playbackOf(stores).getState().stopReplay()
+    await becomes(visibility, '')
     await press(`Show event ${event}`)
     await waitFor(() => expect(stores.debugStore.getState().moment?.event ?? null).not.toBe(3))
     await waitFor(() => expect(stores.clusterStore.getState().world?.count).toBe(Number(event)))
