@@ -120,7 +120,7 @@ for (const [step, sentence] of [
     const lesson = article.figure(1)
     await lesson.expectText(sentence)
     await expect.poll(() => lesson.labelGaps()).toHaveLength(5)
-    await expect.poll(async () => Math.max(...(await lesson.labelGaps()))).toBeLessThan(1.25)
+    await expect.poll(async () => Math.max(...(await lesson.labelGaps()))).toBeLessThan(0.7)
   })
 
 test('a small frame has room for a question, and for a puzzle that the reader plays', async ({
@@ -165,5 +165,13 @@ test('a shared run begins at its first step, and keeps its commands readable', a
   }
   await run.expectText('replace x=2')
   await expect(run.entry('S1', 3)).toContainText('x=1', { useInnerText: true })
+
+  await run.press('Back')
+  await run.expectText('7 of 8')
+  const opened = page.context().waitForEvent('page')
+  await page.frameLocator('iframe').getByRole('link', { name: 'Open' }).click()
+  const whole = await opened
+  await expect(whole.locator('[aria-current=step]').first()).toContainText('The network heals')
+  await expect(whole.getByText(/differs|damaged/u)).toHaveCount(0)
   expect(article.problems).toEqual([])
 })

@@ -1,5 +1,6 @@
 import { formatLink, linkQuery } from '../../route'
-import { hashText } from '../../core/world/hash'
+import { hashText, worldHash } from '../../core/world/hash'
+import type { World } from '../../core/world/world'
 import type { SetBreakpoint } from './breakpoint'
 import { breakpointCode, parseBreakpointCode } from './breakpoint-code'
 import { lastEventOf, type Ending, type ReadRun } from './run-codec'
@@ -52,6 +53,11 @@ export function linkText(data: string, place: LinkView, format: number): string 
     ...(breakpoints.length === 0 ? [] : [`bp=${escaped(breakpointsText(breakpoints))}`]),
   ]
   return formatLink('run', fields.join('&'))
+}
+
+/** A link that opens at another world of its run. Any other fragment stays as it is. */
+export function linkAt(fragment: string, world: World): string {
+  return fragment.replace(/&at=\d+&h=\w+/u, `&at=${world.count}&h=${hashText(worldHash(world))}`)
 }
 
 /** Null if the fragment is something else. */

@@ -1,8 +1,10 @@
 import { useState, type MouseEvent, type ReactNode } from 'react'
 
+import { linkAt } from '../../../runtime/recording/run-link'
 import type { Player } from '../../controls/time/player'
 import { useMoveKeys } from '../../controls/time/use-move-keys'
 import { Icon } from '../../parts/Icon'
+import { useStores } from '../../parts/stores'
 import { useMedia } from '../../parts/use-media'
 import { Slide, type SlideContent } from '../../picture/slide/Slide'
 import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
@@ -96,13 +98,25 @@ export function FramePanel(props: FramePanelProps) {
               {following === 'Moves' ? 'Picture' : following}
             </button>
           )}
-          <a className={styles.open} href="./" target="_blank" rel="noopener" onClick={leave}>
-            Open <span>in the playground</span>
-          </a>
+          <OpenLink />
           {document.fullscreenEnabled && <PresentButton />}
         </>
       ) : null}
     </Slide>
+  )
+}
+
+/** Leads to what is shown, in the whole page. */
+function OpenLink() {
+  const { cluster } = useStores()
+  function leave({ currentTarget }: MouseEvent<HTMLAnchorElement>): void {
+    const world = cluster.state().moment?.world
+    currentTarget.href = `./${world ? linkAt(location.hash, world) : location.hash}`
+  }
+  return (
+    <a className={styles.open} href="./" target="_blank" rel="noopener" onClick={leave}>
+      Open <span>in the playground</span>
+    </a>
   )
 }
 
@@ -142,9 +156,4 @@ function usePages(step: number, pages: readonly Page[]) {
   const turn = () => setTurned({ step, times: (times + 1) % pages.length })
   if (pages.length <= 1) return { turn }
   return { shown: pages[times], following: pages[(times + 1) % pages.length], turn }
-}
-
-/** Makes the link lead to what is shown, in the whole page. */
-function leave({ currentTarget }: MouseEvent<HTMLAnchorElement>): void {
-  currentTarget.href = `./${location.hash}`
 }
