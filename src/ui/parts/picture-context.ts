@@ -9,6 +9,11 @@ export type Parts = ReadonlySet<PicturePart>
 
 /** What a lesson's step wants of its picture. Every drawing reads it from the context. */
 export interface PictureSpec {
+  /**
+   * What the picture is of. A `framedSandbox` is a run in a frame that looks as it did to its author. A lesson is
+   * `written` with commands, or `recorded`, and then its clients have retried as they do in the sandbox.
+   */
+  readonly kind: 'run' | 'framedSandbox' | 'writtenLesson' | 'recordedLesson'
   readonly parts: Parts
   readonly look: Target | null
   /** The loss, copies and delay that the links are drawn with, instead of their own. */
@@ -19,10 +24,6 @@ export interface PictureSpec {
   readonly hasQuestion?: boolean
   /** Whether the learner makes the moves. */
   readonly isBoard?: boolean
-  /** Whether a slide draws a run as the sandbox does. */
-  readonly isLikeSandbox?: boolean
-  /** Whether a lesson shows a recording, whose clients have retried as they do in the sandbox. */
-  readonly isRecorded?: boolean
   readonly supposition?: Supposition | undefined
   /** Up to this term, an entry without a command only stands for its term, as in Figure 7. Later ones are no-ops. */
   readonly bareTerm: number
@@ -32,7 +33,7 @@ export interface PictureSpec {
   readonly votersRoom?: number
   /** In a recording, which the page's checker doesn't see: the clients whose answer is not linearizable. */
   readonly wrongClients?: readonly string[]
-  /** In a lesson: the world that the step's changes are marked against, or null. Absent elsewhere. */
+  /** The world that the step's changes are marked against, or null. Without it, the run's story names that world. */
   readonly before?: World | null
   readonly overwrites?: Overwrites | undefined
 }
@@ -42,6 +43,7 @@ export type Overwrites = Readonly<Record<string, World>>
 
 /** The picture outside lessons. */
 export const usualSpec: PictureSpec = {
+  kind: 'run',
   parts: usualParts,
   look: null,
   isAsking: false,
@@ -52,6 +54,10 @@ export const PictureContext = createContext(usualSpec)
 
 export function usePicture(): PictureSpec {
   return useContext(PictureContext)
+}
+
+export function isLesson({ kind }: PictureSpec): boolean {
+  return kind === 'writtenLesson' || kind === 'recordedLesson'
 }
 
 export function showsSerials(parts: Parts): boolean {

@@ -55,7 +55,7 @@ function useStart(start: EmbedOptions['start']): boolean {
 
 const specs: Readonly<Record<EmbedOptions['look'], PictureSpec>> = {
   slide: usualSpec,
-  sandbox: { ...usualSpec, isLikeSandbox: true },
+  sandbox: { ...usualSpec, kind: 'framedSandbox' },
 }
 
 function PlayedRun({ options }: { readonly options: EmbedOptions }) {

@@ -107,8 +107,9 @@ function specOf(
   before: World | null,
 ): PictureSpec {
   const usual = [...usualSpec.parts].filter((part) => part !== 'timers' && part !== 'verdict')
-  const spec = {
+  const spec: PictureSpec = {
     ...usualSpec,
+    kind: 'writtenLesson',
     parts: new Set([...usual, ...parts]),
     before,
     hasWrites: true,

@@ -2,7 +2,7 @@ import { messageName, termOf } from '../../../core/explain/messages'
 import { shortOperation } from '../../../core/explain/words'
 import { decodeCommand } from '../../../core/kv/command'
 import type { Message } from '../../../core/server/messages'
-import type { Parts, PictureSpec } from '../../parts/picture-context'
+import { isLesson, type Parts, type PictureSpec } from '../../parts/picture-context'
 import type { RingFlight, Tag } from '../layout/ring-model'
 import { cellText, fitText } from '../logs/log-texts'
 
@@ -18,11 +18,11 @@ export function envelopeOf(message: Message): Pick<RingFlight, 'term' | 'isReply
 /** named: with its name and term. brief: with what it carries. listed: the same, for a narrow column. */
 type Form = 'named' | 'brief' | 'listed'
 
-export function tagIn(message: Message, form: Form, { parts, before }: PictureSpec): Tag {
+export function tagIn(message: Message, form: Form, spec: PictureSpec): Tag {
+  const { parts } = spec
   const tag = form === 'named' ? tagOf(message, parts) : briefTagOf(message)
   if (form === 'listed') return withOneCell(tag)
-  const isInLesson = before !== undefined
-  const hasTerms = parts.has('terms') && (form === 'named' || isInLesson)
+  const hasTerms = parts.has('terms') && (form === 'named' || isLesson(spec))
   return hasTerms ? withBothTerms(tag, termOf(message)) : tag
 }
 

@@ -38,12 +38,12 @@ interface MessageCardProps {
 /** Lets the user catch a message on the stage, and shows the card of the selected one. */
 export function MessageCard({ layer }: MessageCardProps) {
   const { viewStore, clusterStore } = useStores()
-  const { look, parts, isLikeSandbox = false } = usePicture()
+  const { look, parts, kind } = usePicture()
   const { isOnSlide } = useStage()
   // Lessons and the introduction follow a script, puzzles have their own moves, and a framed recording is only read.
   const canDrop = useFrameStore(viewStore, ({ route: { page, isPresenting } }) => {
     return (
-      page === 'sandbox' || (page === 'debug' && (isPresenting || !(isOnSlide || isLikeSandbox)))
+      page === 'sandbox' || (page === 'debug' && (isPresenting || (kind === 'run' && !isOnSlide)))
     )
   })
   const id = useFrameStore(viewStore, ({ selection }) =>

@@ -12,6 +12,7 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
   const has = (type: 'write' | 'recording') =>
     lesson.scenario.lines.some(({ statement }) => statement?.type === type)
   return {
+    kind: has('recording') ? 'recordedLesson' : 'writtenLesson',
     parts: step.parts,
     look: step.look,
     linkLabels: step.linkLabels,
@@ -21,7 +22,6 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
     supposition: step.supposition,
     before: null,
     hasWrites: has('write') || has('recording'),
-    isRecorded: has('recording'),
     votersRoom: opensWithChange ? servers.map(({ id }) => id).join(' ').length : 0,
     bareTerm: isBare ? Math.max(0, ...declared.map(({ term }) => term)) : 0,
   }

@@ -70,7 +70,7 @@ describe('what has changed', () => {
     const world = await after(`${repaired}; part S1|S2,S3; ${tries}; settle`)
     const runs = (spec: object) =>
       rowsOf(world, null, logsView(world), { ...usualSpec, ...spec }, 3)[0]?.runs.length
-    const specs = [{}, { before: null, isRecorded: true }, { before: null }]
+    const specs = [{}, { kind: 'recordedLesson' }, { kind: 'writtenLesson' }]
     expect(specs.map(runs)).toEqual([1, 1, 0])
   })
 
@@ -149,7 +149,7 @@ it.each([
   ['put B y=2 @S1; settle', ['S1:4 y=2', 'S2:4 y=2', 'S3:4 y=2']],
   ['hb S1; settle', ['S2:3 y=1', 'S3:3 y=1']],
 ])('a lesson’s step “%s” outlines %j', async (step, outlined) => {
-  const inLesson = { ...usualSpec, before: null }
+  const inLesson = { ...usualSpec, kind: 'writtenLesson' } as const
   expect(await piecesAfter(written, step, ({ isNew }) => isNew === true, inLesson)).toEqual(
     outlined,
   )
@@ -159,7 +159,7 @@ it('a retry is outlined when its command is committed, and before that only besi
   const [waiting, retry] = [`${repaired}; put A y=1 @S1`, 'put A.2 y=1 @S1 seq=1']
   const outlined = (step: string, spec = usualSpec) =>
     piecesAfter(waiting, step, ({ isNew }) => isNew === true, spec)
-  const inLesson = { ...usualSpec, before: null }
+  const inLesson = { ...usualSpec, kind: 'writtenLesson' } as const
   expect(await outlined(`${retry}; crash S3`)).toEqual([])
   expect(await outlined(`${retry}; crash S3`, inLesson)).toEqual([])
   const replaced = 'part S1|S2,S3; timeout S2; settle; put B y=2 @S2; settle'

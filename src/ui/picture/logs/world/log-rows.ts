@@ -7,7 +7,7 @@ import {
   type Log,
 } from '../../../../core/raft/index'
 import type { ServerSlot, World } from '../../../../core/world/world'
-import { showsSerials, type PictureSpec } from '../../../parts/picture-context'
+import { isLesson, showsSerials, type PictureSpec } from '../../../parts/picture-context'
 import { logChange, tearOf, type LogChange, type Tear } from './log-changes'
 import { runsOf, type FoldedLog } from '../log-folds'
 import type { CellText } from '../log-layout'
@@ -65,8 +65,7 @@ export function rowsOf(
     const ends = [row.commitIndex, row.snapshotIndex, row.matchIndex ?? 0]
     const breaks = [...ends.map((index) => index + 1), row.nextIndex ?? 0, tear?.first ?? 0]
     // A written lesson speaks of single entries, and without sessions each attempt is executed.
-    const isOfRun = spec.before === undefined || spec.isRecorded === true
-    const folds = isOfRun && world?.rules.executeOnce === true
+    const folds = spec.kind !== 'writtenLesson' && world?.rules.executeOnce === true
     const runs = folds ? runsOf(log, breaks).filter(({ first, last }) => last > first) : []
     const torn = tear && { ghosts: [], lines: tear.words }
     const { gone } = change
@@ -194,8 +193,8 @@ function isOutlined(piece: Piece, change: LogChange, view: LogsView, spec: Pictu
   const hasArrived = last >= change.firstNew
   const isCommitted = spec.parts.has('commit') && last > knew && first <= knows
   const isSmallStep = spec.parts.has('sessions') || view.commitIndex <= change.settled
-  if (spec.before !== undefined && isSmallStep) return hasArrived || isCommitted
-  const isReplacement = change.gone !== null && spec.before === undefined
+  if (isLesson(spec) && isSmallStep) return hasArrived || isCommitted
+  const isReplacement = change.gone !== null && !isLesson(spec)
   if (last <= change.settled || isReplacement) return hasArrived
   const isInPassing = isSession(text) || (isQuiet(text) && last < lastIndex(view.reference))
   return (hasArrived || isCommitted) && !isInPassing

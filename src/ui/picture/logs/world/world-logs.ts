@@ -2,7 +2,7 @@ import { describeEntry } from '../../../../core/explain/operation-words'
 import { entryAt, lastIndex, logIndex, termAt, type Entry } from '../../../../core/raft/index'
 import { currentTermOf } from '../../../../core/world/queries'
 import type { World } from '../../../../core/world/world'
-import type { PictureSpec } from '../../../parts/picture-context'
+import { isLesson, type PictureSpec } from '../../../parts/picture-context'
 import { roleWords } from '../../../parts/server/server-view'
 import type { Size } from '../../../parts/use-size'
 import type { LogCellProps } from '../LogCell'
@@ -55,7 +55,7 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
   // Voters compare the ends of their logs.
   const newest = spec.parts.has('tally') ? view.end : lastIndex(view.reference)
   // Ghosts take the place of the empty columns. A lesson with little room needs it for its entries.
-  const isTight = spec.before !== undefined && room.width < tightWidth
+  const isTight = isLesson(spec) && room.width < tightWidth
   const least = isTight || rows.some(({ aside }) => aside !== null) ? 1 : minColumns
   const folds = foldsOf(rows)
   const leastEnd = folds.indexOf(folds.columnOf(view.start) + least - 1)
@@ -69,7 +69,7 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
     folds,
     isSlide: view.isLocal,
     // A frame is narrower than the sandbox, in which its author could read the commands.
-    keepsCommands: spec.before !== undefined || spec.isLikeSandbox === true,
+    keepsCommands: spec.kind !== 'run',
     // A row is too low for a finger. So on a touch screen the disc selects the server.
     hasNameButtons: !isTouch || !spec.parts.has('ring'),
     leader: view.marked,

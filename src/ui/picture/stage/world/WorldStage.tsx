@@ -33,7 +33,7 @@ export function WorldStage({ children, ...kind }: StageKind & { readonly childre
 /** The stage of lessons, slides and frames. */
 export function SlideStage() {
   // A lesson names the world that its changes are marked against. In a frame, the story around the stage does.
-  const { before: ofStep, isAsking, isLikeSandbox = false, parts } = usePicture()
+  const { before: ofStep, isAsking, kind, parts } = usePicture()
   const { before = ofStep } = useStores()
   const ofStory = useContext(StepContext)
   const ofLesson = useMemo(
@@ -42,7 +42,7 @@ export function SlideStage() {
   )
   return (
     <StepContext value={before === undefined ? ofStory : ofLesson}>
-      <WorldStage isOnSlide={!isLikeSandbox} hasSlideDiscs>
+      <WorldStage isOnSlide={kind !== 'framedSandbox'} hasSlideDiscs>
         {parts.has('links') && <BusyLinks />}
         <FixedStage commands={<CommandCards />} Card={CardLoader} />
       </WorldStage>
