@@ -193,7 +193,7 @@ describe('the run that is shown', () => {
   })
 })
 
-it.each(['lossy', 'thawed-leader', 'stale-read'])(
+it.each(['lossy', 'thawed-leader', 'stale-read', 'commit-before-promotion'])(
   'commands alone repeat the run %s',
   async (name) => {
     const { text, notes } = await scenarioOf(await linkedRun(name))
@@ -237,4 +237,20 @@ it('carries the first part of a run that is too long for a scenario, and says so
   const [, last] = /goes on up to event (\d+)\. The rest is too long/u.exec(notes[0] ?? '') ?? []
   expect(Number(last)).toBeGreaterThan(100)
   expect((await rerun(text)).count).toBeGreaterThanOrEqual(Number(last))
+})
+
+it('ends the commands at the first state that they don’t reach, and names it', async () => {
+  const { notes } = await scenarioOf(await linkedRun('late-vote-request'))
+  expect(notes.at(-1)).toMatch(/^After event \d+ the run has S\d\.\w+=\w+, and commands don’t\.$/u)
+})
+
+it('writes a run without events as a scenario whose expectations hold', async () => {
+  const run = await linkedRun('lossy')
+  const { text } = await scenarioOf({ header: run.header, records: [], stood: [] })
+  expect(looks(await rerun(text))).toEqual(looks(run.first))
+})
+
+it('drops a message that a server discarded just before it learned of the repair', async () => {
+  const { text } = await scenarioOf(await linkedRun('cut-after-heal'))
+  expect(text).toMatch(/^heal\n(?:wait .*\n)?drop AE.*# not by hand/mu)
 })

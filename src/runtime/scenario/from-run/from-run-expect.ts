@@ -20,13 +20,15 @@ export function looksOf(world: World): readonly Look[] {
   return [new Map([['leader', leadersText(world)]]), ...servers]
 }
 
-/** Whether the same `expect` lines hold in two worlds. */
-export function looksAlike(a: World, b: World): boolean {
-  const textOf = (world: World) =>
-    looksOf(world)
-      .flatMap((look) => [...look])
-      .join()
-  return textOf(a) === textOf(b)
+/** The `expect` words of one world that don't hold in another, such as `S1.term=2`. */
+export function differences(wanted: World, world: World): readonly string[] {
+  const wordsOf = (of: World) => looksOf(of).flatMap(expectWords)
+  const words = new Set(wordsOf(world))
+  return wordsOf(wanted).filter((word) => !words.has(word))
+}
+
+export function expectWords(look: Look): readonly string[] {
+  return [...look].map(([key, value]) => `${key}=${value}`)
 }
 
 function ofServer(world: World, slot: ServerSlot): Look {

@@ -117,7 +117,7 @@ function timeoutLine(
   }
 }
 
-/** Disk faults that the language can't express are left out and mentioned in a note, see `isUnsaidFault`. */
+/** Disk faults that the language can't express end the commands, see `isUnsaidFault`. */
 function faultsOf(fault: SufferedFault | null): readonly DiskFault[] {
   switch (fault?.type) {
     case 'loseEntries':

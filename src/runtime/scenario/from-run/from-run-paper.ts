@@ -15,7 +15,7 @@ export interface Checkpoint {
 /** Collects the commands of a scenario, until they no longer repeat the run or no longer fit. */
 export interface Paper {
   readonly lines: readonly string[]
-  /** In order. Of those with the same lines, only the latest. */
+  /** In order, from the declarations on. Of later ones with the same lines, only the latest. */
   readonly checkpoints: readonly Checkpoint[]
   /** What the reader should know; each note appears once. */
   readonly notes: ReadonlySet<string>
@@ -70,7 +70,7 @@ export function createPaper(): Paper {
     stop,
     isStopped: () => isStopped,
     checkpoint(event) {
-      if (checkpoints.at(-1)?.lines === lines.length) checkpoints.pop()
+      if (checkpoints.length > 1 && checkpoints.at(-1)?.lines === lines.length) checkpoints.pop()
       checkpoints.push({ lines: lines.length, event })
     },
   }

@@ -2,13 +2,12 @@ import type { RecordedStep } from '../../cluster/cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { newWorld } from '../../../core/world/new-world'
 import type { Recorded } from '../../../core/world/replay'
-import type { World } from '../../../core/world/world'
 import { inSlices } from '../../recording/in-slices'
 import { lastEventOf } from '../../recording/run-codec'
 import { firstEventOf } from '../../recording/shared-run'
 import { isTooLong } from '../language/words'
 import { recordingLines, replayTo } from '../run/recording'
-import { looksOf } from './from-run-expect'
+import { expectWords, looksOf } from './from-run-expect'
 import type { Paper } from './from-run-paper'
 import { writeCommands } from './write-commands'
 
@@ -39,13 +38,8 @@ export async function scenarioOf(
   const paper = await writeCommands(first, steps, breathe)
   if (paper.isStopped() || paper.checkpoints.at(-1)?.event !== lastEventOf(run))
     return withRecording(paper, run)
-  return scenarioWith([...paper.notes], [...paper.lines, '', ...expectLines(end)])
-}
-
-function expectLines(world: World): readonly string[] {
-  return looksOf(world).map((look) =>
-    ['expect', ...[...look].map(([key, value]) => `${key}=${value}`)].join(' '),
-  )
+  const expected = looksOf(end).map((look) => ['expect', ...expectWords(look)].join(' '))
+  return scenarioWith([...paper.notes], [...paper.lines, '', ...expected])
 }
 
 /** The commands as far as they repeat the run, and then its recording. If that is too long, commands give way first, and then the end of the run. */

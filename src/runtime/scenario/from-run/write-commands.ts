@@ -1,8 +1,9 @@
 import type { RecordedStep } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
+import { shortened } from '../../../core/explain/words'
 import { entries, get, set } from '../../../core/lib/persistent-map'
 import { micros, serverId } from '../../../core/raft/index'
-import { isServer } from '../../../core/server/links'
+import { isCut, isServer } from '../../../core/server/links'
 import type { MessageId } from '../../../core/server/messages'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
@@ -11,7 +12,7 @@ import type { ScenarioLine, Statement } from '../language/syntax'
 import { scenarioHeader } from '../run/first-world'
 import { startScenario, type RunningScenario } from '../run/run'
 import { counterpartOf } from './counterpart'
-import { looksAlike } from './from-run-expect'
+import { differences } from './from-run-expect'
 import { headOf } from './from-run-head'
 import { isUnsaidFault, lineOf } from './from-run-lines'
 import { createPaper, type Paper } from './from-run-paper'
@@ -60,10 +61,9 @@ export async function writeCommands(
       await writeFates(writing, step)
       await writeCompaction(writing, step)
       writing.before = step.applied.world
-      // A recorded server's state may be ahead of its disk, so the two may agree again a few events later.
-      if (!paper.isStopped() && looksAlike(stageWorld(running), writing.before))
-        paper.checkpoint(step.event)
+      compare(writing, (word) => isSettled(writing) && !isOfLog(word))
     }
+    compare(writing, () => true)
     return paper
   } finally {
     running.end()
@@ -84,6 +84,29 @@ interface Writing {
   before: World
   /** Microseconds that have passed in the recording since the last line. Negative if the scenario is ahead. */
   passed: number
+}
+
+/** Notes a checkpoint if the lines lead to the recorded state. They end at a difference that `counts`. */
+function compare({ paper, running, before }: Writing, counts: (word: string) => boolean): void {
+  if (paper.isStopped()) return
+  const words = differences(before, stageWorld(running))
+  const word = words.find(counts)
+  if (words.length === 0) paper.checkpoint(before.count)
+  if (word !== undefined)
+    paper.stop(`After event ${before.count} the run has ${shortened(word)}, and commands don’t.`)
+}
+
+/** Logs may be compacted at other moments. Their entries come from messages, which are compared one by one. */
+function isOfLog(word: string): boolean {
+  return /\.(log|si)=/u.test(word)
+}
+
+/** In a scenario, servers start and write at once, and a new one starts when it is added. Until the run has done that too, the two may differ. */
+function isSettled({ before, running }: Writing): boolean {
+  const { servers } = stageWorld(running)
+  return Object.values(before.servers).every(
+    ({ id, status, server }) => id in servers && status !== 'starting' && server?.writing == null,
+  )
 }
 
 /** Writes a line if it can be carried out. */
@@ -171,6 +194,14 @@ function statementFor(writing: Writing, request: Request, step: RecordedStep): S
           `The disk of ${request.server} is damaged in a way that a scenario cannot say.`,
         )
       return asStatement(writing, request)
+    case 'deliver': {
+      // A server may discard a message just before it learns that the link is repaired.
+      const [lost] =
+        step.record.type === 'discard' && step.record.reason === 'cut' ? step.applied.taken : []
+      if (lost !== undefined && !isCut(world.links, lost.from, lost.to))
+        return asStatement(writing, { ...request, type: 'drop' })
+      return writing.requests.line(request, writing.before) ?? asStatement(writing, request)
+    }
     default:
       return writing.requests.line(request, writing.before) ?? asStatement(writing, request)
   }

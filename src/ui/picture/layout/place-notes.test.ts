@@ -84,6 +84,6 @@ it('a label whose only place is behind another server is stray, unlike a card', 
   }
   const [box = null] = placeIfRoomy([card], ground) ?? []
   expect(box?.x).toBeGreaterThan(147)
-  expect(isStray(box, card)).toBe(false)
-  expect(isStray(box, { ...card, isLabel: true })).toBe(true)
+  expect(isStray(box, card, discs)).toBe(false)
+  expect(isStray(box, { ...card, isLabel: true }, discs)).toBe(true)
 })
