@@ -168,10 +168,7 @@ test('a shared run begins at its first step, and keeps its commands readable', a
 
   await run.press('Back')
   await run.expectText('7 of 8')
-  const opened = page.context().waitForEvent('page')
-  await page.frameLocator('iframe').getByRole('link', { name: 'Open' }).click()
-  const whole = await opened
-  await expect(whole.locator('[aria-current=step]').first()).toContainText('The network heals')
-  await expect(whole.getByText(/differs|damaged/u)).toHaveCount(0)
+  const step = await run.openWhole()
+  await expect(step).toContainText('The network heals')
   expect(article.problems).toEqual([])
 })

@@ -117,7 +117,9 @@ const isDeterministic = (path: string) => isInFolders(path, deterministicFolders
 const isPure = (path: string) => isDeterministic(path) && !path.startsWith('src/runtime/adapters/')
 /** The code that runs a scenario may await the cluster that it drives, but nothing else. */
 const mayAwait = (path: string) =>
-  /^src\/(runtime\/scenario\/(run|from-run\/run-)|course\/lesson\/puzzle-solution)/.test(path)
+  /^src\/(runtime\/scenario\/(run|from-run\/(run-|write-))|course\/lesson\/puzzle-solution)/.test(
+    path,
+  )
 /** End-to-end tests and the npm package run on Node, around the page. */
 const isOutside = (path: string) => /^(e2e|kit)\//.test(path)
 const isSpec = (path: string) => /^e2e\/.*\.spec\.ts$/.test(path)

@@ -48,6 +48,13 @@ export class Framed {
     await this.frame.getByRole('button', { name: button, exact: true }).click()
   }
 
+  /** Follows the link to the whole page, and returns the current step of its story. */
+  async openWhole(): Promise<Locator> {
+    const opened = this.element.page().context().waitForEvent('page')
+    await this.frame.getByRole('link', { name: 'Open' }).click()
+    return (await opened).locator('[aria-current=step]').first()
+  }
+
   /** How much of the frame's height its picture and words take, if the frame fills the screen; else 0. */
   presentedShare(): Promise<number> {
     return this.frame

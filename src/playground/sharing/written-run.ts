@@ -1,6 +1,5 @@
 import { RequestError } from '../../core/lib/request-error'
-import type { WrittenScenario } from '../../runtime/scenario/from-run/run-from'
-import { scenarioOf } from '../../runtime/scenario/from-run/run-from'
+import { scenarioOf, type WrittenScenario } from '../../runtime/scenario/from-run/run-from'
 import type { Recorded } from '../../core/world/replay'
 import type { Debugger } from '../debug/debugger'
 

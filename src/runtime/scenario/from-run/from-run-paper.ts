@@ -7,7 +7,7 @@ import { limits } from '../language/words'
 import { standInComment } from './stand-in'
 
 /** So many lines of commands lead to the state that the run has after this event. */
-export interface Checkpoint {
+interface Checkpoint {
   readonly lines: number
   readonly event: number
 }
