@@ -316,7 +316,7 @@ const table: readonly (readonly [string, string | null, ServerDecision])[] = [
     },
   ],
   [
-    'refuses C1’s request: it lost its leadership',
+    'refuses C1’s request: it lost its leadership or its leader',
     'thesis §6.4',
     { type: 'clientRefused', client: C1, serial: 3, because: 'lostLeadership' },
   ],

@@ -56,7 +56,7 @@ export function describeResult(
     case 'failed':
       return result.because === 'transferring'
         ? 'that server is handing its leadership over: nothing happened'
-        : 'that server lost its leadership before it could answer'
+        : 'that server lost its leadership or its leader before it could answer'
     case 'overloaded':
       return 'refused, too much is under way: nothing was sent'
     case 'redirected':

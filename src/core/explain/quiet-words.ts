@@ -236,7 +236,7 @@ function heardOf({ from, outcome }: ClientResponse): string {
     case 'failed':
       return outcome.because === 'transferring'
         ? `is refused by ${from}, which is transferring its leadership`
-        : `is refused by ${from}, which lost its leadership`
+        : `is refused by ${from}, which lost its leadership or its leader`
     case 'malformed':
       return `is refused by ${from}, which cannot read the command`
   }

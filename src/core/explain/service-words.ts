@@ -45,7 +45,7 @@ const refusals: Readonly<Record<ClientRefusal, { why: string; section: string | 
   overloaded: { why: 'too much is waiting', section: null },
   malformed: { why: 'the command cannot be read', section: null },
   transferring: { why: 'it is transferring its leadership', section: 'thesis §3.10' },
-  lostLeadership: { why: 'it lost its leadership', section: 'thesis §6.4' },
+  lostLeadership: { why: 'it lost its leadership or its leader', section: 'thesis §6.4' },
 }
 
 function applied({

@@ -206,7 +206,7 @@ describe('HEAD and If-Match: *', () => {
 
 describe('a command without success', () => {
   const unknown = 'no answer in time: it may have happened.'
-  const lost = 'that server lost its leadership before it could answer.'
+  const lost = 'that server lost its leadership or its leader before it could answer.'
 
   it.each<{ result: ClientResult; says: string }>([
     { result: { type: 'unknown' }, says: `504 delete x is not confirmed – ${unknown}` },

@@ -67,7 +67,8 @@ describe('a command', () => {
     },
     {
       result: { type: 'failed', because: 'lostLeadership' },
-      message: 'cas x is not confirmed – that server lost its leadership before it could answer.',
+      message:
+        'cas x is not confirmed – that server lost its leadership or its leader before it could answer.',
     },
     {
       result: { type: 'noSession' },
