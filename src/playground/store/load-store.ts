@@ -3,7 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Request } from '../../core/world/request'
 import type { RequestResult } from '../../runtime/cluster/cluster'
 import { isAtPause, type Debugger } from '../debug/debugger'
-import { loadPut } from '../story/plot/load-put'
+import { loadPut } from '../story/facts/load-put'
 
 export interface LoadCounts {
   readonly asked: number

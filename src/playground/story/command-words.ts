@@ -3,7 +3,8 @@ import { describeOperation, describeResult } from '../../core/explain/operation-
 import { capital, count, listed, quoted, shortened, shortOperation } from '../../core/explain/words'
 import { definitionOf, withTexts, type Operation, type Reply } from '../../core/kv/operation'
 import { spellingOf } from '../../core/kv/spelling'
-import type { Command, Copies, Counted, Counts, EpisodeOf, ReadBasis } from './plot/episode'
+import type { Command, Copies, Counted, Counts, ReadBasis } from './facts/fact'
+import type { EpisodeOf } from './plot/episodes'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
@@ -12,21 +13,22 @@ type Done = Extract<ClientResult, { readonly type: 'done' }>
 
 /** A command on its way, waiting, or with its outcome. */
 export function commandWords(episode: EpisodeOf<'command'>): StepWords {
-  const { command, isOutcome } = episode
-  const kind = isOutcome ? 'outcome' : 'command'
+  const { command, stage } = episode
+  const kind = stage === 'sent' ? 'command' : 'outcome'
   const { operation, committedAt, copies, result } = command
   if (result?.type === 'done' && operation.type === 'get')
     return { kind, ...readWords(command, result) }
-  const isCommitTold = committedAt !== null && committedAt < episode.from
-  if (isCommitTold && result !== null && result.type !== 'done')
-    return { kind, ...giveUpWords(command) }
+  if (stage === 'repeated' || (command.repeat === 'only' && stage !== 'ended'))
+    return { kind, ...retryWords(command) }
+  if (stage === 'ended' && committedAt !== null && result !== null)
+    return { kind, ...(result.type === 'done' ? endWords(command, result) : giveUpWords(command)) }
   if (committedAt !== null && copies !== null)
     return { kind, ...commitWords(episode, copies), whyEvent: committedAt }
   return { kind, ...(result === null ? openWords(command) : endWords(command, result)) }
 }
 
 /** A command with its verb. Those of several words are quoted, or their words would mix with the sentence's. */
-function fullName({ operation, mode }: Pick<Command, 'operation' | 'mode'>): string {
+export function fullName({ operation, mode }: Pick<Command, 'operation' | 'mode'>): string {
   if (mode === 'local') return `${describeOperation(operation)} (local)`
   const isShort = ['put', 'get', 'delete'].includes(operation.type)
   return isShort ? describeOperation(operation) : inQuotes(operation)
@@ -51,7 +53,7 @@ function changesNothing({ type }: Operation, reply: Reply): boolean {
 }
 
 function openWords(command: Command): Words {
-  const { operation, server, asked, copies, obstacle, isCommitWeak } = command
+  const { operation, server, asked, copies, obstacle, isCommitWeak, forwardedTo } = command
   const [full, name] = [fullName(command), commandName(operation)]
   const to = server ?? asked
   const goes = `${full} goes to ${to}`
@@ -69,7 +71,9 @@ function openWords(command: Command): Words {
         }
       : { title: `${goes}, and waits`, sentence: `${logs}${why}` }
   }
-  const sends = `A client sends ${full}`
+  const sends = command.isResent ? `The client sends ${full} again,` : `A client sends ${full}`
+  const route =
+    forwardedTo === null ? `${sends} to ${to}` : `${to} forwards ${full} to ${forwardedTo}`
   switch (obstacle) {
     case null:
       return to === null
@@ -77,16 +81,26 @@ function openWords(command: Command): Words {
             title: `${full} waits for a session`,
             sentence: `${full} waits for a session.`,
           }
-        : { title: goes, sentence: `${sends} to ${to}.` }
+        : { title: goes, sentence: `${route}.` }
     case 'noLeader':
       return {
         title: `${full} waits for a leader`,
-        sentence: `${sends}. No server leads, so the client waits.`,
+        sentence: `A client sends ${full}. No server leads, so the client waits.`,
       }
     case 'noMajority':
       return {
         title: `${goes}, and waits`,
-        sentence: `${sends} to ${to}, which cannot exchange messages with a majority.`,
+        sentence: `${route}, which cannot exchange messages with a majority.`,
+      }
+    case 'noContact':
+      return {
+        title: `${goes}, and waits`,
+        sentence: `${route}, but cannot exchange messages with it.`,
+      }
+    case 'ownTerm':
+      return {
+        title: `${goes}, and waits`,
+        sentence: `${forwardedTo ?? to} holds ${full} until it has committed an entry of its own term. Only then does it know what is committed.`,
       }
     case 'down':
     case 'frozen': {
@@ -100,25 +114,46 @@ function openWords(command: Command): Words {
   }
 }
 
-function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copies: Copies): Words {
-  const { operation, server, result, reply, isRepeat } = command
+/** A second entry with the same command is executed, or is not. */
+function retryWords(command: Command): Words {
+  const { operation, server, repeat, isResent, isReplyLost } = command
   const [full, name] = [fullName(command), commandName(operation)]
-  if (isRepeat) {
-    const sentence = `${server} knows ${name} from the client’s session, so it repeats the reply and does not execute it again.`
-    return { title: `${full} is a retry`, sentence }
-  }
+  const again = isReplyLost
+    ? `The reply was lost, so the client has sent ${name} again.`
+    : isResent || repeat === 'only'
+      ? `The client has sent ${name} again.`
+      : `${name} has arrived twice.`
+  return repeat === 'executed'
+    ? {
+        title: `${full} is executed twice`,
+        sentence: `${again} ${server} executes it a second time.`,
+      }
+    : {
+        title: `${full} is a retry`,
+        sentence: `${again} ${server} knows it from the client’s session, and does not execute it again.`,
+      }
+}
+
+function commitWords({ command, stage }: EpisodeOf<'command'>, copies: Copies): Words {
+  const { operation, server, result, reply, repeat, waiting } = command
+  const [full, name] = [fullName(command), commandName(operation)]
+  const isOutcome = stage !== 'sent'
+  const twice = repeat === 'executed' ? 'and is executed twice' : 'but is executed only once'
+  const repeated = repeat === null ? '' : ` It is in the log more than once, ${twice}.`
   if (reply !== null && changesNothing(operation, reply)) {
     const why = describeResult(operation, { type: 'done', reply, mode: 'log' })
     const title = `${full} is committed, but changes nothing`
-    return { title, sentence: `${server} commits ${name}, but ${why}.` }
+    return { title, sentence: `${server} commits ${name}, but ${why}.${repeated}` }
   }
   const done = isOutcome ? `${full} is committed` : `${full} goes to ${server}, and is committed`
   const title = reply?.type === 'expired' ? `${full} is committed, but not executed` : done
   const committed = commitText(command, copies)
   // An inherited entry needs the room for its own reason.
-  const again =
-    command.isSentAgain && !command.isInherited ? `The client has sent ${name} again. ` : ''
-  return { title, sentence: `${again}${committed}${afterCommitText(operation, result, waiting)}` }
+  const again = command.isMoved && !command.isInherited ? `The client has sent ${name} again. ` : ''
+  return {
+    title,
+    sentence: `${again}${committed}${repeated || afterCommitText(operation, result, waiting)}`,
+  }
 }
 
 /** The client ends a command whose commit an earlier step has told. */
@@ -169,14 +204,26 @@ const readReasons: Readonly<Record<ReadBasis, string>> = {
 }
 
 function readWords(command: Command, result: Done): Words {
-  const { operation, answeredBy, readBy, overlapping } = command
+  const { operation, answeredBy, readBy, overlapping, latest } = command
   const { reply, mode } = result
   if (reply.type !== 'ok') return endWords(command, result)
   const key = quoted(operation.key)
   const value = reply.value === null ? null : quoted(reply.value)
   const answer = value === null ? `that ${key} is absent` : `with ${key}=${value}`
-  const known = answeredBy === null ? null : (readBy[answeredBy] ?? null)
-  const basis = mode === 'log' ? mode : known
+  const known = answeredBy === null ? undefined : readBy[answeredBy]
+  const basis = mode === 'log' ? mode : (known?.basis ?? null)
+  const isStale =
+    latest !== null && latest.value !== reply.value && (known?.applied ?? Infinity) < latest.index
+  if (isStale) {
+    const truth =
+      latest.value === null ? `The deletion of ${key}` : `${key}=${quoted(latest.value)}`
+    const how =
+      basis === 'local' ? ', from its own memory' : basis === null ? '' : `, ${readReasons[basis]}`
+    return {
+      title: `${fullName({ operation, mode })} returns ${value ?? 'nothing'}, which is stale`,
+      sentence: `${answeredBy} replies ${answer}${how}. That is stale. ${truth} was committed before the read was sent.`,
+    }
+  }
   const reason = basis === null ? '' : `, ${readReasons[basis]}`
   // Without this, the answer would look stale after the step of the write.
   const overlap =
@@ -230,10 +277,11 @@ function endWords(command: Command, result: ClientResult): Words {
           : `it does not lead. It names ${result.leaderId} as the leader`,
       )
     case 'failed':
+      if (result.because === 'transferring') return refused('it is handing over its leadership')
       return refused(
-        result.because === 'transferring'
-          ? 'it is handing over its leadership'
-          : 'it has lost its leadership',
+        command.forwardedTo === null
+          ? 'it has lost its leadership'
+          : `it had forwarded the read to ${command.forwardedTo}, and got no confirmation`,
       )
   }
 }

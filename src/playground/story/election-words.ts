@@ -1,11 +1,12 @@
 import { capital, listed } from '../../core/explain/words'
-import { failedVoteOf } from './plot/elections'
-import type { Ballot, Candidacy, EpisodeOf, HandOver, Resignation } from './plot/episode'
+import { votersOf } from '../../core/raft/index'
+import type { Ballot, Candidacy, Resignation, Win } from './facts/fact'
+import type { EpisodeOf, HandOver } from './plot/episodes'
+import { failedVoteOf } from './plot/tell-elections'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords, TermVotes, VoteAnswer } from './story-step'
 
 type Election = EpisodeOf<'election'>
-type Won = Extract<Election['end'], { readonly type: 'won' }>
 type Words = Pick<StepWords, 'title' | 'sentence'>
 
 /** The sentence tells what is true at the step's moment. The table of votes also has the answers that came later. */
@@ -58,8 +59,10 @@ function momentWords(election: Election): Words {
     cause === null
       ? `${doing(servers, 'times out and asks', 'time out and ask')} ${wanted}.`
       : `${cause} ${title}.`
+  const refusal = isPreVote ? refusalOf(askers) : null
   const effect = deposed === null ? '' : ` ${deposed} steps down.`
-  return { title: withHandOver(title, handOver), sentence: `${asking}${effect}` }
+  const sentence = `${asking}${refusal === null ? '' : ` ${refusal.text}.`}${effect}`
+  return { title: withHandOver(title, handOver), sentence }
 }
 
 /** A sole candidate that has every answer, with the main reasons. A deposed leader has a sentence of its own. */
@@ -97,9 +100,13 @@ function withStepDown(words: Words, deposed: string | null): Words {
   }
 }
 
-/** Why other followers have refused a sole candidate, if it is for its log or because they hear a leader. */
-function refusalOf([candidacy, ...rivals]: readonly Candidacy[]): VotersReason | null {
-  if (candidacy === undefined || rivals.length > 0) return null
+/** Why other followers have refused these candidates, if it is for their logs or because they hear a leader. */
+function refusalOf(candidacies: readonly Candidacy[]): VotersReason | null {
+  const [first, ...rivals] = candidacies.map(refusalTo)
+  return rivals.every((each) => each?.text === first?.text) ? (first ?? null) : null
+}
+
+function refusalTo(candidacy: Candidacy): VotersReason | null {
   const refusals = Object.entries(candidacy.ballots).filter(
     ([voter, ballot]) =>
       ballot.type === 'logBehind' || (ballot.type === 'leaderHeard' && ballot.leaderId !== voter),
@@ -132,6 +139,11 @@ function hasLostDecidingVote(candidacy: Candidacy): boolean {
   )
   const hasLost = uncounted.some(([, { type }]) => type === 'voteLost')
   return hasLost && isDecisive(candidacy, reasonsOf(uncounted, true))
+}
+
+/** `S2 and S3 had newer logs; S4 had already voted for S1` */
+export function refusalsText(ballots: readonly [string, Ballot][]): string {
+  return textOf(reasonsOf(ballots, true))
 }
 
 function textOf(reasons: readonly VotersReason[]): string {
@@ -194,7 +206,7 @@ function tallyOf({ ballots }: Pick<Candidacy, 'ballots'>): number {
   return Object.values(ballots).filter(({ type }) => type === 'counted').length
 }
 
-function votesText({ votes, voters }: Won): string {
+function votesText({ votes, voters }: Win): string {
   return voters === 1 && votes === 1 ? 'the only vote' : `${votes} of ${voters} votes`
 }
 
@@ -214,7 +226,7 @@ function withHandOver(title: string, handOver: HandOver | undefined): string {
   return `${handOver.isLate ? 'Late handover' : 'Handover'}: ${title}`
 }
 
-function winSentence(election: Election, won: Won): string {
+function winSentence(election: Election, won: Win): string {
   const { server, term, isMajority, oldLeader } = won
   const { candidacies } = election
   const deposed = election.deposed?.server ?? null
@@ -255,7 +267,8 @@ function failedTermsText(election: Election, term: number): string | null {
   const { candidacies, ledTerm } = election
   const firstTerm = Math.max(election.firstTerm, ledTerm + 1)
   if (firstTerm >= term) return null
-  if (firstTerm < term - 1) return `${capital(termsText(firstTerm, term - 1))} have no winner.`
+  if (firstTerm < term - 1)
+    return `${capital(termsText(firstTerm, term - 1))} have no winner.${troubleText(election, term)}`
   const earlier = candidacies.filter((each) => each.term === firstTerm)
   const ballots = earlier.flatMap((each) => Object.values(each.ballots))
   if (earlier.some(hasLostDecidingVote))
@@ -264,20 +277,38 @@ function failedTermsText(election: Election, term: number): string | null {
     return `The votes split, so term ${firstTerm} has no winner.`
   const refusal = refusalOf(earlier)
   const [loser] = earlier
-  return loser !== undefined && refusal !== null && isDecisive(loser, [refusal])
+  return earlier.length === 1 &&
+    loser !== undefined &&
+    refusal !== null &&
+    isDecisive(loser, [refusal])
     ? `${loser.server} does not win term ${firstTerm}: ${refusal.text}.`
-    : `Term ${firstTerm} has no winner.`
+    : `Term ${firstTerm} has no winner.${troubleText(election, term)}`
 }
 
-export function stuckWords({ servers, isPreVote, reach }: EpisodeOf<'stuck'>): StepWords {
+/** What the network has done to the elections before a term, as a sentence after a space. */
+function troubleText({ lateAnswers, candidacies, event }: Election, term: number): string {
+  if (lateAnswers.filter((each) => each <= event).length > 1)
+    return ' Answers arrive too late, when their term is over.'
+  const lost = candidacies
+    .filter((each) => each.term < term)
+    .flatMap(({ ballots }) => Object.values(ballots))
+    .filter(({ type }) => type === 'requestLost' || type === 'voteLost')
+  return lost.length > 1 ? ' Requests or votes are lost.' : ''
+}
+
+export function stuckWords(episode: EpisodeOf<'stuck'>): StepWords {
+  const { servers, isPreVote, reach, isOutdated } = episode
   const ask = `${doing(servers, 'asks', 'ask')} for ${isPreVote ? 'pre-votes' : 'votes'}`
   const keepsTerm =
     servers.length === 1 ? 'it does not raise its term' : 'they do not raise their terms'
+  const outdated = isOutdated
+    ? ` ${doing(servers, 'still counts', 'still count')} ${listed(votersOf(reach.configuration), 9)} as the voters.`
+    : ''
   const reaches = servers.length === 1 ? reach.contact : `each ${reach.contact}`
   return {
     kind: 'election',
     title: `${ask}, but cannot win`,
-    sentence: `${ask}, but ${reaches} only ${reachText(reach)}. That is ${noMajority(reach)}, so ${isPreVote ? keepsTerm : 'every try fails'}.`,
+    sentence: `${ask}, but ${reaches} only ${reachText(reach)}. That is ${noMajority(reach)}, so ${isPreVote ? keepsTerm : 'every try fails'}.${outdated}`,
   }
 }
 

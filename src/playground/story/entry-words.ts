@@ -1,7 +1,9 @@
+import { describeAdminRequest, describeRefusal } from '../../core/explain/member-words'
 import { capital, count, grouped, listed } from '../../core/explain/words'
-import { isJoint, members, stagingOf, type Configuration } from '../../core/raft/index'
+import { isJoint, members, stagingOf } from '../../core/raft/index'
 import { quorumText } from '../../core/world/quorum-texts'
-import type { EpisodeOf, MembersChange, Writes } from './plot/episode'
+import type { MembersChange, Writes } from './facts/fact'
+import type { EpisodeOf } from './plot/episodes'
 import { commandName } from './command-words'
 import { doing, reachText } from './reach-words'
 import type { StepWords } from './story-step'
@@ -119,38 +121,58 @@ export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
 }
 
 export function membersWords(episode: EpisodeOf<'members'>): StepWords {
-  const { server, index, before, after, obstacle, isQuorumWeak } = episode
+  const { server, stage, after, obstacle } = episode
   const kind = 'members'
   const voters = listed(after.voters, 9)
-  if (index === null) {
+  if (stage === 'byHand') {
     const sentence = `${server} is set by hand to count ${voters} as the voters. No other server agreed to that.`
     return { kind, title: `${server} gets other voters by hand`, sentence }
   }
-  if (obstacle !== null) {
+  if (stage === 'appended') {
     const change = changeName(episode)
-    const why = `It ${obstacle.contact} only ${reachText(obstacle)}, so it cannot commit that.`
-    const sentence = `${server} has ${change} in its log. ${why}`
-    return { kind, title: `${capital(change)} waits`, sentence }
+    const why =
+      obstacle === null
+        ? 'That is not committed yet.'
+        : `It ${obstacle.contact} only ${reachText(obstacle)}, so it cannot commit that.`
+    const title = obstacle === null ? `${server} appends ${change}` : `${capital(change)} waits`
+    return { kind, title, sentence: `${server} has ${change} in its log. ${why}` }
   }
-  const { title, detail } = changeWords(before, after, isQuorumWeak)
+  const { title, detail } = changeWords(episode)
   return { kind, title, sentence: `${title}${detail}` }
 }
 
+export function refusalWords({ server, ask, because }: EpisodeOf<'refusal'>): StepWords {
+  const title = `${server} refuses to ${describeAdminRequest(ask)}`
+  return { kind: 'members', title, sentence: `${title}, because ${describeRefusal(because)}.` }
+}
+
+export function commitWaitsWords(episode: EpisodeOf<'commitWaits'>): StepWords {
+  const { server, entry, operation, copies } = episode
+  const name = operation === null ? `index ${entry.index}` : commandName(operation)
+  const where =
+    copies.inDoubt.length > 0 ? 'has reached a majority' : `is in the logs of ${reachText(copies)}`
+  return {
+    kind: 'outcome',
+    title: `${server} may not commit ${name} yet`,
+    sentence: `${operation === null ? capital(name) : name} ${where}, but is from an earlier term. So ${server} may commit it only together with an entry of its own term.`,
+  }
+}
+
 /** A change of members as the subject or object of a sentence: `the removal of S4`. */
-function changeName({ before, after }: MembersChange): string {
+export function changeName({ before, after }: MembersChange): string {
   const added = members(after).filter((id) => !members(before).includes(id))
   const removed = members(before).filter((id) => !members(after).includes(id))
-  const isSimple = !isJoint(before) && !isJoint(after) && added.length + removed.length === 1
-  if (!isSimple) return 'a change of members'
+  const promoted = after.voters.filter((id) => before.learners.includes(id))
+  if (isJoint(before)) return 'the end of joint consensus'
+  if (isJoint(after)) return `the change to ${listed(after.voters, 9)}`
+  if (promoted.length > 0) return `the promotion of ${listed(promoted)}`
+  if (added.length + removed.length !== 1) return 'a change of members'
   return added.length > 0 ? `the addition of ${listed(added)}` : `the removal of ${listed(removed)}`
 }
 
-function changeWords(
-  before: Configuration,
-  after: Configuration,
-  isQuorumWeak: boolean,
-): { title: string; detail: string } {
-  const majority = `A majority is now ${quorumText(after)}.`
+function changeWords(episode: EpisodeOf<'members'>): { title: string; detail: string } {
+  const { before, after, isQuorumWeak, isSuperseded } = episode
+  const majority = isSuperseded ? '' : ` A majority is now ${quorumText(after)}.`
   if (isJoint(after)) {
     const needs = isQuorumWeak ? '' : ` A decision needs ${quorumText(after)}.`
     const detail = `, on the way to ${listed(after.voters, 9)}.${needs}`
@@ -159,7 +181,7 @@ function changeWords(
   if (isJoint(before))
     return {
       title: 'Joint consensus ends',
-      detail: `. The voters are ${listed(after.voters, 9)}. ${majority}`,
+      detail: `. The voters are ${listed(after.voters, 9)}.${majority}`,
     }
   const promoted = after.voters.filter((id) => !before.voters.includes(id))
   const removed = members(before).filter((id) => !members(after).includes(id))
@@ -170,18 +192,18 @@ function changeWords(
       : ''
     return {
       title: doing(promoted, 'becomes a voter', 'become voters'),
-      detail: `${why}. ${majority}`,
+      detail: `${why}.${majority}`,
     }
   }
   if (removed.length > 0)
     return {
       title: doing(removed, 'is removed', 'are removed'),
-      detail: ` from the cluster. ${majority}`,
+      detail: ` from the cluster.${majority}`,
     }
   return learners.some((id) => before.voters.includes(id))
     ? {
         title: doing(learners, 'becomes a learner', 'become learners'),
-        detail: `. It still gets the log. ${majority}`,
+        detail: `. It still gets the log.${majority}`,
       }
     : {
         title: doing(learners, 'joins as a learner', 'join as learners'),

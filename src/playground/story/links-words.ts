@@ -4,8 +4,9 @@ import { listed, peerName } from '../../core/explain/words'
 import { digest } from '../../core/lib/digest'
 import { votersOf } from '../../core/raft/index'
 import type { LinkRule, LinkRules } from '../../core/server/links'
-import type { EpisodeOf } from './plot/episode'
-import { changeOf } from './plot/faults'
+import type { Resignation } from './facts/fact'
+import { changeOf } from './facts/faults'
+import type { EpisodeOf } from './plot/episodes'
 import { resignationSentence } from './election-words'
 import type { StepWords } from './story-step'
 
@@ -16,7 +17,7 @@ export function linksWords(episode: Links): StepWords {
   const { before, after, sides } = episode
   const change = changeOf(before, after)
   if (change === 'rule') return ruleWords(before, after)
-  if (after.cuts.length === 0) return healWords(episode)
+  if (after.cuts.length === 0) return healWords(null)
   const kind = change === 'heal' ? 'repair' : 'fault'
   const [more, fewer] = change === 'heal' ? [before, after] : [after, before]
   const keys = more.cuts.filter((key) => !fewer.cuts.includes(key))
@@ -42,7 +43,7 @@ export function bridgeWords({ server, sides }: EpisodeOf<'bridge'>): StepWords {
   }
 }
 
-function healWords({ resignation }: Links): StepWords {
+export function healWords(resignation: Resignation | null): StepWords {
   const [kind, heals] = ['repair', 'The network heals'] as const
   if (resignation === null)
     return { kind, title: heals, sentence: `${heals}. No link is cut any more.` }

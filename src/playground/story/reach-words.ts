@@ -1,7 +1,7 @@
 import { listed } from '../../core/explain/words'
 import { isJoint } from '../../core/raft/index'
 import { countText } from '../../core/world/quorum-texts'
-import type { Reach } from './plot/episode'
+import type { Reach } from './facts/fact'
 
 /** `2 of 5 servers`, `all 5 servers`; during joint consensus `2 of the old 3 and 3 of the new 5 servers`. */
 export function reachText({ voters, configuration, hasNonVoters }: Reach): string {

@@ -29,7 +29,12 @@ export interface StoryStep {
   readonly whyEvent?: number | null
   /** The votes of an election, for each of its latest terms. */
   readonly votes?: readonly TermVotes[]
+  /** How it came about. Some may lie before the previous step's moment: `inDetail` leaves those out. */
+  readonly substeps?: readonly Substep[]
 }
+
+/** A real moment on the way to a step. Its sentence doesn't give away what comes later. */
+export type Substep = Pick<StoryStep, 'event' | 'title' | 'sentence'>
 
 /** What a step says. */
 export type StepWords = Omit<StoryStep, 'key' | 'from' | 'event'>

@@ -18,7 +18,7 @@ import { newWorld } from '../../core/world/new-world'
 import { leaderOf } from '../../core/world/queries'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import { createSimulation, headerOf } from '../../runtime/sim/simulation'
-import { loadPut } from './plot/load-put'
+import { loadPut } from './facts/load-put'
 import { drawnRun } from '../testing/drawn-run'
 import { checkStory } from '../testing/false-claims'
 import { foldPlot } from './timeline/fold-plot'
@@ -100,9 +100,10 @@ describe('a command to any server', () => {
       `A client sends put b=2 to ${leader}, which is down. If no reply comes, it tries another server.`,
     )
     simulation.run(2000)
-    expect(story().at(-1)?.title).toBe(
-      `put b=2 goes to ${leaderOf(simulation.world())}, and is committed`,
-    )
+    expect(titles(story()).slice(-2)).toEqual([
+      `put b=2 goes to ${leader}, which is down`,
+      'put b=2 is committed',
+    ])
     expect(check().falseOnes).toEqual([])
   })
 
@@ -278,7 +279,8 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])('the story of fuzzed run %i is well formed', (
       faults.add(`${step.event}: a key twice`)
     for (const [i, { from, event, title, sentence }] of story.entries()) {
       const isInOrder = (story[i - 1]?.event ?? 0) < from && from <= event && event <= step.event
-      const isPlain = sentence.length <= 160 && !/undefined|null|NaN|nobody/u.test(title + sentence)
+      const isPlain =
+        sentence.length <= 280 && !/undefined|null|NaN|nobody|…$/u.test(title + sentence)
       if (!isInOrder || !isPlain) faults.add(`${from} to ${event}: ${sentence}`)
     }
   }

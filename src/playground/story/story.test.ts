@@ -13,7 +13,7 @@ import { ruleScenarios } from '../../runtime/scenario/rules/rule-scenarios'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { runScenario } from '../../runtime/scenario/run/run'
 import { openDebugger } from '../debug/open-debugger'
-import { countsOf, total } from './plot/plot'
+import { countsOf, total } from './plot/episodes'
 import { openLink } from '../sharing/share-run'
 import { linkedRun } from '../testing/linked-run'
 import { foldPlot } from './timeline/fold-plot'
@@ -299,6 +299,7 @@ describe('the story of', () => {
         'S1 has the removal of S3 in its log. It reaches only 1 of 2 voters, so it cannot commit that.',
         'S2 times out, asks for votes and wins term 2 with 2 of 3 votes. S1 does not know, and still acts as leader.',
         'S2 stores x=2 on 2 of 3 servers, so it is committed.',
+        'The network heals. No link is cut any more.',
         'S1 replaces index 2 with the leader’s entries. What stood there was never committed, so no promise is broken. The removal of S3 is undone.',
       ],
     },
@@ -921,9 +922,11 @@ settle`)
     expect(sentences(story).join(' ')).toContain('S1 steps down, because S2 leads term 2.')
   })
 
-  it('a sentence that is too long is cut after a word', async () => {
+  it('a long sentence is told to its end', async () => {
     const story = await storyAfter('opt tail=1000000 answerOwnEntry=false')
-    expect(sentences(story).at(-1)).toMatch(/“A client gets the answer to its own entry, not to…$/u)
+    expect(sentences(story).at(-1)).toMatch(
+      /“A client gets the answer to its own entry, not to .* index”\.$/u,
+    )
   })
 
   it('a leader with a learner on its side reaches only some of the voters', async () => {
@@ -948,7 +951,7 @@ settle`)
     expect(titles(story)).toEqual(['S1 wins term 1 with the only vote'])
   })
 
-  it('an election with a dropped vote is one step', async () => {
+  it('an election keeps its place before a dropped vote, and names that vote at its end', async () => {
     const story = await storyOfScenario(`cluster S1 S2 S3
 crash S3
 timeout S1
@@ -958,11 +961,12 @@ timeout S2
 settle`)
     expect(titles(story)).toEqual([
       'S3 crashes',
+      'S1 asks for votes in term 1',
       'S2’s vote for S1 is dropped',
       'S2 wins term 2 with 2 of 3 votes',
     ])
-    expect(story[2]?.sentence).toMatch(/^A vote is lost, and term 1 has no winner\./u)
-    expect(story[2]?.votes?.[0]?.losers).toEqual([
+    expect(story[3]?.sentence).toMatch(/^A vote is lost, and term 1 has no winner\./u)
+    expect(story[3]?.votes?.[0]?.losers).toEqual([
       'In term 1, S1 got 1 of 3: S2 said yes, but its vote was lost; S3 was down.',
     ])
   })
@@ -997,7 +1001,7 @@ ready
 timeout S1
 timeout S2
 settle`)
-    expect(sentences(story).at(-1)).toMatch(/S2 .*wins term 3/u)
+    expect(sentences(story)).toContainEqual(expect.stringMatching(/S2 .*wins term 3/u))
     expect(sentences(story).join(' ')).not.toMatch(/no winner|votes split/u)
   })
 

@@ -1,7 +1,6 @@
 import { count } from '../../core/explain/words'
-import { ellipsize } from '../../core/lib/printable'
-import type { Episode } from './plot/episode'
-import type { Plot } from './plot/plot'
+import type { ViolationCause } from './facts/fact'
+import type { Episode, Episodes } from './plot/episodes'
 import { foldPlot } from './timeline/fold-plot'
 import type { Violation } from './timeline/mark'
 import type { Timeline } from './timeline/timeline-data'
@@ -13,7 +12,14 @@ import {
   stepDownWords,
   stuckWords,
 } from './election-words'
-import { catchUpWords, membersWords, replacementWords, snapshotWords } from './entry-words'
+import {
+  catchUpWords,
+  commitWaitsWords,
+  membersWords,
+  refusalWords,
+  replacementWords,
+  snapshotWords,
+} from './entry-words'
 import {
   byHandWords,
   crashWords,
@@ -23,19 +29,19 @@ import {
   recordWords,
   restartWords,
 } from './fault-words'
-import { bridgeWords, linksWords } from './links-words'
+import { bridgeWords, healWords, linksWords } from './links-words'
 import type { StepWords, StoryStep } from './story-step'
+import { substepsOf } from './substep-words'
 import { violationWords } from './violation-words'
 
-/** A longer sentence is cut. That mostly happens with long keys, values and error texts. */
-const maxSentenceLength = 160
-const longestWord = 20
+/** A violation with a cause leaves out its reasons beyond this length. */
+const longestWithCause = 160
 /** Two sentences of the same moment are both said up to this length. */
 const longestJoined = 130
 
 interface Told {
   readonly violations: Timeline['violations']
-  readonly causes: Plot['causes']
+  readonly causes: readonly ViolationCause[]
   readonly steps: readonly StoryStep[]
 }
 
@@ -47,11 +53,13 @@ export function storyOf({
   plot,
   violations,
 }: Pick<Timeline, 'plot' | 'violations'>): readonly StoryStep[] {
-  const { episodes, causes } = foldPlot(plot)
+  const {
+    episodes,
+    known: { causes },
+  } = foldPlot(plot)
   const known = stories.get(episodes)
   if (known?.violations === violations && known.causes === causes) return known.steps
-  const told = episodes.flatMap((episode) => splitAtViolation(episode, violations))
-  const all = [...told.map(stepOf), ...violationSteps(violations, episodes, causes)]
+  const all = withHeals(episodes, violationSteps(violations, episodes, causes))
   const moments = [...new Set(all.map(({ event }) => event))].toSorted((a, b) => a - b)
   const steps = moments.map((event, i) => {
     const step = joined(all.filter((each) => each.event === event))
@@ -66,19 +74,52 @@ export function storyOf({
   return steps
 }
 
+const detailedStories = new WeakMap<readonly StoryStep[], readonly StoryStep[]>()
+
+/** A story with its substeps in the place of each step that has any. Their keys begin with that of their step. */
+export function inDetail(story: readonly StoryStep[]): readonly StoryStep[] {
+  const known = detailedStories.get(story)
+  if (known !== undefined) return known
+  const detailed = story.flatMap((step, i) => openedStep(step, story[i - 1]?.event ?? 0))
+  detailedStories.set(story, detailed)
+  return detailed
+}
+
+/** The substeps of a step since the previous step's moment, up to its own. Without any, the step itself. */
+export function openedStep(step: StoryStep, previous: number): readonly StoryStep[] {
+  const own = step.substeps?.filter(({ event }) => event > previous) ?? []
+  const all = own.at(-1)?.event === step.event ? own : [...own, step]
+  if (all.length === 1) return [step]
+  return all.map(({ event, title, sentence }, i) => {
+    const from = (all[i - 1]?.event ?? Math.min(step.from, event) - 1) + 1
+    return { key: `${step.key}/${i}`, kind: step.kind, from, event, title, sentence }
+  })
+}
+
 /** The index of the last step that has happened at an event, or -1. */
 export function stepAt(story: readonly StoryStep[], event: number): number {
   return story.findLastIndex((step) => step.event <= event)
 }
 
-/** A repair is told when the old leader steps down. A violation before that must not precede its cause. */
-function splitAtViolation(episode: Episode, violations: readonly Violation[]): readonly Episode[] {
-  if (episode.type !== 'links' || episode.resignation === null) return [episode]
-  const { changedAt, event, resignation } = episode
-  if (!violations.some((each) => changedAt < each.event && each.event < event)) return [episode]
+/** The steps of the episodes, and then the violations. A heal and the end of the leader that it brings about are one step. */
+function withHeals(episodes: Episodes, violations: readonly StoryStep[]): readonly StoryStep[] {
+  const steps = episodes.map(stepOf)
+  const told = episodes.filter(({ type }) => type !== 'sum')
+  const healed = told.flatMap((heal, i) => {
+    const end = told[i + 1]
+    if (heal.type !== 'links' || end?.type !== 'stepDown' || end.because !== 'higherTerm') return []
+    const isHeal = heal.before.cuts.length > 0 && heal.after.cuts.length === 0
+    // A violation must not precede its cause, and a moment has room for only so much.
+    const isCrowded =
+      told[i + 2]?.event === end.event ||
+      violations.some(({ event }) => heal.event <= event && event <= end.event)
+    return isHeal && !isCrowded ? [{ heal, end }] : []
+  })
+  const parts = new Set(healed.flatMap(({ heal, end }) => [heal.key, end.key]))
   return [
-    { ...episode, event: changedAt, resignation: null },
-    { type: 'stepDown', key: `stepDown ${event}`, from: event, event, ...resignation },
+    ...steps.filter(({ key }) => !parts.has(key)),
+    ...healed.map(({ heal, end }) => ({ ...stepOf(heal), ...healWords(end), event: end.event })),
+    ...violations,
   ]
 }
 
@@ -86,8 +127,7 @@ function stepOf(episode: Episode): StoryStep {
   const known = toldEpisodes.get(episode)
   if (known !== undefined) return known
   const { key, from, event } = episode
-  const words = wordsOf(episode)
-  const step = { ...words, key, from, event, sentence: fitted(words.sentence) }
+  const step = { ...wordsOf(episode), key, from, event, substeps: substepsOf(episode) }
   toldEpisodes.set(episode, step)
   return step
 }
@@ -134,6 +174,10 @@ function wordsOf(episode: Episode): StepWords {
       return snapshotWords(episode)
     case 'members':
       return membersWords(episode)
+    case 'refusal':
+      return refusalWords(episode)
+    case 'commitWaits':
+      return commitWaitsWords(episode)
   }
 }
 
@@ -141,7 +185,7 @@ function wordsOf(episode: Episode): StepWords {
 function violationSteps(
   violations: readonly Violation[],
   episodes: readonly Episode[],
-  causes: Plot['causes'],
+  causes: readonly ViolationCause[],
 ): readonly StoryStep[] {
   return violations.flatMap((violation) => {
     const { event, invariant } = violation
@@ -155,10 +199,10 @@ function violationSteps(
       together,
       episodes,
       cause,
-      cause === undefined ? longestJoined : maxSentenceLength,
+      cause === undefined ? longestJoined : longestWithCause,
     )
     const key = `violation ${event} ${invariant}`
-    return [{ ...words, key, from: event, event, sentence: fitted(words.sentence) }]
+    return [{ ...words, key, from: event, event }]
   })
 }
 
@@ -176,6 +220,11 @@ function joined(steps: readonly StoryStep[]): StoryStep {
       ...step,
       whyEvent: step.whyEvent ?? before.whyEvent ?? step.event,
       kind: main.kind,
+      // The moment has more to tell than either's last substep.
+      substeps:
+        [before, step]
+          .map(({ substeps = [] }) => substeps.filter(({ event }) => event < step.event))
+          .findLast(({ length }) => length > 0) ?? [],
       key: before.key,
       from: Math.min(before.from, step.from),
       title:
@@ -185,11 +234,4 @@ function joined(steps: readonly StoryStep[]): StoryStep {
       sentence: both.find(({ length }) => length <= longestJoined) ?? main.sentence,
     }
   })
-}
-
-/** A text that is too long is cut after a word, unless that would lose much of it. */
-function fitted(text: string): string {
-  const wordEnd = text.lastIndexOf(' ', maxSentenceLength - 1)
-  const kept = wordEnd >= maxSentenceLength - longestWord ? wordEnd : maxSentenceLength - 1
-  return ellipsize(text, maxSentenceLength, kept)
 }

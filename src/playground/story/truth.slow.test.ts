@@ -105,7 +105,7 @@ it('tells a commit by the old members before the promotion that it allows', asyn
   expect(checkStory(first, steps).falseOnes).toEqual([])
   const afterRestart = story.findIndex((step) => step.sentence.startsWith('S2 restarts')) + 1
   expect(story.slice(afterRestart, afterRestart + 2).map((step) => step.sentence)).toEqual([
-    'S1 stores x=2 on 3 of 5 voters, so it is committed.',
+    'S1 stores x=2 on 3 of 5 voters, so it is committed. It is in the log more than once, but is executed only once.',
     'S6 becomes a voter, because it has caught up. A majority is now 4 of 6.',
   ])
 })
@@ -121,7 +121,7 @@ it('names the server whose reply the client took, if two have answered a read', 
 it('calls a refusal only a part of the cause, if that vote would not have been enough', async () => {
   const { story } = await linkedRun('removed-candidate')
   expect(story.map((step) => step.sentence)).toContain(
-    'S1 is not a member. S1 gets only 1 of 5 votes in term 3, partly because S5 had a newer log.',
+    'S1 is not a member. S1 gets only 1 of 5 votes in term 4, partly because S5 had a newer log.',
   )
 })
 

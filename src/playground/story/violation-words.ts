@@ -1,6 +1,7 @@
 import { listed } from '../../core/explain/words'
 import { withoutRunIds } from '../../core/explain/phrase'
-import type { Episode, ViolationCause } from './plot/episode'
+import type { ViolationCause } from './facts/fact'
+import type { Episode } from './plot/episodes'
 import type { Violation } from './timeline/mark'
 import { commandName } from './command-words'
 import type { StepWords } from './story-step'

@@ -17,9 +17,9 @@ import { isLinked } from '../../core/world/partition'
 import { configurationIn, logOf, placedOf, serversOf } from '../../core/world/queries'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import type { World } from '../../core/world/world'
-import { commandAt } from '../story/plot/commands'
+import { commandAt } from '../story/facts/commands'
 import { commandName } from '../story/command-words'
-import { storyOf } from '../story/story'
+import { inDetail, storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
 import { extendTimeline, newTimeline, withViolation } from '../story/timeline/timeline'
 import { about, decisionsOf, listOf, names, raftOf, type Claim, type Facts } from './claim'
@@ -397,7 +397,7 @@ const claims: readonly Claim[] = [
       ),
   ],
   [
-    /(S\d) refuses .*, because/u,
+    /(S\d) refuses (?!to |S\d’s).*, because/u,
     (facts, id) =>
       outcomesOf(facts, id).some(
         (outcome) => outcome.type !== 'done' || outcome.reply.type === 'expired',
@@ -450,7 +450,8 @@ export function checkStory(
   // Violations come last, because their sentences may take the place of others.
   for (const { event, invariant, detail } of fold.violations())
     timeline = withViolation(timeline, event, invariant, detail)
-  for (const each of storyOf(timeline)) seen.set(`${each.event} ${each.sentence}`, each)
+  for (const each of [...storyOf(timeline), ...inDetail(storyOf(timeline))])
+    seen.set(`${each.event} ${each.sentence}`, each)
   const falseOnes = [...seen.values()].flatMap(({ event, sentence }) => {
     const past = steps.slice(0, event - first.count)
     const facts = { world: past.at(-1)?.applied.world ?? first, past }

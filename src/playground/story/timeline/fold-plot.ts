@@ -1,6 +1,6 @@
 import { append, emptyList, slice, type List } from '../../../core/lib/persistent-list'
-import { extendPlot, newPlot, plotAfterJump } from '../plot/extend-plot'
-import { emptyPlot, type Plot } from '../plot/plot'
+import { observe, observeJump, observeStart } from '../facts/observe'
+import { emptyPlot, extendPlot, type Plot } from '../plot/plot'
 import { lastOf } from './event-list'
 import type { LazyPlot, PlotVersion } from './lazy-plot'
 
@@ -21,12 +21,15 @@ export function foldPlot(lazy: LazyPlot): Plot {
 
 function versionsAfter(versions: List<PlotVersion>, { event, state }: LazyPlot): List<PlotVersion> {
   if (state.type === 'folded') return state.versions
-  if (state.type === 'start') return addVersion(versions, event, newPlot(state.world))
+  if (state.type === 'start')
+    return addVersion(versions, event, extendPlot(emptyPlot, state.world, observeStart))
   const before = lastOf(versions)?.plot ?? emptyPlot
+  // A story that has not begun has no gap.
+  const skipped = before.episodes.length === 0 ? 0 : event - state.before.event
   const plot =
     state.type === 'step'
-      ? extendPlot(before, state.step)
-      : plotAfterJump(before, state.world, event - state.before.event)
+      ? extendPlot(before, state.step.applied.world, (observer) => observe(observer, state.step))
+      : extendPlot(before, state.world, (observer) => observeJump(observer, skipped))
   return plot === before ? versions : addVersion(versions, event, plot)
 }
 

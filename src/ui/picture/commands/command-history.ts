@@ -1,6 +1,6 @@
 import type { Client, ClientResult } from '../../../core/client/client'
 import type { Debugger } from '../../../playground/debug/debugger'
-import { answererOf } from '../../../playground/story/plot/commands'
+import { answererOf } from '../../../playground/story/facts/clients'
 import { between, countThrough } from '../../../playground/story/timeline/event-list'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import type { Operation } from '../../../core/kv/operation'

@@ -17,8 +17,8 @@ import {
   serversOf,
 } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import type { Connected, Reach, ServerReach } from './episode'
-import type { Plot } from './plot'
+import type { Connected, Reach, ServerReach } from './fact'
+import type { Observer } from './observer'
 
 /** The voters that pass a test. */
 export function votersWhere(
@@ -63,9 +63,9 @@ export function bestConnected(world: World): Connected | null {
   return best.find(({ server }) => server === leader) ?? best[0] ?? null
 }
 
-/** The leader, unless a later term has had one. Without a no-op, only the plot knows of a leader that wrote nothing. */
-export function latestLeader({ ledTerm }: Plot, world: World): ServerId | null {
+/** The leader, unless a later term has had one. Without a no-op, only the observer knows of a leader that wrote nothing. */
+export function latestLeader({ world, known }: Observer): ServerId | null {
   const leader = currentLeaderOf(world)
   const raft = leader === null ? undefined : world.servers[leader]?.server?.raft
-  return raft !== undefined && raft.currentTerm >= ledTerm ? leader : null
+  return raft !== undefined && raft.currentTerm >= known.ledTerm ? leader : null
 }

@@ -2,6 +2,9 @@ import type { ClientResult } from '../../../core/client/client'
 import type { Contact } from '../../../core/explain/contact'
 import type { Operation, Reply } from '../../../core/kv/operation'
 import type {
+  AdminRefusal,
+  AdminRequest,
+  AppendRefusal,
   Configuration,
   Position,
   ReadMode,
@@ -12,51 +15,78 @@ import type {
 import type { DiskSetting, DiskFault } from '../../../core/server/disk-fault'
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
+import type { ServerDecision } from '../../../core/server/step'
 import type { WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 
-/** The facts of one step of the story, without words. They describe the world at `event`. */
-export type Episode = Span & Facts
-export type EpisodeOf<Type extends Facts['type']> = Extract<Episode, { readonly type: Type }>
-
-interface Span {
-  /** Stays the same while the episode grows. */
-  readonly key: string
-  readonly from: number
+/** Something that happened at one event, without words. It describes the world at that event, and is never revised. */
+export type Fact = Happening & {
   readonly event: number
+  /** Whether it is an act of the user or a fault. The steps before it then stay where they are. */
+  readonly isAct: boolean
 }
+export type FactOf<Type extends Fact['type']> = Extract<Fact, { readonly type: Type }>
+export type DecisionOf<Type extends ServerDecision['type']> = Extract<
+  ServerDecision,
+  { readonly type: Type }
+>
 
-export type Facts =
-  | CommandFacts
-  | ElectionFacts
-  | SumFacts
-  | LinksFacts
+export type Happening =
+  | Incident
+  /** A command has come one stage further. */
+  | { readonly type: 'command'; readonly stage: CommandStage; readonly command: Command }
+  | {
+      readonly type: 'vote'
+      readonly news: ElectionNews
+      /** The highest term that had a leader before, or may have had one. */
+      readonly ledTerm: number
+      readonly successors: Successors
+    }
+  /** A part of how a step about this subject comes about. */
+  | {
+      readonly type: 'detail'
+      readonly subject: string
+      readonly server: ServerId
+      readonly detail: Detail
+    }
+  /** The commands since an event turn out to be the beginning of a load. */
+  | { readonly type: 'load'; readonly from: number }
+
+/** What a server does on the way to a step. With `resent` and `copyLost`, it is the receiver. */
+export type Detail =
+  | { readonly type: 'requestsSent'; readonly term: number }
+  | { readonly type: 'answerSent'; readonly term: number }
+  | {
+      readonly type:
+        'resent' | 'appendedAgain' | 'copyLost' | 'readForwarded' | 'readNoted' | 'readConfirmed'
+    }
+  | { readonly type: 'changeCopied'; readonly index: number }
+  | {
+      readonly type: 'refused'
+      readonly leader: ServerId
+      readonly because: Exclude<AppendRefusal, { type: 'olderTerm' }>
+    }
+  | { readonly type: 'backtracked'; readonly follower: ServerId; readonly nextIndex: number }
+  | { readonly type: 'snapshotSent'; readonly follower: ServerId }
+
+/** A fact that is a step of the story by itself. Where it lists `servers`, it has one, and a step may have more. */
+export type Incident =
+  /** Many things, only counted. */
+  | { readonly type: 'sum'; readonly counts: Counts }
+  | LinksChange
+  | Crash
   /** Servers ask for votes, but reach too few voters to win. */
   | {
       readonly type: 'stuck'
       readonly servers: readonly ServerId[]
       readonly isPreVote: boolean
       readonly reach: ServerReach
+      /** Whether they have missed a change of the voters. */
+      readonly isOutdated: boolean
     }
   /** A new server starts during a partition, with links to all of its sides. */
   | { readonly type: 'bridge'; readonly server: ServerId; readonly sides: number }
   | ({ readonly type: 'stepDown' } & Resignation)
-  | {
-      readonly type: 'crash'
-      readonly servers: readonly ServerId[]
-      readonly leader: ServerId | null
-      readonly failure: string | null
-      readonly fault: DiskFault | null
-      /** The voters that still run. */
-      readonly running: Reach
-      /** Null if none of them can exchange messages with a majority. */
-      readonly connected: Connected | null
-      /** Whether no crashed server has suffered a disk fault. */
-      readonly areDisksWhole: boolean
-      /** The end of the log before a disk fault, to tell after the restart what is missing. */
-      readonly lastIndex: number
-      readonly lastWrite: Operation | null
-    }
   | {
       readonly type: 'restart'
       readonly servers: readonly ServerId[]
@@ -143,15 +173,52 @@ export type Facts =
   | {
       readonly type: 'members'
       readonly server: ServerId
-      /** The index of the entry; null if the configuration was set by hand. */
-      readonly index: number | null
+      /** A configuration that is set by hand has no entry. Once a change is committed, other servers learn of that. */
+      readonly stage: 'byHand' | 'appended' | 'committed' | 'learned'
+      readonly index: number
       readonly before: Configuration
       readonly after: Configuration
       /** The leader's reach, if that is too small to commit the change. */
       readonly obstacle: ServerReach | null
       /** Whether a rule is off, so that fewer servers than a majority decide. */
       readonly isQuorumWeak: boolean
+      /** Whether the server has a later change in its log already. */
+      readonly isSuperseded: boolean
     }
+  /** A server refuses a change of members or a handover. */
+  | {
+      readonly type: 'refusal'
+      readonly server: ServerId
+      readonly ask: AdminRequest
+      readonly because: AdminRefusal
+    }
+  /** A majority has an entry of an earlier term, which the leader may not commit by counting its copies (§5.4.2). */
+  | {
+      readonly type: 'commitWaits'
+      readonly server: ServerId
+      readonly entry: Position
+      readonly term: number
+      /** Null if the entry holds no command. */
+      readonly operation: Operation | null
+      readonly copies: Copies
+    }
+
+export interface Crash {
+  readonly type: 'crash'
+  readonly servers: readonly ServerId[]
+  readonly leader: ServerId | null
+  readonly failure: string | null
+  readonly fault: DiskFault | null
+  /** The voters that still run. */
+  readonly running: Reach
+  /** Null if none of them can exchange messages with a majority. */
+  readonly connected: Connected | null
+  /** Whether no crashed server has suffered a disk fault. */
+  readonly areDisksWhole: boolean
+  /** The end of the log before a disk fault, to tell after the restart what is missing. */
+  readonly lastIndex: number
+  readonly lastWrite: Operation | null
+}
 
 export type Settings = Pick<World, 'options' | 'rules'>
 
@@ -215,18 +282,29 @@ export interface Resignation {
   readonly sender: ServerId
 }
 
-interface LinksFacts {
+interface LinksChange {
   readonly type: 'links'
   readonly before: LinkRules
   readonly after: LinkRules
   /** The sides, if the cuts are exactly a partition. */
   readonly sides: readonly (readonly ServerId[])[]
   readonly leader: { readonly server: ServerId; readonly reach: ServerReach } | null
-  /** The event of the last change. */
-  readonly changedAt: number
-  /** The leader that stepped down once the links were repaired. */
-  readonly resignation: Resignation | null
 }
+
+/**
+ * The life of a command. A client that gets no answer has `asked` another server. A write is `appended`, `copied`,
+ * `committed` and `learned` by followers; a later copy of it is `repeated`. A read that has to wait is `noted`.
+ */
+export type CommandStage =
+  | 'sent'
+  | 'asked'
+  | 'noted'
+  | 'appended'
+  | 'copied'
+  | 'committed'
+  | 'learned'
+  | 'repeated'
+  | 'ended'
 
 /** How far a client's command has come. */
 export interface Command {
@@ -253,17 +331,28 @@ export interface Command {
   readonly committedAt: number | null
   /** What came of executing the entry, whether or not the client knows. */
   readonly reply: Reply | null
-  /** Whether the session had executed the command before. */
-  readonly isRepeat: boolean
+  /**
+   * What came of a second entry with this command: the session has `remembered` it, or it was `executed` again. It is
+   * the `only` one that was followed if the first is from before this command was sent.
+   */
+  readonly repeat: 'remembered' | 'executed' | 'only' | null
+  /** Whether the client has sent it more than once, and whether a reply was lost before that. */
+  readonly isResent: boolean
+  readonly isReplyLost: boolean
   readonly isReplaced: boolean
-  /** Whether another server had stored it before the one that has it now. */
-  readonly isSentAgain: boolean
+  /** Whether an earlier leader had appended it too. */
+  readonly isMoved: boolean
   /** Whether a rule is off, so that the commit does not wait for the disks of a majority. */
   readonly isCommitWeak: boolean
   /** Whether the entry is of an earlier term, and so was committed only by a later entry (§5.4.2). */
   readonly isInherited: boolean
-  /** What each server's reply to a read relied on, or null if that is not known. A lease read falls back to a round of messages. */
-  readonly readBy: Readonly<Partial<Record<ServerId, ReadBasis | null>>>
+  /** Another write that waited at the commit. */
+  readonly waiting: Operation | null
+  /** For a read: the committed value of its key when it was sent, and the last entry that had been applied. */
+  readonly latest: { readonly index: number; readonly value: string | null } | null
+  /** The leader that a follower has asked to confirm the read. */
+  readonly forwardedTo: ServerId | null
+  readonly readBy: Readonly<Partial<Record<ServerId, ReadAnswer>>>
   /** The server whose reply ended the command. A client that retries may get several. */
   readonly answeredBy: ServerId | null
   /** A write that has replaced a read's value, and was committed after the read was sent. */
@@ -272,60 +361,55 @@ export interface Command {
   readonly result: ClientResult | null
 }
 
+interface ReadAnswer {
+  /** What the reply relied on, or null if that is not known. A lease read falls back to a round of messages. */
+  readonly basis: ReadBasis | null
+  /** The last entry that the server had applied. */
+  readonly applied: number
+}
+
 /** unconfirmed: a rule is off, so the leader has not asked whether it still leads. */
 export type ReadBasis = ReadMode | 'unconfirmed'
 
-/** Why a command waits. */
-export type Obstacle = 'noLeader' | 'noMajority' | 'down' | 'frozen'
+/**
+ * Why a command waits. With `ownTerm`, the leader has not committed an entry of its term yet (§8). With `noContact`, a
+ * follower has forwarded a read to a leader that it can't reach.
+ */
+export type Obstacle = 'noLeader' | 'noMajority' | 'down' | 'frozen' | 'ownTerm' | 'noContact'
 
-interface CommandFacts {
-  readonly type: 'command'
-  readonly command: Command
-  /** Whether an earlier episode told that the command was sent. */
-  readonly isOutcome: boolean
-  /** Another write that waits meanwhile. */
-  readonly waiting: Operation | null
-}
+export type ElectionNews =
+  | { readonly type: 'candidacy'; readonly candidacy: Candidacy }
+  | ({ readonly type: 'ballot'; readonly voter: ServerId; readonly ballot: Ballot } & Pick<
+      Candidacy,
+      'server' | 'term' | 'isPreVote'
+    >)
+  /** An answer has reached a candidate after its term. */
+  | { readonly type: 'lateAnswer'; readonly term: number }
+  /** A successor campaigns for this term because a leader has asked it to. */
+  | {
+      readonly type: 'timeoutNow'
+      readonly from: ServerId
+      readonly to: ServerId
+      readonly term: number
+    }
+  /** All candidates have given up, and this leader stays. */
+  | { readonly type: 'needless'; readonly leader: ServerId }
+  | Win
 
-interface ElectionFacts {
-  readonly type: 'election'
-  readonly firstTerm: number
-  /** The highest term that had a leader before, or may have had one. A server that is behind may ask for votes in it. */
-  readonly ledTerm: number
-  /** The latest ones, oldest first. */
-  readonly candidacies: readonly Candidacy[]
-  /** The same at the episode's moment, without the answers that came later. */
-  readonly shown: readonly Candidacy[]
-  readonly handOvers: readonly HandOver[]
-  /** The leader that stepped down for a candidate's term. */
-  readonly deposed: { readonly server: ServerId; readonly term: number } | null
-  /** Null while the election goes on. */
-  readonly end:
-    | {
-        readonly type: 'won'
-        readonly server: ServerId
-        readonly term: number
-        readonly votes: number
-        readonly voters: number
-        /** Without some rules, fewer votes than a majority win. */
-        readonly isMajority: boolean
-        /** A leader of an older term that still leads. */
-        readonly oldLeader: { readonly server: ServerId; readonly isFrozen: boolean } | null
-      }
-    | { readonly type: 'needless'; readonly leader: ServerId }
-    /** The votes were split or refused, or a leader has stepped down, and the next term is an episode of its own. */
-    | { readonly type: 'failed' }
-    | null
-}
-
-/** A successor campaigns for this term because a leader has asked it to. */
-export interface HandOver {
-  readonly from: ServerId
-  readonly to: ServerId
+export interface Win {
+  readonly type: 'won'
+  readonly server: ServerId
   readonly term: number
-  /** Whether the leader has given up, or has chosen another successor, by the election's moment. */
-  readonly isLate: boolean
+  readonly votes: number
+  readonly voters: number
+  /** Without some rules, fewer votes than a majority win. */
+  readonly isMajority: boolean
+  /** A leader of an older term that still leads. */
+  readonly oldLeader: { readonly server: ServerId; readonly isFrozen: boolean } | null
 }
+
+/** The successor in each server's latest handover; null if the server has given that up. */
+export type Successors = Readonly<Partial<Record<ServerId, ServerId | null>>>
 
 /** One server's attempt to win one term, with what became of its request to each voter. */
 export interface Candidacy {
@@ -343,12 +427,6 @@ export type Ballot =
   | VoteRefusal
   /** granted: the vote is given, but the candidate has not counted it. */
   | { readonly type: 'counted' | 'granted' | 'unanswered' | 'down' | 'requestLost' | 'voteLost' }
-
-/** Many things, only counted. */
-interface SumFacts {
-  readonly type: 'sum'
-  readonly counts: Counts
-}
 
 export type Counted =
   | 'writes'

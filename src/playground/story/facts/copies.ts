@@ -1,5 +1,7 @@
+import { digest } from '../../../core/lib/digest'
 import {
   currentConfiguration,
+  entryAt,
   hasQuorum,
   logIndex,
   termAt,
@@ -15,14 +17,20 @@ import type { ServerDecision } from '../../../core/server/step'
 import { diskOf } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
-import type { Command, Copies, Reach } from './episode'
+import type { Command, Copies, DecisionOf, Reach } from './fact'
 import { isQuorumWeak, votersWhere } from './reach'
-
-type MembersTaken = Extract<ServerDecision, { readonly type: 'configurationTaken' }>
 
 /** The voters whose logs hold an entry. It need not be on their disks yet. */
 export function copiesOf(world: World, raft: RaftNode, entry: Position): Copies {
-  const known = votersWhere(world, currentConfiguration(raft), (id) => isInLog(world, id, entry))
+  // A term with two leaders has different entries at one index.
+  const own = entryAt(raft.log, entry.index)
+  const isSame = (slot: ServerSlot | undefined) =>
+    slot !== undefined && digest(entryAt(logOf(slot), entry.index) ?? own) === digest(own)
+  const known = votersWhere(
+    world,
+    currentConfiguration(raft),
+    (id) => isInLog(world, id, entry) && isSame(world.servers[id]),
+  )
   return withDoubts(world, entry, known)
 }
 
@@ -36,8 +44,14 @@ export function committedCopiesOf(
   return copiesAmong(world, configuration, entry)
 }
 
-/** The same among the voters of a configuration. */
-export function copiesAmong(
+/** A committed command with the copies that it has now, among the members that committed it. */
+export function recounted(world: World, command: Command): Command {
+  const { entry, copies, committedAt } = command
+  if (entry === null || copies === null || committedAt === null) return command
+  return { ...command, ...copiesAmong(world, copies.configuration, entry) }
+}
+
+function copiesAmong(
   world: World,
   configuration: Configuration,
   entry: Position,
@@ -48,7 +62,9 @@ export function copiesAmong(
 }
 
 /** The changes of members that a leader appends in a step after its last commit, such as a promotion that waited for it. */
-export function changesAfterCommit(decisions: readonly ServerDecision[]): readonly MembersTaken[] {
+export function changesAfterCommit(
+  decisions: readonly ServerDecision[],
+): readonly DecisionOf<'configurationTaken'>[] {
   const commit = decisions.findLastIndex(({ type }) => type === 'committed')
   if (commit < 0) return []
   return decisions.slice(commit).filter((each) => each.type === 'configurationTaken')

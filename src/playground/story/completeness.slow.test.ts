@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest'
+
+import { defaultRaftOptions, paperOptions } from '../../core/raft/index'
+import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
+import { parseScenario } from '../../runtime/scenario/language/parse'
+import { scenarioHeader } from '../../runtime/scenario/run/first-world'
+import { runScenario } from '../../runtime/scenario/run/run'
+import { lessons } from '../../runtime/scenario/testing/scenario-files'
+import { openDebugger } from '../debug/open-debugger'
+import { handOverActs, memberActs, mixedActs, playActs, randomActs } from '../testing/acted-run'
+import { gapsOfStory } from '../testing/completeness'
+import { checkStory } from '../testing/false-claims'
+
+/** `STORY_SEEDS=10` runs ten times as many. */
+const rounds = Number(process.env['STORY_SEEDS'] ?? 1)
+const kinds = { randomActs, mixedActs, memberActs, handOverActs }
+const runs = Object.entries(kinds).flatMap(([name, actsOf]) =>
+  Array.from({ length: 4 * rounds }, (_, i) => ({ name, actsOf, seed: i + 1 })),
+)
+
+it.each(runs)('the story of $name $seed is complete and in order', async ({ actsOf, seed }) => {
+  const options = seed % 2 === 0 ? defaultRaftOptions : paperOptions
+  const { first, steps } = await playActs(actsOf(seed), seed, options)
+  expect(gapsOfStory(first, steps)).toEqual([])
+})
+
+it.each(lessons)('the story of each branch of $name is complete and true', async ({ text }) => {
+  const parsed = parseScenario(text)
+  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+  const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
+  await runScenario(parsed.scenario, cluster)
+  for (const { id, earliest, length } of cluster.state().branches) {
+    const first = await cluster.worldAt(earliest, id)
+    const steps = await cluster.events(earliest + 1, length, id)
+    expect(gapsOfStory(first, steps)).toEqual([])
+    expect(checkStory(first, steps).falseOnes).toEqual([])
+  }
+})

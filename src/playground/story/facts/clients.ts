@@ -1,0 +1,231 @@
+import type { ClientResult } from '../../../core/client/client'
+import type { ClientStepReport } from '../../../core/client/report'
+import { definitionOf, type Operation } from '../../../core/kv/operation'
+import { get } from '../../../core/lib/persistent-map'
+import { commitRules, readRules, type ServerId } from '../../../core/raft/index'
+import type {
+  ClientOutcome,
+  ClientRead,
+  ClientRequest,
+  ClientResponse,
+  Message,
+} from '../../../core/server/messages'
+import type { ServerDecision } from '../../../core/server/step'
+import type { Applied } from '../../../core/world/applied'
+import { leaderOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { findCommand, isOver, noteCommand, rememberCommand, sentIn } from './commands'
+import { recounted } from './copies'
+import { noteDetail } from './details'
+import type { Command, Counts, Obstacle } from './fact'
+import { joinsLoad } from './load'
+import { noteAct, noteCounts, remember, type Observer } from './observer'
+import { reachOf } from './reach'
+
+/** The most commands that are followed at a time. Older ones are only counted when they end. */
+const maxOpenCommands = 16
+/** A copy of a command may be committed after its client has got the reply. */
+const maxEndedCommands = 4
+
+type Sent = Pick<Command, 'id' | 'operation' | 'mode' | 'server' | 'asked'>
+
+/** The commands that a client sends in a step, sends again, and ends. */
+export function afterClientStep(
+  observer: Observer,
+  { client, inputs }: ClientStepReport,
+  applied: Applied,
+): void {
+  const { world, settled } = applied
+  const pending = world.clients[client]?.pending ?? []
+  const given = inputs.flatMap((input) => (input.type === 'submit' ? [input.operation] : []))
+  const latest = given.length === 0 ? [] : pending.slice(-given.length)
+  for (const { serial, operation, pinned: server, lastAsked, request } of latest) {
+    const mode = request.type === 'read' ? (request.mode ?? world.options.reads) : null
+    const sent = { id: `${client} ${serial}`, operation, mode, server, asked: server ?? lastAsked }
+    if (given.includes(operation)) send(observer, sent)
+  }
+  if (observer.known.commands.length > 0)
+    for (const { message } of [...applied.sent, ...applied.lost]) afterAttempt(observer, message)
+  for (const { serial, operation, result } of settled) {
+    const command = findCommand(observer, client, serial)
+    if (command === undefined) noteCounts(observer, countOf(operation, result))
+    else end(observer, { ...command, answeredBy: answererOf(applied, serial), result })
+  }
+}
+
+/** How an operation that has ended is counted. A write is counted when it is committed, not when it is answered. */
+export function countOf(operation: Operation, { type }: ClientResult): Counts {
+  if (type !== 'done') return { failed: 1 }
+  return definitionOf(operation).isRead ? { reads: 1 } : {}
+}
+
+/** The server whose reply a client has used in a step. A result counts for more than a refusal. */
+export function answererOf({ taken }: Applied, serial: number): ServerId | null {
+  const replies = taken
+    .map(({ message }) => message)
+    .filter((message) => message.type === 'ClientResponse')
+    .filter((message) => message.serial === serial)
+  return (replies.find(({ outcome }) => outcome.type === 'done') ?? replies.at(-1))?.from ?? null
+}
+
+/** Follows a client from server to server, until one of them takes its command. */
+function afterAttempt(observer: Observer, message: Message): void {
+  if (message.type !== 'ClientRequest' && message.type !== 'ClientRead') return
+  const { from, to: asked, serial } = message
+  const command = findCommand(observer, from, serial)
+  if (command === undefined || command.from === observer.world.count) return
+  const isResent = command.asked !== null
+  if (isResent && !command.isResent) noteDetail(observer, command.id, asked, { type: 'resent' })
+  if (command.server === null && asked !== command.asked) {
+    const next = { ...command, asked, isResent }
+    const obstacle = obstacleFor(observer.world, next)
+    // Without a leader, it is no news which server the client tries.
+    if (obstacle !== 'noLeader') return noteCommand(observer, 'asked', { ...next, obstacle })
+  }
+  if (isResent && !command.isResent) rememberCommand(observer, { ...command, isResent })
+}
+
+/** A command that the user hands to a server, without a client. It may be a retry of an earlier one. */
+export function afterRequest(observer: Observer, request: ClientRequest | ClientRead): void {
+  const { from, to: server, serial } = request
+  const operation: Operation | undefined =
+    request.type === 'ClientRead'
+      ? { type: 'get', key: request.key }
+      : sentIn(request.command)?.operation
+  if (operation === undefined) return
+  const mode = request.type === 'ClientRead' ? (request.mode ?? observer.world.options.reads) : null
+  send(observer, { id: `${from} ${serial}`, operation, mode, server, asked: server })
+}
+
+/** A command without a client ends when the server replies. */
+export function afterReplies(observer: Observer, { world, sent, decisions }: Applied): void {
+  for (const { message } of sent) {
+    if (message.type !== 'ClientResponse' || message.to in world.clients) continue
+    const { from, to, serial, outcome } = message
+    const command = findCommand(observer, to, serial)
+    if (command?.result === null)
+      end(observer, { ...command, answeredBy: from, result: resultOf(outcome) })
+    else if (command === undefined && serial > 0)
+      noteCounts(observer, countOfReply(message, decisions))
+  }
+}
+
+export function afterLostReply(observer: Observer, message: Message): void {
+  if (message.type !== 'ClientResponse' || message.outcome.type !== 'done') return
+  const command = findCommand(observer, message.to, message.serial)
+  if (command?.result === null && !command.isReplyLost && !command.isResent)
+    rememberCommand(observer, { ...command, isReplyLost: true })
+}
+
+function send(observer: Observer, sent: Sent): void {
+  if (joinsLoad(observer, sent)) return
+  const { world, known } = observer
+  const first = known.commands.find(({ id }) => id === sent.id)
+  const command: Command = {
+    ...unsent,
+    ...sent,
+    from: world.count,
+    obstacle: obstacleFor(world, sent),
+    entry: first?.committedAt === null ? first.entry : null,
+    isResent: first !== undefined && sent.mode === null,
+    latest: sent.mode === null ? null : latestValue(world, sent.operation.key),
+  }
+  const others = known.commands.filter((each) => each !== first)
+  const open = others.filter((each) => !isOver(each))
+  const ended = others.filter(isOver).slice(-maxEndedCommands)
+  remember(observer, {
+    commands: [...ended, ...open.slice(1 - maxOpenCommands), command],
+    isCounting: known.isCounting || open.length >= maxOpenCommands,
+  })
+  noteAct(observer, { type: 'command', stage: 'sent', command })
+}
+
+const unsent = {
+  copies: null,
+  isWritten: false,
+  tooFew: null,
+  committedAt: null,
+  reply: null,
+  repeat: null,
+  isReplyLost: false,
+  isReplaced: false,
+  isMoved: false,
+  isCommitWeak: false,
+  isInherited: false,
+  waiting: null,
+  forwardedTo: null,
+  readBy: {},
+  answeredBy: null,
+  overlapping: null,
+  result: null,
+} as const
+
+/** The value of a key on the server that has applied the most. */
+function latestValue({ servers }: World, key: string): Command['latest'] {
+  const running = Object.values(servers).flatMap(({ server }) => server ?? [])
+  const [ahead] = running.toSorted((a, b) => b.lastApplied - a.lastApplied)
+  return ahead ? { index: ahead.lastApplied, value: get(ahead.store.values, key) ?? null } : null
+}
+
+/** The fault that keeps a command from the server that is asked, or that server from a majority. */
+function obstacleFor(world: World, { mode, server, asked }: Sent): Obstacle | null {
+  if (server === null && mode !== 'local' && leaderOf(world) === null) return 'noLeader'
+  if (asked === null) return null
+  const slot = world.servers[asked]
+  if (slot?.status !== 'up') return slot?.status === 'frozen' ? 'frozen' : 'down'
+  const isLeader = slot.server?.raft.role.type === 'leader'
+  const { rules } = world
+  const isLogged = mode === null || mode === 'log'
+  if (!isLogged && (mode !== 'readIndex' || !rules.confirmReads)) return null
+  const { isQuorum } = reachOf(world, asked, isLogged ? commitRules(rules) : readRules(rules))
+  return isLeader && !isQuorum ? 'noMajority' : null
+}
+
+function end(observer: Observer, command: Command): void {
+  const overlapping = replacingWrite(observer, command)
+  noteCommand(observer, 'ended', { ...recounted(observer.world, command), overlapping })
+}
+
+/**
+ * The write that has replaced the value which a read returns, if it was committed after the read was sent. Null
+ * otherwise, and for writes that don't report the value before them.
+ */
+function replacingWrite(
+  { known }: Observer,
+  { operation, from, result }: Command,
+): Operation | null {
+  if (operation.type !== 'get' || result?.type !== 'done' || result.reply.type !== 'ok') return null
+  const { value } = result.reply
+  const write = known.commands
+    .filter(({ committedAt, repeat }) => repeat !== 'only' && (committedAt ?? 0) > from)
+    .filter((each) => each.operation.key === operation.key && changesValue(each.operation, value))
+    .find(({ reply }) => reply?.type === 'ok' && reply.value === value)
+  return write?.operation ?? null
+}
+
+function changesValue(operation: Operation, value: string | null): boolean {
+  return operation.type === 'put'
+    ? operation.value !== value
+    : operation.type === 'delete' && value !== null
+}
+
+function resultOf(outcome: ClientOutcome): ClientResult {
+  if (outcome.type === 'redirect') return { type: 'redirected', leaderId: outcome.leaderId }
+  return outcome.type === 'malformed' ? { type: 'unknown' } : outcome
+}
+
+/** The reply doesn't name its operation. The decision does, unless the reply had to wait for the disk. */
+function countOfReply(
+  { to, serial, outcome }: ClientResponse,
+  all: readonly ServerDecision[],
+): Counts {
+  if (outcome.type !== 'done') return { failed: 1 }
+  const isLoggedRead = all.some(
+    (each) =>
+      each.type === 'applied' &&
+      each.kind === 'read' &&
+      each.client === to &&
+      each.serial === serial,
+  )
+  return outcome.mode !== 'log' || isLoggedRead ? { reads: 1 } : {}
+}

@@ -1,0 +1,251 @@
+import { isInContact } from '../../../core/explain/contact'
+import { decodeCommand } from '../../../core/kv/command'
+import {
+  commitRules,
+  entryAt,
+  readRules,
+  termAt,
+  type LogIndex,
+  type RaftNode,
+  type ReadMode,
+} from '../../../core/raft/index'
+import { addressOf } from '../../../core/server/messages'
+import type { ServerDecision } from '../../../core/server/step'
+import type { Applied } from '../../../core/world/applied'
+import {
+  atCommit,
+  committedCopiesOf,
+  copiesOf,
+  isCommitWeak,
+  positionAt,
+  recounted,
+  tooFewCopiesOf,
+} from './copies'
+import { noteDetail } from './details'
+import type { Command, CommandStage, DecisionOf, ReadBasis } from './fact'
+import { note, remember, type Observer } from './observer'
+import { reachOf } from './reach'
+
+type Named = Pick<Command, 'id' | 'operation'>
+
+/** Follows the commands through one decision of a server. */
+export function followCommands(
+  observer: Observer,
+  { decisions, lost }: Applied,
+  raft: RaftNode,
+  decision: ServerDecision,
+): void {
+  const { world, known } = observer
+  switch (decision.type) {
+    case 'proposed':
+      return afterProposal(observer, raft, decision, lost)
+    case 'appended':
+      for (const command of storedIn(observer, raft, decision.lastIndex - decision.added + 1))
+        if (command.committedAt === null && command.entry !== null)
+          noteCommand(observer, 'copied', {
+            ...command,
+            copies: copiesOf(world, raft, command.entry),
+          })
+      return
+    case 'commitLearned':
+      for (const command of storedIn(observer, raft, decision.fromIndex, decision.toIndex))
+        if (command.committedAt !== null)
+          noteCommand(observer, 'learned', recounted(world, command))
+      return
+    case 'applied':
+      if (raft.role.type === 'leader') afterExecution(observer, atCommit(raft, decisions), decision)
+      return
+    case 'readForwarded':
+    case 'readNoted':
+      return afterRead(observer, raft, decision)
+    case 'readAnswered':
+      return afterAnswer(observer, raft, decision, decisions)
+    case 'truncated':
+      for (const command of known.commands)
+        if (command.entry?.term === decision.oldTerm && command.entry.index >= decision.fromIndex)
+          rememberCommand(observer, { ...command, isReplaced: true })
+      return
+    default:
+  }
+}
+
+/** The commands whose entries a server has between two indexes. */
+function storedIn({ known }: Observer, { log }: RaftNode, first: number, last = Infinity) {
+  return known.commands.filter(
+    ({ entry }) =>
+      entry !== null &&
+      first <= entry.index &&
+      entry.index <= last &&
+      termAt(log, entry.index) === entry.term,
+  )
+}
+
+function afterProposal(
+  observer: Observer,
+  raft: RaftNode,
+  decision: DecisionOf<'proposed'>,
+  lost: Applied['lost'],
+): void {
+  const { world, known } = observer
+  const entry = { index: decision.index, term: decision.term }
+  // The entry may have been replaced later in the same step.
+  if (termAt(raft.log, entry.index) !== entry.term || known.commands.every(isOver)) return
+  const id = commandAt(raft, entry.index)?.id
+  const command = known.commands.find((each) => each.id === id)
+  if (command === undefined) return
+  // A retry adds a copy of the entry, which matters only when it is executed.
+  if (command.committedAt !== null && command.repeat === null)
+    noteDetail(observer, command.id, raft.id, { type: 'appendedAgain' })
+  if (command.committedAt !== null || command.entry?.term === entry.term) return
+  for (const { message } of lost)
+    if (message.type === 'AppendEntries' && message.entries.length > 0)
+      noteDetail(observer, command.id, message.to, { type: 'copyLost' })
+  const copies = copiesOf(world, raft, entry)
+  noteCommand(observer, 'appended', {
+    ...command,
+    server: raft.id,
+    entry,
+    copies,
+    obstacle: reachOf(world, raft.id, commitRules(raft.rules)).isQuorum ? null : 'noMajority',
+    isReplaced: false,
+    isMoved: command.entry !== null,
+    isCommitWeak: isCommitWeak(raft, copies.configuration),
+  })
+}
+
+/** A leader executes a command's entry, or a later copy of it. */
+function afterExecution(
+  observer: Observer,
+  raft: RaftNode,
+  execution: DecisionOf<'applied'>,
+): void {
+  const { world, known } = observer
+  const { client, serial, index, kind, isRetry, reply } = execution
+  const open = findCommand(observer, client, serial)
+  if (open?.entry == null) return
+  if (open.committedAt !== null) {
+    const isNews = kind === 'write' && index > open.entry.index && open.repeat === null
+    const repeat = isRetry ? 'remembered' : 'executed'
+    if (isNews && reply.type !== 'expired')
+      noteCommand(observer, 'repeated', { ...open, server: raft.id, repeat })
+    return
+  }
+  const entry = positionAt(world, raft, index) ?? { index, term: raft.currentTerm }
+  const waiting = known.commands.find((each) => each !== open && isStuckInLog(each))
+  noteCommand(observer, 'committed', {
+    ...open,
+    server: raft.id,
+    entry,
+    ...committedCopiesOf(world, raft, entry),
+    tooFew: tooFewCopiesOf(world, raft, entry),
+    obstacle: null,
+    committedAt: world.count,
+    reply,
+    repeat: isRetry ? 'only' : null,
+    isInherited: entry.term < raft.currentTerm && raft.rules.commitOnlyOwnTerm,
+    waiting: waiting?.operation ?? null,
+  })
+}
+
+function isStuckInLog({ entry, obstacle, result, isReplaced }: Command): boolean {
+  return entry !== null && obstacle !== null && result === null && !isReplaced
+}
+
+/** A server has a read that it can't answer at once. Its decision doesn't say which, so it counts for all that it has. */
+function afterRead(
+  observer: Observer,
+  { id, rules }: RaftNode,
+  decision: DecisionOf<'readForwarded' | 'readNoted'>,
+): void {
+  const { world, known } = observer
+  const isForward = decision.type === 'readForwarded'
+  const asked = isForward ? id : (decision.from ?? id)
+  const forwardedTo = isForward ? decision.to : asked === id ? null : id
+  function obstacleOf(): Command['obstacle'] {
+    if (isForward) return isInContact(world, id, decision.to) ? null : 'noContact'
+    if (decision.readIndex === null) return 'ownTerm'
+    const isConfirmed = !rules.confirmReads || reachOf(world, id, readRules(rules)).isQuorum
+    return isConfirmed ? null : 'noMajority'
+  }
+  for (const read of known.commands) {
+    const isOpen = read.result === null && read.asked === asked && !(asked in read.readBy)
+    if (!isOpen || (read.mode !== 'readIndex' && read.mode !== 'lease')) continue
+    const obstacle = obstacleOf()
+    if (isForward || (decision.readIndex !== null && rules.confirmReads))
+      noteDetail(observer, read.id, id, { type: decision.type })
+    // A retry that is forwarded again meets the same obstacle.
+    const isKnown = obstacle === read.obstacle || (isForward && obstacle === null)
+    if (forwardedTo !== read.forwardedTo || !isKnown)
+      noteCommand(observer, 'noted', { ...read, forwardedTo, obstacle })
+  }
+}
+
+function afterAnswer(
+  observer: Observer,
+  raft: RaftNode,
+  { client, serial, mode }: DecisionOf<'readAnswered'>,
+  decisions: readonly ServerDecision[],
+): void {
+  const command = findCommand(observer, client, serial)
+  if (command?.result !== null) return
+  const basis = basisOfRead(mode, raft, decisions)
+  // If a server answers twice in different ways, either reply may be the one that arrives.
+  const isSame = (command.readBy[raft.id] ?? { basis }).basis === basis
+  const applied = observer.world.servers[raft.id]?.server?.lastApplied ?? 0
+  const readBy = { ...command.readBy, [raft.id]: { basis: isSame ? basis : null, applied } }
+  rememberCommand(observer, { ...command, server: raft.id, readBy })
+  if (basis === 'readIndex' && raft.rules.readWhenApplied)
+    noteDetail(observer, command.id, raft.id, { type: 'readConfirmed' })
+}
+
+/**
+ * What the reply to a read relied on. Null if this step doesn't show it, or if a rule is off that a confirmation by a
+ * majority needs.
+ */
+function basisOfRead(
+  mode: ReadMode,
+  raft: RaftNode,
+  decisions: readonly ServerDecision[],
+): ReadBasis | null {
+  if (mode === 'local' || mode === 'log') return mode
+  const isLeased = decisions.some(({ type }) => type === 'leaseRead')
+  const isConfirmed = decisions.some(({ type }) => type === 'readConfirmed')
+  // With both decisions or neither, it is not known which of them this read has used.
+  if (mode === 'lease' && isLeased === isConfirmed) return null
+  if (mode === 'lease' && isLeased) return 'lease'
+  const { confirmReads, confirmByNewRounds, echoOnlyWithinTerm, bothHalvesDecide } = raft.rules
+  if (!confirmReads && isConfirmed) return 'unconfirmed'
+  const isSound = confirmReads && confirmByNewRounds && echoOnlyWithinTerm && bothHalvesDecide
+  return isSound === true ? 'readIndex' : null
+}
+
+/** The command in an entry, with its client and serial number as an id. */
+export function commandAt({ log }: Pick<RaftNode, 'log'>, index: LogIndex): Named | undefined {
+  const entry = entryAt(log, index)
+  return entry?.type === 'command' ? sentIn(entry.command) : undefined
+}
+
+export function sentIn(text: string): Named | undefined {
+  const command = decodeCommand(text)
+  if (command?.type !== 'operation') return undefined
+  return { id: `${addressOf(command.client)} ${command.serial}`, operation: command.operation }
+}
+
+/** Whether a command has ended, and has no entry that may still be committed. */
+export function isOver({ result, entry, committedAt }: Command): boolean {
+  return result !== null && (entry === null || committedAt !== null)
+}
+
+export function findCommand({ known }: Observer, client: string, serial: number) {
+  return known.commands.find(({ id }) => id === `${client} ${serial}`)
+}
+
+export function rememberCommand(observer: Observer, command: Command): void {
+  const commands = observer.known.commands.map((each) => (each.id === command.id ? command : each))
+  remember(observer, { commands })
+}
+
+export function noteCommand(observer: Observer, stage: CommandStage, command: Command): void {
+  rememberCommand(observer, command)
+  note(observer, { type: 'command', stage, command })
+}

@@ -1,0 +1,292 @@
+import type { Operation } from '../../../core/kv/operation'
+import { digest } from '../../../core/lib/digest'
+import {
+  emptyLog,
+  entryAt,
+  lastIndex,
+  lastPosition,
+  logIndex,
+  members,
+  obeysAll,
+  termAt,
+  type Configuration,
+  type Log,
+  type LogIndex,
+  type RaftNode,
+  type ServerId,
+} from '../../../core/raft/index'
+import type { ServerDecision } from '../../../core/server/step'
+import type { Applied } from '../../../core/world/applied'
+import { committedLog } from '../../../core/world/committed'
+import { configurationIn, logOf, standingOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { commandAt } from './commands'
+import { copiesOf, holds } from './copies'
+import type { DecisionOf, FactOf, MembersChange, Writes } from './fact'
+import { note, noteAct, remember, type Known, type Observer } from './observer'
+
+/** The number of terms whose commits are remembered. */
+const maxCommittedTerms = 256
+
+/** Follows commits, replaced entries and snapshots through one decision of a server. */
+export function followEntries(
+  observer: Observer,
+  applied: Applied,
+  raft: RaftNode,
+  decision: ServerDecision,
+): void {
+  switch (decision.type) {
+    case 'committed':
+      return rememberCommitted(observer, raft.log, decision.fromIndex, decision.toIndex)
+    case 'commitLearned':
+      // If a rule is off, a follower may commit an entry that no leader has committed.
+      if (!obeysAll(raft.rules))
+        rememberCommitted(observer, raft.log, decision.fromIndex, decision.toIndex)
+      return
+    case 'commitWaits':
+      return afterCommitWaits(observer, raft, decision)
+    case 'truncated':
+      forgetBehind(observer, raft.id)
+      return afterTruncation(observer, applied, raft, decision)
+    case 'appended':
+      return afterAppend(observer, raft, decision.from)
+    case 'heartbeatAccepted':
+      // Without a no-op, a heartbeat is all that a server gets from the leader of a new term.
+      if (lacksOnlyTerm(observer, raft.id)) afterAppend(observer, raft, decision.from)
+      return
+    case 'becameLeader':
+      if (lacksOnlyTerm(observer, raft.id)) forgetBehind(observer, raft.id)
+      return
+    case 'snapshotInstalled':
+      forgetBehind(observer, raft.id)
+      return afterInstall(observer, raft, decision)
+    default:
+  }
+}
+
+/** Once for each leader, unless an earlier leader has committed the entry. */
+function afterCommitWaits(
+  observer: Observer,
+  raft: RaftNode,
+  { index, entryTerm, term }: DecisionOf<'commitWaits'>,
+): void {
+  const { world, known } = observer
+  if (term === known.waitingTerm || index <= world.committed.index) return
+  remember(observer, { waitingTerm: term })
+  const entry = { index, term: entryTerm }
+  const operation = commandAt(raft, index)?.operation ?? null
+  const copies = copiesOf(world, raft, entry)
+  note(observer, { type: 'commitWaits', server: raft.id, entry, term, operation, copies })
+}
+
+/** A server has taken a snapshot. */
+export function afterCompaction(
+  observer: Observer,
+  server: ServerId,
+  { lastIncludedIndex: index, baseIndex }: DecisionOf<'compacted'>,
+  isByHand: boolean,
+): void {
+  const snapshot = { type: 'snapshot', servers: [server], sender: null, isByHand, index } as const
+  const taken = { ...snapshot, isNeeded: true, kept: index - baseIndex, discarded: null }
+  if (isByHand) noteAct(observer, taken)
+  else note(observer, taken)
+}
+
+function afterInstall(
+  observer: Observer,
+  { id, rules }: RaftNode,
+  { from: sender, lastIncludedIndex: index, lastIncludedTerm }: DecisionOf<'snapshotInstalled'>,
+): void {
+  // The snapshot is still being written, so the disk has the old log.
+  const old = observer.world.servers[id]?.disk.log ?? emptyLog
+  const isNeeded = index > old.baseIndex && termAt(old, index) !== lastIncludedTerm
+  const discarded = isNeeded && rules.dropConflictingLog ? uncommittedIn(observer.known, old) : null
+  const snapshot = { type: 'snapshot', servers: [id], sender, isByHand: false, index } as const
+  note(observer, { ...snapshot, isNeeded, kept: 0, discarded })
+}
+
+/** Remembers that these entries of a log are committed. */
+export function rememberCommitted(
+  observer: Observer,
+  log: Log,
+  fromIndex: number,
+  toIndex: number,
+): void {
+  const committed: Record<number, number> = { ...observer.known.committed }
+  let { lastWrite } = observer.known
+  for (let index = toIndex; index >= Math.max(1, fromIndex, log.baseIndex); index--) {
+    const term = termAt(log, logIndex(index)) ?? 0
+    committed[term] = Math.max(committed[term] ?? 0, index)
+    if (index > lastWrite && commandAt({ log }, logIndex(index)) !== undefined) lastWrite = index
+  }
+  const latest = Object.entries(committed).slice(-maxCommittedTerms)
+  remember(observer, { committed: Object.fromEntries(latest), lastWrite })
+}
+
+/** Remembers it if a running server lacks committed writes, so that its catching up is noticed. */
+export function rememberBehind(observer: Observer, server: ServerId): void {
+  const log = observer.world.servers[server]?.server?.raft.log
+  const { lastWrite } = observer.known
+  if (log !== undefined && lastIndex(log) < lastWrite)
+    setBehind(observer, server, lastIndex(log) + 1, lastWrite)
+}
+
+/** Remembers it if a server restarts in an older term than the leader's, so that its return is noticed without writes. */
+export function rememberOldTerm(observer: Observer, server: ServerId): void {
+  const raft = observer.world.servers[server]?.server?.raft
+  const { leader, ledTerm } = observer.known
+  if (raft !== undefined && leader !== null && raft.currentTerm < ledTerm)
+    setBehind(observer, server, 1, 0)
+}
+
+function setBehind(observer: Observer, server: ServerId, fromIndex: number, toIndex: number): void {
+  forgetBehind(observer, server)
+  remember(observer, { behind: [...observer.known.behind, { server, fromIndex, toIndex }] })
+}
+
+function lacksOnlyTerm({ known }: Observer, id: ServerId): boolean {
+  return known.behind.some(({ server, toIndex }) => server === id && toIndex === 0)
+}
+
+function forgetBehind(observer: Observer, id: ServerId): void {
+  remember(observer, { behind: observer.known.behind.filter(({ server }) => server !== id) })
+}
+
+/** Whether a log has every committed entry, and none that the leader lacks. */
+function hasCaughtUp({ servers, committed }: World, log: Log, leader: ServerId): boolean {
+  const slot = servers[leader]
+  return slot !== undefined && holds(log, committed) && holds(logOf(slot), lastPosition(log))
+}
+
+function afterAppend(observer: Observer, raft: RaftNode, leader: ServerId): void {
+  const { world, known } = observer
+  const { id, log, currentTerm: term } = raft
+  const missing = known.behind.find(({ server }) => server === id)
+  if (missing === undefined || !hasCaughtUp(world, log, leader)) return
+  // Following a replaced leader is not catching up.
+  if (missing.toIndex === 0 && term < known.ledTerm) return
+  forgetBehind(observer, id)
+  const writes = newWritesIn(log, missing.fromIndex, missing.toIndex)
+  if (writes.count > 0 || missing.toIndex === 0)
+    note(observer, { type: 'catchUp', servers: [id], leader, term, writes })
+}
+
+function afterTruncation(
+  observer: Observer,
+  { world, decisions }: Applied,
+  raft: RaftNode,
+  { fromIndex: cutFrom, toIndex, oldTerm }: DecisionOf<'truncated'>,
+): void {
+  const { id: server, log } = raft
+  // The new log is still being written, so the disk has the old entries.
+  const old = world.servers[server]?.disk.log
+  const isOld = old !== undefined && termAt(old, cutFrom) === oldTerm
+  const fromIndex = isOld ? firstChange(old, log, cutFrom, toIndex) : cutFrom
+  if (fromIndex > toIndex) return
+  const term = (isOld ? termAt(old, fromIndex) : null) ?? oldTerm
+  const cut = isOld ? undoneChange(raft, old, fromIndex) : null
+  const proposed = decisions.filter((each) => each.type === 'proposed')
+  note(observer, {
+    type: 'replacement',
+    servers: [server],
+    fromIndex,
+    oldTerm: term,
+    writes: isOld ? writesIn(old, fromIndex, toIndex) : { count: 0, first: [] },
+    undone: cut === null || isInForce(cut, configurationIn(world)) ? null : cut,
+    isDeleted: fromIndex > lastIndex(log),
+    justAppended: proposed[0]?.index === fromIndex ? proposed.length : 0,
+    ...retriesOf(world, log, isOld ? commandsIn(old, fromIndex, toIndex) : new Map()),
+    wasCommitted: (observer.known.committed[term] ?? 0) >= fromIndex,
+    hasAllRules: observer.known.hasAllRules,
+  })
+}
+
+/** The first change of members that a server has cut off its old log. Without a rule, it stays in force. */
+function undoneChange(raft: RaftNode, old: Log, fromIndex: LogIndex): MembersChange | null {
+  const before = raft.configurations.findLast(({ index }) => index < fromIndex)?.configuration
+  if (before === undefined || !raft.rules.rollBackConfiguration) return null
+  for (let index = fromIndex; index <= lastIndex(old); index = logIndex(index + 1)) {
+    const entry = entryAt(old, index)
+    if (entry?.type === 'configuration') return { before, after: entry.configuration }
+  }
+  return null
+}
+
+/** Whether a new leader has made the same change, perhaps among others. */
+function isInForce({ before, after }: MembersChange, now: Configuration): boolean {
+  const goalOf = (of: Configuration, id: ServerId) => standingOf({ ...of, outgoing: [] }, id)
+  const changed = [...members(before), ...members(after)].filter(
+    (id) => goalOf(before, id) !== goalOf(after, id),
+  )
+  if (changed.length === 0) return digest(after) === digest(now)
+  return changed.every((id) =>
+    goalOf(before, id) === 'outside'
+      ? goalOf(now, id) !== 'outside'
+      : goalOf(now, id) === goalOf(after, id),
+  )
+}
+
+/** Without `truncateOnlyOnConflict`, a follower cuts off entries and appends the same ones again. */
+function firstChange(old: Log, log: Log, fromIndex: LogIndex, toIndex: LogIndex): LogIndex {
+  let index = fromIndex
+  while (index <= toIndex && termAt(old, index) === termAt(log, index)) index = logIndex(index + 1)
+  return index
+}
+
+/** What has become of other copies of the commands that a server has lost. `log` is its new log. */
+function retriesOf(
+  world: World,
+  log: Log,
+  lost: CommandsById,
+): Pick<FactOf<'replacement'>, 'committedAt' | 'hasRetry'> {
+  if (lost.size === 0) return { committedAt: null, hasRetry: false }
+  const whole = committedLog(world)
+  const committed = commandsIn(whole, 1, world.committed.index)
+  const kept = commandsIn(log, 1, lastIndex(log))
+  const ids = [...lost.keys()]
+  const indexes = ids.flatMap((id) => committed.get(id)?.index ?? [])
+  return {
+    committedAt: indexes.length === ids.length ? indexes : null,
+    // A snapshot may hold any command.
+    hasRetry: whole.baseIndex > 0 || indexes.length > 0 || ids.some((id) => kept.has(id)),
+  }
+}
+
+function writesIn(log: Log, fromIndex: number, toIndex: number): Writes {
+  return writesOf([...commandsIn(log, fromIndex, toIndex).values()])
+}
+
+/** The same without retries of commands that the log has further down. */
+function newWritesIn(log: Log, fromIndex: number, toIndex: number): Writes {
+  const commands = [...commandsIn(log, 1, toIndex).values()]
+  return writesOf(commands.filter(({ index }) => index >= fromIndex))
+}
+
+function writesOf(commands: readonly { readonly operation: Operation }[]): Writes {
+  return { count: commands.length, first: commands.slice(0, 2).map(({ operation }) => operation) }
+}
+
+type CommandsById = ReadonlyMap<string, { readonly operation: Operation; readonly index: number }>
+
+/** Retries put a command into a log several times. It counts once, at its first index. */
+function commandsIn(log: Log, fromIndex: number, toIndex: number): CommandsById {
+  const commands = new Map<string, { operation: Operation; index: number }>()
+  for (let index = Math.max(fromIndex, log.baseIndex + 1); index <= toIndex; index++) {
+    const command = commandAt({ log }, logIndex(index))
+    if (command !== undefined && !commands.has(command.id))
+      commands.set(command.id, { operation: command.operation, index })
+  }
+  return commands
+}
+
+/** The commands and changes of members at the end of a log that are not known to be committed. */
+function uncommittedIn({ committed }: Known, log: Log): FactOf<'snapshot'>['discarded'] {
+  let index = lastIndex(log)
+  let hasMembers = false
+  while (index > log.baseIndex && index > (committed[termAt(log, index) ?? 0] ?? 0)) {
+    hasMembers ||= entryAt(log, index)?.type === 'configuration'
+    index = logIndex(index - 1)
+  }
+  const writes = writesIn(log, index + 1, lastIndex(log))
+  return writes.count > 0 || hasMembers ? { writes, hasMembers } : null
+}

@@ -1,0 +1,135 @@
+import { digest } from '../../../core/lib/digest'
+import { electionRules, lastIndex, obeysAll, type ServerId } from '../../../core/raft/index'
+import { isLeftToRecovery } from '../../../core/server/disk-fault'
+import type { LinkRules } from '../../../core/server/links'
+import type { BootReport } from '../../../core/server/report'
+import { isLinked, partitionOf } from '../../../core/world/partition'
+import { configurationIn, serversOf } from '../../../core/world/queries'
+import type { CrashRecord, DiskRecord } from '../../../core/world/record'
+import { sufferedFault } from '../../../core/world/suffered-fault'
+import { commandAt } from './commands'
+import { afterCandidateEnds } from './elections'
+import { rememberBehind, rememberOldTerm } from './entries'
+import type { Crash } from './fact'
+import { note, noteAct, remember, type Observer } from './observer'
+import { bestConnected, latestLeader, reachOf, votersWhere } from './reach'
+
+export function afterCrash(observer: Observer, { server, failure }: CrashRecord): void {
+  const { world, known } = observer
+  const { servers } = world
+  const slot = servers[server]
+  if (slot === undefined) return
+  const fault = sufferedFault(slot)
+  // A crash may lose the write in progress by itself, but a torn write is that write.
+  const { log } = (isLeftToRecovery(fault) ? slot.writing : null) ?? slot.disk
+  const hasLed = known.leader === server
+  const crash: Crash = {
+    type: 'crash',
+    servers: [server],
+    leader: hasLed ? server : null,
+    failure,
+    fault,
+    running: votersWhere(world, configurationIn(world), (id) => servers[id]?.server != null),
+    connected: bestConnected(world),
+    areDisksWhole: Object.values(servers).every((each) => each.fault === null),
+    lastIndex: lastIndex(log),
+    lastWrite: commandAt({ log }, lastIndex(log))?.operation ?? null,
+  }
+  const crashes = { ...known.crashes, [server]: crash }
+  remember(observer, { crashes, leader: hasLed ? null : known.leader })
+  rememberFaultyDisks(observer)
+  afterCandidateEnds(observer)
+  noteAct(observer, crash)
+}
+
+export function afterBoot(observer: Observer, record: BootReport): void {
+  const { server, incarnation, dropped, rules } = record
+  const log = observer.world.servers[server]?.disk.log
+  const crash = observer.known.crashes[server]
+  if (log === undefined) return
+  if (incarnation === 1 && crash === undefined && dropped === undefined)
+    return afterFirstStart(observer, server)
+  rememberOldTerm(observer, server)
+  afterReturn(observer, [server])
+  const fault = crash?.fault ?? null
+  const lostEntries = fault === null ? 0 : Math.max(0, (crash?.lastIndex ?? 0) - lastIndex(log))
+  noteAct(observer, {
+    type: 'restart',
+    servers: [server],
+    fault,
+    isDropped: dropped !== undefined,
+    lostEntries,
+    lostWrite: lostEntries === 1 ? (crash?.lastWrite ?? null) : null,
+    forgets: !rules.rememberTerm ? 'term' : rules.rememberVote ? null : 'vote',
+  })
+}
+
+/** A partition does not cut the links of a server that is added later. */
+function afterFirstStart(observer: Observer, server: ServerId): void {
+  const { world } = observer
+  const { [server]: _, ...others } = world.servers
+  const { length: sides } = partitionOf({ ...world, servers: others })
+  if (sides > 0 && serversOf(world).every((id) => isLinked(world, server, id)))
+    note(observer, { type: 'bridge', server, sides })
+}
+
+/** These servers can take part again, after a restart, a thaw or a repair of their links. */
+export function afterReturn(observer: Observer, servers: readonly ServerId[]): void {
+  const { world, known } = observer
+  const rules = electionRules(world.rules)
+  remember(observer, { stuck: known.stuck.filter((id) => !reachOf(world, id, rules).isQuorum) })
+  for (const server of servers) rememberBehind(observer, server)
+}
+
+export function afterLinks(observer: Observer): void {
+  const { world, known } = observer
+  const [before, after] = [known.links, world.links]
+  if (changeOf(before, after) === null) return
+  const freed = serversOf(world).filter((id) =>
+    before.cuts.some((key) => key.endsWith(`>${id}`) && !after.cuts.includes(key)),
+  )
+  remember(observer, { links: after })
+  afterReturn(observer, freed)
+  const server = latestLeader(observer)
+  const isAwake = server !== null && world.servers[server]?.status === 'up'
+  const leader = isAwake ? { server, reach: reachOf(world, server) } : null
+  noteAct(observer, { type: 'links', before, after, sides: partitionOf(world), leader })
+}
+
+/** What a new version of the links does; null if it changes nothing. */
+export function changeOf(before: LinkRules, after: LinkRules): 'cut' | 'heal' | 'rule' | null {
+  if (after.cuts.some((key) => !before.cuts.includes(key))) return 'cut'
+  if (after.cuts.length < before.cuts.length) return 'heal'
+  const rulesOf = ({ servers, clients, single }: LinkRules) => digest([servers, clients, single])
+  return rulesOf(before) === rulesOf(after) ? null : 'rule'
+}
+
+export function afterOptions(observer: Observer): void {
+  const { world, known } = observer
+  const [before, after] = [known.settings, { options: world.options, rules: world.rules }]
+  if (digest(before) === digest(after)) return
+  remember(observer, { settings: after, hasAllRules: known.hasAllRules && obeysAll(world.rules) })
+  noteAct(observer, { type: 'options', before, after })
+}
+
+/** The user has made a disk slow, full or normal. */
+export function afterDiskChange(observer: Observer, { server, delayMs, isFull }: DiskRecord): void {
+  const slot = observer.world.servers[server]
+  if (slot?.diskSetting === undefined && !observer.known.faultyDisks.includes(server)) return
+  rememberFaultyDisks(observer)
+  noteAct(observer, { type: 'disk', server, delayMs, isFull, isFrozen: slot?.status === 'frozen' })
+}
+
+export function rememberFaultyDisks(observer: Observer): void {
+  const slots = Object.values(observer.world.servers)
+  const faulty = slots.filter(({ diskSetting }) => diskSetting !== undefined)
+  remember(observer, { faultyDisks: faulty.map(({ id }) => id) })
+}
+
+/** All writes wait for the user from now on, or no longer do. */
+export function afterDiskMode(observer: Observer): void {
+  const { disk: mode } = observer.world
+  if (mode === observer.known.diskMode) return
+  remember(observer, { diskMode: mode })
+  noteAct(observer, { type: 'diskMode', mode })
+}

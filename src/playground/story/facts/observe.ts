@@ -1,0 +1,161 @@
+import { get } from '../../../core/lib/persistent-map'
+import { obeysAll } from '../../../core/raft/index'
+import type { StepReport } from '../../../core/server/report'
+import type { ServerDecision } from '../../../core/server/step'
+import type { Applied } from '../../../core/world/applied'
+import { committedLog } from '../../../core/world/committed'
+import { currentLeaderOf } from '../../../core/world/queries'
+import type { AppliedRecord } from '../../../core/world/recorded-step'
+import { afterClientStep, afterReplies, afterRequest, afterLostReply } from './clients'
+import { followCommands } from './commands'
+import { changesAfterCommit } from './copies'
+import { afterSending, followRepairs } from './details'
+import { afterLoss, afterUnseenElection, followElections, rememberUnseenTerms } from './elections'
+import { afterCompaction, followEntries, rememberCommitted } from './entries'
+import {
+  afterBoot,
+  afterCrash,
+  afterDiskChange,
+  afterDiskMode,
+  afterLinks,
+  afterOptions,
+  afterReturn,
+  rememberFaultyDisks,
+} from './faults'
+import { countWrite } from './load'
+import { followMembers } from './members'
+import { followMinorityCommits } from './minority-commits'
+import { noteAct, noteCounts, nothingKnown, remember, type Observer } from './observer'
+import { latestLeader } from './reach'
+
+/** Takes in the world that a run begins with. */
+export function observeStart(observer: Observer): void {
+  const { world } = observer
+  const { links, options, rules, committed } = world
+  const leader = currentLeaderOf(world)
+  remember(observer, {
+    ledTerm: leader === null ? 0 : (world.servers[leader]?.server?.raft.currentTerm ?? 0),
+    leader,
+    lastExecuted: committed.index,
+    hasAllRules: obeysAll(rules),
+    diskMode: world.disk,
+    links,
+    settings: { options, rules },
+  })
+  rememberFaultyDisks(observer)
+  rememberUnseenTerms(observer, Object.values(world.servers))
+  rememberCommitted(observer, committedLog(world), 1, committed.index)
+}
+
+/** Finds the facts of one event. A heartbeat and other routine have none, and change nothing that is known. */
+export function observe(observer: Observer, { record, applied }: AppliedRecord): void {
+  const { world, taken } = applied
+  switch (record.type) {
+    case 'step':
+      return afterStep(observer, record, applied)
+    case 'clientStep':
+      return afterClientStep(observer, record, applied)
+    case 'crash':
+      return afterCrash(observer, record)
+    case 'boot':
+      // After a reload, a server brings a disk from before the run.
+      if (record.disk !== null) rememberUnseenTerms(observer, [world.servers[record.server]])
+      return afterBoot(observer, record)
+    case 'links':
+      return afterLinks(observer)
+    case 'options':
+      return afterOptions(observer)
+    case 'disk':
+      return afterDiskChange(observer, record)
+    case 'setDisk':
+      return afterDiskMode(observer)
+    case 'discard':
+      for (const { message } of taken) {
+        afterLoss(observer, message)
+        afterLostReply(observer, message)
+        if (record.reason === 'byHand')
+          noteAct(observer, { type: 'byHand', action: 'discard', message, count: 1 })
+      }
+      return
+    case 'hold':
+    case 'release':
+    case 'duplicate': {
+      const message = get(world.inFlight, record.message)?.message
+      if (message) noteAct(observer, { type: 'byHand', action: record.type, message, count: 1 })
+      return
+    }
+    case 'speed':
+      // While time is paused, the user sends each command.
+      if (record.perMille === 0 && observer.known.streak.count > 0)
+        remember(observer, { streak: nothingKnown.streak })
+      return
+    case 'thaw':
+      afterReturn(observer, [record.server])
+      return noteAct(observer, { type: 'record', record })
+    case 'freeze':
+    case 'clock':
+    case 'refused':
+      return noteAct(observer, { type: 'record', record })
+    default:
+  }
+}
+
+/** Goes on at a later world. `skipped` events are reported as missing if entries were committed in them. */
+export function observeJump(observer: Observer, skipped: number): void {
+  const { world } = observer
+  const known = Math.max(0, ...Object.values(observer.known.committed))
+  const { index } = world.committed
+  rememberCommitted(observer, committedLog(world), known + 1, index)
+  // Meanwhile, a command, a change or a handover may have ended, and a commit may have reached a majority.
+  remember(observer, {
+    commands: [],
+    changes: [],
+    successors: {},
+    minorityCommits: [],
+    isCounting: true,
+    nextInLoad: null,
+    lastExecuted: index,
+  })
+  afterLinks(observer)
+  afterOptions(observer)
+  afterDiskMode(observer)
+  rememberUnseenTerms(observer, Object.values(world.servers))
+  afterUnseenElection(observer)
+  remember(observer, { leader: latestLeader(observer) })
+  if (index > known && skipped > 0) noteCounts(observer, { skipped })
+}
+
+function afterStep(observer: Observer, { server, inputs }: StepReport, applied: Applied): void {
+  const { world, decisions, lost } = applied
+  const raft = world.servers[server]?.server?.raft
+  if (raft === undefined) return
+  let isSnapshotAsked = false
+  for (const input of inputs) {
+    if (input.type !== 'ask') continue
+    if (input.ask.type === 'request') afterRequest(observer, input.ask.request)
+    isSnapshotAsked ||= input.ask.type === 'snapshot'
+  }
+  for (const decision of inOrderOfCause(decisions)) {
+    if (decision.type === 'compacted') afterCompaction(observer, server, decision, isSnapshotAsked)
+    followElections(observer, raft, decision)
+    if (decision.type === 'applied') countWrite(observer, decision)
+    if (observer.known.commands.length > 0) followCommands(observer, applied, raft, decision)
+    followEntries(observer, applied, raft, decision)
+    followMembers(observer, applied, raft, decision)
+    followMinorityCommits(observer, applied, raft, decision)
+    followRepairs(observer, raft, decision)
+  }
+  afterSending(observer, server, applied)
+  for (const { message } of lost) {
+    afterLoss(observer, message)
+    afterLostReply(observer, message)
+  }
+  afterReplies(observer, applied)
+}
+
+/** A server applies commands at the end of its step, but their commit comes before a change of members that follows from it. */
+function inOrderOfCause(decisions: readonly ServerDecision[]): readonly ServerDecision[] {
+  const changes: readonly ServerDecision[] = changesAfterCommit(decisions)
+  if (changes.length === 0) return decisions
+  return [...decisions.filter((each) => !changes.includes(each)), ...changes]
+}

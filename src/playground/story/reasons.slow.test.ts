@@ -1,0 +1,197 @@
+import { describe, expect, it } from 'vitest'
+
+import { defaultRaftOptions, paperOptions, serverId } from '../../core/raft/index'
+import { clientId } from '../../core/server/messages'
+import type { Request } from '../../core/world/request'
+import type { World } from '../../core/world/world'
+import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
+import { parseScenario } from '../../runtime/scenario/language/parse'
+import { scenarioHeader } from '../../runtime/scenario/run/first-world'
+import { runScenario } from '../../runtime/scenario/run/run'
+import { openDebugger } from '../debug/open-debugger'
+import { add, crashLeader, leader, put, read, runOf } from '../testing/acted-run'
+import { linkedRun } from '../testing/linked-run'
+import { inDetail, openedStep, storyOf } from './story'
+import type { StoryStep } from './story-step'
+
+const sentences = (story: readonly StoryStep[]) => story.map(({ sentence }) => sentence)
+
+/** The story of five servers after S1's election. */
+async function storyAfter(lines: string, options = 'noop=true'): Promise<readonly StoryStep[]> {
+  const text = `cluster S1 S2 S3 S4 S5; opt ${options}; ready; timeout S1; settle; ${lines}`
+  const parsed = parseScenario(text.replaceAll('; ', '\n'))
+  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+  const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
+  expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
+  return storyOf((cluster.state().branches.at(-1) ?? expect.unreachable()).timeline).slice(1)
+}
+
+const told = async (lines: string, options?: string) => sentences(await storyAfter(lines, options))
+
+describe('a change of members', () => {
+  it('is only in a log until it is committed', async () => {
+    expect(await told('remove S4; part S1|S2,S3,S4,S5; settle')).toEqual([
+      'S1 has the removal of S4 in its log. That is not committed yet.',
+      'A partition splits the network. S1 still leads, but reaches no other voter.',
+    ])
+  })
+
+  it('does not end joint consensus before its last entry is committed', async () => {
+    const story = await storyAfter('joint S1 S1,S2,S3; deliver AE; deliver AER; drop AE')
+    expect(story.map(({ title }) => title)[0]).toBe(
+      'Joint consensus begins; S1 appends the end of joint consensus',
+    )
+  })
+
+  it('is told when it is refused', async () => {
+    expect(await told('remove S4; remove S5')).toContain(
+      'S1 refuses to remove S5, because the last change is still under way.',
+    )
+  })
+
+  it('is named if a candidate has missed it', async () => {
+    const changed = 'part S3|S1,S2,S4,S5; remove S4; settle; remove S5; settle'
+    expect((await told(`${changed}; timeout S3`)).at(-1)).toContain(
+      'S3 still counts S1, S2, S3, S4 and S5 as the voters.',
+    )
+  })
+})
+
+describe('a retry', () => {
+  it('at a new leader is executed once', async () => {
+    const first = 'incr c.a n @S1; deliver AE; crash S1; timeout S2; settle'
+    expect((await told(`${first}; incr c.b n @S2 seq=1; settle`)).at(-1)).toBe(
+      'The client has sent “increment n by 1” again. S2 knows it from the client’s session, and does not execute it again.',
+    )
+  })
+
+  it('names the lost reply, and opens into its substeps', async () => {
+    const cutReplies = (world: World): Request => {
+      return { type: 'cut', from: leader(world), to: clientId(Object.keys(world.clients)[0] ?? '') }
+    }
+    const { story } = await runOf([put('1'), cutReplies, put('2')])
+    expect(sentences(inDetail(story)).slice(-3)).toEqual([
+      expect.stringMatching(/^The client has no result, so it sends put x=2 again/u),
+      expect.stringMatching(/^S\d appends x=2 again\./u),
+      expect.stringMatching(/^The reply was lost, .* does not execute it again\.$/u),
+    ])
+  })
+})
+
+describe('an entry of an earlier term', () => {
+  const inherited = 'put A x=1 @S1; deliver AE S1>S2; drop *; crash S1; timeout S2; settle'
+
+  it('may not be committed on a majority', async () => {
+    expect((await told(`${inherited}; hb S2; settle`, 'noop=false')).at(-1)).toBe(
+      'x=1 is in the logs of all 5 servers, but is from an earlier term. So S2 may commit it only together with an entry of its own term.',
+    )
+  })
+
+  it('makes a read wait, although the client first asked a crashed server', async () => {
+    const { story } = await runOf([put('1'), crashLeader, read], 1, {
+      ...paperOptions,
+      noop: false,
+    })
+    expect(story.at(-1)?.sentence).toMatch(
+      /^S\d holds get x until it has committed an entry of its own term\./u,
+    )
+  })
+})
+
+describe('a read', () => {
+  const options = 'noop=true forward=true'
+
+  it('at a follower keeps the step in which it waits', async () => {
+    const waits = 'crash S3; crash S4; crash S5; get A x @S2 mode=readindex; settle'
+    expect((await told(`${waits}; restart S3; hb S1; settle`, options)).slice(1, 3)).toEqual([
+      'S2 forwards get x to S1, which cannot exchange messages with a majority.',
+      expect.stringMatching(/^S3 restarts/u),
+    ])
+  })
+
+  it('is not refused for a lost leadership by a server that never led', async () => {
+    const replaced = 'part S1,S2|S3,S4,S5; timeout S3; settle; get A x @S2 mode=readindex; settle'
+    expect(await told(`${replaced}; heal; hb S1; settle; hb S3; settle`, options)).toContainEqual(
+      expect.stringContaining('because it had forwarded the read to S1, and got no confirmation.'),
+    )
+  })
+
+  it('is called stale if a newer value was committed before it', async () => {
+    const behind =
+      'put A x=1 @S1; settle; hb S1; settle; part S5|S1,S2,S3,S4; put B x=2 @S1; settle'
+    expect((await told(`${behind}; get C x @S5 mode=local`)).at(-1)).toBe(
+      'S5 replies with x=1, from its own memory. That is stale. x=2 was committed before the read was sent.',
+    )
+  })
+})
+
+describe('elections that fail', () => {
+  it('say that answers come too late, and that the leader has stepped down', async () => {
+    const rule = { delayMinMs: 250, delayMaxMs: 300, lossPercent: 0, duplicatePercent: 0 }
+    const slow = (): Request => ({ type: 'link', which: { type: 'servers' }, rule })
+    const wait = (): Request => ({ type: 'step' })
+    const text = sentences((await runOf([slow, wait, wait])).story).join('\n')
+    expect(text).toMatch(/steps down[^]*have no winner\. Answers arrive too late/u)
+  })
+
+  it('name the refusal of a pre-vote, and stay in their place', async () => {
+    const cut = 'hb S1; settle; crash S5; cut S1>S3 S1>S4; timeout S3; settle; timeout S3'
+    expect((await told(`${cut}; settle; crash S1`, 'prevote=true sticky=true')).at(-2)).toMatch(
+      /^S3 times out and asks for pre-votes for term 2\. S2 .*had heard from S1 too recently/u,
+    )
+  })
+})
+
+describe('in detail', () => {
+  const titlesOf = (story: readonly StoryStep[], title: RegExp) => {
+    const at = story.findLastIndex((step) => title.test(step.title))
+    const step = story[at] ?? expect.unreachable()
+    return openedStep(step, story[at - 1]?.event ?? 0).map((each) => each.title)
+  }
+
+  it('an election and a write each open into their moments', async () => {
+    const { story } = await linkedRun('partition-demo')
+    expect(titlesOf(story, /wins term 2/u)).toEqual([
+      'S3 begins term 2',
+      'S3 asks for votes',
+      'The voters answer',
+      'S3 has a majority',
+    ])
+    expect(titlesOf(story, /x=3/u)).toEqual([
+      'The client sends put x=3',
+      'S3 appends x=3',
+      'The followers copy it',
+      'A majority has x=3',
+      'The followers learn of the commit',
+    ])
+  })
+
+  it('a write names its lost copy, and a snapshot the refusal before it', async () => {
+    const { story } = await linkedRun('snapshot-and-loss')
+    expect(sentences(inDetail(story))).toContainEqual(
+      expect.stringMatching(/The copy for S3 is lost\.$/u),
+    )
+    expect(titlesOf(story, /installs/u)).toEqual([
+      'S1 refuses',
+      'S4 sends its snapshot',
+      'S1 installs S4’s snapshot',
+    ])
+  })
+
+  it('a read and a change of members have three to five substeps', async () => {
+    const remove = (): Request => ({ type: 'removeServer', server: serverId('S6') })
+    const { story } = await runOf([put('1'), read, add, remove], 2, defaultRaftOptions)
+    for (const title of [/returns/u, /is removed/u])
+      expect([3, 4, 5]).toContain(titlesOf(story, title).length)
+  })
+
+  it.each(['lossy', 'late-give-up', 'commit-before-promotion'])(
+    'the run %s passes through every step, in order',
+    async (name) => {
+      const { story } = await linkedRun(name)
+      const events = inDetail(story).map(({ event }) => event)
+      expect(events).toEqual([...new Set(events)].toSorted((a, b) => a - b))
+      expect(events).toEqual(expect.arrayContaining(story.map(({ event }) => event)))
+    },
+  )
+})

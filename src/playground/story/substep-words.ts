@@ -1,0 +1,248 @@
+import { capital, listed } from '../../core/explain/words'
+import { commandName, fullName } from './command-words'
+import { refusalsText } from './election-words'
+import { changeName } from './entry-words'
+import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
+import type { Episode, EpisodeOf } from './plot/episodes'
+import { doing } from './reach-words'
+import type { Substep } from './story-step'
+
+/** Adds a substep at the event of a fact, unless the trail lacks that fact. It must say nothing of what comes later. */
+type Add = (fact: Pick<Fact, 'event'> | undefined, title: string, sentence: string) => void
+
+/** The moments that show how a step came about, in order. The last may be that of the step. */
+export function substepsOf(episode: Episode): readonly Substep[] {
+  const byEvent = new Map<number, Substep>()
+  // Of two at one moment, the later one has the more to say.
+  const add: Add = (fact, title, sentence) => {
+    if (fact !== undefined) byEvent.set(fact.event, { event: fact.event, title, sentence })
+  }
+  if (episode.type === 'election') addElection(episode, add)
+  else if (episode.type === 'members') addMembers(episode, add)
+  else if (episode.type === 'command') {
+    addRequest(episode, add)
+    addWrite(episode, add)
+    addRead(episode, add)
+  } else addRepair(episode, add)
+  return [...byEvent.values()].toSorted((a, b) => a.event - b.event)
+}
+
+function detailsIn<Type extends Detail['type']>(trail: readonly Fact[], type: Type) {
+  return trail.filter(
+    (fact): fact is FactOf<'detail'> & { readonly detail: { readonly type: Type } } =>
+      fact.type === 'detail' && fact.detail.type === type,
+  )
+}
+
+function serversOf(facts: readonly { readonly server: string }[]): readonly string[] {
+  return [...new Set(facts.map(({ server }) => server))]
+}
+
+/** The last term of an election: who times out, asks, answers and wins. */
+function addElection(election: EpisodeOf<'election'>, add: Add): void {
+  const { trail, shown, end, handOvers } = election
+  const term = end?.type === 'won' ? end.term : Math.max(...shown.map((each) => each.term))
+  const news = trail.flatMap((fact) =>
+    fact.type === 'vote' ? { ...fact.news, event: fact.event } : [],
+  )
+  const tries = news
+    .flatMap((each) => (each.type === 'candidacy' ? { ...each.candidacy, event: each.event } : []))
+    .filter((each) => each.term === term)
+  const preVote = tries.find(({ isPreVote }) => isPreVote)
+  const first = `${preVote?.server} times out. It first asks whether it could win term ${term}.`
+  add(preVote, `${preVote?.server} asks for pre-votes`, first)
+
+  const candidates = tries.filter(({ isPreVote }) => !isPreVote)
+  const ids = serversOf(candidates)
+  let cause = `${doing(ids, 'times', 'time')} out.`
+  if (preVote !== undefined) cause = `${doing(ids, 'has', 'have')} enough pre-votes.`
+  if (handOvers.some((each) => each.term === term && ids.join() === each.to))
+    cause = `${ids[0]} is asked to take over.`
+  const begins = `${ids.length > 1 ? 'Each' : 'It'} begins term ${term}, and votes for itself.`
+  add(candidates.at(-1), `${doing(ids, 'begins', 'begin')} term ${term}`, `${cause} ${begins}`)
+
+  const sent = (type: 'requestsSent' | 'answerSent') =>
+    detailsIn(trail, type).filter(
+      (each) => each.detail.term === term && each.event < election.event,
+    )
+  const asks = doing(serversOf(sent('requestsSent')), 'asks', 'ask')
+  add(
+    sent('requestsSent').at(-1),
+    `${asks} for votes`,
+    `${asks} the other servers for their votes.`,
+  )
+
+  const answer = sent('answerSent').at(-1)
+  const ballots = news
+    .filter((each) => each.type === 'ballot')
+    .filter((each) => each.term === term && !each.isPreVote && each.event <= (answer?.event ?? 0))
+  const answers = answersText(ballots, ids.length)
+  if (answers !== '') add(answer, 'The voters answer', answers)
+
+  if (end?.type !== 'won' || !end.isMajority || end.voters === 1) return
+  const tally = `${end.server} has ${end.votes} of ${end.voters} votes.`
+  add(
+    election,
+    `${end.server} has a majority`,
+    `${tally} That is a majority, so it leads term ${term}.`,
+  )
+}
+
+/** What the voters of a term have decided. Rivals refuse each other, which is no news. */
+function answersText(
+  ballots: readonly { readonly server: string; readonly voter: string; readonly ballot: Ballot }[],
+  candidates: number,
+): string {
+  const granted = ballots.filter(({ ballot }) => ballot.type === 'granted')
+  const yes = serversOf(granted).map((candidate) => {
+    const voters = granted.filter(({ server }) => server === candidate).map(({ voter }) => voter)
+    return `${doing(voters, 'votes', 'vote')} for ${candidate}.`
+  })
+  if (candidates > 1 && yes.length > 0)
+    return `${yes.join(' ')} Each server has one vote in a term.`
+  const refused = ballots
+    .filter(({ ballot }) => ['logBehind', 'leaderHeard', 'voted'].includes(ballot.type))
+    .map(({ voter, ballot }): [string, Ballot] => [voter, ballot])
+  const no = candidates === 1 && refused.length > 0
+  return [...yes, ...(no ? [`${refusalsText(refused)}, so the answer is no.`] : [])].join(' ')
+}
+
+function lastAt(trail: readonly Fact[], stage: CommandStage): FactOf<'command'> | undefined {
+  return trail.filter((fact) => fact.type === 'command').findLast((fact) => fact.stage === stage)
+}
+
+/** The client's part of a command. A step that tells of a wait says why by itself. */
+function addRequest({ trail, command, stage }: EpisodeOf<'command'>, add: Add): void {
+  const [full, name] = [fullName(command), commandName(command.operation)]
+  const sent = lastAt(trail, 'sent')
+  if (sent?.command.asked != null && sent.command.obstacle === null)
+    add(sent, `The client sends ${full}`, `The client sends ${full} to ${sent.command.asked}.`)
+  const [resent] = stage === 'sent' ? [] : detailsIn(trail, 'resent')
+  const retry = `The client has no result, so it sends ${full} again, to ${resent?.server}.`
+  add(resent, 'The client tries again', retry)
+  const [again] = detailsIn(trail, 'appendedAgain')
+  const session = 'It looks at the client’s session only when it applies an entry.'
+  add(
+    again,
+    `${again?.server} appends it again`,
+    `${again?.server} appends ${name} again. ${session}`,
+  )
+}
+
+function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
+  const { trail, command } = episode
+  const { operation, server, repeat, reply, result } = command
+  const name = commandName(operation)
+  const appended = lastAt(trail, 'appended')
+  const lost = serversOf(
+    detailsIn(trail, 'copyLost').filter(({ event }) => event === appended?.event),
+  )
+  const copies = lost.length === 1 ? 'copy' : 'copies'
+  const loss = lost.length === 0 ? '' : ` The ${copies} for ${doing(lost, 'is', 'are')} lost.`
+  const appends = `${appended?.command.server} appends ${name}`
+  add(
+    appended,
+    appends,
+    `${appends} to its own log, and begins to copy it to the followers.${loss}`,
+  )
+  // Without some rules, a commit does not wait for disks or for a majority.
+  if (command.isCommitWeak || command.tooFew !== null) return
+
+  const copied = lastAt(trail, 'copied')
+  const holders = copied && copied.event > (appended?.event ?? 0) ? followersOf(copied.command) : []
+  const answers = 'A follower answers once the entry is on its disk.'
+  if (holders.length > 0 && command.obstacle === null)
+    add(
+      copied,
+      'The followers copy it',
+      `${doing(holders, 'has', 'have')} appended ${name}. ${answers}`,
+    )
+
+  const [committed, learned] = [lastAt(trail, 'committed'), lastAt(trail, 'learned')]
+  if (committed === undefined || learned === undefined) return
+  const knows = `${server} now knows that a majority has stored ${name}`
+  if (!command.isInherited)
+    add(committed, `A majority has ${name}`, `${knows}, so it commits the entry and applies it.`)
+  // Any other outcome needs the sentence of its step.
+  const isPlain = repeat === null && reply?.type === 'ok' && (result?.type ?? 'done') === 'done'
+  if (operation.type !== 'put' || !isPlain) return
+  const late = followersOf(command).filter((id) => !followersOf(committed.command).includes(id))
+  const bring = late.length === 0 ? '' : `, and bring it to ${listed(late, 8)}`
+  const replied = result === null ? '' : ' The client has its reply.'
+  const tell = `The next messages tell the followers that ${name} is committed${bring}.${replied}`
+  add(episode, 'The followers learn of the commit', tell)
+}
+
+function followersOf({ copies, server }: Command): readonly string[] {
+  return copies?.voters.filter((id) => id !== server) ?? []
+}
+
+function addRead({ trail, command }: EpisodeOf<'command'>, add: Add): void {
+  if (command.obstacle !== null && command.result === null) return
+  for (const [type, [title, sentence]] of Object.entries(readWords)) {
+    const fact = detailsIn(trail, type as keyof typeof readWords).at(-1)
+    add(fact, `${fact?.server} ${title}`, `${fact?.server} ${sentence}`)
+  }
+}
+
+/** What a server does with a read, as a title and as a sentence after its name. */
+const readWords = {
+  readForwarded: ['asks the leader', 'does not lead, so it asks the leader what is committed.'],
+  readNoted: [
+    'checks that it leads',
+    'notes its commit index, and asks the followers whether it still leads.',
+  ],
+  readConfirmed: [
+    'reads its store',
+    'answers: a majority has confirmed the leader, and what was committed is applied.',
+  ],
+} as const
+
+function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
+  const { trail, index } = episode
+  const change = changeName(episode)
+  const own = trail.filter((fact) => fact.type === 'members').filter((fact) => fact.index === index)
+  const appended = own.find(({ stage }) => stage === 'appended')
+  const committed = own.find(({ stage }) => stage === 'committed')
+  if (appended === undefined || committed === undefined) return
+  const appends = `${appended.server} appends ${change} to its log.`
+  add(
+    appended,
+    `${appended.server} appends the change`,
+    `${appends} It counts by the new members at once.`,
+  )
+  const copies = detailsIn(trail, 'changeCopied').filter(
+    ({ detail, event }) => detail.index === index && event < committed.event,
+  )
+  const copy = `${doing(serversOf(copies), 'has', 'have')} appended the change.`
+  add(
+    copies.at(-1),
+    'The followers copy it',
+    `${copy} A server always uses the latest members in its log.`,
+  )
+  const commits = `${capital(change)} is on a majority, so ${committed.server} commits it.`
+  if (committed.event < episode.event && !committed.isQuorumWeak)
+    add(committed, 'The change is committed', commits)
+}
+
+/** How a leader finds where a follower's log parts from its own. Of several tries, the first and the last are told. */
+function addRepair({ trail }: Episode, add: Add): void {
+  const [refused] = detailsIn(trail, 'refused')
+  if (refused !== undefined) {
+    const {
+      server,
+      detail: { leader, because },
+    } = refused
+    const why =
+      because.type === 'tooShort'
+        ? `its log ends at index ${because.lastIndex}, and the message continues after index ${because.prevLogIndex}`
+        : `its entry at index ${because.prevLogIndex} has term ${because.mine}, and the leader’s has term ${because.theirs}`
+    add(refused, `${server} refuses`, `${server} refuses ${leader}’s message, because ${why}.`)
+  }
+  const back = detailsIn(trail, 'backtracked').at(-1)
+  const begins = `For ${back?.detail.follower}, it now begins at index ${back?.detail.nextIndex}.`
+  add(back, `${back?.server} goes back`, `${back?.server} goes back in its log. ${begins}`)
+  const [sent] = detailsIn(trail, 'snapshotSent')
+  const lacks = `${sent?.server} no longer has the entries that it would send to ${sent?.detail.follower}`
+  add(sent, `${sent?.server} sends its snapshot`, `${lacks}, so it sends its snapshot.`)
+}
