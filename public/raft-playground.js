@@ -81,6 +81,13 @@
     previousStep() {
       this.#send({ raft: 'previousStep' })
     }
+    /** In a run, these move by the substeps into which a step opens. In a lesson, they move by its steps. */
+    nextSubstep() {
+      this.#send({ raft: 'nextSubstep' })
+    }
+    previousSubstep() {
+      this.#send({ raft: 'previousSubstep' })
+    }
     play() {
       this.#send({ raft: 'play' })
     }

@@ -1,5 +1,5 @@
 import { RequestError } from '../../core/lib/request-error'
-import { moves, type DebugState, type Debugger, type Move } from '../debug/debugger'
+import { moves, type DebugState, type Debugger, type AnyMove } from '../debug/debugger'
 import { unknownName } from '../../core/lib/near-word'
 import { hashText, worldHash } from '../../core/world/hash'
 import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
@@ -34,12 +34,13 @@ export interface DebugByName {
   /** Shows a branch as it was after an event. The default is the branch that is shown. */
   goTo(event: number, branch?: string): Promise<void>
   /**
-   * Pauses, and moves in the branch: by a step of the story (`nextStep`, `previousStep`), by an event (`next`,
+   * Pauses, and moves in the branch: by a step of the story (`nextStep`, `previousStep`), by a substep (`nextSubstep`,
+   * `previousSubstep`), by an event (`next`,
    * `previous`), by a change of role or a commit (`nextMilestone`, `previousMilestone`), or to its `start` or `end`.
    * At the end of the live branch, `next` makes one event happen, and `nextStep` runs on until the story has a new
    * step, for at most four election timeouts.
    */
-  move(to: Move): Promise<void>
+  move(to: AnyMove): Promise<void>
   /**
    * Pauses time and goes on step by step until a condition is true, such as `count(S.role == leader) > 0`. Takes
    * no step if it is true already. Rejects after `timeoutMs` of real time, by default 60,000.

@@ -154,8 +154,13 @@ export const moves = [
   'end',
   'nextStep',
   'previousStep',
+  'nextSubstep',
+  'previousSubstep',
 ] as const
-export type Move = (typeof moves)[number]
+export type AnyMove = (typeof moves)[number]
+
+/** The moves of every player. Only the story of a run has substeps. */
+export type Move = Exclude<AnyMove, 'nextSubstep' | 'previousSubstep'>
 
 /** The moves that need no story. */
 export type EventMove = Exclude<Move, 'nextStep' | 'previousStep'>
@@ -177,12 +182,12 @@ export interface Debugger extends Cluster {
   /** Shows a branch as it was after an event. The default is the branch that is shown. See `Moment` for `now`. */
   goTo(event: number, branch?: string, now?: number): Promise<void>
   /**
-   * Pauses, and moves one event, one milestone or one step of the story forward or back. At the end of the live
+   * Pauses, and moves one event, one milestone or one step or substep of the story forward or back. At the end of the live
    * branch, `next` makes the earliest possible event happen, and `nextStep` runs on until the story has a new step.
    */
-  move(to: Move): Promise<void>
+  move(to: AnyMove): Promise<void>
   /** Like `move('nextStep')`, but first plays the events that lead to the step. Any other move cuts that short. */
-  playNextStep(): Promise<void>
+  playNextStep(to?: 'nextStep' | 'nextSubstep'): Promise<void>
   /** Resolves when all earlier moves, forks and replays are finished. */
   settled(): Promise<void>
   /** Shows the present of the live branch again. */

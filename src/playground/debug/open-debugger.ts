@@ -43,7 +43,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     requestLive: (asked) => carryOut(parts, asked, 'live'),
     diskChanges: (id) => tree.branch(id).diskChanges,
     move: async (to) => (await loadMoves()).move(to),
-    playNextStep: async () => (await loadMoves()).playNextStep(),
+    playNextStep: async (to) => (await loadMoves()).playNextStep(to),
     forkAsOwn: async () => (await loadMoves()).forkAsOwn(),
     settled: async () => (await loadMoves()).settled(),
     fork: async () => (await loadMoves()).fork(),

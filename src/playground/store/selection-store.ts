@@ -56,6 +56,8 @@ export interface ViewState {
   readonly comparedAtEnds: readonly string[]
   /** The branch whose name the user is typing. */
   readonly renamedBranch: string | null
+  /** What Back and Next move by. */
+  readonly grain: Grain
   /** Whether the time bar shows single events and a lane for each server. */
   readonly hasTimeDetails: boolean
   /** Whether the field for an event's number takes the focus as soon as it is drawn. */
@@ -74,6 +76,9 @@ export interface ViewState {
   readonly lessonsDone: readonly string[]
 }
 
+export const grains = ['step', 'substep', 'event'] as const
+export type Grain = (typeof grains)[number]
+
 export type ViewStore = StoreApi<ViewState>
 
 export function createViewStore(initial: Partial<ViewState>): ViewStore {
@@ -89,6 +94,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     compared: null,
     comparedAtEnds: [],
     renamedBranch: null,
+    grain: 'step',
     hasTimeDetails: false,
     wantsEventField: false,
     wantsCommandLine: false,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 
-import { moves, type Move } from '../debug/debugger'
+import { moves, type AnyMove } from '../debug/debugger'
 
 /** An action of a user in the debugger. The numbers select among what exists at the time. */
 export type Act =
@@ -11,7 +11,7 @@ export type Act =
   | { readonly type: 'client'; readonly chosen: number }
   /** Delivers a message to its receiver, which may be a client. */
   | { readonly type: 'deliver'; readonly chosen: number }
-  | { readonly type: 'move'; readonly to: Move }
+  | { readonly type: 'move'; readonly to: AnyMove }
   | { readonly type: 'goTo'; readonly part: number; readonly chosen: number }
   | { readonly type: 'fork' }
   | { readonly type: 'backToPresent' }

@@ -181,7 +181,8 @@ export const timeActions = {
 } satisfies Readonly<Record<string, Action<TimeSubject>>>
 
 function moves(to: Move) {
-  return ({ cluster }: ActionPage) => moveThroughRun(cluster, to)
+  return ({ cluster, viewStore }: ActionPage) =>
+    moveThroughRun(cluster, to, viewStore.getState().grain)
 }
 
 function whyNotBack({ event, earliest }: TimeSubject): string | null {

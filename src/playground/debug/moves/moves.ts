@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import type { ClusterRuns } from '../branches/cluster-runs'
-import type { Debugger, Move } from '../debugger'
+import type { Debugger, AnyMove } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { actInPast, fork, move } from './act-in-past'
 import { createTravel, type Travel } from './go-to'
@@ -56,12 +56,14 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     return travel
   }
 
-  async function pauseAndMove(to: Move, played: Playing | null): Promise<void> {
+  async function pauseAndMove(to: AnyMove, played: Playing | null): Promise<void> {
     const wasRunning = context.isRunning()
     await travel.ensurePaused()
     if (to === 'next') await rewindIfAtPause(context, runs, { type: 'step' })
-    if (to === 'nextStep') await nextStep(context, travel, played)
-    else if (to === 'previousStep') await previousStep(context, travel)
+    if (to === 'nextStep' || to === 'nextSubstep')
+      await nextStep(context, travel, played, to === 'nextSubstep')
+    else if (to === 'previousStep' || to === 'previousSubstep')
+      await previousStep(context, travel, to === 'previousSubstep')
     else await move(context, travel, to)
     if (wasRunning && !context.isRunning() && context.state().moment !== null)
       context.change({ isPausedByMove: true })
@@ -72,10 +74,10 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     goTo: (...moment) => leave().goTo(...moment),
     backToPresent: () => leave().backToPresent(),
     move: (to) => run(() => pauseAndMove(to, null)),
-    playNextStep() {
+    playNextStep(to = 'nextStep') {
       const isAgain = context.state().playingTo !== null
       const mine: Playing = { cut: isAgain ? 'jump' : null }
-      const done = run(() => pauseAndMove('nextStep', mine))
+      const done = run(() => pauseAndMove(to, mine))
       playing = mine
       return done
     },

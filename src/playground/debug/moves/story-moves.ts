@@ -2,7 +2,7 @@ import { nextEvent } from '../../../core/world/next-events'
 import type { World } from '../../../core/world/world'
 import { afterMs, frameMs } from '../../../runtime/cluster/task-queue'
 import type { DebuggerContext } from '../debugger-context'
-import { stepAt, storyOf } from '../../story/story'
+import { inDetail, stepAt, storyOf } from '../../story/story'
 import type { StoryStep } from '../../story/story-step'
 import type { EventTime } from '../../story/timeline/timeline-data'
 import { eventBetweenSteps } from './between-steps'
@@ -25,26 +25,37 @@ const limits = {
 /** Enough events to hold a change of links, and nine servers and their clients that apply it. */
 const recentEvents = 32
 
-/** Goes to the next step of the story. After the last one, the live branch runs on until it has a new step. */
+/** Goes to the next step or substep of the story. After the last one, the live branch runs on until it has a new step. */
 export async function nextStep(
   context: DebuggerContext,
   travel: Travel,
   playing: Playing | null,
+  isDetailed: boolean,
 ): Promise<void> {
-  const story = shownStory(context)
-  const step = story[stepAt(story, context.shownWorld().count) + 1]
+  const { count } = context.shownWorld()
+  const next = () => shownStory(context, isDetailed).find(({ event }) => event > count)
+  const step = next()
   if (step !== undefined)
     return playing === null ? travel.goTo(step.event) : play(context, travel, step, playing)
   if (context.state().shown !== context.live()) return
   travel.backToPresent()
   // The user has looked back while time went on.
-  if (!context.isRunning()) await runOn(context)
+  if (context.isRunning()) return
+  await runOn(context)
+  // Substeps are known only once their step has grown past them.
+  const passed = isDetailed && context.state().moment === null ? next() : undefined
+  if (passed !== undefined && passed !== shownStory(context, true).at(-1))
+    await travel.goTo(passed.event)
 }
 
 /** Goes to the step before the one that is told, and from the first step to the start. */
-export async function previousStep(context: DebuggerContext, travel: Travel): Promise<void> {
+export async function previousStep(
+  context: DebuggerContext,
+  travel: Travel,
+  isDetailed: boolean,
+): Promise<void> {
   const state = context.state()
-  const story = shownStory(context)
+  const story = shownStory(context, isDetailed)
   const { count } = context.shownWorld()
   const { earliest } = context.tree.branch(state.shown)
   const current = stepAt(story, count)
@@ -54,8 +65,9 @@ export async function previousStep(context: DebuggerContext, travel: Travel): Pr
   await travel.goTo(story[isBetween ? current : current - 1]?.event ?? earliest)
 }
 
-function shownStory({ tree, state }: DebuggerContext): readonly StoryStep[] {
-  return storyOf(tree.branch(state().shown).timeline)
+function shownStory({ tree, state }: DebuggerContext, isDetailed = false): readonly StoryStep[] {
+  const story = storyOf(tree.branch(state().shown).timeline)
+  return isDetailed ? inDetail(story) : story
 }
 
 async function play(

@@ -1,29 +1,50 @@
 import { useCallback } from 'react'
 
-import type { Debugger, Move } from '../../../playground/debug/debugger'
+import type { AnyMove, Debugger, Move } from '../../../playground/debug/debugger'
 import { moveScenario } from '../../../playground/store/scenario-run-store'
+import type { Grain } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 
 export function useMove(): (to: Move) => void {
-  const { cluster } = useStores()
+  const { cluster, viewStore } = useStores()
   const { run } = useRequest('notice')
-  return useCallback((to) => run(() => moveThroughRun(cluster, to)), [cluster, run])
+  return useCallback(
+    (to) => run(() => moveThroughRun(cluster, to, viewStore.getState().grain)),
+    [cluster, viewStore, run],
+  )
+}
+
+/** What Back and Next do in the finer grains. */
+const finerMoves: Readonly<Record<Grain, Partial<Record<Move, AnyMove>>>> = {
+  step: {},
+  substep: { nextStep: 'nextSubstep', previousStep: 'previousSubstep' },
+  event: { nextStep: 'next', previousStep: 'previous' },
+}
+
+export function inGrain(move: Move, grain: Grain): AnyMove {
+  return finerMoves[grain][move] ?? move
 }
 
 /**
  * A move as a button or a key makes it. `nextStep` plays the events that lead to the step, unless motion is reduced.
  * At the end of the run, moving on executes the next line of a running scenario.
  */
-export async function moveThroughRun(cluster: Debugger, to: Move): Promise<void> {
+export async function moveThroughRun(
+  cluster: Debugger,
+  move: Move,
+  grain: Grain = 'step',
+): Promise<void> {
+  const to = inGrain(move, grain)
   const { moment, live, shown, pausedAt, work } = cluster.state()
-  const isOn = to === 'next' || to === 'nextStep'
+  const isStep = to === 'nextStep' || to === 'nextSubstep'
+  const isOn = isStep || to === 'next'
   if (isOn && moment === null && moveScenario('step', live)) return
   // Moves wait for each other, and running on may take long.
   if (work !== null && isOn) return
   if (work !== null) cluster.stopRunning()
   if (to === 'end' && shown === live && pausedAt !== null) await backToPresent(cluster)
-  else if (to === 'nextStep' && !isMotionReduced()) await cluster.playNextStep()
+  else if (isStep && !isMotionReduced()) await cluster.playNextStep(to)
   else await cluster.move(to)
 }
 

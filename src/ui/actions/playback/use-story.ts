@@ -1,5 +1,5 @@
 import type { DebugState } from '../../../playground/debug/debugger'
-import { stepAt, storyOf } from '../../../playground/story/story'
+import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
 import type { StoryStep } from '../../../playground/story/story-step'
 import { plotUntil } from '../../../playground/story/timeline/lazy-plot'
 import { shownBranch } from '../../../playground/store/debug-store'
@@ -17,11 +17,22 @@ export function useStory(): ShownStory {
   return useFrameStore(useStores().debugStore, shownStoryOf)
 }
 
-export function shownStoryOf(state: DebugState): ShownStory {
+/** The same with substeps for steps, if the user has chosen to move in detail. */
+export function useStoryInGrain(): ShownStory {
+  const isDetailed = useIsDetailed()
+  return useFrameStore(useStores().debugStore, (state) => shownStoryOf(state, isDetailed))
+}
+
+export function useIsDetailed(): boolean {
+  return useFrameStore(useStores().viewStore, ({ grain }) => grain === 'substep')
+}
+
+export function shownStoryOf(state: DebugState, isDetailed = false): ShownStory {
   const { timeline, length } = shownBranch(state)
   // The servers stop a few events after a breakpoint's hit, which is the present for the user.
   const pausedAt = state.shown === state.live ? state.pausedAt : null
   const plot = pausedAt === null ? timeline.plot : plotUntil(timeline.plot, pausedAt)
-  const steps = storyOf({ plot, violations: timeline.violations })
+  const story = storyOf({ plot, violations: timeline.violations })
+  const steps = isDetailed ? inDetail(story) : story
   return { steps, current: stepAt(steps, state.moment?.event ?? length) }
 }

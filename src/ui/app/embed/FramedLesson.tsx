@@ -72,7 +72,10 @@ function PlayedLesson({ name, lesson, options }: FramedLessonProps & { readonly 
       return found !== null
     },
     // Unlike a reader, the page around the frame passes questions and puzzles.
-    move: (to) => playerOf(player, () => player.goTo(position.getState().step + 1)).move(to),
+    move: (to) =>
+      playerOf(player, () => player.goTo(position.getState().step + 1)).move(
+        to === 'nextSubstep' ? 'nextStep' : to === 'previousSubstep' ? 'previousStep' : to,
+      ),
     play() {
       setAuto(true)
       player.setPaused(false)

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react'
 import { describeStep } from '../../../core/explain/sentences'
 import { leaderOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import type { Move } from '../../../playground/debug/debugger'
+import type { AnyMove } from '../../../playground/debug/debugger'
 import { mainOf } from '../../../playground/debug/moves/stopping-places'
 import { hasEntries } from '../../picture/slide/SlidePicture'
 import { BackAndNext } from '../../controls/time/BackAndNext'
@@ -18,11 +18,12 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { useShownSentence } from '../../controls/time/shown-sentence'
 import { usePlayback } from '../../actions/playback/use-playback'
+import { inGrain } from '../../actions/playback/use-move'
 import type { Player } from '../../controls/time/player'
 import { StepSlider } from '../../controls/time/StepSlider'
 import { useReplay } from '../../controls/time/use-replay'
 import { useShown } from '../../actions/playback/use-shown'
-import { shownStoryOf, useStory } from '../../actions/playback/use-story'
+import { shownStoryOf, useIsDetailed, useStory } from '../../actions/playback/use-story'
 import { FramePanel } from './FramePanel'
 import type { EmbedOptions } from './embed-options'
 import type { FramePlayer } from './use-frame'
@@ -80,8 +81,8 @@ function PlayedRun({ options }: { readonly options: EmbedOptions }) {
         ) : (
           <>
             <BackAndNext
-              onBack={hasPrevious ? () => player.move('previousStep') : null}
-              onNext={hasNext ? () => player.move('nextStep') : null}
+              onBack={hasPrevious ? () => slidePlayer.move('previousStep') : null}
+              onNext={hasNext ? () => slidePlayer.move('nextStep') : null}
               play={play}
             />
             <span>{`${slidePlayer.current + 1} of ${slidePlayer.steps.length}`}</span>
@@ -108,7 +109,8 @@ function useRunPlayer() {
     isByEvents ? eventSentence(moment?.recent ?? clusterStore.getState().lately) : null,
   )
   const ofMoment = useShownSentence().text
-  const sentence = ofEvent ?? told?.sentence ?? ofMoment
+  const isDetailed = useIsDetailed()
+  const sentence = ofEvent ?? (isDetailed ? null : told?.sentence) ?? ofMoment
   const headline = useFrameStore(clusterStore, ({ world }) => headlineOf(world).sentence)
   const text = isLive ? headline : sentence
   const { run, send: ask } = useRequest('notice')
@@ -120,10 +122,12 @@ function useRunPlayer() {
   }
   const hasNext = current + 1 < steps.length
   const hasPrevious = event > (steps[0]?.event ?? Infinity)
-  function move(to: Move): void {
-    if ((to === 'nextStep' && !hasNext) || (to === 'previousStep' && !hasPrevious)) return
+  function move(to: AnyMove): void {
+    const isOn = to === 'nextStep' || to === 'nextSubstep'
+    if ((isOn && !hasNext) || (to === 'previousStep' && !hasPrevious)) return
     setByEvents(to === 'next' || to === 'previous')
-    run(() => (to === 'nextStep' ? cluster.playNextStep() : cluster.move(to)))
+    viewStore.setState({ grain: to.endsWith('Substep') ? 'substep' : 'step' })
+    run(() => (isOn ? cluster.playNextStep(to) : cluster.move(to)))
   }
   function goTo(to: number, unit: 'event' | 'step'): void {
     setByEvents(unit === 'event')
@@ -148,7 +152,8 @@ function useRunPlayer() {
       if (step === undefined) move(place < 0 ? 'start' : 'end')
       else goTo(step.event, 'step')
     },
-    move,
+    // The frame's own buttons and keys move in the grain of its link.
+    move: (to) => move(isDetailed ? inGrain(to, 'substep') : to),
     toggleMotion: () => (player.isPlaying ? player.pause() : player.play()),
   }
   return { player, slidePlayer: isLive ? null : slidePlayer, hasNext, hasPrevious }

@@ -10,7 +10,7 @@ const commandSchema = v.variant('raft', [
     ]),
   }),
   v.object({ raft: v.picklist(['ping', 'state', 'next', 'previous', 'play', 'pause']) }),
-  v.object({ raft: v.picklist(['nextStep', 'previousStep']) }),
+  v.object({ raft: v.picklist(['nextStep', 'previousStep', 'nextSubstep', 'previousSubstep']) }),
 ])
 
 type FrameCommand = v.InferOutput<typeof commandSchema>
@@ -59,4 +59,4 @@ export function readCommand(
 }
 
 const unknownCommand =
-  'Expected {raft: "goTo", step: 3} or with the name of a step, or raft: "ping", "state", "next", "previous", "nextStep", "previousStep", "play" or "pause".'
+  'Expected {raft: "goTo", step: 3} or with the name of a step, or raft: "ping", "state", "next", "previous", "nextStep", "previousStep", "nextSubstep", "previousSubstep", "play" or "pause".'

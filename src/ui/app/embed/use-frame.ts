@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } from 'react'
 
-import type { Move } from '../../../playground/debug/debugger'
+import type { AnyMove } from '../../../playground/debug/debugger'
 import {
   readCommand,
   type FrameMessage,
@@ -21,7 +21,7 @@ export interface FramePlayer {
   /** Goes to the lesson's step that has this name, or this number outside the count. Returns false if there is none. */
   goToNamed?(name: string | number): boolean
   /** In a run, `next` and `previous` move by events, and the other moves by the steps of its story. */
-  move(to: Move): void
+  move(to: AnyMove): void
   play(): void
   pause(): void
 }

@@ -5,7 +5,7 @@ import { sizeText } from '../../../runtime/recording/size-text'
 import { maxLinkEvents, shareWithoutQuiet, withWords } from '../../../playground/sharing/share-run'
 import { longest } from '../../../playground/sharing/scenario-link'
 import { panelOf } from '../../../playground/store/navigate'
-import type { Route } from '../../../route'
+import type { ViewState } from '../../../playground/store/selection-store'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'
 import { CopyLink } from '../../parts/CopyLink'
 import { Problem } from '../../parts/Section'
@@ -94,13 +94,13 @@ function Link({ link: bare, words, onWords }: WordsProps & { readonly link: stri
   )
 }
 
-/** The address that opens a run with the panel in front that its author has there, and in Present if the author is. */
-function addressOf(fragment: string, route: Route): string {
+/** The address that opens a run with its author's panel and grain, and in Present if the author is. */
+function addressOf(fragment: string, { route, grain }: ViewState): string {
   const panel = panelOf(route)
   const page = `${location.origin}${location.pathname}${route.isPresenting ? '?present' : ''}`
   // The text of a scenario and the report of chaos are not in the link.
   const isKept = panel !== 'story' && panel !== 'scenario' && panel !== 'chaos'
-  return `${page}${fragment}${isKept ? `&panel=${panel}` : ''}`
+  return `${page}${fragment}${isKept ? `&panel=${panel}` : ''}${grain === 'step' ? '' : `&by=${grain}`}`
 }
 
 /** The state of the link. */
@@ -131,8 +131,8 @@ function useShareLink(shown: Shown, extent: Extent): ShareLink {
       if (eventsIn(shown, extent) > most) return say({ type: 'made', link: null })
       const run = await sharedFrom(stores, shown, extent, onProgress)
       const fragment = await shareWithoutQuiet(run, onProgress)
-      const { route } = stores.viewStore.getState()
-      say({ type: 'made', link: fragment === null ? null : addressOf(fragment, route) })
+      const view = stores.viewStore.getState()
+      say({ type: 'made', link: fragment === null ? null : addressOf(fragment, view) })
     }
     make().catch((error: unknown) => say({ type: 'failed', problem: problemText(error) }))
     return () => abort.abort()

@@ -2,6 +2,7 @@ import { RequestError } from '../../../core/lib/request-error'
 import { wordsIn } from '../../../playground/sharing/scenario-link'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
+import { grains } from '../../../playground/store/selection-store'
 import { debugPage, fieldOf, pageOfRun, type LinkPage, type Page } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { openScenarioLink } from './open-scenario'
@@ -22,6 +23,8 @@ export async function openLink(
   const { route: now } = viewStore.getState()
   if (now.page === 'link' && now.link === route.link) {
     navigate(viewStore, page)
+    const grain = grains.find((each) => each === fieldOf(route.link, 'by'))
+    if (grain !== undefined) viewStore.setState({ grain })
     const { title, note } = wordsIn(route.link)
     const words = [title, note].filter((text) => text !== null).join(': ')
     // A page that keeps the link's address shows these words itself, in `LinkTitle`.

@@ -1,9 +1,9 @@
 import type { DebugState } from '../../../playground/debug/debugger'
-import { stepAt, storyOf } from '../../../playground/story/story'
+import { stepAt } from '../../../playground/story/story'
 import type { StoryStep } from '../../../playground/story/story-step'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { backToPresent, useMove } from '../../actions/playback/use-move'
-import { useStory } from '../../actions/playback/use-story'
+import { useStoryInGrain } from '../../actions/playback/use-story'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
@@ -13,7 +13,7 @@ import { placeBetween, termAt, termsOn, viewOfAxis } from './story-axis'
 
 /** The story as a slider: a dot for each step, on a line in the colours of the terms. */
 export function StoryLine({ hasLanes }: { readonly hasLanes: boolean }) {
-  const { steps, current } = useStory()
+  const { steps, current } = useStoryInGrain()
   const { cluster } = useStores()
   const { run } = useRequest('notice')
   const move = useMove()
@@ -34,7 +34,7 @@ export function StoryLine({ hasLanes }: { readonly hasLanes: boolean }) {
       {(axis, width) => (
         <>
           <Terms axis={axis} steps={steps} width={width} />
-          <PastPlayhead axis={axis} />
+          <PastPlayhead axis={axis} steps={steps} />
         </>
       )}
     </StepSlider>
@@ -60,16 +60,15 @@ function Terms({ axis, steps, width }: AxisProps) {
   return <TermLine {...{ terms, lastTerm, width }} />
 }
 
-function PastPlayhead({ axis }: Pick<AxisProps, 'axis'>) {
-  const place = useFrameStore(useStores().debugStore, placeBetweenSteps)
+function PastPlayhead({ axis, steps }: Omit<AxisProps, 'width'>) {
+  const place = useFrameStore(useStores().debugStore, (state) => placeBetweenSteps(state, steps))
   return place !== null && <Playhead axis={axis} place={place} />
 }
 
-function placeBetweenSteps(state: DebugState): number | null {
+function placeBetweenSteps(state: DebugState, story: readonly StoryStep[]): number | null {
   if (state.moment === null) return null
   const { event } = state.moment
   const { timeline } = shownBranch(state)
-  const story = storyOf(timeline)
   return placeBetween(story, stepAt(story, event), event, timeline)
 }
 

@@ -3,6 +3,7 @@ import type { ComponentProps } from 'react'
 import { speed } from '../../../core/explain/words'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { grains } from '../../../playground/store/selection-store'
 import { storyOf } from '../../../playground/story/story'
 import { ActionButton } from '../../actions/ActionButton'
 import type { Action } from '../../actions/action'
@@ -82,12 +83,16 @@ export function WayButton({ action, ...attributes }: WayButtonProps) {
   )
 }
 
-/** The speed of the cluster and of replays. */
+const grainWords = { step: 'by step', substep: 'in detail', event: 'by event' }
+
+/** What Back and Next move by, and the speed of the cluster and of replays. */
 export function SpeedMenu() {
   const { perMille, send } = usePlayback()
+  const { viewStore } = useStores()
+  const grain = useFrameStore(viewStore, (state) => state.grain)
   return (
     <div className={styles.speed}>
-      <MenuButton name="Speed" text={speed(perMille)}>
+      <MenuButton name="Speed" text={`${speed(perMille)}\n${grainWords[grain]}`}>
         {speeds.toReversed().map((each) => (
           <MenuItem
             key={each}
@@ -95,6 +100,15 @@ export function SpeedMenu() {
             note={each === 1000 ? 'real time' : undefined}
             isChosen={each === perMille}
             onChoose={() => send({ type: 'choose', perMille: each })}
+          />
+        ))}
+        <hr />
+        {grains.map((each) => (
+          <MenuItem
+            key={each}
+            label={`Move ${grainWords[each]}`}
+            isChosen={each === grain}
+            onChoose={() => viewStore.setState({ grain: each })}
           />
         ))}
       </MenuButton>

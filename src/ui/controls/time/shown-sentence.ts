@@ -1,10 +1,11 @@
 import { describeStep } from '../../../core/explain/sentences'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { eventBetweenSteps } from '../../../playground/debug/moves/between-steps'
-import { stepAt, storyOf } from '../../../playground/story/story'
+import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { usePlayback } from '../../actions/playback/use-playback'
+import { useIsDetailed } from '../../actions/playback/use-story'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { headlineOf } from '../../picture/stage/world/stage-words'
@@ -23,6 +24,7 @@ export interface ShownSentence {
 export function useShownSentence(): ShownSentence {
   const { clusterStore, debugStore } = useStores()
   const { isReplaying } = usePlayback()
+  const isDetailed = useIsDetailed()
   const isRunning = useFrameStore(
     clusterStore,
     ({ world, present }) => present === null && world?.perMille !== 0,
@@ -30,7 +32,7 @@ export function useShownSentence(): ShownSentence {
   // The debugger's state changes with every change of the cluster's.
   return useFrameStore(
     debugStore,
-    (state) => sentenceOf(state, clusterStore.getState(), isReplaying),
+    (state) => sentenceOf(state, clusterStore.getState(), isReplaying, isDetailed && !isRunning),
     isRunning ? readMs : 0,
   )
 }
@@ -43,10 +45,11 @@ export function sentenceOf(
   state: DebugState,
   { world, lately }: ClusterState,
   isReplaying: boolean,
+  isDetailed = false,
 ): ShownSentence {
   const { moment, playingTo, ranOn, work } = state
   const { timeline, length } = shownBranch(state)
-  const story = storyOf(timeline)
+  const story = isDetailed ? inDetail(storyOf(timeline)) : storyOf(timeline)
   const step = story[stepAt(story, playingTo ?? moment?.event ?? length)]
   const isPassing = isReplaying || playingTo !== null || work !== null
   const single = isPassing ? null : eventBetweenSteps(state, step, moment?.recent ?? lately)

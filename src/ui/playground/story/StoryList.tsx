@@ -3,8 +3,9 @@ import { memo, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
 import { grouped } from '../../../core/explain/words'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { lookAtEvent } from '../../../playground/store/selection-store'
+import { openedStep } from '../../../playground/story/story'
 import type { StoryStep, TermVotes } from '../../../playground/story/story-step'
-import { useStory } from '../../actions/playback/use-story'
+import { useStory, useStoryInGrain } from '../../actions/playback/use-story'
 import { rove } from '../../parts/roving'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -47,7 +48,12 @@ export function StoryList() {
 }
 
 function Steps({ end }: { readonly end: ReactNode }) {
-  const { steps, current } = useStory()
+  const { steps } = useStory()
+  // In detail, a step is the current one from its first substep on.
+  const shown = useStoryInGrain()
+  const event = shown.steps[shown.current]?.event ?? -1
+  const current = event < 0 ? -1 : steps.findIndex((step) => step.event >= event)
+  const isDetailed = shown.steps !== steps
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
   const earliest = useFrameStore(useStores().debugStore, (state) => shownBranch(state).earliest)
   const { paneProps } = useFollow(isLive, isLive ? steps : steps[current]?.key)
@@ -68,7 +74,11 @@ function Steps({ end }: { readonly end: ReactNode }) {
               step={step}
               place={i < current ? 'earlier' : i === current ? 'current' : 'later'}
               isTabStop={i === Math.max(0, current)}
-            />
+            >
+              {isDetailed && i === current ? (
+                <Substeps substeps={openedStep(step, steps[i - 1]?.event ?? 0)} shown={event} />
+              ) : null}
+            </Row>
           ))}
         </ol>
       )}
@@ -81,9 +91,10 @@ interface RowProps {
   readonly step: StoryStep
   readonly place: 'earlier' | 'current' | 'later'
   readonly isTabStop: boolean
+  readonly children: ReactNode
 }
 
-const Row = memo(function Row({ step, place, isTabStop }: RowProps) {
+const Row = memo(function Row({ step, place, isTabStop, children }: RowProps) {
   const { cluster, viewStore } = useStores()
   const { run } = useRequest('notice')
   const { kind, event, title, sentence, votes, whyEvent = event } = step
@@ -130,10 +141,44 @@ const Row = memo(function Row({ step, place, isTabStop }: RowProps) {
           Votes
         </button>
       )}
+      {children}
       {isOpen && votes?.map((each) => <VoteTable key={each.term} votes={each} />)}
     </li>
   )
 })
+
+interface SubstepsProps {
+  readonly substeps: readonly StoryStep[]
+  /** The event of the one that is told. */
+  readonly shown: number
+}
+
+function Substeps({ substeps, shown }: SubstepsProps) {
+  const { cluster } = useStores()
+  const { run } = useRequest('notice')
+  if (substeps.length < 2) return null
+  return (
+    <ol className={styles.substeps} aria-label="Substeps">
+      {substeps.map(({ key, event, title, sentence }) => (
+        <li
+          key={key}
+          aria-current={event === shown ? 'step' : undefined}
+          data-later={event > shown}
+        >
+          <button
+            type="button"
+            className={styles.title}
+            title={sentence}
+            tabIndex={-1}
+            onClick={() => run(() => cluster.goTo(event))}
+          >
+            {title}
+          </button>
+        </li>
+      ))}
+    </ol>
+  )
+}
 
 const signs = { yes: '✓', no: '✕', missing: '–' }
 

@@ -7,7 +7,7 @@ import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { storyOf } from '../../../playground/story/story'
+import { inDetail, storyOf } from '../../../playground/story/story'
 import { navigate } from '../../../playground/store/navigate'
 import { debugPage } from '../../../route'
 import { useShortcuts } from '../../actions/use-shortcuts'
@@ -86,7 +86,7 @@ describe('the time bar', () => {
         'Previous step',
         'Replay',
         'Next step',
-        'Speed: 1/20×',
+        'Speed: 1/20×\nby step',
         'Live',
         'More time controls',
         'Steps of the story',
@@ -178,14 +178,31 @@ describe('the time bar', () => {
 
   it('changes the speed, and asks to play', async () => {
     const before = stores.requests.length
-    await stores.press('Speed: 1/20×')
+    await stores.press('Speed: 1/20×\nby step')
     await stores.press('1/50×')
-    await becomes(() => controls('Speed: 1/50×').length, 1)
+    await becomes(() => controls('Speed: 1/50×\nby step').length, 1)
     await stores.press('Play')
     expect(stores.requests.slice(before)).toEqual([
       { type: 'setSpeed', speed: 0.02 },
       { type: 'play' },
     ])
+  })
+
+  it('moves in the grain that is chosen, by buttons and keys', async () => {
+    const story = storyOf(shownBranch(stores.cluster.state()).timeline)
+    const [first, second] = inDetail(story)
+    await stores.cluster.goTo(0)
+    await stores.press('Speed: 1/20×\nby step')
+    await stores.press('Move in detail')
+    await stores.press('Next step')
+    await seesTexts('[data-testid=sentence]', [first?.sentence ?? ''])
+    await stores.user.keyboard('{ArrowRight}')
+    await becomes(moment, second?.event)
+    expect(second?.event).toBeLessThan(story[0]?.event ?? 0)
+    await stores.press('Speed: 1/20×\nin detail')
+    await stores.press('Move by step')
+    await stores.press('Next step')
+    await becomes(moment, story[0]?.event)
   })
 
   it('opens its details for a number that is written', async () => {

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 
 import type { World } from '../../../../core/world/world'
 import { shownBranch } from '../../../../playground/store/debug-store'
-import { useStory } from '../../../actions/playback/use-story'
+import { useStoryInGrain } from '../../../actions/playback/use-story'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 
@@ -12,7 +12,7 @@ import { useFrameStore } from '../../../parts/use-frame-store'
  */
 export function useWorldBefore(): World | null | undefined {
   const { cluster, debugStore } = useStores()
-  const { steps, current } = useStory()
+  const { steps, current } = useStoryInGrain()
   const { branch, run } = useFrameStore(debugStore, (state) => ({
     branch: state.shown,
     run: shownBranch(state).header.run,

@@ -1,7 +1,7 @@
 import { useContext, useMemo, type ReactNode } from 'react'
 
 import { partitionOf } from '../../../../core/world/partition'
-import { useStory } from '../../../actions/playback/use-story'
+import { useStoryInGrain } from '../../../actions/playback/use-story'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { divideOf } from '../../layout/divide'
@@ -12,7 +12,7 @@ import { useWorldBefore } from '../../logs/world/use-world-before'
 
 /** Makes the stage in it mark what has changed in the current step of the story. */
 export function StepMarks({ children }: { readonly children: ReactNode }) {
-  const { steps, current } = useStory()
+  const { steps, current } = useStoryInGrain()
   const from = steps[current]?.from ?? 0
   const before = useWorldBefore() ?? null
   const step = useMemo(() => ({ from, before }), [from, before])
