@@ -152,7 +152,7 @@ function commitWords({ command, stage }: EpisodeOf<'command'>, copies: Copies): 
   const again = command.isMoved && !command.isInherited ? `The client has sent ${name} again. ` : ''
   return {
     title,
-    sentence: `${again}${committed}${repeated || afterCommitText(operation, result, waiting)}`,
+    sentence: `${again}${committed}${repeated}${afterCommitText(operation, result, waiting)}`,
   }
 }
 

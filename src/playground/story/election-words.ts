@@ -227,19 +227,13 @@ function withHandOver(title: string, handOver: HandOver | undefined): string {
 }
 
 function winSentence(election: Election, won: Win): string {
-  const { server, term, isMajority, oldLeader } = won
+  const { server, term, isMajority } = won
   const { candidacies } = election
-  const deposed = election.deposed?.server ?? null
   const handOver = handOverTo(election, [server], term)
   const although = isMajority ? '' : ', although that is no majority'
   const wins = `wins term ${term} with ${votesText(won)}${although}`
   const rivals = candidacies.filter((each) => each.term === term && each.server !== server)
-  const effect =
-    oldLeader !== null
-      ? ` ${oldLeader.server} ${oldLeader.isFrozen ? 'is frozen, and does not know' : 'does not know, and still acts as leader'}.`
-      : deposed !== null && deposed !== server
-        ? ` ${deposed} has stepped down.`
-        : rivalsText(rivals)
+  const effect = oldLeaderText(election, won) || rivalsText(rivals)
   if (handOver !== undefined)
     return `${handOverText(handOver)}${handOver.isLate ? '.' : ', and'} ${server} ${wins}.`
   const failed = failedTermsText(election, term)
@@ -247,6 +241,15 @@ function winSentence(election: Election, won: Win): string {
   return !candidacies.some((each) => each.server === server && each.term === term)
     ? `${server} ${wins}.${effect}`
     : `${server} times out, asks for votes and ${wins}.${effect}`
+}
+
+/** What a win means for the leader before, as a sentence after a space; empty if there was none. */
+export function oldLeaderText({ deposed }: Election, { server, oldLeader }: Win): string {
+  if (oldLeader === null)
+    return deposed === null || deposed.server === server
+      ? ''
+      : ` ${deposed.server} has stepped down.`
+  return ` ${oldLeader.server} ${oldLeader.isFrozen ? 'is frozen, and does not know' : 'does not know, and still acts as leader'}.`
 }
 
 /** The winner's rivals, as a sentence after a space. It says so if an old log has cost one of them the election. */

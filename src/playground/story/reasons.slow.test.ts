@@ -28,6 +28,10 @@ async function storyAfter(lines: string, options = 'noop=true'): Promise<readonl
 
 const told = async (lines: string, options?: string) => sentences(await storyAfter(lines, options))
 
+it('a message to a crashed server is dropped without a step', async () => {
+  expect(await told('crash S5; hb S1; drop AE S1>S5; settle')).toHaveLength(1)
+})
+
 describe('a change of members', () => {
   it('is only in a log until it is committed', async () => {
     expect(await told('remove S4; part S1|S2,S3,S4,S5; settle')).toEqual([
@@ -63,6 +67,23 @@ describe('a retry', () => {
     expect((await told(`${first}; incr c.b n @S2 seq=1; settle`)).at(-1)).toBe(
       'The client has sent “increment n by 1” again. S2 knows it from the client’s session, and does not execute it again.',
     )
+  })
+
+  it('by hand is told once while its command waits, and is no load', async () => {
+    const tries = Array.from({ length: 10 }, (_, i) => `put c.${i} x=1 @S1 seq=1; settle`)
+    const story = await storyAfter(`part S1|S2,S3,S4,S5; ${tries.join('; ')}`)
+    expect(story.map(({ kind }) => kind)).toEqual(['fault', 'command', 'command'])
+  })
+
+  it('is not counted as a write of its own', async () => {
+    const rule = { delayMinMs: 10, delayMaxMs: 10, lossPercent: 0, duplicatePercent: 100 }
+    const twice = (): Request => ({ type: 'link', which: { type: 'clients' }, rule })
+    const { story } = await runOf([
+      put('0'),
+      twice,
+      ...Array.from({ length: 8 }, (_, i) => put(`${i}`)),
+    ])
+    expect(story.at(-1)?.title).toBe('8 writes committed')
   })
 
   it('names the lost reply, and opens into its substeps', async () => {
@@ -183,6 +204,27 @@ describe('in detail', () => {
     const { story } = await runOf([put('1'), read, add, remove], 2, defaultRaftOptions)
     for (const title of [/returns/u, /is removed/u])
       expect([3, 4, 5]).toContain(titlesOf(story, title).length)
+  })
+
+  it.each([
+    ['get A x @S1 mode=readindex; settle', /replies that x is absent/u],
+    ['part S1|S2,S3,S4,S5; timeout S2; settle', /leads term 2\. S1 does not know/u],
+    ['timeout S2; deliver RV S2>S1; timeout S3', /S1 steps down/u],
+    [
+      'put A x=1 @S1; deliver AE S1>S2; drop *; crash S1; timeout S2; settle; hb S2; settle',
+      /earlier term/u,
+    ],
+  ])('the last substep of “%s” has the outcome', async (lines, words) => {
+    expect(inDetail(await storyAfter(lines)).at(-1)?.sentence).toMatch(words)
+  })
+
+  it('a server that has its pre-votes is not said to time out again', async () => {
+    const story = await storyAfter(
+      'crash S1; wait 400; opt prevote=true; timeout S2; crash S5; settle',
+    )
+    expect(sentences(inDetail(story))).toContainEqual(
+      expect.stringMatching(/^S2 has enough pre-votes/u),
+    )
   })
 
   it.each(['lossy', 'late-give-up', 'commit-before-promotion'])(

@@ -104,14 +104,13 @@ export function stepAt(story: readonly StoryStep[], event: number): number {
 /** The steps of the episodes, and then the violations. A heal and the end of the leader that it brings about are one step. */
 function withHeals(episodes: Episodes, violations: readonly StoryStep[]): readonly StoryStep[] {
   const steps = episodes.map(stepOf)
-  const told = episodes.filter(({ type }) => type !== 'sum')
-  const healed = told.flatMap((heal, i) => {
-    const end = told[i + 1]
+  const healed = episodes.flatMap((heal, i) => {
+    const end = episodes[i + 1]
     if (heal.type !== 'links' || end?.type !== 'stepDown' || end.because !== 'higherTerm') return []
     const isHeal = heal.before.cuts.length > 0 && heal.after.cuts.length === 0
     // A violation must not precede its cause, and a moment has room for only so much.
     const isCrowded =
-      told[i + 2]?.event === end.event ||
+      episodes[i + 2]?.event === end.event ||
       violations.some(({ event }) => heal.event <= event && event <= end.event)
     return isHeal && !isCrowded ? [{ heal, end }] : []
   })

@@ -1,6 +1,6 @@
-import { capital, listed } from '../../core/explain/words'
+import { capital } from '../../core/explain/words'
 import { commandName, fullName } from './command-words'
-import { refusalsText } from './election-words'
+import { oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
 import type { Episode, EpisodeOf } from './plot/episodes'
@@ -10,12 +10,13 @@ import type { Substep } from './story-step'
 /** Adds a substep at the event of a fact, unless the trail lacks that fact. It must say nothing of what comes later. */
 type Add = (fact: Pick<Fact, 'event'> | undefined, title: string, sentence: string) => void
 
-/** The moments that show how a step came about, in order. The last may be that of the step. */
+/** The moments that show how a step came about, in order. Only one that is added for the step itself may take its moment. */
 export function substepsOf(episode: Episode): readonly Substep[] {
   const byEvent = new Map<number, Substep>()
   // Of two at one moment, the later one has the more to say.
   const add: Add = (fact, title, sentence) => {
-    if (fact !== undefined) byEvent.set(fact.event, { event: fact.event, title, sentence })
+    if (fact !== undefined && (fact === episode || fact.event < episode.event))
+      byEvent.set(fact.event, { event: fact.event, title, sentence })
   }
   if (episode.type === 'election') addElection(episode, add)
   else if (episode.type === 'members') addMembers(episode, add)
@@ -45,38 +46,41 @@ function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const news = trail.flatMap((fact) =>
     fact.type === 'vote' ? { ...fact.news, event: fact.event } : [],
   )
+  const sent = (type: 'requestsSent' | 'answerSent') =>
+    detailsIn(trail, type).filter(
+      (each) => each.detail.term === term && each.event < election.event,
+    )
+  // A candidate that comes after the first answer is told by the step.
+  const isEarly = ({ event }: Pick<Fact, 'event'>) =>
+    event < (sent('answerSent')[0]?.event ?? Infinity)
   const tries = news
-    .flatMap((each) => (each.type === 'candidacy' ? { ...each.candidacy, event: each.event } : []))
-    .filter((each) => each.term === term)
+    .flatMap((each) => (each.type === 'candidacy' ? { ...each, ...each.candidacy } : []))
+    .filter((each) => each.term === term && isEarly(each))
   const preVote = tries.find(({ isPreVote }) => isPreVote)
   const first = `${preVote?.server} times out. It first asks whether it could win term ${term}.`
   add(preVote, `${preVote?.server} asks for pre-votes`, first)
 
   const candidates = tries.filter(({ isPreVote }) => !isPreVote)
   const ids = serversOf(candidates)
-  let cause = `${doing(ids, 'times', 'time')} out.`
-  if (preVote !== undefined) cause = `${doing(ids, 'has', 'have')} enough pre-votes.`
+  let cause = `${doing(ids, 'becomes a candidate', 'become candidates')}.`
+  if (candidates.every(({ isTimeout }) => isTimeout)) cause = `${doing(ids, 'times', 'time')} out.`
+  if (!candidates.some(({ isTimeout }) => isTimeout))
+    cause = `${doing(ids, 'has', 'have')} enough pre-votes.`
   if (handOvers.some((each) => each.term === term && ids.join() === each.to))
     cause = `${ids[0]} is asked to take over.`
   const begins = `${ids.length > 1 ? 'Each' : 'It'} begins term ${term}, and votes for itself.`
   add(candidates.at(-1), `${doing(ids, 'begins', 'begin')} term ${term}`, `${cause} ${begins}`)
 
-  const sent = (type: 'requestsSent' | 'answerSent') =>
-    detailsIn(trail, type).filter(
-      (each) => each.detail.term === term && each.event < election.event,
-    )
-  const asks = doing(serversOf(sent('requestsSent')), 'asks', 'ask')
-  add(
-    sent('requestsSent').at(-1),
-    `${asks} for votes`,
-    `${asks} the other servers for their votes.`,
-  )
+  const requests = sent('requestsSent').filter(isEarly)
+  const asks = doing(serversOf(requests), 'asks', 'ask')
+  const request = requests.findLast(({ event }) => event > (candidates.at(-1)?.event ?? 0))
+  add(request, `${asks} for votes`, `${asks} the other servers for their votes.`)
 
   const answer = sent('answerSent').at(-1)
   const ballots = news
     .filter((each) => each.type === 'ballot')
     .filter((each) => each.term === term && !each.isPreVote && each.event <= (answer?.event ?? 0))
-  const answers = answersText(ballots, ids.length)
+  const answers = answersText(ballots, serversOf(ballots).length)
   if (answers !== '') add(answer, 'The voters answer', answers)
 
   if (end?.type !== 'won' || !end.isMajority || end.voters === 1) return
@@ -84,7 +88,7 @@ function addElection(election: EpisodeOf<'election'>, add: Add): void {
   add(
     election,
     `${end.server} has a majority`,
-    `${tally} That is a majority, so it leads term ${term}.`,
+    `${tally} That is a majority, so it leads term ${term}.${oldLeaderText(election, end)}`,
   )
 }
 
@@ -104,7 +108,10 @@ function answersText(
     .filter(({ ballot }) => ['logBehind', 'leaderHeard', 'voted'].includes(ballot.type))
     .map(({ voter, ballot }): [string, Ballot] => [voter, ballot])
   const no = candidates === 1 && refused.length > 0
-  return [...yes, ...(no ? [`${refusalsText(refused)}, so the answer is no.`] : [])].join(' ')
+  return [
+    ...yes,
+    ...(no ? [`Not every server gives its vote: ${refusalsText(refused)}.`] : []),
+  ].join(' ')
 }
 
 function lastAt(trail: readonly Fact[], stage: CommandStage): FactOf<'command'> | undefined {
@@ -140,13 +147,11 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const copies = lost.length === 1 ? 'copy' : 'copies'
   const loss = lost.length === 0 ? '' : ` The ${copies} for ${doing(lost, 'is', 'are')} lost.`
   const appends = `${appended?.command.server} appends ${name}`
-  add(
-    appended,
-    appends,
-    `${appends} to its own log, and begins to copy it to the followers.${loss}`,
-  )
-  // Without some rules, a commit does not wait for disks or for a majority.
-  if (command.isCommitWeak || command.tooFew !== null) return
+  const isAlone = command.copies?.configuration.voters.length === 1
+  const copy = isAlone ? '' : ', and begins to copy it to the followers'
+  add(appended, appends, `${appends} to its own log${copy}.${loss}`)
+  // A commit that does not follow from a majority of copies has its reason in its step.
+  if (command.isCommitWeak || command.tooFew !== null || command.isInherited) return
 
   const copied = lastAt(trail, 'copied')
   const holders = copied && copied.event > (appended?.event ?? 0) ? followersOf(copied.command) : []
@@ -161,15 +166,14 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const [committed, learned] = [lastAt(trail, 'committed'), lastAt(trail, 'learned')]
   if (committed === undefined || learned === undefined) return
   const knows = `${server} now knows that a majority has stored ${name}`
-  if (!command.isInherited)
-    add(committed, `A majority has ${name}`, `${knows}, so it commits the entry and applies it.`)
+  add(committed, `A majority has ${name}`, `${knows}, so it commits the entry and applies it.`)
   // Any other outcome needs the sentence of its step.
   const isPlain = repeat === null && reply?.type === 'ok' && (result?.type ?? 'done') === 'done'
   if (operation.type !== 'put' || !isPlain) return
   const late = followersOf(command).filter((id) => !followersOf(committed.command).includes(id))
-  const bring = late.length === 0 ? '' : `, and bring it to ${listed(late, 8)}`
+  const copiesSince = late.length === 0 ? '' : ` ${doing(late, 'has', 'have')} it now too.`
   const replied = result === null ? '' : ' The client has its reply.'
-  const tell = `The next messages tell the followers that ${name} is committed${bring}.${replied}`
+  const tell = `The next messages have told followers that ${name} is committed.${copiesSince}${replied}`
   add(episode, 'The followers learn of the commit', tell)
 }
 
@@ -209,7 +213,7 @@ function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
   add(
     appended,
     `${appended.server} appends the change`,
-    `${appends} It counts by the new members at once.`,
+    `${appends} It uses the new members at once.`,
   )
   const copies = detailsIn(trail, 'changeCopied').filter(
     ({ detail, event }) => detail.index === index && event < committed.event,

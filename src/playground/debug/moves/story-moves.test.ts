@@ -64,6 +64,14 @@ describe('after the last step', () => {
     expect(debug.state()).toMatchObject({ moment: null, ranOn: { hasStep: true } })
   })
 
+  it('runs on in detail through the copies of a write, and never goes back', async () => {
+    const put = { type: 'put', key: 'y', value: '2', server: s1, mode: null } as const
+    await debug.request({ ...put, as: { client: 'A', serial: 1 } })
+    await debug.move('nextSubstep')
+    expect(debug.state().moment).toBeNull()
+    expect(story().at(-1)?.sentence).toMatch(/^y=2 is in the logs of 2 of 3 servers/u)
+  })
+
   it('gives up after four election timeouts of heartbeats', async () => {
     const before = debug.worldNow()
     await debug.move('nextStep')

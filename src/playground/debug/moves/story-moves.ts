@@ -33,19 +33,13 @@ export async function nextStep(
   isDetailed: boolean,
 ): Promise<void> {
   const { count } = context.shownWorld()
-  const next = () => shownStory(context, isDetailed).find(({ event }) => event > count)
-  const step = next()
+  const step = shownStory(context, isDetailed).find(({ event }) => event > count)
   if (step !== undefined)
     return playing === null ? travel.goTo(step.event) : play(context, travel, step, playing)
   if (context.state().shown !== context.live()) return
   travel.backToPresent()
   // The user has looked back while time went on.
-  if (context.isRunning()) return
-  await runOn(context)
-  // Substeps are known only once their step has grown past them.
-  const passed = isDetailed && context.state().moment === null ? next() : undefined
-  if (passed !== undefined && passed !== shownStory(context, true).at(-1))
-    await travel.goTo(passed.event)
+  if (!context.isRunning()) await runOn(context, isDetailed)
 }
 
 /** Goes to the step before the one that is told, and from the first step to the start. */
@@ -108,14 +102,15 @@ async function timesOf(
   return steps.map(({ event, applied }) => ({ event, at: applied.world.at }))
 }
 
-async function runOn(context: DebuggerContext): Promise<void> {
+async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<void> {
   const start = context.shownWorld()
   const live = context.live()
   const told = shownStory(context).at(-1)
   // A step that only grows, such as an election with one more vote, is not new until it says something else.
   const hasStep = () => {
     const last = shownStory(context).at(-1)
-    return last?.key !== told?.key || last?.title !== told?.title
+    const words = isDetailed ? 'sentence' : 'title'
+    return last?.key !== told?.key || last?.[words] !== told?.[words]
   }
   const isWithinLimits = () => {
     const world = context.shownWorld()

@@ -118,16 +118,18 @@ export function afterLostReply(observer: Observer, message: Message): void {
 }
 
 function send(observer: Observer, sent: Sent): void {
-  if (joinsLoad(observer, sent)) return
+  const first = observer.known.commands.find(({ id }) => id === sent.id)
+  // Only the first retry at a server is news, while the command waits there.
+  if (first?.result === null && first.isResent && first.asked === sent.asked) return
+  if (first === undefined && joinsLoad(observer, sent)) return
   const { world, known } = observer
-  const first = known.commands.find(({ id }) => id === sent.id)
   const command: Command = {
     ...unsent,
     ...sent,
     from: world.count,
     obstacle: obstacleFor(world, sent),
     entry: first?.committedAt === null ? first.entry : null,
-    isResent: first !== undefined && sent.mode === null,
+    isResent: first !== undefined && (sent.mode === null || first.result === null),
     latest: sent.mode === null ? null : latestValue(world, sent.operation.key),
   }
   const others = known.commands.filter((each) => each !== first)

@@ -11,6 +11,7 @@ import {
 } from '../../../core/raft/index'
 import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
+import type { Applied } from '../../../core/world/applied'
 import { leaderOf, membersOf, standingOf } from '../../../core/world/queries'
 import type { ServerSlot } from '../../../core/world/world'
 import type { Ballot, Candidacy, DecisionOf, ElectionNews } from './fact'
@@ -20,6 +21,7 @@ import { latestLeader, reachOf } from './reach'
 /** Follows elections through one decision of a server. */
 export function followElections(
   observer: Observer,
+  { decisions }: Applied,
   raft: RaftNode,
   decision: ServerDecision,
 ): void {
@@ -27,7 +29,12 @@ export function followElections(
   switch (decision.type) {
     case 'becamePreCandidate':
     case 'becameCandidate':
-      return afterCandidacy(observer, raft, decision)
+      return afterCandidacy(
+        observer,
+        raft,
+        decision,
+        decisions.some(({ type }) => type === 'timedOut'),
+      )
     case 'transferStarted':
     case 'transferGivenUp':
       return afterTransfer(observer, raft, decision)
@@ -145,6 +152,7 @@ function afterCandidacy(
   observer: Observer,
   raft: RaftNode,
   { type, term }: DecisionOf<'becameCandidate' | 'becamePreCandidate'>,
+  isTimeout: boolean,
 ): void {
   const { world, known } = observer
   const { id: server } = raft
@@ -167,7 +175,7 @@ function afterCandidacy(
   )
   const isOutside = members.isCommitted && standingOf(members.configuration, server) === 'outside'
   const candidacy = { server, term, isPreVote, isOutside, ballots, tries: 1 }
-  noteNews(observer, { type: 'candidacy', candidacy })
+  noteNews(observer, { type: 'candidacy', candidacy, isTimeout })
 }
 
 function afterWin(

@@ -378,7 +378,7 @@ export type ReadBasis = ReadMode | 'unconfirmed'
 export type Obstacle = 'noLeader' | 'noMajority' | 'down' | 'frozen' | 'ownTerm' | 'noContact'
 
 export type ElectionNews =
-  | { readonly type: 'candidacy'; readonly candidacy: Candidacy }
+  | { readonly type: 'candidacy'; readonly candidacy: Candidacy; readonly isTimeout: boolean }
   | ({ readonly type: 'ballot'; readonly voter: ServerId; readonly ballot: Ballot } & Pick<
       Candidacy,
       'server' | 'term' | 'isPreVote'

@@ -38,8 +38,8 @@ export function afterCrash(observer: Observer, { server, failure }: CrashRecord)
   const crashes = { ...known.crashes, [server]: crash }
   remember(observer, { crashes, leader: hasLed ? null : known.leader })
   rememberFaultyDisks(observer)
-  afterCandidateEnds(observer)
   noteAct(observer, crash)
+  afterCandidateEnds(observer)
 }
 
 export function afterBoot(observer: Observer, record: BootReport): void {

@@ -1,5 +1,6 @@
 import { get } from '../../../core/lib/persistent-map'
 import { obeysAll } from '../../../core/raft/index'
+import { isServer } from '../../../core/server/links'
 import type { StepReport } from '../../../core/server/report'
 import type { ServerDecision } from '../../../core/server/step'
 import type { Applied } from '../../../core/world/applied'
@@ -70,10 +71,12 @@ export function observe(observer: Observer, { record, applied }: AppliedRecord):
     case 'setDisk':
       return afterDiskMode(observer)
     case 'discard':
-      for (const { message } of taken) {
+      for (const { message, to } of taken) {
         afterLoss(observer, message)
         afterLostReply(observer, message)
-        if (record.reason === 'byHand')
+        // A message to a crashed server would have been lost anyway.
+        const isDoomed = isServer(to) && world.servers[to]?.server === null
+        if (record.reason === 'byHand' && !isDoomed)
           noteAct(observer, { type: 'byHand', action: 'discard', message, count: 1 })
       }
       return
@@ -137,7 +140,7 @@ function afterStep(observer: Observer, { server, inputs }: StepReport, applied: 
   }
   for (const decision of inOrderOfCause(decisions)) {
     if (decision.type === 'compacted') afterCompaction(observer, server, decision, isSnapshotAsked)
-    followElections(observer, raft, decision)
+    followElections(observer, applied, raft, decision)
     if (decision.type === 'applied') countWrite(observer, decision)
     if (observer.known.commands.length > 0) followCommands(observer, applied, raft, decision)
     followEntries(observer, applied, raft, decision)

@@ -141,15 +141,20 @@ export function total(all: readonly Counts[]): Counts {
   return sum
 }
 
+/** Whether a step tells of its command's commit. A retry or an end may follow at the same event. */
+export function tellsCommit({ stage, command, from }: EpisodeOf<'command'>): boolean {
+  return stage !== 'repeated' && stage !== 'ended' && (command.committedAt ?? -1) >= from
+}
+
 /** What an episode adds to a sum that replaces it. */
 export function countsOf(episode: Episode): Counts {
   switch (episode.type) {
     case 'sum':
       return episode.counts
     case 'command': {
-      const { operation, result, committedAt, repeat } = episode.command
-      const tellsCommit = committedAt !== null && committedAt >= episode.from
-      if (tellsCommit && repeat !== 'only' && !definitionOf(operation).isRead) return { writes: 1 }
+      const { operation, result, repeat } = episode.command
+      const isWrite = repeat !== 'only' && !definitionOf(operation).isRead
+      if (tellsCommit(episode) && isWrite) return { writes: 1 }
       return result === null ? {} : countOf(operation, result)
     }
     case 'election': {

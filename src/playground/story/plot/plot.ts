@@ -66,8 +66,9 @@ function subjectsOf(part: Fact | Episode): readonly string[] {
       return [subjects.members]
     case 'replacement':
     case 'catchUp':
-    case 'snapshot':
       return part.servers.map(subjects.logOf)
+    case 'snapshot':
+      return part.sender === null ? [] : part.servers.map(subjects.logOf)
     default:
       return []
   }

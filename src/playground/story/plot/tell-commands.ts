@@ -1,5 +1,5 @@
 import type { FactOf } from '../facts/fact'
-import { begin, grow, isSameAct, type EpisodeOf, type Episodes } from './episodes'
+import { begin, grow, isSameAct, tellsCommit, type EpisodeOf, type Episodes } from './episodes'
 
 type Told = EpisodeOf<'command'>
 
@@ -24,6 +24,7 @@ function effectOf(episodes: Episodes, own: readonly Told[], fact: FactOf<'comman
   const { stage, command } = fact
   const told = own.at(-1)
   const isLast = told === episodes.at(-1)
+  const isAtCommit = isLast && told !== undefined && tellsCommit(told)
   // A step that tells of a wait or an end stays, whatever comes of the command.
   const isOpen =
     told?.command.obstacle === null && told.command.result === null && isLatest(episodes, told)
@@ -34,9 +35,9 @@ function effectOf(episodes: Episodes, own: readonly Told[], fact: FactOf<'comman
       return isOpen ? 'grows' : 'begins'
     case 'learned':
       // A commit without a majority is shown when it happens, together with what it breaks.
-      return isLast && isCommit(told) && command.tooFew === null ? 'grows' : 'none'
+      return isAtCommit && command.tooFew === null ? 'grows' : 'none'
     case 'repeated':
-      return isLast && isCommit(told) && told?.command.isResent === true ? 'grows' : 'begins'
+      return isAtCommit && told.command.isResent ? 'grows' : 'begins'
     case 'ended':
       return effectOfEnd(fact, told, isOpen, isLast)
     default: {
@@ -74,13 +75,6 @@ function isLatest(episodes: Episodes, told: Told): boolean {
       ({ type, act }) =>
         type === 'sum' || (type === 'command' && isSameAct(told.command.from, act ?? 0)),
     )
-}
-
-/** Whether a step tells of its command's commit. */
-function isCommit(told: Told | undefined): boolean {
-  return (
-    told !== undefined && told.stage !== 'repeated' && (told.command.committedAt ?? -1) >= told.from
-  )
 }
 
 /** Whether a fact only adds to the wait that a step tells of: the leader appends the entry, or a follower copies it. */

@@ -23,6 +23,8 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
       return amend(episodes, open, { lateAnswers: [...open.lateAnswers, event] })
     case 'needless':
       if (open === undefined) return episodes
+      // The crash of the last candidate says enough.
+      if (episodes.at(-1)?.act === event) return amend(episodes, open, { end: { type: 'failed' } })
       return isFinal(episodes, open)
         ? moveOn(episodes, fact, open, { end: news })
         : amend(episodes, open, { end: news })

@@ -5,6 +5,8 @@ import { leaderOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { AnyMove } from '../../../playground/debug/debugger'
 import { mainOf } from '../../../playground/debug/moves/stopping-places'
+import { inDetail } from '../../../playground/story/story'
+import type { StoryStep } from '../../../playground/story/story-step'
 import { hasEntries } from '../../picture/slide/SlidePicture'
 import { BackAndNext } from '../../controls/time/BackAndNext'
 import { StepMarks } from '../../picture/stage/world/StepMarks'
@@ -23,7 +25,12 @@ import type { Player } from '../../controls/time/player'
 import { StepSlider } from '../../controls/time/StepSlider'
 import { useReplay } from '../../controls/time/use-replay'
 import { useShown } from '../../actions/playback/use-shown'
-import { shownStoryOf, useIsDetailed, useStory } from '../../actions/playback/use-story'
+import {
+  shownStoryOf,
+  useIsDetailed,
+  useStory,
+  useStoryInGrain,
+} from '../../actions/playback/use-story'
 import { FramePanel } from './FramePanel'
 import type { EmbedOptions } from './embed-options'
 import type { FramePlayer } from './use-frame'
@@ -102,6 +109,7 @@ function useRunPlayer() {
   const { event, last, isPast } = useShown(100)
   const { steps, current } = useStory()
   const playingTo = useFrameStore(debugStore, (state) => state.playingTo)
+  const inItsGrain = useStoryInGrain()
   const told = steps.find((step) => step.event === playingTo) ?? steps[current]
   // A page that moves by single events expects their sentences.
   const [isByEvents, setByEvents] = useState(false)
@@ -121,12 +129,16 @@ function useRunPlayer() {
     send({ type: 'toggle' })
   }
   const hasNext = current + 1 < steps.length
-  const hasPrevious = event > (steps[0]?.event ?? Infinity)
+  const hasPreviousIn = ([first]: readonly StoryStep[]) => event > (first?.event ?? Infinity)
+  const hasPrevious = hasPreviousIn(inItsGrain.steps)
   function move(to: AnyMove): void {
     const isOn = to === 'nextStep' || to === 'nextSubstep'
-    if ((isOn && !hasNext) || (to === 'previousStep' && !hasPrevious)) return
+    if (isOn && !hasNext) return
+    if (to === 'previousStep' && !hasPreviousIn(steps)) return
+    if (to === 'previousSubstep' && !hasPreviousIn(inDetail(steps))) return
     setByEvents(to === 'next' || to === 'previous')
-    viewStore.setState({ grain: to.endsWith('Substep') ? 'substep' : 'step' })
+    if (to.endsWith('Substep')) viewStore.setState({ grain: 'substep' })
+    if (to.endsWith('Step')) viewStore.setState({ grain: 'step' })
     run(() => (isOn ? cluster.playNextStep(to) : cluster.move(to)))
   }
   function goTo(to: number, unit: 'event' | 'step'): void {
@@ -145,14 +157,13 @@ function useRunPlayer() {
     pause: () => (isLive ? ask({ type: 'pause' }) : stopReplay()),
   }
   const slidePlayer: Player = {
-    steps,
-    current,
+    ...inItsGrain,
     goTo(place) {
-      const step = steps[place]
+      const step = inItsGrain.steps[place]
       if (step === undefined) move(place < 0 ? 'start' : 'end')
       else goTo(step.event, 'step')
     },
-    // The frame's own buttons and keys move in the grain of its link.
+    // The frame's own buttons and keys move in detail if its link does.
     move: (to) => move(isDetailed ? inGrain(to, 'substep') : to),
     toggleMotion: () => (player.isPlaying ? player.pause() : player.play()),
   }

@@ -27,7 +27,9 @@ import type { Moves } from './player'
 /** The moves through the branch that the sandbox shows. */
 export function useMoves(): Moves {
   const { whyNot: whyNotBack } = useTimeOffer(timeActions.previous)
-  const hasNext = useFrameStore(useStores().debugStore, hasNextStep)
+  const { debugStore, viewStore } = useStores()
+  const isByEvent = useFrameStore(viewStore, ({ grain }) => grain === 'event')
+  const hasNext = useFrameStore(debugStore, (state) => hasNextStep(state, isByEvent))
   return {
     move: useMove(),
     whyNot(to) {
@@ -38,10 +40,12 @@ export function useMoves(): Moves {
 }
 
 /** The live branch always has a next step, because it can run on. */
-function hasNextStep(state: DebugState): boolean {
+function hasNextStep(state: DebugState, isByEvent: boolean): boolean {
   if (state.shown === state.live) return true
   const { timeline, length } = shownBranch(state)
-  return (storyOf(timeline).at(-1)?.event ?? 0) > (state.moment?.event ?? length)
+  return (
+    (isByEvent ? length : (storyOf(timeline).at(-1)?.event ?? 0)) > (state.moment?.event ?? length)
+  )
 }
 
 /** Plays or pauses: the cluster in the present, the recording in the past. */

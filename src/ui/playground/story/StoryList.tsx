@@ -56,7 +56,7 @@ function Steps({ end }: { readonly end: ReactNode }) {
   const isDetailed = shown.steps !== steps
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
   const earliest = useFrameStore(useStores().debugStore, (state) => shownBranch(state).earliest)
-  const { paneProps } = useFollow(isLive, isLive ? steps : steps[current]?.key)
+  const { paneProps } = useFollow(isLive, isLive ? steps : shown.steps[shown.current]?.key)
   return (
     <div className={styles.pane} {...paneProps}>
       {steps.length === 0 ? (

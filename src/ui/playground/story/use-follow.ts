@@ -11,7 +11,7 @@ interface Follow {
 
 /**
  * Scrolls a list whenever `news` changes. Live, it shows the newest row, unless the user has scrolled away or is in the
- * list. In the past, it shows the current row.
+ * list. In the past, it shows the current row, or its current substep.
  */
 export function useFollow(isLive: boolean, news: unknown): Follow {
   const ref = useRef<HTMLDivElement>(null)
@@ -25,7 +25,7 @@ export function useFollow(isLive: boolean, news: unknown): Follow {
     const pane = ref.current
     if (pane === null || isHeld) return undefined
     const follow = () => {
-      if (!isLive) reveal(pane, pane.querySelector('[aria-current]'))
+      if (!isLive) reveal(pane, [...pane.querySelectorAll('[aria-current]')].at(-1) ?? null)
       else if (!hasScrolledAway.current) reveal(pane, pane.querySelector('ol > :last-child'))
     }
     follow()
