@@ -25,8 +25,8 @@ export interface StoryStep {
   readonly title: string
   /** What happened and why. */
   readonly sentence: string
-  /** The event whose decision explains the step, if that is not `event`. Null if no event explains it. */
-  readonly whyEvent?: number | null
+  /** The event whose decision explains the step, if that is not `event`. */
+  readonly whyEvent?: number
   /** The votes of an election, for each of its latest terms. */
   readonly votes?: readonly TermVotes[]
   /** How it came about. Some may lie before the previous step's moment: `inDetail` leaves those out. */

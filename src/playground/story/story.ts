@@ -212,13 +212,10 @@ function joined(steps: readonly StoryStep[]): StoryStep {
     // A restart from a damaged disk is the cause of its violation, so at least its title stays.
     if (before.kind === 'repair' && step.kind === 'violation')
       both.push(`${before.title}. ${step.sentence}`)
-    // A change of a disk is no event, and must not hide the one whose moment it shares.
-    const main = step.whyEvent === null && before.whyEvent !== null ? before : step
     return {
       ...before,
       ...step,
       whyEvent: step.whyEvent ?? before.whyEvent ?? step.event,
-      kind: main.kind,
       // The moment has more to tell than either's last substep.
       substeps:
         [before, step]
@@ -230,7 +227,7 @@ function joined(steps: readonly StoryStep[]): StoryStep {
         i < 3
           ? `${before.title}; ${step.title}`
           : `${steps[0]?.title}; ${step.title}, and ${count(i - 1, 'other step')}`,
-      sentence: both.find(({ length }) => length <= longestJoined) ?? main.sentence,
+      sentence: both.find(({ length }) => length <= longestJoined) ?? step.sentence,
     }
   })
 }

@@ -120,7 +120,7 @@ const Row = memo(function Row({ step, place, isTabStop, children }: RowProps) {
       >
         {title}
       </button>
-      {place === 'current' && whyEvent !== null && (
+      {place === 'current' && (
         <button
           type="button"
           className={styles.link}
