@@ -76,7 +76,7 @@ describe('a retry', () => {
   })
 
   it('is not counted as a write of its own', async () => {
-    const rule = { delayMinMs: 10, delayMaxMs: 10, lossPercent: 0, duplicatePercent: 100 }
+    const rule = { delayMinMs: 10, delayMaxMs: 12, lossPercent: 0, duplicatePercent: 100 }
     const twice = (): Request => ({ type: 'link', which: { type: 'clients' }, rule })
     const { story } = await runOf([
       put('0'),
