@@ -214,26 +214,21 @@ function readWords(command: Command, result: Done): Words {
   const basis = mode === 'log' ? mode : (known?.basis ?? null)
   const isStale =
     latest !== null && latest.value !== reply.value && (known?.applied ?? Infinity) < latest.index
+  const reason = basis === null ? '' : `, ${readReasons[basis]}`
+  const title = `${fullName({ operation, mode })} returns ${value ?? 'nothing'}`
   if (isStale) {
     const truth =
       latest.value === null ? `The deletion of ${key}` : `${key}=${quoted(latest.value)}`
-    const how =
-      basis === 'local' ? ', from its own memory' : basis === null ? '' : `, ${readReasons[basis]}`
-    return {
-      title: `${fullName({ operation, mode })} returns ${value ?? 'nothing'}, which is stale`,
-      sentence: `${answeredBy} replies ${answer}${how}. That is stale. ${truth} was committed before the read was sent.`,
-    }
+    const how = basis === 'local' ? ', from its own memory' : reason
+    const sentence = `${answeredBy} replies ${answer}${how}. That is stale. ${truth} was committed before the read was sent.`
+    return { title: `${title}, which is stale`, sentence }
   }
-  const reason = basis === null ? '' : `, ${readReasons[basis]}`
   // Without this, the answer would look stale after the step of the write.
   const overlap =
     overlapping === null
       ? ''
       : ` The read was sent before ${commandName(overlapping)} was committed.`
-  return {
-    title: `${fullName({ operation, mode })} returns ${value ?? 'nothing'}`,
-    sentence: `${answeredBy ?? 'A server'} replies ${answer}${reason}.${overlap}`,
-  }
+  return { title, sentence: `${answeredBy ?? 'A server'} replies ${answer}${reason}.${overlap}` }
 }
 
 /** A command that has ended without a commit that the story has seen. */

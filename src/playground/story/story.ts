@@ -53,12 +53,10 @@ export function storyOf({
   plot,
   violations,
 }: Pick<Timeline, 'plot' | 'violations'>): readonly StoryStep[] {
-  const {
-    episodes,
-    known: { causes },
-  } = foldPlot(plot)
-  const known = stories.get(episodes)
-  if (known?.violations === violations && known.causes === causes) return known.steps
+  const { episodes, known } = foldPlot(plot)
+  const { causes } = known
+  const cached = stories.get(episodes)
+  if (cached?.violations === violations && cached.causes === causes) return cached.steps
   const all = withHeals(episodes, violationSteps(violations, episodes, causes))
   const moments = [...new Set(all.map(({ event }) => event))].toSorted((a, b) => a - b)
   const steps = moments.map((event, i) => {
@@ -101,14 +99,14 @@ export function stepAt(story: readonly StoryStep[], event: number): number {
   return story.findLastIndex((step) => step.event <= event)
 }
 
-/** The steps of the episodes, and then the violations. A heal and the end of the leader that it brings about are one step. */
+/** The steps of the episodes, and then the violations. A heal is one step with the old leader's step-down. */
 function withHeals(episodes: Episodes, violations: readonly StoryStep[]): readonly StoryStep[] {
   const steps = episodes.map(stepOf)
   const healed = episodes.flatMap((heal, i) => {
     const end = episodes[i + 1]
     if (heal.type !== 'links' || end?.type !== 'stepDown' || end.because !== 'higherTerm') return []
     const isHeal = heal.before.cuts.length > 0 && heal.after.cuts.length === 0
-    // A violation must not precede its cause, and a moment has room for only so much.
+    // The heal stays apart if a violation would then come before it, or if another step has the same moment.
     const isCrowded =
       episodes[i + 2]?.event === end.event ||
       violations.some(({ event }) => heal.event <= event && event <= end.event)
@@ -216,7 +214,7 @@ function joined(steps: readonly StoryStep[]): StoryStep {
       ...before,
       ...step,
       whyEvent: step.whyEvent ?? before.whyEvent ?? step.event,
-      // The moment has more to tell than either's last substep.
+      // The joined sentence takes the place of a last substep.
       substeps:
         [before, step]
           .map(({ substeps = [] }) => substeps.filter(({ event }) => event < step.event))

@@ -10,10 +10,10 @@ import type { Substep } from './story-step'
 /** Adds a substep at the event of a fact, unless the trail lacks that fact. It must say nothing of what comes later. */
 type Add = (fact: Pick<Fact, 'event'> | undefined, title: string, sentence: string) => void
 
-/** The moments that show how a step came about, in order. Only one that is added for the step itself may take its moment. */
+/** The moments that show how a step came about, in order. Only a substep that is added for the episode itself replaces the step's sentence. */
 export function substepsOf(episode: Episode): readonly Substep[] {
   const byEvent = new Map<number, Substep>()
-  // Of two at one moment, the later one has the more to say.
+  // Of two substeps at one event, the second is kept.
   const add: Add = (fact, title, sentence) => {
     if (fact !== undefined && (fact === episode || fact.event < episode.event))
       byEvent.set(fact.event, { event: fact.event, title, sentence })

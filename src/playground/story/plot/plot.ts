@@ -1,3 +1,4 @@
+import { digest } from '../../../core/lib/digest'
 import type { World } from '../../../core/world/world'
 import { subjects } from '../facts/details'
 import type { Fact } from '../facts/fact'
@@ -40,16 +41,14 @@ function withFact(plot: Plot, fact: Fact): Plot {
   return { ...plot, episodes: episodes.with(-1, { ...last, trail }), loose }
 }
 
-/** Whether a fact that changes no step may make a substep. What only repeats itself, as retries do, is kept once. */
+/** Whether a fact that changes no step may make a substep. A detail that is repeated, as in a retry, is kept once. */
 function isNewDetail({ episodes, loose }: Plot, fact: Fact): boolean {
   if (fact.type !== 'detail') return fact.type === 'command' && fact.stage !== 'asked'
   const since = episodes.at(-1)?.event ?? 0
-  const text = JSON.stringify({ ...fact, event: 0 })
+  const content = digest({ ...fact, event: 0 })
   return !loose.some(
     (each) =>
-      each.event > since &&
-      each.type === 'detail' &&
-      JSON.stringify({ ...each, event: 0 }) === text,
+      each.event > since && each.type === 'detail' && digest({ ...each, event: 0 }) === content,
   )
 }
 

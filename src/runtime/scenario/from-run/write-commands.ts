@@ -194,17 +194,20 @@ function statementFor(writing: Writing, request: Request, step: RecordedStep): S
           `The disk of ${request.server} is damaged in a way that a scenario cannot say.`,
         )
       return asStatement(writing, request)
-    case 'deliver': {
-      // A server may discard a message just before it learns that the link is repaired.
-      const [lost] =
-        step.record.type === 'discard' && step.record.reason === 'cut' ? step.applied.taken : []
-      if (lost !== undefined && !isCut(world.links, lost.from, lost.to))
-        return asStatement(writing, { ...request, type: 'drop' })
-      return writing.requests.line(request, writing.before) ?? asStatement(writing, request)
+    default: {
+      const meant =
+        request.type === 'deliver' && isCutOnlyInRun(step, world)
+          ? { ...request, type: 'drop' as const }
+          : request
+      return writing.requests.line(meant, writing.before) ?? asStatement(writing, meant)
     }
-    default:
-      return writing.requests.line(request, writing.before) ?? asStatement(writing, request)
   }
+}
+
+/** A server may discard a message just before it learns that the link is repaired. */
+function isCutOnlyInRun({ record, applied }: RecordedStep, { links }: World): boolean {
+  const isCutOff = record.type === 'discard' && record.reason === 'cut'
+  return isCutOff && applied.taken.some(({ from, to }) => !isCut(links, from, to))
 }
 
 /** The line for a request of the run. The commands end if it is about a message between servers that they haven't sent. */

@@ -5,7 +5,7 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { lookAtEvent } from '../../../playground/store/selection-store'
 import { openedStep } from '../../../playground/story/story'
 import type { StoryStep, TermVotes } from '../../../playground/story/story-step'
-import { useStory, useStoryInGrain } from '../../actions/playback/use-story'
+import { useIsDetailed, useStory, useStoryInGrain } from '../../actions/playback/use-story'
 import { rove } from '../../parts/roving'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -53,7 +53,7 @@ function Steps({ end }: { readonly end: ReactNode }) {
   const shown = useStoryInGrain()
   const event = shown.steps[shown.current]?.event ?? -1
   const current = event < 0 ? -1 : steps.findIndex((step) => step.event >= event)
-  const isDetailed = shown.steps !== steps
+  const isDetailed = useIsDetailed()
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
   const earliest = useFrameStore(useStores().debugStore, (state) => shownBranch(state).earliest)
   const { paneProps } = useFollow(isLive, isLive ? steps : shown.steps[shown.current]?.key)
