@@ -8,7 +8,7 @@ import { runScenario } from '../../runtime/scenario/run/run'
 import { lessons } from '../../runtime/scenario/testing/scenario-files'
 import { openDebugger } from '../debug/open-debugger'
 import { handOverActs, memberActs, mixedActs, playActs, randomActs } from '../testing/acted-run'
-import { gapsOfStory } from '../testing/completeness'
+import { gapsOfStory, nothingToTell } from '../testing/completeness'
 import { checkStory } from '../testing/false-claims'
 
 /** `STORY_SEEDS=10` runs ten times as many. */
@@ -29,10 +29,13 @@ it.each(lessons)('the story of each branch of $name is complete and true', async
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
   const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
   await runScenario(parsed.scenario, cluster)
+  const gaps: (readonly string[])[] = []
   for (const { id, earliest, length } of cluster.state().branches) {
     const first = await cluster.worldAt(earliest, id)
     const steps = await cluster.events(earliest + 1, length, id)
-    expect(gapsOfStory(first, steps)).toEqual([])
+    gaps.push(gapsOfStory(first, steps))
     expect(checkStory(first, steps).falseOnes).toEqual([])
   }
+  // The cluster's first branch is empty, and a lesson may only pose a question.
+  expect(gaps.flat().filter((gap) => gap !== nothingToTell)).toEqual([])
 })

@@ -16,6 +16,8 @@ interface Duty {
   readonly words: RegExp
 }
 
+export const nothingToTell = 'the run has nothing that a story must tell'
+
 /** Acts that are at most this many events apart may be told as one. */
 const sameActEvents = 16
 
@@ -37,8 +39,9 @@ export function gapsOfStory(first: World, steps: readonly RecordedStep[]): reado
     before = step.applied.world
   }
   const story = storyOf(timeline)
-  const firstSum = story.find(({ kind }) => kind === 'load')
-  const isCounted = (event: number) => firstSum !== undefined && event >= startOf(firstSum, story)
+  if (duties.length === 0) return [nothingToTell]
+  // A sum stands for all that happened since the step before it.
+  const isCounted = (event: number) => story.find((step) => step.event >= event)?.kind === 'load'
   const untold = duties.filter(({ event, words }) => {
     const end = nextAct(duties, event)
     const isTold = (step: StoryStep) => words.test(`${step.title}. ${step.sentence}`)
@@ -53,11 +56,6 @@ export function gapsOfStory(first: World, steps: readonly RecordedStep[]): reado
       .map(({ event, what }) => `${event}: ${what}`),
     ...moved.filter(({ event }) => !isCounted(event)).map((step) => `moved: ${step.sentence}`),
   ]
-}
-
-/** A sum stands for all that happened since the step before it. */
-function startOf(sum: StoryStep, story: readonly StoryStep[]): number {
-  return story[story.indexOf(sum) - 1]?.event ?? 0
 }
 
 /** The first act after an event that is not a part of the same one. */
