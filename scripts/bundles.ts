@@ -88,10 +88,11 @@ const bundles = {
     'playground/debug/moves/foresee.ts',
     'playground/debug/moves/moves.ts',
     'playground/debug/branches/open-branches.ts',
-    'playground/sharing/share-run.ts',
     'ui/playground/debugger/NextSection.tsx',
     'ui/playground/debugger/StopWhen.tsx',
   ],
+  // The debugger reads and writes no links or files.
+  links: ['playground/sharing/share-run.ts'],
   trace: ['ui/judge/CheckPage.tsx'],
   panels: [
     'ui/picture/history/HistoryView.tsx',

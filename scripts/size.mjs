@@ -38,7 +38,7 @@ const pages = [
   { name: 'sandbox', budgetKb: 440, parts: sandbox },
   {
     name: 'debugger',
-    budgetKb: 450,
+    budgetKb: 440,
     parts: [...sandbox, 'NextSection.tsx', 'StopWhen.tsx'],
   },
   { name: 'sandbox in Present', budgetKb: 390, parts: sandbox },
