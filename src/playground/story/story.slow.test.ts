@@ -99,6 +99,9 @@ describe('a command to any server', () => {
     expect(story().at(-1)?.sentence).toBe(
       `A client sends put b=2 to ${leader}, which is down. If no reply comes, it tries another server.`,
     )
+    const hasEntry = () => story().at(-1)?.sentence.startsWith('b=2 is in the logs of 1 ') === true
+    simulation.runUntil(hasEntry, 2000)
+    expect(hasEntry()).toBe(true)
     simulation.run(2000)
     expect(titles(story()).slice(-2)).toEqual([
       `put b=2 goes to ${leader}, which is down`,

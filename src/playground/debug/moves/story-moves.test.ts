@@ -5,7 +5,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import type { Branch, Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
-import { storyOf } from '../../story/story'
+import { inDetail, storyOf } from '../../story/story'
 import { paceOf } from './step-pace'
 
 let debug: Debugger
@@ -70,6 +70,17 @@ describe('after the last step', () => {
     await debug.move('nextSubstep')
     expect(debug.state().moment).toBeNull()
     expect(story().at(-1)?.sentence).toMatch(/^y=2 is in the logs of 2 of 3 servers/u)
+  })
+
+  it('stops in detail when the followers learn of a commit', async () => {
+    const put = { type: 'put', key: 'y', value: '2', server: null, mode: null, as: null } as const
+    // The command is answered only as time goes on.
+    debug.request(put).catch(() => {})
+    await expect.poll(() => story().at(-1)?.title).toContain('y=2')
+    const isLearned = () => inDetail(story()).at(-1)?.title === 'The followers learn of the commit'
+    for (let presses = 0; presses < 10 && !isLearned(); presses++) await debug.move('nextSubstep')
+    expect(isLearned()).toBe(true)
+    expect(story().at(-1)?.event).toBe(shown())
   })
 
   it('gives up after four election timeouts of heartbeats', async () => {

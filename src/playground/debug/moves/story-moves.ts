@@ -59,7 +59,7 @@ export async function previousStep(
   await travel.goTo(story[isBetween ? current : current - 1]?.event ?? earliest)
 }
 
-function shownStory({ tree, state }: DebuggerContext, isDetailed = false): readonly StoryStep[] {
+function shownStory({ tree, state }: DebuggerContext, isDetailed: boolean): readonly StoryStep[] {
   const story = storyOf(tree.branch(state().shown).timeline)
   return isDetailed ? inDetail(story) : story
 }
@@ -105,10 +105,10 @@ async function timesOf(
 async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<void> {
   const start = context.shownWorld()
   const live = context.live()
-  const told = shownStory(context).at(-1)
+  const told = shownStory(context, isDetailed).at(-1)
   // A step that only grows, such as an election with one more vote, is not new until it says something else.
   const hasStep = () => {
-    const last = shownStory(context).at(-1)
+    const last = shownStory(context, isDetailed).at(-1)
     const words = isDetailed ? 'sentence' : 'title'
     return last?.key !== told?.key || last?.[words] !== told?.[words]
   }
@@ -127,7 +127,7 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
     const { moment, stop } = context.state()
     if (moment !== null || stop !== null || live !== context.live()) return
     // A step may have grown on the way and kept its title, as a write does that has to wait.
-    const hasNews = hasStep() || shownStory(context).at(-1)?.sentence !== told?.sentence
+    const hasNews = hasStep() || shownStory(context, isDetailed).at(-1)?.sentence !== told?.sentence
     if (hasStep() || !isWithinLimits())
       context.change({ ranOn: { event: context.shownWorld().count, hasStep: hasNews } })
   })

@@ -43,6 +43,9 @@ function effectOf(episodes: Episodes, own: readonly Told[], fact: FactOf<'comman
     default: {
       if (command.result !== null) return 'none'
       if (isOpen || (told && isSameWait(told, fact) && isLatest(episodes, told))) return 'grows'
+      // The wait is over once a leader has the command.
+      if (stage === 'appended' && command.obstacle === null && told?.command.obstacle != null)
+        return 'begins'
       // A client that retries meets the same obstacles again and again.
       const isKnown = own.some((each) => each.command.obstacle === command.obstacle)
       return command.obstacle === null || isKnown ? 'none' : 'begins'
