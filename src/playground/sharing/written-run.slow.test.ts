@@ -250,7 +250,10 @@ it('writes a run without events as a scenario whose expectations hold', async ()
   expect(looks(await rerun(text))).toEqual(looks(run.first))
 })
 
-it('drops a message that a server discarded just before it learned of the repair', async () => {
-  const { text } = await scenarioOf(await linkedRun('cut-after-heal'))
-  expect(text).toMatch(/^heal\n(?:wait .*\n)?drop AE.*# not by hand/mu)
+it('carries the recording from a message that a server discarded just before it learned of the repair', async () => {
+  const { notes } = await scenarioOf(await linkedRun('cut-after-heal'))
+  expect(notes).toEqual([
+    'The commands repeat the run up to event 459. Its recording has the rest.',
+    'After event 460 the run has S3.term=1, and commands don’t.',
+  ])
 })

@@ -1,9 +1,7 @@
 import { shownName } from '../../../core/invariants/shown-name'
 import { newWorld } from '../../../core/world/new-world'
-import type { RecordedStep } from '../../../core/world/recorded-step'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { inSlices } from '../../../runtime/recording/in-slices'
-import { hasStandInComment } from '../../../runtime/scenario/from-run/stand-in'
 import { traitsOf } from '../../../runtime/scenario/language/keywords'
 import { printLine } from '../../../runtime/scenario/language/print'
 import type { Scenario } from '../../../runtime/scenario/language/syntax'
@@ -62,14 +60,9 @@ async function sentencesOf(scenario: Scenario): Promise<ReadonlyMap<number, stri
   const running = startScenario(scenario, cluster)
   const marks = new Map<string, Timeline>()
   let timeline = newTimeline(newWorld(scenarioHeader))
-  let isStandIn = false
   cluster.subscribe((event) => {
     if (event.type === 'world') timeline = newTimeline(event.world)
-    if (event.type === 'records')
-      timeline = (isStandIn ? event.steps.map(withoutUser) : event.steps).reduce(
-        extendTimeline,
-        timeline,
-      )
+    if (event.type === 'records') timeline = event.steps.reduce(extendTimeline, timeline)
     if (event.type === 'audit')
       for (const violation of event.audit.violations)
         timeline = withViolation(timeline, violation.event, shownName(violation), violation.detail)
@@ -89,7 +82,6 @@ async function sentencesOf(scenario: Scenario): Promise<ReadonlyMap<number, stri
       if (statement === null) continue
       const isJump = statement.type === 'fork' || statement.type === 'event'
       if (isJump) tell()
-      isStandIn = hasStandInComment(line)
       await running.take(line)
       if (statement.type === 'mark') marks.set(statement.name, timeline)
       if (statement.type === 'fork') timeline = marks.get(statement.name) ?? timeline
@@ -102,28 +94,5 @@ async function sentencesOf(scenario: Scenario): Promise<ReadonlyMap<number, stri
   } finally {
     running.end()
     await cluster.close()
-  }
-}
-
-/** An event with the same effects, whose record has no act of the user. */
-function withoutUser(step: RecordedStep): RecordedStep {
-  const { record, applied } = step
-  switch (record.type) {
-    case 'setDisk':
-    case 'links':
-    case 'hold':
-    case 'release':
-    case 'duplicate':
-      return { ...step, record: { type: 'advance', at: applied.world.at } }
-    case 'discard':
-      return record.reason === 'byHand' ? { ...step, record: { ...record, reason: 'cut' } } : step
-    case 'step': {
-      const inputs = record.inputs.filter(
-        (input) => input.type !== 'ask' || input.ask.type !== 'snapshot',
-      )
-      return { ...step, record: { ...record, inputs } }
-    }
-    default:
-      return step
   }
 }

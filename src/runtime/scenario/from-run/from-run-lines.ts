@@ -92,7 +92,8 @@ function messageLine(
   const code = codeOf(flying?.message.type ?? '')
   if (flying === undefined || code === null || !isServer(flying.from) || !isServer(flying.to))
     return null
-  const queue = type === 'release' ? heldIn(world) : queueOf(world)
+  const held = flying.isHeld ? heldIn(world) : []
+  const queue = type === 'release' ? held : [...queueOf(world), ...held]
   const all: Pattern = { types: [code], link: { from: [flying.from], to: [flying.to] }, nth: null }
   const matching = chosenBy(all, queue)
   const place = matching.findIndex((each) => each.id === id)

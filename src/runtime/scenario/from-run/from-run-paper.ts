@@ -4,7 +4,6 @@ import { utf8Length } from '../../../core/lib/utf8'
 import { printLine } from '../language/print'
 import type { Statement } from '../language/syntax'
 import { limits } from '../language/words'
-import { standInComment } from './stand-in'
 
 /** So many lines of commands lead to the state that the run has after this event. */
 interface Checkpoint {
@@ -19,7 +18,7 @@ export interface Paper {
   readonly checkpoints: readonly Checkpoint[]
   /** What the reader should know; each note appears once. */
   readonly notes: ReadonlySet<string>
-  line(statement: Statement, isStandIn: boolean): void
+  line(statement: Statement): void
   /** Adds a comment to a line if its step had a notable result. */
   comment(line: number, step: RecordedStep): void
   note(sentence: string): void
@@ -58,13 +57,12 @@ export function createPaper(): Paper {
     lines,
     checkpoints,
     notes,
-    line(statement, isStandIn) {
-      const text = printLine({ number: 0, statement, columns: [], comment: null })
-      put(lines.length, isStandIn ? withComment(text, standInComment) : text)
+    line(statement) {
+      put(lines.length, printLine({ number: 0, statement, columns: [], comment: null }))
     },
     comment(line, step) {
       const [text, says] = [lines[line], milestoneOf(step)]
-      if (text !== undefined && says !== '') put(line, withComment(text, says))
+      if (text !== undefined && says !== '') put(line, `${text.padEnd(commentColumn)} # ${says}`)
     },
     note: (sentence) => void notes.add(sentence),
     stop,
@@ -81,8 +79,4 @@ function milestoneOf(step: RecordedStep): string {
   const isOfServer = step.record.type === 'step' || step.record.type === 'boot'
   const worth = isOfServer ? sentencesOf(step).find(({ isMilestone }) => isMilestone) : undefined
   return worth === undefined ? '' : sentenceText(worth).replace(/\s+/g, ' ').slice(0, 200)
-}
-
-function withComment(text: string, comment: string): string {
-  return `${text.padEnd(commentColumn)} # ${comment}`
 }

@@ -1,9 +1,9 @@
 import type { RecordedStep } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { shortened } from '../../../core/explain/words'
-import { entries, get, set } from '../../../core/lib/persistent-map'
+import { entries, get } from '../../../core/lib/persistent-map'
 import { micros, serverId } from '../../../core/raft/index'
-import { isCut, isServer } from '../../../core/server/links'
+import { isServer } from '../../../core/server/links'
 import type { MessageId } from '../../../core/server/messages'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
@@ -19,7 +19,6 @@ import { createPaper, type Paper } from './from-run-paper'
 import { createRequestWriter, type RequestWriter } from './from-run-requests'
 import { createTextWriter } from './from-run-texts'
 import { isCommandCutOff, requestReader } from './requests-in'
-import { asksForSnapshot, isStandIn } from './stand-in'
 
 /**
  * Writes the commands of each step, for as long as they repeat the run. The simulator carries out each line as it is
@@ -42,7 +41,6 @@ export async function writeCommands(
     running,
     requests,
     taken: new Set(steps.flatMap(({ applied }) => applied.taken.map(({ id }) => id))),
-    record: null,
     before: first,
     passed: 0,
   }
@@ -54,7 +52,6 @@ export async function writeCommands(
     for (const [i, step] of steps.entries()) {
       if (paper.isStopped()) break
       if (i % stepsABreath === 0) await breathe(i / steps.length)
-      writing.record = step.record
       const length = paper.lines.length
       for (const request of read(step, writing.before)) await writeRequest(writing, request, step)
       if (paper.lines.length > length) paper.comment(paper.lines.length - 1, step)
@@ -78,8 +75,6 @@ interface Writing {
   readonly requests: RequestWriter
   /** The messages that arrive or are discarded at some step of the run. */
   readonly taken: ReadonlySet<MessageId>
-  /** The record of the step that is written now; null during the declarations. */
-  record: RecordedStep['record'] | null
   /** The recorded world before the step that is written now. */
   before: World
   /** Microseconds that have passed in the recording since the last line. Negative if the scenario is ahead. */
@@ -113,8 +108,8 @@ function isSettled({ before, running }: Writing): boolean {
 async function write(writing: Writing, statement: Statement, wasRefused = false): Promise<void> {
   const { failures } = await writing.running.take(lineWith(statement))
   const [failure] = failures
-  const { paper, record } = writing
-  if (failure === undefined) paper.line(statement, record !== null && isStandIn(statement, record))
+  const { paper } = writing
+  if (failure === undefined) paper.line(statement)
   else if (!wasRefused) paper.stop(`The next command fails: ${failure.sentence}`)
 }
 
@@ -124,7 +119,6 @@ async function writeRequest(writing: Writing, request: Request, step: RecordedSt
     return
   }
   if (isCommandCutOff(step)) return
-  const isHeld = await letGo(writing, request)
   const statement = statementFor(writing, request, step)
   if (statement === null) return
   await writeWait(writing, step)
@@ -132,28 +126,6 @@ async function writeRequest(writing: Writing, request: Request, step: RecordedSt
     (decision) => decision.type === 'asked' && decision.outcome.type === 'refused',
   )
   await write(writing, statement, wasRefused)
-  if (isHeld && request.type === 'duplicate') await writeFor(writing, { ...request, type: 'hold' })
-}
-
-/**
- * The language can only release a message that is held. So it is released first, and then dropped
- * or copied.
- */
-async function letGo(writing: Writing, request: Request): Promise<boolean> {
-  if (request.type !== 'drop' && request.type !== 'duplicate') return false
-  const flying = get(writing.before.inFlight, request.message)
-  if (flying?.isHeld !== true) return false
-  await writeFor(writing, { ...request, type: 'release' })
-  writing.before = {
-    ...writing.before,
-    inFlight: set(writing.before.inFlight, flying.id, { ...flying, isHeld: false }),
-  }
-  return true
-}
-
-async function writeFor(writing: Writing, request: Request): Promise<void> {
-  const statement = asStatement(writing, request)
-  if (statement !== null) await write(writing, statement)
 }
 
 /**
@@ -194,20 +166,9 @@ function statementFor(writing: Writing, request: Request, step: RecordedStep): S
           `The disk of ${request.server} is damaged in a way that a scenario cannot say.`,
         )
       return asStatement(writing, request)
-    default: {
-      const meant =
-        request.type === 'deliver' && isCutOnlyInRun(step, world)
-          ? { ...request, type: 'drop' as const }
-          : request
-      return writing.requests.line(meant, writing.before) ?? asStatement(writing, meant)
-    }
+    default:
+      return writing.requests.line(request, writing.before) ?? asStatement(writing, request)
   }
-}
-
-/** A server may discard a message just before it learns that the link is repaired. */
-function isCutOnlyInRun({ record, applied }: RecordedStep, { links }: World): boolean {
-  const isCutOff = record.type === 'discard' && record.reason === 'cut'
-  return isCutOff && applied.taken.some(({ from, to }) => !isCut(links, from, to))
 }
 
 /** The line for a request of the run. The commands end if it is about a message between servers that they haven't sent. */
@@ -257,7 +218,8 @@ async function writeFate(
 
 /** The threshold counts bytes, and a scenario's commands and sessions have other sizes, so it may compact later. */
 async function writeCompaction(writing: Writing, { record, applied }: RecordedStep): Promise<void> {
-  if (record.type !== 'step' || asksForSnapshot(record)) return
+  if (record.type !== 'step') return
+  if (record.inputs.some((input) => input.type === 'ask' && input.ask.type === 'snapshot')) return
   if (!applied.decisions.some(({ type }) => type === 'compacted')) return
   const indexIn = ({ servers }: World) =>
     servers[record.server]?.server?.raft.snapshot?.lastIncludedIndex ?? 0

@@ -119,7 +119,7 @@ const network: LanguageSection = {
   says: [
     'Messages between servers wait in one queue, oldest first, until a line delivers them. Clients’ requests and the answers to them arrive at once and are not in the queue.',
     'A line selects messages by type (`AE`, `RV|RVR`, or `*` for any), then by link (`S1>S2,S3`, `*>S1`; any if left out). `nth=2` selects only the second match. The selection is made when the line begins.',
-    'A message is lost if its link is cut or its receiver is down when it is delivered. It waits while its receiver is frozen or waits for its disk. A held message leaves the queue until it is released. Released and copied messages go to the end of the queue.',
+    'A message is lost if its link is cut or its receiver is down when it is delivered. It waits while its receiver is frozen or waits for its disk. A held message leaves the queue until it is released. `drop` and `dup` count the held messages after the queue, if nothing in the queue matches. Released and copied messages go to the end of the queue.',
   ],
   lines: [
     { line: 'deliver RV S2>S1', does: 'it arrives, and S1’s answer is in flight' },

@@ -137,7 +137,9 @@ async function handle(
   pattern: Pattern,
 ): Promise<void> {
   const queue = queueOf(world())
-  const matching = chosenBy(pattern, queue)
+  const inQueue = chosenBy(pattern, queue)
+  const takesHeld = inQueue.length === 0 && (verb === 'drop' || verb === 'dup')
+  const matching = takesHeld ? chosenBy(pattern, [...queue, ...heldIn(world())]) : inQueue
   if (matching.length === 0 && verb !== 'hold') {
     throw new RequestError(`No message in flight matches: there is ${countedByLink(queue)}.`)
   }

@@ -53,6 +53,8 @@ describe('what a person may do to one message or one server', () => {
     { text: 'drop * S1>* nth=1\nsettle\nexpect S2.vote=- S3.vote=S1 S1.role=leader', why: 'only the first is lost' },
     { text: 'hold RV\nrelease RV S1>S3\nsettle\nexpect S2.vote=- S3.vote=S1', why: 'one of two that are held is put back' },
     { text: 'hold RV\nrelease * nth=2\nsettle\nexpect S2.vote=- S3.vote=S1', why: 'the second that is held is put back' },
+    { text: 'hold RV *>S2\ndrop RV *>S2\nrelease\nsettle\nexpect S2.vote=- S3.vote=S1', why: 'one that is held is dropped' },
+    { text: 'hold RV *>S2\ndrop RV\nrelease\nsettle\nexpect S2.vote=S1 S3.vote=-', why: 'a drop leaves what is held if the queue has a match' },
     { text: 'opt disk=hand\ntimeout S2\nexpect inflight=2\ncomplete S2\nexpect inflight=4', why: 'a write is completed by hand' },
     { text: 'freeze S2\nsettle\nexpect leader=S1 S2.term=0 inflight=2\nthaw S2\nsettle\nexpect S2.leader=S1 inflight=0', why: 'messages to a frozen server wait' },
     { text: 'freeze S2\ndeliver RV\nexpect S2.vote=- S3.vote=S1 inflight=2', why: 'and what is delivered reaches the others' },
