@@ -36,7 +36,7 @@ interface Frames {
 
 const framesOf = new WeakMap<object, Map<number, Frames>>()
 
-/** Follows a store without rendering. All subscribers with the same store and rate share one animation frame. */
+/** Follows a store without rendering. All subscribers share one animation frame. */
 export function onFrame<S>(
   store: ReadableStore<S>,
   restMs: number,
@@ -60,16 +60,13 @@ function startFrames<S>(store: ReadableStore<S>, restMs: number): Frames {
   let isPending = false
   let nextAt = 0
   let timer: ReturnType<typeof setTimeout> | undefined
-  let frame = 0
   const tell = () => {
     isPending = false
     // A multiple of the rest, so that other rates and the stage share the frame.
     if (restMs > 0) nextAt = (Math.floor((performance.now() + 1) / restMs) + 1) * restMs
     for (const listener of listeners) listener()
   }
-  const ask = () => {
-    frame = requestAnimationFrame(tell)
-  }
+  const ask = () => inNextFrame(tell)
   const stopListening = store.subscribe(() => {
     if (isPending) return
     isPending = true
@@ -80,7 +77,26 @@ function startFrames<S>(store: ReadableStore<S>, restMs: number): Frames {
   const stop = () => {
     stopListening()
     clearTimeout(timer)
-    cancelAnimationFrame(frame)
+    leaveNextFrame(tell)
   }
   return { listeners, stop }
+}
+
+const due = new Set<() => void>()
+let frame = 0
+
+/** React renders after each callback of a frame, and the page is measured after each render. So all stores share one callback. */
+function inNextFrame(task: () => void): void {
+  if (due.size === 0) frame = requestAnimationFrame(runDue)
+  due.add(task)
+}
+
+function leaveNextFrame(task: () => void): void {
+  if (due.delete(task) && due.size === 0) cancelAnimationFrame(frame)
+}
+
+function runDue(): void {
+  const tasks = [...due]
+  due.clear()
+  for (const task of tasks) task()
 }
