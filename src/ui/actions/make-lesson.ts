@@ -17,9 +17,10 @@ export async function makeLesson(
   onProgress: (part: number) => void = () => {},
   typed?: LinkWords,
 ): Promise<void> {
-  const { route } = viewStore.getState()
+  const { route, grain } = viewStore.getState()
   const words = typed ?? wordsIn(route.page === 'debug' ? (route.link ?? '') : '')
-  const { text, leftOut } = await lessonOf(await shownRecording(cluster, 'end'), onProgress)
+  const run = await shownRecording(cluster, 'end')
+  const { text, leftOut } = await lessonOf(run, onProgress, grain === 'substep')
   openScenario(withLinkWords(text, words), 'my-lesson')
   setPresenting(viewStore, false)
   navigate(viewStore, { page: 'edit', name: null, step: null })

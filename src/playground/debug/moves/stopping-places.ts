@@ -1,4 +1,5 @@
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
+import type { StepReport } from '../../../core/server/report'
 import type { World } from '../../../core/world/world'
 import type { BranchTree } from '../branches/branch-tree'
 
@@ -13,10 +14,20 @@ function isStoppingPlace(world: World, next: RecordedStep | undefined): boolean 
   const { record } = next
   if (record.type === 'hash') return false
   if (record.type !== 'step' && record.type !== 'clientStep') return true
-  const [input] = record.inputs
-  if (record.inputs.length > 1 || record.at > world.at) return true
-  if (input?.type === 'stored') return world.disk === 'hand'
-  return input?.type !== 'links' && input?.type !== 'configure'
+  const inputs = record.inputs.filter(({ type }) => type !== 'links' && type !== 'configure')
+  if (inputs.some(({ type }) => type !== 'stored') || record.inputs.length === 0) return true
+  return inputs.length > 0 && record.type === 'step' && isNotableWrite(world, record, next)
+}
+
+/** A write matters by itself if the user has held or slowed it, or if its end lets the server decide something. */
+function isNotableWrite(
+  world: World,
+  { server, at }: StepReport,
+  { applied }: RecordedStep,
+): boolean {
+  if (world.disk === 'hand') return true
+  const hasDecided = applied.decisions.some(({ type }) => type !== 'stored')
+  return at > world.at && (hasDecided || world.servers[server]?.diskSetting !== undefined)
 }
 
 /** The first of the last records that count as one event, such as a vote, its write and a hash. */

@@ -143,5 +143,15 @@ it.each([
   [1000, null],
 ])('gives a timeout no more time than a flight: after %i ms', (ms, place) => {
   const times = [0, 200_000, 200_000, 215_000].map((at, i) => ({ event: i + 1, at }))
-  expect(paceOf(times)(ms)).toEqual(place)
+  expect(paceOf(times, 0.03)(ms)).toEqual(place)
+})
+
+it.each([
+  { flights: 2, speed: 0.05, ms: 600 },
+  { flights: 2, speed: 0.01, ms: 3000 },
+  { flights: 100, speed: 0.05, ms: 1500 },
+])('plays $flights flights at the speed $speed in $ms ms', ({ flights, speed, ms }) => {
+  const times = Array.from({ length: flights + 1 }, (_, event) => ({ event, at: event * 15_000 }))
+  const pace = paceOf(times, speed)
+  expect([pace(ms - 1)?.event, pace(ms + 1)]).toEqual([flights - 1, null])
 })

@@ -79,7 +79,10 @@ async function play(
   )
   context.change({ playingTo: step.event })
   try {
-    const pace = paceOf(await timesOf(context, first, step.event))
+    const pace = paceOf(
+      await timesOf(context, first, step.event),
+      context.state().speed || undefined,
+    )
     const began = performance.now()
     while (playing.cut === null && live === context.live()) {
       const place = pace(performance.now() - began)

@@ -24,6 +24,7 @@ import {
   snapshot,
   tear,
 } from '../../testing/acted-run'
+import { inDetail } from '../../story/story'
 import { drawnRecords } from '../../testing/drawn-run'
 import { linkedRun, runOfLink, toldRun, type ToldRun } from '../../testing/linked-run'
 import { sayLine } from './lesson-lines'
@@ -97,6 +98,14 @@ describe('a lesson that is made from a run', () => {
 
   it.each([1, 2, 5])('has all steps under the simulator’s load: seed %i', async (seed) => {
     await expectAllSteps(toldRun({ ...drawnRecords(seed), stood: [] }))
+  })
+
+  it('has a slide for each substep, if it is made in detail', async () => {
+    const run = await linkedRun('partition-demo')
+    const { text } = await lessonOf(run, () => {}, true)
+    const sentences = inDetail(run.story).map(({ sentence }) => sayLine(sentence))
+    expect(sentences.length).toBeGreaterThan(run.story.length)
+    expect(text.match(/^say .*/gmu)?.slice(1)).toEqual(sentences)
   })
 
   it('tells the partition demo in a page of text, and opens with servers that have started', async () => {

@@ -12,7 +12,7 @@ import { withoutQuiet } from '../../../runtime/recording/quiet-stretches'
 import { firstEventOf, type Progress } from '../../../runtime/recording/shared-run'
 import { isTooLong } from '../../../runtime/scenario/language/words'
 import { recordingLines, replayTo } from '../../../runtime/scenario/run/recording'
-import { storyOf } from '../../story/story'
+import { inDetail, storyOf } from '../../story/story'
 import type { StoryStep } from '../../story/story-step'
 import { foldPlot } from '../../story/timeline/fold-plot'
 import { extendTimeline, newTimeline, withViolation } from '../../story/timeline/timeline'
@@ -35,16 +35,18 @@ const limits = {
 }
 
 /**
- * Makes a lesson that carries a run, and has an `event` and a `say` line for each step of its story. Of a run that is
+ * Makes a lesson that carries a run, and has an `event` and a `say` line for each step or substep of its story. Of a run that is
  * too long for a lesson, it keeps the end. `onProgress` gets a number from 0 to 1.
  */
 export async function lessonOf(
   whole: Recorded,
   onProgress: (part: Progress) => void = () => {},
+  isDetailed = false,
 ): Promise<RunLesson> {
   const isLong = whole.records.length > limits.withHeartbeats
   const run = isLong ? await inSlices(withoutQuiet(whole)) : whole
-  const { story, last } = await inSlices(storyOfRun(run), (part) => onProgress(part / 2))
+  const { story: told, last } = await inSlices(storyOfRun(run), (part) => onProgress(part / 2))
+  const story = isDetailed ? inDetail(told) : told
   const lastStep = story.at(-1)?.event
   if (lastStep === undefined)
     throw new RequestError('Nothing has happened in this run yet, so there is no lesson to make.')

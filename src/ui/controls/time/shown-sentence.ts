@@ -1,3 +1,5 @@
+import { useEffect, useState } from 'react'
+
 import { describeStep } from '../../../core/explain/sentences'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { eventBetweenSteps } from '../../../playground/debug/moves/between-steps'
@@ -14,10 +16,17 @@ import { termAt } from './story-axis'
 /** How often the sentence may change while time runs, in milliseconds. */
 const readMs = 250
 
+/** How long a sentence stays while the run plays, in milliseconds. */
+export function readingMs(sentence: string): number {
+  return Math.min(4000, 600 + 25 * sentence.length)
+}
+
 /** A sentence and its event. `event` is null if it is about none. */
 export interface ShownSentence {
   readonly text: string
   readonly event: number | null
+  /** The key and the title of its step. They stay the same while the step only gains details. */
+  readonly topic?: string
 }
 
 /** The one sentence about the shown moment. It does not render for heartbeats. */
@@ -30,11 +39,26 @@ export function useShownSentence(): ShownSentence {
     ({ world, present }) => present === null && world?.perMille !== 0,
   )
   // The debugger's state changes with every change of the cluster's.
-  return useFrameStore(
+  const latest = useFrameStore(
     debugStore,
     (state) => sentenceOf(state, clusterStore.getState(), isReplaying, isDetailed && !isRunning),
     isRunning ? readMs : 0,
   )
+  return useHeld(latest, isRunning)
+}
+
+/** While time runs, a sentence is not replaced by another of the same topic before it could be read. */
+export function useHeld(latest: ShownSentence, isRunning: boolean): ShownSentence {
+  const [held, setHeld] = useState({ sentence: latest, isRead: false })
+  const { sentence, isRead } = held
+  const isKept =
+    isRunning && !isRead && latest.topic !== undefined && latest.topic === sentence.topic
+  if (!isKept && latest.text !== sentence.text) setHeld({ sentence: latest, isRead: false })
+  useEffect(() => {
+    const timer = setTimeout(() => setHeld({ sentence, isRead: true }), readingMs(sentence.text))
+    return () => clearTimeout(timer)
+  }, [sentence])
+  return isKept ? sentence : latest
 }
 
 /**
@@ -67,5 +91,5 @@ export function sentenceOf(
   }
   return step === undefined
     ? { text: now, event: null }
-    : { text: step.sentence, event: step.event }
+    : { text: step.sentence, event: step.event, topic: `${step.key} ${step.title}` }
 }

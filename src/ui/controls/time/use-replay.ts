@@ -11,14 +11,18 @@ import { useMedia } from '../../parts/use-media'
 import { problemText } from '../../parts/use-request'
 import type { Playback } from '../../actions/playback/playbacks'
 import { lastEvent } from '../../actions/playback/use-shown'
+import { useStoryInGrain } from '../../actions/playback/use-story'
+import { readingMs } from './shown-sentence'
 
 /** How often the screen changes at most with reduced motion, in milliseconds. */
 const calmMs = 250
 
-/** Plays the past at the chosen speed, until its end or until the user goes elsewhere. */
+/** Plays the past at the chosen speed, until its end or until the user goes elsewhere. It rests at each step, for its sentence. */
 export function useReplay({ isReplaying, perMille, stopReplay }: Playback): void {
   const { cluster, clusterStore, debugStore } = useStores()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
+  const { steps } = useStoryInGrain()
+  const stepAfter = useEffectEvent((event: number) => steps.find((step) => step.event > event))
   const speed = useEffectEvent(() => ({ perMille, restMs: isCalm ? calmMs : 0 }))
   const stop = useEffectEvent(stopReplay)
   useEffect(() => {
@@ -31,16 +35,22 @@ export function useReplay({ isReplaying, perMille, stopReplay }: Playback): void
       frame = requestAnimationFrame(tick)
       const { moment } = debugStore.getState()
       const { perMille: rate, restMs } = speed()
-      if (isGoing || now - last < restMs) return
+      if (isGoing) return
       const isMoved = pace !== null && moment?.event !== pace.event
       if (moment === null || moment.isEnd || isMoved) {
         stop()
         return
       }
+      if (now - last < restMs) return
       const { timeline } = shownBranch(debugStore.getState())
       const before: Pace = pace ?? { event: moment.event, at: moment.world.at, shownMs: 0 }
-      const next = paceOn(before, timeline, now - last, rate)
-      last = now
+      const paced = paceOn(before, timeline, now - last, rate)
+      const step = stepAfter(moment.event)
+      const isAtStep = step !== undefined && step.event <= paced.event
+      const next = isAtStep
+        ? { event: step.event, at: atOf(timeline, step.event), shownMs: 0 }
+        : paced
+      last = isAtStep ? now + readingMs(step.sentence) : now
       pace = next
       if (next.event === moment.event) return
       isGoing = true

@@ -10,7 +10,7 @@ const limits = {
   pausedEvents: 30,
 }
 
-/** The time between two frames, if the motion takes a second. */
+/** The time between two frames, at the usual speed. */
 const frameMs = 20
 
 /** The moments that show the way from one event of a branch to a later one. The wait for the story's next step is left out. */

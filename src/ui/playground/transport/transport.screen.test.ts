@@ -278,6 +278,21 @@ describe('the details of the time bar', () => {
     expect(new Set(seen).size).toBeGreaterThan(2)
   })
 
+  it('a replay rests at a step for as long as its sentence takes to read', async () => {
+    const [step = expect.fail('no step')] = story()
+    await stores.cluster.goTo(step.event - 2)
+    const shownAt = new Map<number | undefined, number>()
+    const stop = stores.cluster.watch(({ moment: at }) => {
+      if (!shownAt.has(at?.event)) shownAt.set(at?.event, performance.now())
+    })
+    await waitFor(() => expect(pill()).toBe('past'))
+    await stores.press('Replay')
+    await waitFor(() => expect(moment() ?? Infinity).toBeGreaterThan(step.event))
+    stop()
+    const leftAt = [...shownAt].find(([event = Infinity]) => event > step.event)?.[1] ?? 0
+    expect(leftAt - (shownAt.get(step.event) ?? Infinity)).toBeGreaterThan(1500)
+  })
+
   it('a replay stops where it is paused', async () => {
     await stores.cluster.goTo(4)
     await waitFor(() => expect(pill()).toBe('past'))
