@@ -131,3 +131,12 @@ export interface RunHeader {
   /** The world that the run begins with; null if the servers start from their disks. */
   readonly image: World | null
 }
+
+/** A message that will not arrive, with the event at which it was lost. */
+export interface LostMessage {
+  readonly flight: InFlight
+  readonly event: number
+  /** Whether its link lost it as it was sent, and whether a cut did on its way. Otherwise it was dropped. */
+  readonly isRandom: boolean
+  readonly isCutOff: boolean
+}

@@ -16,7 +16,7 @@ import { clientId, messageId, type Message } from '../../core/server/messages'
 import { quietly } from '../../core/world/applied'
 import { noteCommitted } from '../../core/world/committed'
 import type { RecordedStep } from '../../core/world/recorded-step'
-import type { InFlight, ServerSlot, World } from '../../core/world/world'
+import type { InFlight, LostMessage, ServerSlot, World } from '../../core/world/world'
 import { defaultScenarioOptions } from '../../runtime/scenario/language/options'
 import type { PicturePart } from '../../runtime/scenario/language/picture-parts'
 import { declaredClient, type Target } from '../../runtime/scenario/language/syntax'
@@ -86,7 +86,7 @@ export interface Scene {
   readonly world: World
   /** The clients' requests and answers so far. */
   readonly recent: readonly RecordedStep[]
-  readonly lost: readonly InFlight[]
+  readonly lost: readonly LostMessage[]
 }
 
 /** For each step, the scenes of its frames. */
@@ -119,7 +119,8 @@ export function scenesOf({ servers, steps }: Recording): readonly (readonly Scen
       })
       const { clients = [], lost = [] } = frame
       recent = recent.concat(clients.map((event) => clientStep(event, world)))
-      return { world, recent, lost: lost.map(lostFlight) }
+      const loss = { event: world.count, isRandom: true, isCutOff: false }
+      return { world, recent, lost: lost.map((each) => ({ ...loss, flight: lostFlight(each) })) }
     }),
   )
 }

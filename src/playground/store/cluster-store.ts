@@ -11,7 +11,7 @@ import type {
 import type { ServerId } from '../../core/raft/index'
 import type { Message } from '../../core/server/messages'
 import { recordBytes } from '../../core/world/record-bytes'
-import type { InFlight, World } from '../../core/world/world'
+import type { LostMessage, World } from '../../core/world/world'
 
 /**
  * The state that the screen draws, folded from the cluster's events. It only contains data:
@@ -31,11 +31,8 @@ export interface ClusterState {
   readonly recentBytes: number
   /** The very last steps of any kind, oldest first. */
   readonly lately: readonly RecordedStep[]
-  /**
-   * Messages lost on their links lately, so that the stage can draw where they ended. The number is
-   * bounded.
-   */
-  readonly lost: readonly InFlight[]
+  /** The messages that were lost lately, for the stage. The number is bounded. */
+  readonly lost: readonly LostMessage[]
   /** The present while the past is shown; null while the present is shown. */
   readonly present: RecentState | null
   readonly audit: Audit | null
@@ -166,12 +163,17 @@ function sceneAfter(
     world,
     ...withoutExcess(keepRecent(before.recent, told), before.recentBytes + bytesOf(told)),
     lately: keepLast(maxLately, before.lately, steps.slice(-maxLately)),
-    lost: keepLast(
-      maxLost,
-      before.lost,
-      steps.flatMap((step) => step.applied.lost),
-    ),
+    lost: keepLast(maxLost, before.lost, steps.flatMap(lostIn)),
   }
+}
+
+function lostIn({ record, applied, event }: RecordedStep): readonly LostMessage[] {
+  const reason = record.type === 'discard' ? record.reason : null
+  const isCutOff = reason === 'cut'
+  const dropped = reason === 'byHand' || isCutOff ? applied.taken : []
+  return [...applied.lost, ...dropped.filter(({ message }) => !isHeartbeat(message))].map(
+    (flight) => ({ flight, event, isRandom: reason === null, isCutOff }),
+  )
 }
 
 /**

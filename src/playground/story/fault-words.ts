@@ -6,6 +6,7 @@ import { ruleNames, ruleWords } from '../../core/raft/rule-table'
 import type { DiskFault } from '../../core/server/disk-fault'
 import type { Message } from '../../core/server/messages'
 import { singleFaultsOf } from '../../core/world/suffered-fault'
+import { sentIn } from './facts/commands'
 import type { EpisodeOf } from './plot/episodes'
 import { commandName } from './command-words'
 import { doing, noMajority, reachText } from './reach-words'
@@ -157,6 +158,9 @@ export function byHandWords({ action, message, count: n }: EpisodeOf<'byHand'>):
 
 function messageText(message: Message): string {
   const [from, to] = [peerName(message.from), peerName(message.to)]
+  const [entry, ...others] = message.type === 'AppendEntries' ? message.entries : []
+  const command = entry?.type === 'command' && others.length === 0 && sentIn(entry.command)
+  if (command) return `${from}’s copy of ${commandName(command.operation)} for ${to}`
   const isVote = message.type === 'RequestVoteResponse' && message.voteGranted
   return isVote ? `${from}’s vote for ${to}` : `${from}’s ${messageName(message)} to ${to}`
 }

@@ -32,6 +32,12 @@ it('a message to a crashed server is dropped without a step', async () => {
   expect(await told('crash S5; hb S1; drop AE S1>S5; settle')).toHaveLength(1)
 })
 
+it('a dropped copy is named, and so is its second sending', async () => {
+  const story = await told('put A x=1 @S1; drop AE S1>S5; settle; hb S1; settle')
+  expect(story[1]).toBe('S1’s copy of x=1 for S5 is dropped. It never arrives.')
+  expect(story.at(-1)).toBe('S5 catches up: S1 sends it x=1, which it lacked.')
+})
+
 describe('a change of members', () => {
   it('is only in a log until it is committed', async () => {
     expect(await told('remove S4; part S1|S2,S3,S4,S5; settle')).toEqual([
@@ -181,10 +187,15 @@ describe('in detail', () => {
     expect(titlesOf(story, /x=3/u)).toEqual([
       'The client sends put x=3',
       'S3 appends x=3',
-      'The followers copy it',
+      'The followers store it',
       'A majority has x=3',
       'The followers learn of the commit',
     ])
+  })
+
+  it('a read has the answers that confirm its leader', async () => {
+    const story = await storyAfter('get A x @S1 mode=readindex; settle')
+    expect(sentences(inDetail(story))).toContain('S2, S3, S4 and S5 answer that S1 still leads.')
   })
 
   it('a write names its lost copy, and a snapshot the refusal before it', async () => {

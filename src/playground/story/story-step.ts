@@ -1,3 +1,5 @@
+import type { ServerId } from '../../core/raft/index'
+
 /** One step of a run, as a person would tell it. */
 export interface StoryStep {
   /** Stays the same while the step grows. */
@@ -31,7 +33,15 @@ export interface StoryStep {
   readonly votes?: readonly TermVotes[]
   /** How it came about. Some may lie before the previous step's moment: `inDetail` leaves those out. */
   readonly substeps?: readonly Substep[]
+  readonly subject?: Subject | undefined
 }
+
+/** What a step is about, so that its picture can show the votes, copies and messages. It began at the event `from`. */
+export type Subject = { readonly from: number } & (
+  | { readonly type: 'election'; readonly term: number }
+  | { readonly type: 'entry'; readonly leader: ServerId; readonly index: number }
+  | { readonly type: 'read' }
+)
 
 /** A real moment on the way to a step. Its sentence doesn't give away what comes later. */
 export type Substep = Pick<StoryStep, 'event' | 'title' | 'sentence'>

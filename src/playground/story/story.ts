@@ -30,7 +30,7 @@ import {
   restartWords,
 } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
-import type { StepWords, StoryStep } from './story-step'
+import type { StepWords, StoryStep, Subject } from './story-step'
 import { substepsOf } from './substep-words'
 import { violationWords } from './violation-words'
 
@@ -88,9 +88,10 @@ export function openedStep(step: StoryStep, previous: number): readonly StorySte
   const own = step.substeps?.filter(({ event }) => event > previous) ?? []
   const all = own.at(-1)?.event === step.event ? own : [...own, step]
   if (all.length === 1) return [step]
+  const { key, kind, subject } = step
   return all.map(({ event, title, sentence }, i) => {
     const from = (all[i - 1]?.event ?? Math.min(step.from, event) - 1) + 1
-    return { key: `${step.key}/${i}`, kind: step.kind, from, event, title, sentence }
+    return { key: `${key}/${i}`, kind, subject, from, event, title, sentence }
   })
 }
 
@@ -124,9 +125,38 @@ function stepOf(episode: Episode): StoryStep {
   const known = toldEpisodes.get(episode)
   if (known !== undefined) return known
   const { key, from, event } = episode
-  const step = { ...wordsOf(episode), key, from, event, substeps: substepsOf(episode) }
+  const [substeps, subject] = [substepsOf(episode), subjectOf(episode)]
+  const step = { ...wordsOf(episode), key, from, event, substeps, subject }
   toldEpisodes.set(episode, step)
   return step
+}
+
+function subjectOf(episode: Episode): Subject | undefined {
+  const { from } = episode
+  switch (episode.type) {
+    case 'election': {
+      const { end, shown } = episode
+      const term = end?.type === 'won' ? end.term : Math.max(...shown.map((each) => each.term))
+      return { type: 'election', term, from }
+    }
+    case 'command': {
+      const { entry, server: leader, mode, from: sent } = episode.command
+      if (entry !== null && leader !== null)
+        return { type: 'entry', leader, index: entry.index, from: sent }
+      return mode === null ? undefined : { type: 'read', from: sent }
+    }
+    case 'commitWaits':
+      return { type: 'entry', leader: episode.server, index: episode.entry.index, from }
+    case 'members': {
+      const { index, trail } = episode
+      const leader = trail
+        .filter((fact) => fact.type === 'members')
+        .find((fact) => fact.index === index && fact.stage !== 'learned')?.server
+      return leader && { type: 'entry', leader, index, from }
+    }
+    default:
+      return undefined
+  }
 }
 
 function wordsOf(episode: Episode): StepWords {
@@ -219,6 +249,7 @@ function joined(steps: readonly StoryStep[]): StoryStep {
         [before, step]
           .map(({ substeps = [] }) => substeps.filter(({ event }) => event < step.event))
           .findLast(({ length }) => length > 0) ?? [],
+      subject: step.subject ?? before.subject,
       key: before.key,
       from: Math.min(before.from, step.from),
       title:

@@ -153,15 +153,13 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   // A commit that does not follow from a majority of copies has its reason in its step.
   if (command.isCommitWeak || command.tooFew !== null || command.isInherited) return
 
-  const copied = lastAt(trail, 'copied')
-  const holders = copied && copied.event > (appended?.event ?? 0) ? followersOf(copied.command) : []
-  const answers = 'A follower answers once the entry is on its disk.'
-  if (holders.length > 0 && command.obstacle === null)
-    add(
-      copied,
-      'The followers copy it',
-      `${doing(holders, 'has', 'have')} appended ${name}. ${answers}`,
-    )
+  const stored = detailsIn(trail, 'copyStored').filter(
+    ({ event }) => event > (appended?.event ?? 0) && event < episode.event,
+  )
+  const holders = serversOf(stored)
+  const tell = holders.length === 1 ? 'tells' : 'tell'
+  const has = `${doing(holders, 'has', 'have')} stored ${name}, and ${tell} ${server} so.`
+  if (command.obstacle === null) add(stored.at(-1), 'The followers store it', has)
 
   const [committed, learned] = [lastAt(trail, 'committed'), lastAt(trail, 'learned')]
   if (committed === undefined || learned === undefined) return
@@ -173,8 +171,8 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const late = followersOf(command).filter((id) => !followersOf(committed.command).includes(id))
   const copiesSince = late.length === 0 ? '' : ` ${doing(late, 'has', 'have')} it now too.`
   const replied = result === null ? '' : ' The client has its reply.'
-  const tell = `The next messages have told followers that ${name} is committed.${copiesSince}${replied}`
-  add(episode, 'The followers learn of the commit', tell)
+  const told = `The next messages have told followers that ${name} is committed.${copiesSince}${replied}`
+  add(episode, 'The followers learn of the commit', told)
 }
 
 function followersOf({ copies, server }: Command): readonly string[] {
@@ -183,6 +181,12 @@ function followersOf({ copies, server }: Command): readonly string[] {
 
 function addRead({ trail, command }: EpisodeOf<'command'>, add: Add): void {
   if (command.obstacle !== null && command.result === null) return
+  const [noted] = detailsIn(trail, 'readNoted').slice(-1)
+  const answers = detailsIn(trail, 'roundAnswered').filter(
+    ({ event }) => event > (noted?.event ?? Infinity),
+  )
+  const answer = `${doing(serversOf(answers), 'answers', 'answer')} that ${noted?.server} still leads.`
+  add(answers.at(-1), 'The followers answer', answer)
   for (const [type, [title, sentence]] of Object.entries(readWords)) {
     const fact = detailsIn(trail, type as keyof typeof readWords).at(-1)
     add(fact, `${fact?.server} ${title}`, `${fact?.server} ${sentence}`)

@@ -13,6 +13,7 @@ const paths = {
   differs: <path d="m8 3 5 5-5 5-5-5z" fill="currentColor" stroke="none" />,
   fit: <path d="M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10" />,
   ring: <circle cx="8" cy="8" r="5.5" strokeDasharray="0.1 4.22" strokeWidth="3" />,
+  client: <path d="M3 3.5h10v7H3zM1 13h14" />,
   warn: <path d="M8 2.5 14 13H2zM8 6.5v3M8 11.3v.1" />,
 } as const
 

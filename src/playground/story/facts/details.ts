@@ -1,4 +1,5 @@
 import type { RaftNode, ServerId } from '../../../core/raft/index'
+import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
 import type { Applied } from '../../../core/world/applied'
 import type { Detail } from './fact'
@@ -53,12 +54,35 @@ export function followRepairs(observer: Observer, raft: RaftNode, decision: Serv
   }
 }
 
-/** Requests for votes and their answers leave a server only once its term and its vote are on disk. */
+/** Requests for votes, their answers, and the answers to a leader leave a server only once its disk has what they promise. */
 export function afterSending(observer: Observer, server: ServerId, { sent, lost }: Applied): void {
   if (sent.length + lost.length === 0 || observer.known.stuck.includes(server)) return
   for (const { message } of [...sent, ...lost]) {
+    if (message.type === 'AppendEntriesResponse' && message.success) afterAnswer(observer, message)
     if (message.type !== 'RequestVote' && message.type !== 'RequestVoteResponse') continue
     const type = message.type === 'RequestVote' ? 'requestsSent' : 'answerSent'
     return noteDetail(observer, subjects.election, server, { type, term: message.term })
+  }
+}
+
+/** A follower's answer may confirm its copy of a command, or the leader for a read. */
+function afterAnswer(
+  observer: Observer,
+  {
+    from,
+    to,
+    term,
+    matchIndex,
+    round,
+  }: Extract<Message, { type: 'AppendEntriesResponse'; success: true }>,
+): void {
+  for (const { id, entry, mode, committedAt, obstacle, result } of observer.known.commands) {
+    if (committedAt !== null || obstacle !== null || result !== null) continue
+    if (entry?.term === term && entry.index <= matchIndex)
+      noteDetail(observer, id, from, { type: 'copyStored' })
+    const role = observer.world.servers[to]?.server?.raft.role
+    const isAwaited = role?.type === 'leader' && role.reads.some((read) => read.round === round)
+    if (isAwaited && (mode === 'readIndex' || mode === 'lease'))
+      noteDetail(observer, id, from, { type: 'roundAnswered' })
   }
 }

@@ -15,6 +15,7 @@ import {
   type RaftNode,
   type ServerId,
 } from '../../../core/raft/index'
+import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
 import type { Applied } from '../../../core/world/applied'
 import { committedLog } from '../../../core/world/committed'
@@ -129,6 +130,15 @@ export function rememberBehind(observer: Observer, server: ServerId): void {
   const { lastWrite } = observer.known
   if (log !== undefined && lastIndex(log) < lastWrite)
     setBehind(observer, server, lastIndex(log) + 1, lastWrite)
+}
+
+/** Remembers that a follower has missed the entries of a message, so that their second sending is told. */
+export function rememberDropped(observer: Observer, message: Message): void {
+  if (message.type !== 'AppendEntries' || message.entries.length === 0) return
+  const { to, prevLogIndex, entries } = message
+  const log = observer.world.servers[to]?.server?.raft.log
+  const last = prevLogIndex + entries.length
+  if (log !== undefined && lastIndex(log) < last) setBehind(observer, to, lastIndex(log) + 1, last)
 }
 
 /** Remembers it if a server restarts in an older term than the leader's, so that its return is noticed without writes. */

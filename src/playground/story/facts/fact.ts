@@ -58,7 +58,14 @@ export type Detail =
   | { readonly type: 'answerSent'; readonly term: number }
   | {
       readonly type:
-        'resent' | 'appendedAgain' | 'copyLost' | 'readForwarded' | 'readNoted' | 'readConfirmed'
+        | 'resent'
+        | 'appendedAgain'
+        | 'copyLost'
+        | 'copyStored'
+        | 'readForwarded'
+        | 'readNoted'
+        | 'roundAnswered'
+        | 'readConfirmed'
     }
   | { readonly type: 'changeCopied'; readonly index: number }
   | {

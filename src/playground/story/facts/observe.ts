@@ -12,7 +12,7 @@ import { followCommands } from './commands'
 import { changesAfterCommit } from './copies'
 import { afterSending, followRepairs } from './details'
 import { afterLoss, afterUnseenElection, followElections, rememberUnseenTerms } from './elections'
-import { afterCompaction, followEntries, rememberCommitted } from './entries'
+import { afterCompaction, followEntries, rememberCommitted, rememberDropped } from './entries'
 import {
   afterBoot,
   afterCrash,
@@ -76,8 +76,9 @@ export function observe(observer: Observer, { record, applied }: AppliedRecord):
         afterLostReply(observer, message)
         // A message to a crashed server would have been lost anyway.
         const isDoomed = isServer(to) && world.servers[to]?.server === null
-        if (record.reason === 'byHand' && !isDoomed)
-          noteAct(observer, { type: 'byHand', action: 'discard', message, count: 1 })
+        if (record.reason !== 'byHand' || isDoomed) continue
+        rememberDropped(observer, message)
+        noteAct(observer, { type: 'byHand', action: 'discard', message, count: 1 })
       }
       return
     case 'hold':

@@ -1,6 +1,6 @@
 import type { DebugState } from '../../../playground/debug/debugger'
 import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
-import type { StoryStep } from '../../../playground/story/story-step'
+import type { StoryStep, Subject } from '../../../playground/story/story-step'
 import { plotUntil } from '../../../playground/story/timeline/lazy-plot'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { useStores } from '../../parts/stores'
@@ -21,6 +21,18 @@ export function useStory(): ShownStory {
 export function useStoryInGrain(): ShownStory {
   const isDetailed = useIsDetailed()
   return useFrameStore(useStores().debugStore, (state) => shownStoryOf(state, isDetailed))
+}
+
+/** What the step that is shown or played is about, and whether the user has stopped at its moment or is on the way there. */
+export function useSubject(): { subject: Subject | undefined; isAtMoment: boolean } {
+  const { debugStore, viewStore } = useStores()
+  const grain = useFrameStore(viewStore, (state) => state.grain)
+  return useFrameStore(debugStore, (state) => {
+    const { steps } = shownStoryOf(state, grain === 'substep')
+    const event = state.playingTo ?? state.moment?.event ?? shownBranch(state).length
+    const step = steps[stepAt(steps, event)]
+    return { subject: step?.subject, isAtMoment: grain !== 'event' && step?.event === event }
+  })
 }
 
 export function useIsDetailed(): boolean {

@@ -119,7 +119,7 @@ function factsOf(world: World, now: number, size: Size): StageFacts {
     if (lane === null) return []
     const gone = partGone(flight, now)
     const lead = leadOf(flight, inFlight, lane, { font: layout.font, areNamed: true })
-    const part = standingPart(gone, lead, { isCalm: false, isOnSlide: true })
+    const part = standingPart(gone, lead, false)
     return [{ id: flight.id, lane, part, isSwallowed: gone >= lostAt(flight, world) }]
   })
   return { ...ring, flights }

@@ -95,22 +95,29 @@ function otherStandingOf(world: World, slot: ServerSlot): string {
   return isOut ? `${word}, but does not know it` : `${word} in ${of}’s log`
 }
 
-/** A leader stops counting at a majority, so the later votes are read from the voters among `servers`. */
-export function tallyOf(slot: ServerSlot, servers: World['servers'] = {}): string {
+/** Returns the test for a voter of a server. A leader stops counting at a majority, so later votes are read from `servers`. */
+export function votersFor(
+  { id, server }: ServerSlot,
+  servers: World['servers'],
+): (voter: ServerId) => boolean {
+  const raft = server?.raft
+  return (voter) => {
+    if (raft === undefined || raft.role.type === 'follower') return false
+    const disk = raft.role.type === 'leader' ? servers[voter]?.disk : undefined
+    const hasVoted = disk?.currentTerm === raft.currentTerm && disk.votedFor === id
+    return hasVoted || raft.role.votes[voter] === true
+  }
+}
+
+export function tallyOf(slot: ServerSlot, servers: World['servers']): string {
   const raft = slot.server?.raft
   if (raft === undefined || raft.role.type === 'follower') return ''
-  const { type, votes } = raft.role
-  const isFor = (voter: ServerId) => {
-    const disk = type === 'leader' ? servers[voter]?.disk : undefined
-    return (
-      votes[voter] === true || (disk?.currentTerm === raft.currentTerm && disk.votedFor === slot.id)
-    )
-  }
+  const isFor = votersFor(slot, servers)
   const { configuration, index } = placedOf(slot)
   // A scenario may declare a leader without an election, and a leader may have changed the voters since.
   const isUnknown =
     !hasQuorum(configuration, isFor) || (index > 0 && termAt(raft.log, index) === raft.currentTerm)
-  if (type === 'leader' && isUnknown) return ''
+  if (raft.role.type === 'leader' && isUnknown) return ''
   return halvesOf(configuration)
     .map(({ voters }) => `${voters.filter(isFor).length} of ${voters.length}`)
     .join(', ')

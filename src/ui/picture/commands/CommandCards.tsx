@@ -3,6 +3,7 @@ import { useContext } from 'react'
 import { peerName } from '../../../core/explain/words'
 import { clientId } from '../../../core/server/messages'
 import { select } from '../../../playground/store/selection-store'
+import { Icon } from '../../parts/Icon'
 import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -116,6 +117,7 @@ function Card({ card, isNamed, isOptional }: CardProps) {
         data-state={isWrong ? 'wrong' : card.state}
         onClick={() => select(viewStore, isSelected ? null : { type: 'client', client })}
       >
+        <Icon name="client" />
         <span className={styles.request}>
           {isNamed && <b>{`${name} `}</b>}
           <code>{request}</code>

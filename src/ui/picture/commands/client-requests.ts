@@ -16,6 +16,7 @@ import type { World } from '../../../core/world/world'
 import { isOverruled } from '../logs/log-view'
 import type { CommandState } from './command-card'
 import { commandId, commandsIn, committedIndexOf } from './command-entries'
+import { ownTermObstacle } from './command-obstacle'
 
 /** The latest request of a scenario's client, or an earlier one that still waited then, and what came of it. */
 interface LastRequest {
@@ -56,7 +57,8 @@ export function scenarioCommands({
       const [index, isReplaced] = [committedIndexOf(world, id), isReplacedIn(world, id, request)]
       const endEvent = result === null ? null : event
       // A scenario's request and its answer take no time, so one that waits does need other servers.
-      const obstacle = serverObstacle(world, server, 'brief')
+      const obstacle =
+        serverObstacle(world, server, 'brief') ?? (readMode && ownTermObstacle(world, server))
       return {
         client,
         serial,

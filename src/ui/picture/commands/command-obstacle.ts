@@ -28,7 +28,18 @@ export function whyNoAnswer(
   if (index !== undefined && index <= raft.commitIndex) return null
   if (index !== undefined || operation.type !== 'get') return whyNoCommit(world, asked, form)
   const isHeld = reads.some((read) => read.client === client && read.serial === serial)
-  return isHeld ? serverObstacle(world, raft.id, form, readRules(raft.rules)) : null
+  if (!isHeld) return null
+  return (
+    serverObstacle(world, raft.id, form, readRules(raft.rules)) ?? ownTermObstacle(world, raft.id)
+  )
+}
+
+/** A leader holds reads until it has committed an entry of its own term (§8). Null if it holds none for that. */
+export function ownTermObstacle({ servers }: World, leader: ServerId): string | null {
+  const role = servers[leader]?.server?.raft.role
+  const isHolding =
+    role?.type === 'leader' && role.reads.some(({ readIndex }) => readIndex === null)
+  return isHolding ? `no commit in ${leader}’s term yet` : null
 }
 
 /** The leader that a follower asks for the index of this read (thesis §6.4). Null if it does not forward the read. */
@@ -57,5 +68,6 @@ export function forwardObstacle(
   const status = world.servers[leader]?.status
   if (status !== 'up') return `${leader} is ${status === 'frozen' ? 'frozen' : 'down'}`
   if (!canSend(world, follower, leader)) return `${follower} does not reach ${leader}`
-  return canSend(world, leader, follower) ? null : `${follower} can’t hear ${leader}`
+  if (!canSend(world, leader, follower)) return `${follower} can’t hear ${leader}`
+  return ownTermObstacle(world, leader)
 }

@@ -61,7 +61,13 @@ function stateOf(command: SentCommand, world: World): CommandState {
   const isOpen = index === null && (end === null || end.result.type === 'unknown')
   const isReplaced = isOpen && replaced !== null && !isStored
   const { pending = [], registration } = world.clients[client] ?? {}
-  const asked = pending.find((one) => one.serial === serial)?.lastAsked
+  // A client tries other servers while a leader holds its read, but the read waits at that leader.
+  const holder = Object.values(world.servers).find(
+    ({ server }) =>
+      server?.raft.role.type === 'leader' &&
+      server.reads.some((read) => read.client === client && read.serial === serial),
+  )
+  const asked = holder?.id ?? pending.find((one) => one.serial === serial)?.lastAsked
   const server = end?.server ?? asked ?? pinned ?? firstAsked ?? registration?.lastAsked ?? null
   return {
     client,

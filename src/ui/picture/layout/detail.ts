@@ -49,6 +49,12 @@ export function isQuiet({ message, from, to }: InFlight, world: World | null): b
   )
 }
 
+/** Whether a message has the entry at an index. */
+export function carries(message: Message, index: number): boolean {
+  if (message.type !== 'AppendEntries') return false
+  return message.prevLogIndex < index && index <= message.prevLogIndex + message.entries.length
+}
+
 /** Whether a message answers a command that its client has already ended, so that the client will ignore it. */
 export function isLateReply({ message }: InFlight, world: World | null): boolean {
   if (message.type !== 'ClientResponse') return false

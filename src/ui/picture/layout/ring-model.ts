@@ -4,6 +4,7 @@ import type { Half } from '../../../core/world/queries'
 import type { InFlight, ServerSlot } from '../../../core/world/world'
 import type { Selection } from '../../../playground/store/selection-store'
 import type { ActiveFault } from '../../actions/active-faults'
+import type { Count } from '../../parts/server/seat-rows'
 import type { DrawnRole } from '../../parts/server/server-view'
 import type { ReadableStore } from '../../parts/use-frame-store'
 import type { Link, StageLayout } from './stage-layout'
@@ -32,6 +33,8 @@ export interface RingModel {
   readonly flights?: (layout: StageLayout) => readonly RingFlight[]
   /** The messages that their link has just lost. */
   readonly lost?: () => readonly RingFlight[]
+  /** The lost messages that stay in the picture. */
+  readonly struck?: () => readonly RingFlight[]
   readonly selection?: Selection | null
   /** Takes a click on a server or a link. Without it, they are only pictures. */
   readonly onPick?: (picked: Selection, isSelected: boolean) => void
@@ -64,6 +67,7 @@ export type Arc = 'timeout' | 'time' | 'lease'
 export interface LabelModel {
   /** Its role; empty if the disc says enough. */
   readonly word: string
+  readonly counts?: readonly Count[]
   readonly lines: readonly string[]
 }
 

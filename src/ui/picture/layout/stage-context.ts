@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { Side } from '../../../core/world/partition'
 import type { World } from '../../../core/world/world'
+import type { Subject } from '../../../playground/story/story-step'
 import type { Divide } from './divide'
 import type { FrameLoop } from './frame-loop'
 import type { Box } from './place-notes'
@@ -28,11 +29,14 @@ interface StageShared {
 export const StageContext = createContext<StageShared | null>(null)
 
 /** The current step of the story. */
-interface Step {
+export interface Step {
   /** Its first event. */
   readonly from: number
   /** The world before it, against which its changes are marked. Null if it is not known. */
   readonly before: World | null
+  readonly subject?: Subject | undefined
+  /** Whether the picture shows the step's own moment or the way there, and not a later one. */
+  readonly isAtMoment?: boolean
 }
 
 /** The default is for a stage without a story: it marks no server, and turns no card grey. */

@@ -17,7 +17,7 @@ import { isCrossShown, partGone } from '../layout/detail'
 import { headingOf } from '../layout/lane'
 import type { RingFlight } from '../layout/ring-model'
 import { useStage } from '../layout/stage-context'
-import { TaggedShape } from './MessageShape'
+import { TaggedShape, Trail } from './MessageShape'
 import { crossingOf, placeFlights } from './place-flights'
 import { sizeOf, translation } from './standing'
 import { fly, stillIntervalMs, useFlying, useScene } from './use-flying'
@@ -36,12 +36,20 @@ export function Flights({ Card }: FlightsProps) {
   const [layer, setLayer] = useState<HTMLElement | null>(null)
   const flights = useFrameStore(ring, (model) => model.flights?.(layout) ?? [])
   const lost = useFrameStore(ring, (model) => model.lost?.() ?? [])
+  const struck = useFrameStore(ring, (model) => model.struck?.() ?? [])
+  const all = useMemo(() => [...flights, ...struck], [flights, struck])
   const list = useRef<HTMLUListElement>(null)
-  const tagIndex = useFlying(list, flights)
+  const trails = useRef<SVGSVGElement>(null)
+  const tagIndex = useFlying({ list, trails }, all)
   const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (
     <>
       <div className={styles.lost}>
+        <svg ref={trails} className={styles.trails} aria-hidden="true">
+          {all.map((flight) => (
+            <Trail key={flight.id} term={flight.term} isLost={struck.includes(flight)} />
+          ))}
+        </svg>
         {lost.map((flight) => (
           <LostBody key={flight.id} flight={flight} />
         ))}
@@ -58,9 +66,25 @@ export function Flights({ Card }: FlightsProps) {
             <FlightBody key={flight.id} flight={flight} isFirst={i === 0} tagIndex={tagIndex} />
           ))}
         </ul>
+        {struck.map((flight) => (
+          <StruckBody key={flight.id} flight={flight} />
+        ))}
         {Card !== undefined && layer !== null && <Card layer={layer} />}
       </div>
     </>
+  )
+}
+
+/** A lost message that stays in the picture of its step. */
+function StruckBody({ flight }: { readonly flight: RingFlight }) {
+  const { term, isReply, tags, spoken } = flight
+  return (
+    <div className={styles.flight} role="img" aria-label={`Lost: ${spoken}`} data-lost>
+      <span className={`${styles.body} ${styles.struck}`}>
+        <TaggedShape term={term} isReply={isReply} tag={tags[0] ?? null} />
+        <small>lost</small>
+      </span>
+    </div>
   )
 }
 

@@ -36,8 +36,7 @@ interface TaggedShapeProps {
  */
 export function TaggedShape({ term, isReply, tag, heading }: TaggedShapeProps) {
   const hasTerms = usePicture().parts.has('terms')
-  const tint = term === null ? 0 : tintOf(hasTerms ? term : 1)
-  const look = { 'data-tint': tint, 'data-reply': isReply }
+  const look = { 'data-tint': tintOfMessage(term, hasTerms), 'data-reply': isReply }
   if (tag === null) return <span className={styles.dot} {...look} />
   return (
     <span className={styles.shape} {...look}>
@@ -72,6 +71,19 @@ export function TaggedShape({ term, isReply, tag, heading }: TaggedShapeProps) {
       </span>
     </span>
   )
+}
+
+/** The line from a standing message back to its sender. `useFlying` gives it its path. */
+export function Trail({
+  term,
+  isLost,
+}: Pick<TaggedShapeProps, 'term'> & { readonly isLost: boolean }) {
+  const hasTerms = usePicture().parts.has('terms')
+  return <path data-tint={tintOfMessage(term, hasTerms)} data-trail={isLost ? 'lost' : 'sent'} />
+}
+
+function tintOfMessage(term: number | null, hasTerms: boolean): number {
+  return term === null ? 0 : tintOf(hasTerms ? term : 1)
 }
 
 /** The point on the edge of a rounded box in a direction. */

@@ -5,16 +5,11 @@ import type { Lane, Point } from '../layout/lane'
 /** With reduced motion a message doesn't move. It is drawn here, before the middle. */
 const calmPart = 0.38
 /** While time stands still, a new message is drawn this far, where it is clear which link it is on. */
-const leastPart = { onSlide: 0.4, elsewhere: 0.2 }
+const leastPart = 0.4
 
 /** The part of its lane at which a message is drawn while it doesn't move. `gone` is the part that it has really gone. */
-export function standingPart(
-  gone: number,
-  lead: number,
-  { isCalm, isOnSlide }: { readonly isCalm: boolean; readonly isOnSlide: boolean },
-): number {
-  const least = isOnSlide ? leastPart.onSlide : leastPart.elsewhere
-  return isCalm ? calmPart + lead : Math.max(least + lead, gone)
+export function standingPart(gone: number, lead: number, isCalm: boolean): number {
+  return isCalm ? calmPart + lead : Math.max(leastPart + lead, gone)
 }
 
 type Queued = Pick<InFlight, 'from' | 'to' | 'place'>

@@ -21,8 +21,17 @@ interface Body {
   readonly lane: Lane
   readonly lead: number
   readonly element: HTMLElement
+  readonly trail: Element | null
+  /** Whether it is lost, and so stands still even while time runs. */
+  readonly isStruck: boolean
   /** Whether it has a later tag than the one that is drawn. */
   readonly canShrink: boolean
+}
+
+/** The list of the messages in flight, which the lost ones follow as its siblings, and the drawing with a trail for each. */
+interface Elements {
+  readonly list: RefObject<HTMLElement | null>
+  readonly trails: RefObject<SVGSVGElement | null>
 }
 
 /** How many tags of these messages have found no room in this scene. */
@@ -37,11 +46,8 @@ interface Cramped {
  * the compositor plays at the display's rate. While time stands still, they are placed so that they cover nothing.
  * Returns the index of the first of their tags for which the stage has room.
  */
-export function useFlying(
-  list: RefObject<HTMLElement | null>,
-  flights: readonly RingFlight[],
-): number {
-  const { ring, layout, loop, isOnSlide } = useStage()
+export function useFlying({ list, trails }: Elements, flights: readonly RingFlight[]): number {
+  const { ring, layout, loop } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   const perMille = useFrameStore(ring, (model) => model.perMille)
   const scene = useScene(perMille)
@@ -50,19 +56,19 @@ export function useFlying(
   const [first] = useState(flights)
   const tagIndex = cramped?.scene === scene && cramped.flights === flights ? cramped.count : 0
   useLayoutEffect(() => {
-    const bodies = bodiesOf(flights, list.current, layout, tagIndex)
-    if (bodies.length === 0) return
-    if (perMille > 0 && !isCalm) {
-      for (const { element, flight, lane, lead } of bodies) {
-        const { lostAt = 1 } = flight
-        const end = lostAt < 1 ? Math.min(lostAt, crossingOf(lane, scene.divide)) : 1
-        const way = { lane, start: Math.min(lead, 0.3, end), end }
-        fly(element, flight, way, { now: ring.getState().now(), perMille })
-      }
-      return
+    const all = bodiesOf(flights, { list, trails }, layout, tagIndex)
+    const flying = all.filter(({ isStruck }) => perMille > 0 && !isCalm && !isStruck)
+    for (const { element, trail, flight, lane, lead } of flying) {
+      const { lostAt = 1 } = flight
+      const end = lostAt < 1 ? Math.min(lostAt, crossingOf(lane, scene.divide)) : 1
+      const way = { lane, start: Math.min(lead, 0.3, end), end }
+      fly(element, flight, way, { now: ring.getState().now(), perMille })
+      trail?.removeAttribute('d')
     }
-    const partOf = ({ flight, lead }: Body, now: number) =>
-      flight.part ?? standingPart(partGone(flight, now), lead, { isCalm, isOnSlide })
+    const bodies = all.filter((body) => !flying.includes(body))
+    if (bodies.length === 0) return
+    const partOf = ({ flight, lead, isStruck }: Body, now: number) =>
+      flight.part ?? (isStruck ? 0.5 : standingPart(partGone(flight, now), lead, isCalm))
     const sized = bodies.map((body) => ({ ...body, ...sizeOf(body.element) }))
     const glides = !isCalm && flights !== first
     return loop.add((now) => {
@@ -72,22 +78,24 @@ export function useFlying(
         setCramped({ scene, flights, count: tagIndex + 1 })
       else bodies.forEach((body, i) => stand(body, points[i] ?? body.lane.from, now, glides))
     }, stillIntervalMs)
-  }, [list, flights, first, tagIndex, layout, loop, isCalm, isOnSlide, perMille, scene, ring])
+  }, [list, trails, flights, first, tagIndex, layout, loop, isCalm, perMille, scene, ring])
   return tagIndex
 }
 
 function bodiesOf(
   flights: readonly RingFlight[],
-  list: HTMLElement | null,
+  { list, trails }: Elements,
   layout: StageLayout,
   tagIndex: number,
 ): readonly Body[] {
+  const elements = list.current?.parentElement?.querySelectorAll('[data-message], [data-lost]')
   return flights.flatMap((flight, i) => {
-    const [lane, element] = [layout.lane(flight.from, flight.to), list?.children[i]]
+    const [lane, element] = [layout.lane(flight.from, flight.to), elements?.[i]]
     if (lane === null || !(element instanceof HTMLElement)) return []
     const canShrink = tagIndex < flight.tags.length - 1
     const lead = leadOf(flight, flights, lane, { font: layout.font, areNamed: canShrink })
-    return { flight, lane, lead, element, canShrink }
+    const trail = trails.current?.children[i] ?? null
+    return { flight, lane, lead, element, trail, isStruck: 'lost' in element.dataset, canShrink }
   })
 }
 
@@ -152,17 +160,26 @@ export function fly(
 }
 
 /** Puts a message at a point. It glides there from where it stood, except in a picture for paper. */
-function stand({ element, flight, lane }: Body, point: Point, now: number, glides: boolean): void {
+function stand(body: Body, point: Point, now: number, glides: boolean): void {
+  const { element, trail, flight, lane, isStruck } = body
   const { style } = element
   const [before, transform] = [style.transform, translation(point)]
-  style.visibility = partGone(flight, now) >= (flight.lostAt ?? Infinity) ? 'hidden' : ''
+  const isGone = partGone(flight, now) >= (flight.lostAt ?? Infinity)
+  style.visibility = isGone ? 'hidden' : ''
+  const hasTrail = !isGone && flight.tags.some((tag) => tag !== null)
+  trail?.setAttribute('d', hasTrail ? trailTo(point, lane) : '')
   if (before === transform) return
   const running = animations.get(element)
   running?.animation.cancel()
   animations.delete(element)
   style.transform = transform
   const hasFlown = before === '' && running !== undefined
-  if (!glides || hasFlown || element.closest('[inert]') !== null) return
+  if (!glides || hasFlown || isStruck || element.closest('[inert]') !== null) return
   const frames = { transform: [before || translation(lane.from), transform] }
   animations.set(element, { key: '', animation: element.animate(frames, glideMs) })
+}
+
+/** A lane begins a little outside its sender's timer, and so does the trail. */
+function trailTo({ x, y }: Point, { from }: Lane): string {
+  return `M${Math.round(from.x)} ${Math.round(from.y)}L${Math.round(x)} ${Math.round(y)}`
 }

@@ -13,12 +13,16 @@ interface LogFootProps {
 
 /** The line below the logs: small print, and the strip of a long log. */
 export function LogFoot({ grid, words }: LogFootProps) {
+  const hasThinCells = grid.widths.some((width) => width < grid.layout.narrow)
   return (
     <div className={styles.foot}>
       {words && (
         <p className={styles.readout} title={words.text} data-testid="log-readout">
           <b>{words.name}</b> {words.text}
         </p>
+      )}
+      {!words && hasThinCells && !grid.scroll.hasMore && (
+        <p className={styles.readout}>Thin cells are entries that Raft writes for itself.</p>
       )}
       {grid.scroll.hasMore && <LogOverview grid={grid} />}
       {!grid.scroll.isFollowing && (

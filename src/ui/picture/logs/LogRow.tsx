@@ -1,10 +1,11 @@
 import { count } from '../../../core/explain/words'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
+import { Seats } from '../../parts/server/Seats'
 import { EntryCell } from './EntryCell'
 import { LogCell, type LogCellProps } from './LogCell'
 import styles from './LogGrid.module.css'
 import { LogNotes, LogValues } from './LogState'
-import { noteLines } from './log-columns'
+import { needsNote, noteLines } from './log-columns'
 import { smallWidth, widthOfCell } from './log-layout'
 import { rangeText } from './log-texts'
 import type { Aside, Piece } from './logs-model'
@@ -92,14 +93,14 @@ function Ghosts(props: Aside & { readonly grid: Grid }) {
   const { ghosts, grid } = props
   const { layout } = grid
   return (
-    <div>
+    <div data-fate={props.fate}>
       {ghosts.map((ghost, i) => (
         <span key={i} style={{ width: widthOfCell(ghost, layout) - layout.gap }}>
           <EntryCell {...ghost} form={layout.form} isCommitted={false} mark="gone" />
         </span>
       ))}
       {!grid.hasNotes && props.more !== undefined && <small aria-hidden>{props.more}</small>}
-      <small className={grid.hasNotes || ghosts.length === 0 ? undefined : 'vh'}>
+      <small className={grid.hasNotes || needsNote(props) ? undefined : 'vh'}>
         {noteLines(props, layout).map((line) => (
           <span key={line}>{`${line} `}</span>
         ))}
@@ -149,7 +150,9 @@ function elidedText({ type, last }: Piece, length: number | null): string {
 export function LogAxis({ grid }: Pick<LogRowProps, 'grid'>) {
   const { layout, columns, widths, model } = grid
   const gone = grid.hasNotes ? '' : model.ghostIndexes
-  const isTight = smallWidth(String(grid.end), layout) + 4 > Math.min(...widths)
+  const hasFates = grid.rows.some(({ aside }) => aside?.fate !== undefined)
+  const isTight =
+    smallWidth(String(grid.end), layout) + 4 > Math.max(layout.narrow, Math.min(...widths))
   const indexes = columns.map((column, i) => {
     const width = widths[i] ?? 0
     if (column.type !== 'entries') return <td key={i} role="gridcell" style={{ width }} />
@@ -181,7 +184,7 @@ export function LogAxis({ grid }: Pick<LogRowProps, 'grid'>) {
         {grid.aside > 0 && (
           <th scope="col" className={styles.gone} style={{ width: grid.aside }}>
             {gone && <span>{`was ${gone} `}</span>}
-            <span className="vh">lost or replaced</span>
+            <span className="vh">{hasFates ? 'notes' : 'lost or replaced'}</span>
           </th>
         )}
         {layout.notes > 0 && (
@@ -211,10 +214,8 @@ export function LogCopies({ grid: { columns, rows, model } }: Pick<LogRowProps, 
         {columns.map((column, i) => (
           <td key={i} role="gridcell">
             {column.type === 'entries' && column.first === copies?.index && (
-              <b
-                data-majority={copies.isMajority}
-                data-edge={i === 0 ? 'start' : i === columns.length - 1 ? 'end' : undefined}
-              >
+              <b data-edge={i === 0 ? 'start' : i === columns.length - 1 ? 'end' : undefined}>
+                <Seats rows={copies.rows} />
                 {copies.text}
               </b>
             )}

@@ -1,6 +1,6 @@
 import { smallWidth, widthOfCell, type LogLayout } from './log-layout'
 import { isQuiet, isSession, rangeText } from './log-texts'
-import type { Aside, Column, Piece, RowModel } from './logs-model'
+import type { Aside, Column, LogsModel, Piece, RowModel } from './logs-model'
 
 /** The columns that there are, and how many of them are in view. */
 export interface Span {
@@ -61,21 +61,17 @@ export interface Wish {
   readonly whole: number
   /**
    * changed: a command that the step is about. urgent: a conflict or a snapshot. quiet: no-ops and sessions.
-   * none: it has no text.
+   * thin: the same, without their texts. none: it has no text.
    */
-  readonly rank: 'changed' | 'urgent' | 'command' | 'quiet' | 'none'
+  readonly rank: 'changed' | 'urgent' | 'command' | 'quiet' | 'thin' | 'none'
 }
 
-/**
- * How wide each column would like to be. `conflict` is the first index at which logs differ, and `lookedAt`
- * the index that a lesson points at.
- */
+/** How wide each column would like to be. */
 export function wishesOf(
   columns: readonly Column[],
   pieces: readonly Piece[],
   layout: LogLayout,
-  conflict: number | null,
-  lookedAt: number | null,
+  { conflict, lookedAt, thinBefore = 0 }: LogsModel,
 ): readonly Wish[] {
   return columns.map((column, at): Wish => {
     if (column.type !== 'entries') {
@@ -87,14 +83,24 @@ export function wishesOf(
     )
     const needs = own.map((piece) => Math.ceil(widthOfCell(piece, layout) / piece.span))
     const label = smallWidth(rangeText(column.first, column.last), layout) + layout.gap
+    const isLookedAt = own.length > 0 && column.first === lookedAt
+    if (!isLookedAt && column.last < thinBefore && isBookkeeping(own)) {
+      const thin = Math.max(layout.thin, label - layout.gap + 2)
+      return { width: thin, whole: thin, rank: 'thin' }
+    }
     const isShared = own.length > 0 && own.every(({ span }) => span > 1)
     const width = Math.max(isShared ? layout.narrow : layout.wide, label, ...needs)
     const wholes = own.map((piece) => widthOfCell(piece.whole ?? piece, layout) / piece.span)
     const whole = Math.ceil(Math.max(width, ...wholes))
-    const isLookedAt = own.length > 0 && column.first === lookedAt
-    const isUrgent = column.first === conflict || column.last > column.first
+    const isUrgent = column.first === conflict?.first || column.last > column.first
     return { width, whole, rank: isLookedAt ? 'changed' : rankOf(own, isUrgent) }
   })
+}
+
+/** Whether a column has only entries that Raft writes for itself, and perhaps a part of a snapshot. */
+function isBookkeeping(pieces: readonly Piece[]): boolean {
+  const cells = pieces.filter(({ type, span }) => type !== 'snapshot' || span < 6)
+  return cells.length > 0 && cells.every(({ type, text }) => type === 'entry' && isQuiet(text))
 }
 
 /** How much the texts of a column's pieces matter. */
@@ -104,12 +110,13 @@ function rankOf(pieces: readonly Piece[], isUrgent: boolean): Wish['rank'] {
   if (changed.some(({ text }) => !isQuiet(text))) return 'changed'
   // A snapshot over several columns has room for its name anyway.
   if (isUrgent || pieces.some(({ type, span }) => type === 'snapshot' && span < 3)) return 'urgent'
-  const isBookkeeping = pieces.every(({ type, text }) => type === 'snapshot' || isQuiet(text))
-  return isBookkeeping && changed.every(({ text }) => isSession(text)) ? 'quiet' : 'command'
+  const areQuiet = pieces.every(({ type, text }) => type === 'snapshot' || isQuiet(text))
+  return areQuiet && changed.every(({ text }) => isSession(text)) ? 'quiet' : 'command'
 }
 
 /** The order in which wishes are fulfilled. */
 const turns = [
+  ['thin', 'width'],
   ['changed', 'width'],
   ['urgent', 'width'],
   ['changed', 'whole'],
@@ -132,7 +139,7 @@ export function shareWidth(wishes: readonly Wish[], room: number, narrow: number
     if (rank === 'quiet' && wishes.some(hasShrunk)) break
     for (const wish of wishes.filter((each) => each.rank === rank).toReversed()) {
       const more = wish[size] - (granted.get(wish) ?? narrow)
-      if (more > left) continue
+      if (more > 0 && more > left) continue
       granted.set(wish, wish[size])
       left -= more
     }
@@ -146,16 +153,21 @@ export function noteLines({ lines }: Aside, { rowHeight }: LogLayout): readonly 
   return rowHeight < 25 ? [lines.join(' ')] : lines
 }
 
-/** The width of the column after the entries, or 0 if no row has anything there. Only ghosts can do without a note. */
+/** Whether the note is all there is to see of a fault. */
+export function needsNote({ ghosts, fate }: Aside): boolean {
+  return ghosts.length === 0 && fate === undefined
+}
+
+/** The width of the column after the entries, or 0 if no row has anything there. */
 export function asideWidth(
   rows: readonly RowModel[],
   layout: LogLayout,
   hasNotes: boolean,
 ): number {
   const widths = rows.map(({ aside }) => {
-    if (aside == null) return 0
+    if (aside == null || (aside.fate !== undefined && !hasNotes)) return 0
     const more = aside.more === undefined ? [] : [` ${aside.more}`]
-    const lines = hasNotes || aside.ghosts.length === 0 ? noteLines(aside, layout) : more
+    const lines = hasNotes || needsNote(aside) ? noteLines(aside, layout) : more
     const note = Math.max(0, ...lines.map((line) => smallWidth(line, layout)))
     return aside.ghosts.reduce((sum, ghost) => sum + widthOfCell(ghost, layout), note + layout.gap)
   })

@@ -15,7 +15,7 @@ it.each([
   '$rows logs of $columns fit into $width × $height as $form, in a font of $font',
   ({ rows, columns, form, font, ...box }) => {
     const widthOf = ({ wide }: LogLayout) => columns * wide
-    const layout = fitLogs({ ...texts, rows }, box, widthOf, 'readable')
+    const layout = fitLogs({ ...texts, rows }, box, widthOf)
     expect(layout).toMatchObject({ form, font })
     expect(widthBeside(layout) + widthOf(layout)).toBeLessThanOrEqual(box.width)
     expect(rows * layout.rowHeight).toBeLessThan(box.height)
@@ -24,5 +24,5 @@ it.each([
 
 it('long logs keep a large font, since a smaller one would not show them whole either', () => {
   const box = { width: 620, height: 314 }
-  expect(fitLogs({ ...texts, rows: 5 }, box, () => Infinity, 'readable').font).toBe(16)
+  expect(fitLogs({ ...texts, rows: 5 }, box, () => Infinity).font).toBe(16)
 })

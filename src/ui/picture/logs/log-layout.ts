@@ -2,7 +2,7 @@ import type { CSSProperties } from 'react'
 
 import type { Size } from '../../parts/use-size'
 import type { CellForm } from './EntryCell'
-import { lengthOf } from './log-texts'
+import { isQuiet as isQuietText, lengthOf } from './log-texts'
 
 /** What the logs have to show. Lengths are in characters, and 0 if there is no such text. */
 export interface LogContent {
@@ -33,6 +33,8 @@ export interface LogLayout {
   /** The width of a column with a short command, and of one whose cells have shrunk to their term. */
   readonly wide: number
   readonly narrow: number
+  /** The width of a column of bookkeeping entries. */
+  readonly thin: number
   /** What a column needs beside the text of its cell. */
   readonly margin: number
   /** The space between two cells. */
@@ -50,20 +52,19 @@ const rowHeights = { flat: 19, stacked: 33, withSerials: 50, usual: 3.6 }
 
 /**
  * The logs as large as their box allows. The font gets smaller if that lets `columnsWidth` fit. If it can't fit,
- * the font stays large, and older cells shrink. `smallest` is the least font that is worth the fit.
+ * the font stays large, and older cells shrink.
  */
 export function fitLogs(
   content: LogContent,
   { width, height }: Size,
   columnsWidth: (layout: LogLayout) => number,
-  smallest: 'readable' | 'steady',
 ): LogLayout {
   const perRow = (height - heightBeside(content)) / Math.max(1, content.rows)
   const lines = content.hasSerials === true ? rowHeights.usual + 1 : rowHeights.usual
   const most = Math.min(perRow / lines, 28, Math.max(18, width / 30))
   const largest = Math.max(minFont, Math.floor(most))
   const steady = Math.min(largest, Math.max(minFont, Math.round(width / 40)))
-  for (let font = largest; font >= (smallest === 'steady' ? steady : minFont); font--) {
+  for (let font = largest; font >= minFont; font--) {
     const layout = logLayout(content, font, Math.min(perRow, lines * font))
     if (widthBeside(layout) + columnsWidth(layout) <= width) return layout
   }
@@ -94,6 +95,7 @@ function logLayout(content: LogContent, font: number, room: number): LogLayout {
     notes: widthOf(content.notesLength, 0.55 * small),
     wide: Math.ceil(Math.max(3.9 * font, (2.6 + 0.6 * content.termLength) * small + 8)) + gap,
     narrow: Math.ceil(Math.max(1.4 * font, term + 0.35 * font + 5)) + gap,
+    thin: Math.ceil(0.8 * font) + gap,
     margin,
     gap,
     cellHeight: Math.min(rowHeight - 4, Math.max(Math.round(rowHeight * 0.84), 30)),
@@ -127,12 +129,14 @@ export function widthOfCell(
   )
 }
 
-/** The longest text of a cell that fits into a column, or else only its term. */
+/** The longest text of a cell that fits into a column, or else only its term. A thin one has no writing. */
 export function fitCell(
   piece: CellText,
   width: number,
   layout: LogLayout,
 ): CellText & { readonly form: CellForm } {
+  if (width < layout.narrow && isQuietText(piece.text))
+    return { text: '', isQuiet: true, form: 'blank' }
   const fitting = [piece.whole ?? piece, piece].find((each) => widthOfCell(each, layout) <= width)
   const { text, isQuiet, tries } = fitting ?? piece
   return { text, isQuiet, tries, form: fitting ? layout.form : 'narrow' }

@@ -232,7 +232,7 @@ export function disksOf(world: World | null): Disks {
 }
 
 /** Whether the log has this entry. A compacted entry counts, because it is committed and so the same everywhere. */
-function holds(log: Log, index: number, term: Term): boolean {
+export function holds(log: Log, index: number, term: Term): boolean {
   return index <= log.baseIndex || termAt(log, logIndex(index)) === term
 }
 

@@ -22,6 +22,8 @@ export interface LogsModel {
   readonly conflict?: { readonly first: number; readonly newest: number } | null
   /** The index whose command is the last to give way. */
   readonly lookedAt?: number | null
+  /** Before this index, a column of no-ops and sessions is thin, unless it is looked at. */
+  readonly thinBefore?: number
   readonly folds?: Folds
   /** A slide's logs are centred, and show every entry if they can. */
   readonly isSlide?: boolean
@@ -89,4 +91,6 @@ export interface Aside {
   readonly lines: readonly string[]
   /** Counts the entries without a ghost, such as `+3`, where the note has no room. */
   readonly more?: string
+  /** Set if the note says what has become of the step's entry. Then it is left out where room is short. */
+  readonly fate?: 'lost' | 'arrived'
 }

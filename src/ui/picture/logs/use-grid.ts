@@ -119,8 +119,7 @@ function widenValues(
 
 /** All that doesn't depend on where the user has scrolled to: the rows, their columns, and the size of the font. */
 function planGrid(model: LogsModel, room: Size) {
-  const { rows: logs, content, isSlide = false, lookedAt = null } = model
-  const conflict = model.conflict?.first ?? null
+  const { rows: logs, content, isSlide = false } = model
   const { columnOf, indexOf } = model.folds ?? foldsOf([])
   const [start, end] = [columnOf(model.start), columnOf(model.end)]
   const count = end - start + 1
@@ -131,7 +130,7 @@ function planGrid(model: LogsModel, room: Size) {
     })
     const rows = logs.map((row) => ({ ...row, pieces: row.piecesIn(columns) }))
     const pieces = rows.flatMap((row) => row.pieces)
-    const wishesIn = (layout: LogLayout) => wishesOf(columns, pieces, layout, conflict, lookedAt)
+    const wishesIn = (layout: LogLayout) => wishesOf(columns, pieces, layout, model)
     return { columns, rows, wishesIn }
   }
 
@@ -147,13 +146,16 @@ function planGrid(model: LogsModel, room: Size) {
       widthWithout(each, always),
       widthWithout(each, forGhosts) + asideWidth(logs, each, false),
     )
-  const layout = fitLogs(content, room, neededWidth, isSlide ? 'readable' : 'steady')
+  const layout = fitLogs(content, room, neededWidth)
   const forNotes = room.width - widthBeside(layout) - sum(layout, (wish) => wish.whole)
   const hasNotes = asideWidth(logs, layout, true) <= forNotes
   const aside = asideWidth(logs, layout, hasNotes)
   const forColumns = room.width - widthBeside(layout) - aside
   // A slide has no strip to scroll with, so it gives up commands to show every entry.
-  const isAllSeen = isSlide && count * layout.narrow <= forColumns && count <= maxWhole
+  const least = isSlide
+    ? sum(layout, ({ width }) => Math.min(width, layout.narrow))
+    : widthWithout(layout, always)
+  const isAllSeen = least <= forColumns
   const span = { start, end, seen: isAllSeen ? count : columnsSeen(forColumns, layout) }
   const sizes = { layout, span, aside, hasNotes, forColumns }
   return { ...sizes, columnOf, indexOf, drawnIn }

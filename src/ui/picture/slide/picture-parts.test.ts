@@ -36,7 +36,8 @@ async function pictureOf(before: string, after = '', sentence = 'Look.') {
     Array.from({ length: lastIndex(logOf(slot(id))) }, (_, i) =>
       entryText(Object.values(world.servers), slot(id), i + 1, spec.bareTerm),
     )
-  const name = (id: string) => spokenOnSlide(world, serverId(id), spec).replaceAll('\u00a0', ' ')
+  const name = (id: string) =>
+    spokenOnSlide(world, serverId(id), spec, { from: 0, before: null }).replaceAll('\u00a0', ' ')
   return { state, world, spec, slot, cells, name }
 }
 

@@ -4,6 +4,8 @@ import { serverId, type ServerId } from '../../../core/raft/index'
 import type { Side } from '../../../core/world/partition'
 import type { FaultPlace } from '../../actions/active-faults'
 import { usePicture } from '../../parts/picture-context'
+import { Seats } from '../../parts/server/Seats'
+import { tintOf } from '../../parts/server/server-view'
 import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { FaultMarks, type FaultChipProps, type FaultSummaryProps } from '../faults/FaultChip'
@@ -12,12 +14,14 @@ import { divideOf, type Divide } from '../layout/divide'
 import { pointAt, type Point } from '../layout/lane'
 import { Note, Notes } from '../layout/Notes'
 import { fullDisc } from '../layout/ring'
+import type { LabelModel } from '../layout/ring-model'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
 import linkStyles from '../links/LinkLine.module.css'
 import { logRestMs } from '../logs/log-view'
 import { HalvesKey, useHalvesOutline } from './Halves'
 import { ServerLabel } from './server/ServerLabel'
+import nodeStyles from './server/ServerNode.module.css'
 
 interface StageNotesProps {
   readonly sides: readonly Side[]
@@ -82,22 +86,30 @@ export function StageNotes({ sides, Chip, Summary, commands, children }: StageNo
   )
 }
 
+const noLabel: LabelModel = { word: '', lines: [] }
+
 function Label({ id, chips }: { readonly id: ServerId; readonly chips: readonly ReactNode[] }) {
   const { ring, layout } = useStage()
-  const needsTerm = usePicture().parts.has('terms') && layout.disc < fullDisc
-  const { word, lines } = useDataStore(
-    ring,
-    ({ labelOf }) => labelOf?.(id, layout) ?? { word: '', lines: [] },
-  )
+  const hasTerms = usePicture().parts.has('terms')
+  const needsTerm = hasTerms && layout.disc < fullDisc
+  const label = useDataStore(ring, ({ labelOf }) => labelOf?.(id, layout) ?? noLabel)
+  const { word, lines, counts = [] } = label
+  const tint = useFrameStore(ring, ({ discOf }) => tintOf((hasTerms && discOf(id)?.term) || 1))
   const term = useFrameStore(ring, ({ discOf }) => {
     const disc = needsTerm ? discOf(id) : null
     const isRunning = disc !== null && disc.role !== 'down' && disc.status !== 'starting'
     return isRunning ? `term ${disc.term ?? '?'}` : ''
   })
-  if (word === '' && term === '' && lines.length === 0 && chips.length === 0) return null
+  if (word === '' && term === '' && lines.length + counts.length + chips.length === 0) return null
   return (
     <ServerLabel id={id} word={word} term={term} lines={lines}>
       {chips}
+      {counts.map(({ rows, text }) => (
+        <span key={text} className={nodeStyles.count} data-tint={tint} aria-hidden="true">
+          <Seats rows={rows} />
+          <small>{text}</small>
+        </span>
+      ))}
     </ServerLabel>
   )
 }

@@ -8,6 +8,7 @@ import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { useMedia } from '../../../parts/use-media'
 import { LogTable } from '../LogTable'
+import type { FollowedEntry } from './entry-fate'
 import { moveInGrid } from './grid-keys'
 import { logsView, type LogsView } from '../log-view'
 import type { Grid } from '../use-grid'
@@ -23,12 +24,13 @@ export interface LogsProps {
   readonly only?: ServerId
   /** What differs from this earlier world is marked. Null marks nothing, and undefined means that it is loading. */
   readonly before: World | null | undefined
+  readonly followed?: FollowedEntry | null | undefined
   /** The line below the logs. */
   readonly foot?: (grid: Grid, world: World | null) => ReactNode
 }
 
 /** The logs of the cluster. The arrow keys move the selected entry. */
-export function Logs({ size, only, showsTerms = false, before, foot }: LogsProps) {
+export function Logs({ size, only, showsTerms = false, before, followed, foot }: LogsProps) {
   const isSlide = size !== undefined
   const { world, isBusy } = useLogsWorld()
   const spec = usePicture()
@@ -47,9 +49,11 @@ export function Logs({ size, only, showsTerms = false, before, foot }: LogsProps
   const { viewStore } = useStores()
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const marked = useFrameStore(viewStore, (state) => state.marked)
+  const selected = selection?.type === 'entry' ? selection.index : undefined
+  const pictured = { world, before: since, view, spec, head, isTouch, selected, followed } as const
   return (
     <LogTable
-      modelIn={(room) => worldLogs({ world, before: since, view, spec, head, isTouch }, room)}
+      modelIn={(room) => worldLogs(pictured, room)}
       foot={(grid) => foot?.(grid, world)}
       selection={selection}
       marked={marked}

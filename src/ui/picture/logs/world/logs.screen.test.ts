@@ -156,9 +156,9 @@ describe('the logs of the playground', () => {
     )
     expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
       [
-        "index 1 2 3–5 6 values",
+        "index 1 2 3–5 6 notes values",
         "S1 term 1 x=1 term 1 n+1 (4 tries) x=1",
-        "S2 term 1 x=1 term 1 n+1 not yet applied",
+        "S2 term 1 x=1 term 1 n+1 stored not yet applied",
         "S3 term 1 x=1 x=1",
       ]
     `)
@@ -302,7 +302,7 @@ describe('the index axis', () => {
     const usual = document.createElement('div').clientWidth
     onTestFinished(() => setWidth(usual))
     setWidth(390)
-    await openLogs(withLog(200))
+    await openLogs(withLog(200), inLesson({ kind: 'writtenLesson' }, createElement(LogGrid)))
     const named = textsOf(indexes).map(Number)
     expect(named.slice(-7)).toEqual([194, 195, 196, 197, 198, 199, 200])
     // The newest columns are wide.
@@ -338,7 +338,8 @@ describe('the logs of a lesson', () => {
       ]
     `)
     expect(attributesOf('[data-counted=true]', 'id')).toEqual(['log-S1-3', 'log-S2-3', 'log-S4-3'])
-    expect(textsOf('tfoot [data-majority=true]')).toEqual(['3 of 5 copies'])
+    expect(textsOf('tfoot b')).toEqual(['3 of 5 copies'])
+    expect(attributesOf('tfoot svg', 'data-seats')).toEqual(['3/3'])
   })
 
   it.each([

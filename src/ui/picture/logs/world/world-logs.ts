@@ -10,6 +10,7 @@ import { copiesOf, type Copies } from '../copies'
 import { minColumns } from '../log-columns'
 import { foldsOf } from '../log-folds'
 import { fitCell, smallWidth, type LogContent, type LogLayout } from '../log-layout'
+import { fateOf, type FollowedEntry } from './entry-fate'
 import { ghostIndexes, piecesOf, rowsOf, type Row } from './log-rows'
 import { firstConflict } from '../log-story'
 import { rangeText } from '../log-texts'
@@ -35,6 +36,9 @@ interface Pictured {
   readonly spec: PictureSpec
   readonly head: LogContent['head']
   readonly isTouch: boolean
+  /** The index of the selected entry. */
+  readonly selected?: number | undefined
+  readonly followed?: FollowedEntry | null | undefined
 }
 
 /** In pixels. Narrower logs have no room for empty columns. */
@@ -44,7 +48,7 @@ const twoLinesHeight = 26
 
 /** The logs of a world, with as much detail as there is room for. */
 export function worldLogs(pictured: Pictured, room: Size): LogsModel {
-  const { world, before, view, spec, head, isTouch } = pictured
+  const { world, before, view, spec, head, isTouch, selected, followed } = pictured
   const hasLowRows = room.height < (view.servers.length + 1) * twoLinesHeight
   const rows = rowsOf(world, before, view, spec, room.width < 700 ? 1 : 3)
   const notes = notesColumn(world, spec.parts)
@@ -60,12 +64,18 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
   const folds = foldsOf(rows)
   const leastEnd = folds.indexOf(folds.columnOf(view.start) + least - 1)
   return {
-    rows: rows.map((row) => ({ ...rowModel({ ...shared, row }), notes: notes.linesOf(row.slot) })),
+    rows: rows.map((row) => ({
+      ...rowModel({ ...shared, row }),
+      aside: row.aside ?? (world && followed ? fateOf(followed, row, world) : null),
+      notes: notes.linesOf(row.slot),
+    })),
     content: logContent(world, view, spec, head, room.width < 700 ? 11 : 16, hasLowRows),
     start: view.start,
     end: Math.max(leastEnd, view.end, ...rows.map(({ log, lost }) => lastIndex(lost ?? log))),
     conflict: first === null ? null : { first, newest },
-    lookedAt: spec.look?.type === 'entry' ? spec.look.index : null,
+    lookedAt: spec.look?.type === 'entry' ? spec.look.index : (selected ?? followed?.index ?? null),
+    // A written lesson may speak of any entry. Where logs differ, the terms of all entries matter.
+    thinBefore: spec.kind === 'writtenLesson' ? 0 : (first ?? Infinity),
     folds,
     isSlide: view.isLocal,
     // A frame is narrower than the sandbox, in which its author could read the commands.
@@ -89,7 +99,7 @@ interface RowContext extends Pick<Pictured, 'world' | 'view' | 'spec'> {
 
 function rowModel(context: RowContext): RowModel {
   const { row, world, view, spec } = context
-  const { id, slot, matchIndex, nextIndex, aside } = row
+  const { id, slot, matchIndex, nextIndex } = row
   const { parts } = spec
   const hasRole = parts.has('roles') || row.status === 'down'
   const title = parts.has('commit') ? progressText(row) : ''
@@ -106,7 +116,6 @@ function rowModel(context: RowContext): RowModel {
     title,
     matchIndex,
     nextIndex,
-    aside,
     values: { slot, before: row.serverBefore },
     piecesIn: (columns) => piecesOf(row, columns, Object.values(world?.servers ?? {}), view, spec),
     cellOf: (piece, width, layout) => pieceProps({ ...context, width, layout }, piece),

@@ -1,7 +1,7 @@
 import { useContext, useMemo, type ReactNode } from 'react'
 
 import { partitionOf } from '../../../../core/world/partition'
-import { useStoryInGrain } from '../../../actions/playback/use-story'
+import { useStoryInGrain, useSubject } from '../../../actions/playback/use-story'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { divideOf } from '../../layout/divide'
@@ -15,7 +15,11 @@ export function StepMarks({ children }: { readonly children: ReactNode }) {
   const { steps, current } = useStoryInGrain()
   const from = steps[current]?.from ?? 0
   const before = useWorldBefore() ?? null
-  const step = useMemo(() => ({ from, before }), [from, before])
+  const { subject, isAtMoment } = useSubject()
+  const step = useMemo(
+    () => ({ from, before, subject, isAtMoment }),
+    [from, before, subject, isAtMoment],
+  )
   return <StepContext value={step}>{children}</StepContext>
 }
 

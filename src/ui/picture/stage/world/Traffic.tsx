@@ -32,6 +32,8 @@ export function CardLoader({ layer }: { readonly layer: HTMLElement }) {
   )
 }
 
+const heroPicture = { spec: usualSpec, isOnSlide: false, step: { from: 0, before: null } }
+
 /** Adds the messages to the stage of the first page, which begins without them. */
 export function HeroFlights() {
   const stores = useStores()
@@ -39,7 +41,7 @@ export function HeroFlights() {
   const withTraffic = useMemo(
     () => ({
       ...stage,
-      ring: worldRing(stores, createTraffic(stores.viewStore, usualSpec, false, new Map())),
+      ring: worldRing(stores, createTraffic(stores.viewStore, heroPicture, new Map())),
     }),
     [stage, stores],
   )

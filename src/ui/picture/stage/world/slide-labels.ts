@@ -10,17 +10,17 @@ import {
   standingOf,
 } from '../../../../core/world/queries'
 import type { ServerSlot, World } from '../../../../core/world/world'
-import { copiesOf } from '../../logs/copies'
 import type { Parts, PictureSpec } from '../../../parts/picture-context'
 import {
   leaseLeft,
   roleWord,
   roleWords,
   serverView,
-  tallyOf,
   type ServerView,
 } from '../../../parts/server/server-view'
 import { voteText } from '../../../parts/server/vote-text'
+import type { Step } from '../../layout/stage-context'
+import { countsAt, showsVotes } from './server-counts'
 
 /**
  * The word beside the disc. A slide names every role, unless there are many followers. Elsewhere the disc is enough
@@ -51,23 +51,17 @@ function slideWord(view: ServerView, parts: Parts): string {
 }
 
 /** The small lines of a server's label. */
-export function slideNotes(
-  world: World,
-  id: ServerId,
-  { parts, look, isBoard }: PictureSpec,
-): string[] {
+export function slideNotes(world: World, id: ServerId, spec: PictureSpec, step: Step): string[] {
+  const { parts } = spec
   const [slot, view] = [world.servers[id], serverView(world, id)]
   if (slot === undefined || view === null) return []
   const lease = parts.has('lease') ? leaseText(slot, world.at) : ''
-  const copies = parts.has('copies') && !parts.has('logs') ? copiesOf(world, look) : null
-  // The learner may hold back or drop a later vote, so only the votes that the leader has counted are certain.
-  const won = isBoard === true && parts.has('tally') && view.role === 'leader' ? tallyOf(slot) : ''
-  const votes = won === '' ? voteText(world, id, parts.has('tally')) : `won with ${won}`
+  // The votes for a candidate are among its counts.
+  const isVoter = parts.has('roles') && view.tally === ''
   return [
     view.status === 'down' && !parts.has('terms') ? '' : view.note,
-    lease || (parts.has('roles') ? votes : ''),
+    lease || (isVoter ? voteText(world, id, showsVotes(spec, step)) : ''),
     parts.has('members') ? halvesText(world, id) : '',
-    copies?.server === id ? `entry ${copies.index}: ${copies.text}` : '',
   ].filter(Boolean)
 }
 
@@ -78,7 +72,7 @@ export function otherStandingText(world: World, id: ServerId, parts: Parts): str
 }
 
 /** The accessible name of a server's button: all that is drawn, and nothing else. */
-export function spokenOnSlide(world: World, id: ServerId, spec: PictureSpec): string {
+export function spokenOnSlide(world: World, id: ServerId, spec: PictureSpec, step: Step): string {
   const view = serverView(world, id)
   if (view === null) return id
   const term = spec.parts.has('terms') && view.status !== 'down' ? `term ${view.term}` : ''
@@ -86,7 +80,8 @@ export function spokenOnSlide(world: World, id: ServerId, spec: PictureSpec): st
     id,
     slideWord(view, spec.parts),
     term,
-    ...slideNotes(world, id, spec),
+    ...countsAt(world, id, spec, step).map(({ text }) => text),
+    ...slideNotes(world, id, spec, step),
     otherStandingText(world, id, spec.parts),
   ]
   return words.filter(Boolean).join(', ')

@@ -55,6 +55,7 @@ describe('the stage', () => {
     `)
     expect(labels()).toMatchInlineSnapshot(`
       [
+        "won with 3 of 5 votes",
         "candidate 1 of 5 votes",
         "crashed term 3 on disk",
       ]

@@ -12,7 +12,8 @@ import { serverView } from '../../../parts/server/server-view'
 import { isCampaign } from '../../../parts/server/vote-text'
 import { useStores } from '../../../parts/stores'
 import type { DiscModel, LabelModel, RingModel, RingStore } from '../../layout/ring-model'
-import { StepContext } from '../../layout/stage-context'
+import { StepContext, type Step } from '../../layout/stage-context'
+import { countsAt, showsVotes } from './server-counts'
 import { isNewVoter, labelWord, otherStandingText, slideNotes, spokenOnSlide } from './slide-labels'
 import { createTraffic } from './world-flights'
 import { linkState, worldRing } from './world-ring'
@@ -28,11 +29,11 @@ export interface StageKind {
 export function useWorldRing({ isOnSlide, hasSlideDiscs }: StageKind): RingStore {
   const stores = useStores()
   const spec = usePicture()
-  const { before } = useContext(StepContext)
+  const step = useContext(StepContext)
   const [quiet] = useState(() => new Map<string, boolean>())
   const traffic = useMemo(
-    () => createTraffic(stores.viewStore, spec, isOnSlide, quiet),
-    [stores, spec, isOnSlide, quiet],
+    () => createTraffic(stores.viewStore, { spec, isOnSlide, step }, quiet),
+    [stores, spec, isOnSlide, step, quiet],
   )
   return useMemo(
     () =>
@@ -40,23 +41,23 @@ export function useWorldRing({ isOnSlide, hasSlideDiscs }: StageKind): RingStore
         const { world } = state
         if (world === null) return {}
         const { marked } = stores.viewStore.getState()
-        const shown = { world, spec, isOnSlide, hasSlideDiscs, before, marked }
+        const shown = { world, spec, isOnSlide, hasSlideDiscs, step, marked }
         return { ...detailsOf(ring, shown), ...traffic(ring, state) }
       }),
-    [stores, spec, isOnSlide, hasSlideDiscs, before, traffic],
+    [stores, spec, isOnSlide, hasSlideDiscs, step, traffic],
   )
 }
 
 interface Shown extends StageKind {
   readonly world: World
   readonly spec: PictureSpec
-  readonly before: World | null
+  readonly step: Step
   readonly marked: readonly Selection[]
 }
 
 function detailsOf(ring: RingModel, shown: Shown): Partial<RingModel> {
-  const { world, spec, isOnSlide, hasSlideDiscs, before, marked } = shown
-  const changes = serverChanges(before, world)
+  const { world, spec, isOnSlide, hasSlideDiscs, step, marked } = shown
+  const changes = serverChanges(step.before, world)
   const labelled = withLinkLabels(world, spec)
   return {
     discOf(id) {
@@ -84,13 +85,13 @@ function withLinkLabels(world: World, { linkLabels }: PictureSpec): World {
 }
 
 /** Without roles, every running server is drawn as a follower is. */
-function slideDisc(disc: DiscModel, id: ServerId, { world, spec }: Shown): DiscModel {
+function slideDisc(disc: DiscModel, id: ServerId, { world, spec, step }: Shown): DiscModel {
   const { parts } = spec
   const [arc, part] =
     disc.role === 'leader' ? (['lease', 'lease'] as const) : (['time', 'timers'] as const)
   return {
     ...disc,
-    spoken: spokenOnSlide(world, id, spec),
+    spoken: spokenOnSlide(world, id, spec, step),
     role: parts.has('roles') || disc.role === 'down' ? disc.role : 'follower',
     arc: parts.has(part) ? arc : null,
   }
@@ -105,20 +106,21 @@ function labelOf(
   change: string | undefined,
   width: number,
 ): LabelModel {
-  const { world, spec, isOnSlide } = shown
+  const { world, spec, isOnSlide, step } = shown
   // A small slide has no room for the words about a change. Its sentence tells of that.
   const hasRoom = !isOnSlide || width >= narrowSlide
   const role = labelWord(world, id, spec.parts, isOnSlide)
   const isPlain = role === '' || role === 'follower'
   // Outside a lesson, votes matter only during an election.
   const notes =
-    isOnSlide || isCampaign(world)
-      ? slideNotes(world, id, spec)
+    isOnSlide || isCampaign(world) || showsVotes(spec, step)
+      ? slideNotes(world, id, spec, step)
       : [serverView(world, id)?.note ?? '']
   const otherStanding = hasRoom ? otherStandingText(world, id, spec.parts) : ''
   const place = windowsStore.getState().servers.includes(id) ? 'own window' : ''
   return {
     word: isPlain && hasRoom && spec.parts.has('roles') ? (change ?? role) : role,
+    counts: countsAt(world, id, spec, step),
     lines: [...notes, otherStanding, place].filter(Boolean),
   }
 }

@@ -3,10 +3,19 @@ import type { InFlight } from '../../../../core/world/world'
 import type { ClusterState } from '../../../../playground/store/cluster-store'
 import { select, type ViewStore } from '../../../../playground/store/selection-store'
 import type { Parts, PictureSpec } from '../../../parts/picture-context'
-import { drawnFlights, isCrossShown, isLateReply, isQuiet, lostAt } from '../../layout/detail'
+import {
+  drawnFlights,
+  isCrossShown,
+  isLateReply,
+  isQuiet,
+  lostAt,
+  partGone,
+} from '../../layout/detail'
 import { lowStage } from '../../layout/ring'
 import type { RingFlight, RingModel } from '../../layout/ring-model'
+import type { Step } from '../../layout/stage-context'
 import { envelopeOf, slideName, tagIn, tagOf } from '../../links/tag'
+import { isBesideStep, lostInStep, wordInStep } from './step-messages'
 
 /** More messages than this would cover each other with their names. */
 const maxNamed = { usual: 5, onLowStage: 2 }
@@ -16,9 +25,20 @@ interface Look {
   readonly isDot: boolean
   readonly isNamed: boolean
   readonly lostAt: number
+  /** What it means in the current step, in the place of its usual title. */
+  readonly word?: string
 }
 
-type Traffic = (ring: RingModel, state: ClusterState) => Pick<RingModel, 'flights' | 'lost'>
+interface Picture {
+  readonly spec: PictureSpec
+  readonly isOnSlide: boolean
+  readonly step: Step
+}
+
+type Traffic = (
+  ring: RingModel,
+  state: ClusterState,
+) => Pick<RingModel, 'flights' | 'lost' | 'struck'>
 
 /**
  * Returns the function that adds the messages to each model of a stage. It keeps their drawings while they fly. In `quiet` it
@@ -26,8 +46,7 @@ type Traffic = (ring: RingModel, state: ClusterState) => Pick<RingModel, 'flight
  */
 export function createTraffic(
   view: ViewStore,
-  spec: PictureSpec,
-  isOnSlide: boolean,
+  { spec, isOnSlide, step }: Picture,
   quiet: Map<string, boolean>,
 ): Traffic {
   const drawings = new WeakMap<InFlight, Map<string, RingFlight>>()
@@ -38,8 +57,18 @@ export function createTraffic(
     drawings.set(flight, byLook.set(key, drawing))
     return drawing
   }
-  return ({ perMille }, { world, lost }) => ({
+  const subject = step.isAtMoment === true ? step.subject : undefined
+  function struckIn({ world, lost }: ClusterState, perMille: number): readonly InFlight[] {
+    if (world === null || step.before === null || !spec.parts.has('messages')) return []
+    // While time runs, a message first flies to where it is lost.
+    const ended = lost.filter(
+      ({ flight, isRandom }) => !isRandom || perMille === 0 || partGone(flight, world.at) >= 0.5,
+    )
+    return lostInStep(ended, step.from, step.subject)
+  }
+  return ({ perMille }, state) => ({
     flights({ size }) {
+      const { world } = state
       if (world === null) return []
       const flights = drawnFlights(world, perMille)
       const most = size.height < lowStage ? maxNamed.onLowStage : maxNamed.usual
@@ -49,23 +78,34 @@ export function createTraffic(
         if (!quiet.has(flight.id)) quiet.set(flight.id, isQuiet(flight, world))
         // The mark of a late reply could contradict the outcome on the command's card.
         const isDot = quiet.get(flight.id) === true || isLateReply(flight, world)
-        return drawingOf(flight, { isDot, isNamed, lostAt: lostAt(flight, world) })
+        const word = subject === undefined ? '' : wordInStep(flight, subject, world)
+        const isBeside = subject !== undefined && isBesideStep(flight, subject)
+        const look = { isDot: word === '' && (isDot || isBeside), isNamed, word }
+        return drawingOf(flight, { ...look, lostAt: lostAt(flight, world) })
       })
     },
     lost() {
+      const { world, lost } = state
       if (world === null || world.perMille > 100) return []
+      const struck = struckIn(state, perMille)
       return lost
+        .flatMap(({ flight, isRandom }) => (isRandom && !struck.includes(flight) ? flight : []))
         .filter((flight) => isCrossShown(flight, world.at))
         .map((flight) =>
           drawingOf(flight, { isDot: isQuiet(flight, null), isNamed: false, lostAt: 0.5 }),
         )
     },
+    struck: () =>
+      struckIn(state, perMille).map((flight) =>
+        drawingOf(flight, { isDot: false, isNamed: false, lostAt: Infinity }),
+      ),
   })
 }
 
 function ringFlight(flight: InFlight, look: Look, spec: PictureSpec, view: ViewStore): RingFlight {
   const { id, message, from, to } = flight
-  const brief = look.isDot ? null : tagIn(message, 'brief', spec)
+  const usual = tagIn(message, 'brief', spec)
+  const brief = look.isDot ? null : { ...usual, title: look.word || usual.title }
   return {
     ...flight,
     ...envelopeOf(message),

@@ -1,0 +1,30 @@
+import { logIndex, termAt, type ServerId } from '../../../../core/raft/index'
+import { diskOf } from '../../../../core/world/disk-of'
+import type { World } from '../../../../core/world/world'
+import type { Aside } from '../logs-model'
+import type { Row } from './log-rows'
+
+/** The entry that the current step is about. */
+export interface FollowedEntry {
+  readonly leader: ServerId
+  readonly index: number
+  /** The servers for which a copy was lost. */
+  readonly lostTo: readonly string[]
+}
+
+/** A few words on what has become of the entry at a follower. Null if its row says enough. */
+export function fateOf(followed: FollowedEntry, row: Row, { servers }: World): Aside | null {
+  const index = logIndex(followed.index)
+  const leader = servers[followed.leader]?.server?.raft
+  if (leader?.role.type !== 'leader' || row.id === leader.id || row.status === 'down') return null
+  const term = termAt(leader.log, index)
+  const wasLost = followed.lostTo.includes(row.id)
+  const note = (...lines: string[]): Aside => ({ ghosts: [], lines, fate: 'arrived' })
+  if (term === null || index <= row.snapshotIndex) return null
+  if (termAt(row.log, index) !== term)
+    return wasLost ? { ...note('sent, lost'), fate: 'lost' } : null
+  if (index <= row.commitIndex) return wasLost ? note('sent again') : null
+  if (termAt(diskOf(row.slot).log, index) !== term) return note('not on', 'disk yet')
+  const isConfirmed = (leader.role.progress[row.id]?.matchIndex ?? 0) >= index
+  return isConfirmed ? note('stored,', 'confirmed') : note('stored')
+}

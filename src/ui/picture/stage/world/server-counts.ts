@@ -1,0 +1,81 @@
+import { currentConfiguration, lastIndex, type ServerId } from '../../../../core/raft/index'
+import type { ServerSlot, World } from '../../../../core/world/world'
+import { isLesson, type PictureSpec } from '../../../parts/picture-context'
+import { countOf, type Count } from '../../../parts/server/seat-rows'
+import { tallyOf, votersFor } from '../../../parts/server/server-view'
+import type { Step } from '../../layout/stage-context'
+import { copiesOf } from '../../logs/copies'
+
+/** What a server counts towards a majority, as far as the step is about it. */
+export function countsAt(
+  world: World,
+  id: ServerId,
+  spec: PictureSpec,
+  step: Step,
+): readonly Count[] {
+  const slot = world.servers[id]
+  if (slot === undefined) return []
+  const { parts, look, isAsking } = spec
+  const { subject } = step
+  const shown = parts.has('copies') && !parts.has('logs') ? copiesOf(world, look) : null
+  const isAboutRead = subject?.type === 'read' || (isLesson(spec) && !isAsking)
+  return [
+    parts.has('roles') && votesAt(world, slot, spec, step),
+    parts.has('roles') && isAboutRead && confirmationsAt(slot, step.before),
+    subject?.type === 'entry' && subject.leader === id && copiesKnownTo(slot, subject.index),
+    shown?.server === id && { ...shown, text: `entry ${shown.index}: ${shown.text}` },
+  ].filter((count) => count !== false && count !== null)
+}
+
+/** Whether the votes of an election that is over are still shown. */
+export function showsVotes({ parts }: PictureSpec, { subject }: Step): boolean {
+  return parts.has('tally') || subject?.type === 'election'
+}
+
+function votesAt(world: World, slot: ServerSlot, spec: PictureSpec, step: Step): Count | null {
+  const raft = slot.server?.raft
+  if (raft === undefined) return null
+  const isLeader = raft.role.type === 'leader'
+  const { subject } = step
+  const isOtherTerm = subject?.type === 'election' && subject.term !== raft.currentTerm
+  if (isLeader && (!showsVotes(spec, step) || isOtherTerm || spec.parts.has('lease'))) return null
+  // A later vote may still be lost, and a step's sentence names the votes at the moment of the win.
+  const isWin = isLeader && (spec.isBoard === true || subject !== undefined)
+  const voters = isWin ? {} : world.servers
+  const tally = tallyOf(slot, voters)
+  if (tally === '') return null
+  const text = isWin ? `won with ${tally} votes` : `${tally} votes`
+  return countOf(currentConfiguration(raft), votersFor(slot, voters), () => text)
+}
+
+/** The voters that have answered the round of a leader's oldest read: one that waits, or has waited until this step. */
+function confirmationsAt({ id, server }: ServerSlot, before: World | null): Count | null {
+  const role = server?.raft.role
+  if (server === null || role?.type !== 'leader') return null
+  const round = roundOfRead(server) ?? roundOfRead(before?.servers[id]?.server ?? null)
+  if (round === undefined) return null
+  return countOf(
+    currentConfiguration(server.raft),
+    (voter) => voter === id || (role.progress[voter]?.ackedRound ?? 0) >= round,
+    (counted) => `${counted} confirm that ${id} leads`,
+  )
+}
+
+/** Undefined if no read waits for a round of messages. */
+export function roundOfRead(server: ServerSlot['server']): number | undefined {
+  const role = server?.raft.role
+  const reads = role?.type === 'leader' ? role.reads : []
+  return reads.find(({ readIndex }) => readIndex !== null)?.round
+}
+
+/** A leader counts its own copy once it is on disk, and a follower's once that has confirmed it. */
+function copiesKnownTo({ id, server }: ServerSlot, index: number): Count | null {
+  const raft = server?.raft
+  if (raft?.role.type !== 'leader' || index > lastIndex(raft.log)) return null
+  const { progress } = raft.role
+  return countOf(
+    currentConfiguration(raft),
+    (voter) => (voter === id ? raft.storedIndex : (progress[voter]?.matchIndex ?? 0)) >= index,
+    (counted) => `${counted} copies confirmed`,
+  )
+}

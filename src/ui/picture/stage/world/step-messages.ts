@@ -1,0 +1,66 @@
+import { serverId } from '../../../../core/raft/index'
+import type { Message } from '../../../../core/server/messages'
+import type { InFlight, LostMessage, World } from '../../../../core/world/world'
+import type { Subject } from '../../../../playground/story/story-step'
+import { carries, isQuiet } from '../../layout/detail'
+import { roundOfRead } from './server-counts'
+
+/** More would cover the picture. */
+const maxLost = 4
+
+/**
+ * The lost messages that stay in a step's picture, the latest of each link. A cut is drawn itself, so what it has lost
+ * stays only if the step is about it.
+ */
+export function lostInStep(
+  lost: readonly LostMessage[],
+  from: number,
+  subject: Subject | undefined,
+): readonly InFlight[] {
+  const byLink = new Map<string, InFlight>()
+  for (const { flight, event, isCutOff } of lost) {
+    const isOwn = subject !== undefined && event >= subject.from && isAbout(flight.message, subject)
+    if (isOwn || (event >= from && !isCutOff && !isQuiet(flight, null)))
+      byLink.set(`${flight.from}>${flight.to}`, flight)
+  }
+  return [...byLink.values()].slice(-maxLost)
+}
+
+function isAbout(message: Message, subject: Subject): boolean {
+  if (subject.type === 'election') return isOfElection(message) && message.term === subject.term
+  if (message.type === 'ClientResponse') return message.outcome.type === 'done'
+  return subject.type === 'entry' && carries(message, subject.index)
+}
+
+const electionTypes = ['RequestVote', 'RequestVoteResponse', 'PreVote', 'PreVoteResponse'] as const
+
+function isOfElection(
+  message: Message,
+): message is Extract<Message, { type: (typeof electionTypes)[number] }> {
+  return electionTypes.some((type) => type === message.type)
+}
+
+/** Whether a message only distracts from a step, as a new leader's first entries do from its election. */
+export function isBesideStep({ message }: InFlight, subject: Subject): boolean {
+  return subject.type === 'election' && message.type.startsWith('AppendEntries')
+}
+
+/** The plain word for a heartbeat or a reply that means something in this step, or else empty. */
+export function wordInStep(flight: InFlight, subject: Subject, world: World): string {
+  const { message } = flight
+  const serverAt = (end: string) => world.servers[serverId(end)]?.server ?? null
+  if (message.type === 'AppendEntries' && message.entries.length === 0) {
+    if (subject.type === 'read')
+      return message.round === roundOfRead(serverAt(message.from)) ? 'still leader?' : ''
+    const known = serverAt(message.to)?.raft.commitIndex ?? Infinity
+    const isNews =
+      subject.type === 'entry' &&
+      known < subject.index &&
+      subject.index <= Math.min(message.leaderCommit, message.prevLogIndex)
+    return isNews ? 'committed' : ''
+  }
+  if (message.type !== 'AppendEntriesResponse' || !message.success) return ''
+  if (subject.type === 'read')
+    return message.round === roundOfRead(serverAt(message.to)) ? 'yes' : ''
+  return subject.type === 'entry' && !isQuiet(flight, world) ? 'stored' : ''
+}

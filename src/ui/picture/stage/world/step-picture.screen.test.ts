@@ -1,0 +1,109 @@
+import { createElement, Fragment } from 'react'
+import { describe, expect, it } from 'vitest'
+
+import { logIndex } from '../../../../core/raft/index'
+import { s1 } from '../../../../core/server/testing/servers'
+import { shownStoryOf } from '../../../actions/playback/use-story'
+import { openApp } from '../../../app/testing/open-app'
+import { attributesOf, becomes, one, seesTexts, textsOf } from '../../../app/testing/read-page'
+import { LogGrid } from '../../logs/world/LogGrid'
+import { Stage } from './Stage'
+
+const only = createElement(Fragment, null, createElement(Stage), createElement(LogGrid))
+const elected = `cluster S1 S2 S3 S4 S5
+opt noop=true reads=readindex
+ready
+timeout S1
+deliver RV
+deliver RVR
+`
+const flights = '[aria-label="Messages in flight"] li'
+const seats = () => attributesOf('[data-label] [data-seats]', 'data-seats').join()
+
+/** Runs a scenario, and returns the function that goes to a substep by its title. */
+async function openInDetail(scenario: string) {
+  const app = await openApp('#/sandbox', { scenario, only })
+  await one('button[data-server]')
+  app.viewStore.setState({ grain: 'substep' })
+  async function goTo(title: string): Promise<void> {
+    const { steps } = shownStoryOf(app.cluster.state(), true)
+    expect(steps.map((step) => step.title)).toContain(title)
+    await app.cluster.goTo(steps.find((step) => step.title === title)?.event ?? 0)
+  }
+  return { ...app, goTo }
+}
+
+describe('the picture of an election', () => {
+  it('counts the votes in seats, and keeps them beside the voters after the win', async () => {
+    const { goTo } = await openInDetail(`${elected}settle`)
+    await goTo('S1 asks for votes')
+    await becomes(seats, '1/3')
+    await seesTexts(flights, ['vote?', 'vote?', 'vote?', 'vote?'])
+    await goTo('S1 has a majority')
+    await seesTexts('[data-label]', [
+      'won with 3 of 5 votes',
+      ...Array.from({ length: 4 }, () => 'voted for S1'),
+    ])
+    expect(seats()).toBe('3/3')
+    // The new leader's no-ops are only dots.
+    expect(textsOf(flights).filter(Boolean)).toEqual(['vote', 'vote'])
+  })
+
+  it('has two rows of seats in joint consensus', async () => {
+    await openInDetail(`cluster S1 S2 S3
+spare S4 S5
+node S1 role=leader term=1 vote=S1 log=1 commit=1
+ready
+joint S1 S1 S2 S3 S4 S5`)
+    await becomes(seats, '1/2 1/3')
+  })
+})
+
+describe('the picture of a write', () => {
+  const lostCopy = `${elected}settle
+put A x=1 @S1
+drop AE S1>S5
+deliver AE S1>S2,S3
+deliver AER S2>S1
+`
+
+  it('keeps a lost copy, and says beside each row what has become of the entry', async () => {
+    const { cluster } = await openInDetail(`${lostCopy}deliver AER S3>S1`)
+    await seesTexts('[data-aside]', [
+      '',
+      'stored, confirmed',
+      'stored, confirmed',
+      '',
+      'sent, lost',
+    ])
+    await seesTexts('[data-lost]', ['x=1 lost'])
+    expect(textsOf('[data-label]')).toEqual(['3 of 5 copies confirmed'])
+    await becomes(() => attributesOf('[data-trail=lost][d]', 'data-trail').length, 1)
+    await cluster.request({ type: 'crash', server: s1, fault: null })
+    await seesTexts('[data-lost]', [])
+  })
+
+  it('draws the no-op thin, until it is selected', async () => {
+    const { viewStore } = await openInDetail(lostCopy)
+    await seesTexts('td[data-entry][data-server=S1]', ['', 'term 1 x=1'])
+    viewStore.setState({ selection: { type: 'entry', server: s1, index: logIndex(1) } })
+    await seesTexts('td[data-entry][data-server=S1]', ['term 1 no-op', 'term 1 x=1'])
+  })
+})
+
+describe('the picture of a read', () => {
+  it('names the heartbeats that confirm the leader, and counts the answers', async () => {
+    const { goTo } = await openInDetail(`${elected}settle\nget A x @S1\nsettle`)
+    await goTo('S1 checks that it leads')
+    await seesTexts(
+      flights,
+      Array.from({ length: 4 }, () => 'still leader?'),
+    )
+    await seesTexts('[data-label]', ['1 of 5 confirm that S1 leads'])
+  })
+
+  it('says on its card that a new leader holds it, and blames no crashed server', async () => {
+    await openInDetail(`${elected.replace('noop=true', 'noop=false')}crash S5\nget A x @S1`)
+    await seesTexts('[data-client]', ['A get x waits: no commit in S1’s term yet'])
+  })
+})
