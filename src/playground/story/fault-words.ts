@@ -1,7 +1,13 @@
 import { messageName } from '../../core/explain/messages'
 import { optionNames } from '../../core/explain/option-names'
 import { capital, count, listed, peerName } from '../../core/explain/words'
-import { optionList, votersOf, type OptionName, type RaftOption } from '../../core/raft/index'
+import {
+  optionList,
+  votersOf,
+  type OptionName,
+  type RaftOption,
+  type RaftOptions,
+} from '../../core/raft/index'
 import { ruleNames, ruleWords } from '../../core/raft/rule-table'
 import type { DiskFault } from '../../core/server/disk-fault'
 import type { Message } from '../../core/server/messages'
@@ -177,16 +183,23 @@ export function optionsWords({ before, after }: EpisodeOf<'options'>): StepWords
     return length === 0 ? [] : [`${count(length, 'rule is', 'rules are')} switched ${state}`]
   }
   const changes = [...switched('off'), ...switched('on'), ...options]
+  const effect = before.options.sticky && !after.options.sticky ? unstickyText(after.options) : ''
   if (rules.length === 0 && options.length === 1) {
     const title = capital(listed(changes))
-    return { kind, title, sentence: `${title}.` }
+    return { kind, title, sentence: `${title}.${effect}` }
   }
   const title = `The ${options.length === 0 ? 'rules' : 'options'} change`
   const which =
     rule !== undefined && rules.length === 1 && options.length === 1
       ? ` The rule: “${ruleWords[rule].text}”.`
       : ''
-  return { kind, title, sentence: `${capital(listed(changes, 3))}.${which}` }
+  return { kind, title, sentence: `${capital(listed(changes, 3))}.${which}${effect}` }
+}
+
+/** What it means that leader stickiness is off, as sentences after a space. */
+function unstickyText({ safeLeases, reads }: RaftOptions): string {
+  const leases = safeLeases === true && reads === 'lease' ? ' Reads no longer use a lease.' : ''
+  return ` As in Figure 2, servers vote even while they hear from a leader.${leases}`
 }
 
 /** What a new value means. Most options' names say that, but some are only clear beside their fields. */
