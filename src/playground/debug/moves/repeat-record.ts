@@ -264,7 +264,7 @@ function repeatReceive(
   return [{ type: 'receive', message: flying.id }]
 }
 
-function lossIn({ links, servers }: World, flying: InFlight): 'cut' | 'down' | null {
+function lossIn({ links, servers }: World, flying: InFlight): 'cut' | 'byHand' | 'down' | null {
   const isDown = isServer(flying.to) && servers[flying.to]?.server == null
   return lossOnDelivery(links, flying) ?? (isDown ? 'down' : null)
 }

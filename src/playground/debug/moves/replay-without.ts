@@ -123,8 +123,8 @@ function surplusArrival(again: Repetition, leftOut: readonly InFlight[]): WorldR
   for (const first of here.filter(({ due }) => due <= at).sort((a, b) => a.due - b.due)) {
     const isAlike = (kind: string): boolean => kind === kindOf(first)
     if (here.map(kindOf).filter(isAlike).length <= awaited.filter(isAlike).length) continue
-    if (lossOnDelivery(world.links, first) !== null)
-      return { type: 'discard', message: first.id, at, reason: 'cut' }
+    const reason = lossOnDelivery(world.links, first)
+    if (reason !== null) return { type: 'discard', message: first.id, at, reason }
     const [arrival] = deliver(again, first)
     if (arrival !== undefined) return arrival
   }

@@ -46,6 +46,7 @@ export function requestWords(request: Request, world: World): string {
     case 'partition':
       return `partition ${request.groups.map((group) => group.join(' ')).join(' | ')}`
     case 'link':
+    case 'dropNext':
       return 'change the faults of links'
     case 'setDisk':
       return request.disk === 'hand' ? 'set writes to manual' : 'set writes to automatic'
