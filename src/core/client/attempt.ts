@@ -35,7 +35,8 @@ export function ask(t: Transition, one: Pending): void {
   asked.askedOf = to
   asked.lastAsked = to
   asked.attempts++
-  asked.retryAt = micros(t.now + options.attemptTimeout)
+  const isOnce = one.type === 'operation' && one.isOnce
+  asked.retryAt = isOnce ? one.giveUpAt : micros(t.now + options.attemptTimeout)
   keep(t, asked)
   t.effects.push({ type: 'send', message: messageOf(t.client, one, to) })
 }

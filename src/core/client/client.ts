@@ -78,6 +78,8 @@ export interface Submission {
   readonly server: ServerId | null
   /** How to answer a `get`; null uses the cluster's option. Other operations ignore it. */
   readonly mode: ReadMode | null
+  /** Turns off the retries for lack of an answer. */
+  readonly isOnce?: true
 }
 
 /** How an operation ended. */

@@ -72,6 +72,7 @@ export interface ClientHost {
     server: ServerId | null,
     onSettled: (result: ClientResult) => void,
     mode?: ReadMode | null,
+    isOnce?: true,
   ): void
   /** Handles envelopes from the network. */
   receive(envelopes: readonly Envelope[]): void
@@ -109,8 +110,12 @@ export function startClientHost(options: ClientHostOptions, ports: ClientPorts):
   if (options.image === null) ports.report([bootReport(options, ports.clock.now())], true)
   else if (host.client.links !== options.links.version) receiveLinks(host)
   return {
-    submit: (operation, server, onSettled, mode = null) =>
-      order(host, { type: 'submit', operation, server, mode }, onSettled),
+    submit: (operation, server, onSettled, mode = null, isOnce) =>
+      order(
+        host,
+        { type: 'submit', operation, server, mode, ...(isOnce && { isOnce }) },
+        onSettled,
+      ),
     receive(envelopes) {
       inbox.add(envelopes, host.onDiscarded)
       drain()

@@ -14,6 +14,7 @@ export interface PendingOperation extends Attempts {
   readonly bytes: number
   readonly submittedAt: Micros
   readonly giveUpAt: Micros
+  readonly isOnce?: true
 }
 
 /** A session that the client is opening. It keeps trying as long as a command needs the session. */
@@ -95,7 +96,7 @@ export function draftOf(one: Pending): DraftPending<PendingOperation> | DraftPen
 }
 
 export function draftOfOperation(one: PendingOperation): DraftPending<PendingOperation> {
-  return {
+  const draft = {
     type: one.type,
     serial: one.serial,
     operation: one.operation,
@@ -113,4 +114,5 @@ export function draftOfOperation(one: PendingOperation): DraftPending<PendingOpe
     isInDoubt: one.isInDoubt,
     retryAt: one.retryAt,
   }
+  return one.isOnce ? { ...draft, isOnce: true } : draft
 }

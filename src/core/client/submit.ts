@@ -12,7 +12,7 @@ import type { Transition } from './transition'
  */
 export function onSubmit(t: Transition, submission: Submission): void {
   const { options } = t.client
-  const { operation, server, mode } = submission
+  const { operation, server, mode, isOnce } = submission
   const bytes = bytesOf(t.client, submission)
   const isFull = t.client.pending.length >= options.maxPending
   if (isFull || bytesOut(t) + bytes > options.maxPendingBytes) {
@@ -31,6 +31,7 @@ export function onSubmit(t: Transition, submission: Submission): void {
     submittedAt: t.now,
     giveUpAt: micros(t.now + options.giveUpAfter),
     ...noAttempts(server, t.now),
+    ...(isOnce && { isOnce }),
   }
   if (fresh.request.type === 'read') ask(t, fresh)
   else sendInSession(t, fresh)

@@ -96,18 +96,21 @@ export function describeLinks({ links }: LinksRecord, { world }: Applied): Sente
   if (describeRule(links.clients) !== describeRule(before.clients)) {
     return network('Links of clients', `now have ${describeRule(links.clients)}`)
   }
-  return describeOwnRule(before.single, links.single)
+  const drops = links.dropsNext?.join(', ') ?? (before.dropsNext && 'no server')
+  const otherwise =
+    drops === undefined ? 'stays as it was' : `will drop the next message to ${drops}`
+  return describeOwnRule(before.single, links.single) ?? network('The network', otherwise)
 }
 
 /** The change to the rule of one direction of a link. */
-function describeOwnRule(before: LinkRules['single'], after: LinkRules['single']): Sentence {
+function describeOwnRule(before: LinkRules['single'], after: LinkRules['single']): Sentence | null {
   const textOf = (rule: LinkRule | undefined) =>
     rule === undefined ? 'is like the other links again' : `now has ${describeRule(rule)}`
   const changed = Object.keys({ ...before, ...after }).find(
     (key) => textOf(after[key]) !== textOf(before[key]),
   )
   return changed === undefined
-    ? network('The network', 'stays as it was')
+    ? null
     : network(`The link ${arrow(changed)}`, textOf(after[changed]))
 }
 

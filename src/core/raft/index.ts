@@ -29,6 +29,7 @@ export {
   logAfter,
   termAt,
 } from './log'
+export { whyNoChange } from './membership'
 export type * from './messages'
 export type * from './node'
 export type * from './options'

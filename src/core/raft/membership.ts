@@ -22,6 +22,7 @@ import type { AdminOutcome, AdminRefusal, AdminRequest } from './messages'
 import { beginRound } from './reads'
 import { newProgress, sendOnce } from './replication'
 import { giveUp } from './transfer'
+import type { Leader, RaftNode } from './node'
 import {
   currentConfiguration,
   others,
@@ -41,7 +42,7 @@ export function onMembershipRequest(t: Transition, ask: MembershipRequest): Admi
   if (ask.type === 'setConfiguration') return setConfiguration(t, ask.configuration)
   const { role } = t.node
   if (role.type !== 'leader') return refused('notLeader')
-  const because = whyNotNow(t, role)
+  const because = whyNoChange(t.node, role)
   if (because !== null) return refused(because)
   const before = currentConfiguration(t.node)
   switch (ask.type) {
@@ -94,7 +95,8 @@ function notifyRemovedServers(t: Transition, leader: DraftLeader): void {
     if (!members.includes(id)) sendOnce(t, leader, id, matchIndex)
 }
 
-function whyNotNow({ node }: Transition, leader: DraftLeader): AdminRefusal | null {
+/** Why a leader refuses every change of members now, or null. */
+export function whyNoChange(node: RaftNode, leader: Pick<Leader, 'transfer'>): AdminRefusal | null {
   const { rules, log, commitIndex, currentTerm } = node
   if (leader.transfer !== null) return 'transferring'
   const current = node.configurations.at(-1)
@@ -151,7 +153,7 @@ function promoteIfCaughtUp(t: Transition, leader: DraftLeader): void {
   if (staging.length === 0 && leader.promoting === null) return
   const ready = staging.find((server) => hasCaughtUp(t, leader, server))
   leader.promoting = ready ?? staging[0] ?? null
-  if (ready === undefined || whyNotNow(t, leader) !== null) return
+  if (ready === undefined || whyNoChange(t.node, leader) !== null) return
   const outcome = propose(t, leader, simpleChange(current, [{ type: 'voter', server: ready }]))
   if (outcome.type === 'ok') leader.promoting = stagingOf(currentConfiguration(t.node))[0] ?? null
 }

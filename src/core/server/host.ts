@@ -14,7 +14,7 @@ import { persistOf, type Disk } from './disk'
 import { createDrainLoop } from './drain-loop'
 import { bootReport, type HostImage, type HostOptions, type HostPorts } from './host-options'
 import { createIntake, type Gathered, type Intake, type Order } from './intake'
-import { isServer, post, type LinkRules } from './links'
+import { isServer, post, withDropNext, type LinkRules } from './links'
 import type { MessageId, Peer } from './messages'
 import { earlier, ownTime, worldTime, type OwnClock } from './own-clock'
 import type { Envelope } from './ports'
@@ -156,9 +156,10 @@ function newHostState(options: HostOptions, ports: HostPorts): HostState {
   const { storage, clock } = ports
   const { links, isRunning, isHolding, ratePerMille } = options
   const reports = createReportBuffer(ports.report)
-  const intake = createIntake((message, reason) =>
-    reports.add({ type: 'discard', message, at: clock.now(), reason }),
-  )
+  const intake = createIntake((message, reason) => {
+    if (reason === 'byHand') host.links = withDropNext(host.links, options.id, false)
+    reports.add({ type: 'discard', message, at: clock.now(), reason })
+  })
   const writer = createWriter(storage, isHolding, (completion) => {
     intake.complete(completion)
     host.drain()

@@ -1,6 +1,6 @@
 import type { Micros } from '../raft/index'
 import { createInbox } from './inbox'
-import { lossOnDelivery, type LinkRules } from './links'
+import { lossOnDelivery, withDropNext, type LinkRules } from './links'
 import type { Message, MessageId, Peer } from './messages'
 import type { Envelope } from './ports'
 import type { DiscardReason, RecordedInput } from './report'
@@ -65,6 +65,7 @@ export function createIntake(onDiscarded: (id: MessageId, reason: DiscardReason)
   function addMessages(batch: Gathered[], { at, links }: Moment): void {
     for (const envelope of inbox.take(at)) {
       const loss = lossOnDelivery(links, envelope)
+      if (loss === 'byHand') links = withDropNext(links, envelope.message.to, false)
       if (loss !== null) onDiscarded(envelope.id, loss)
       else batch.push(received(envelope.id, envelope.message, envelope.due))
     }

@@ -40,6 +40,8 @@ export interface LinkRules {
   readonly single: Readonly<Record<string, LinkRule>>
   /** Directions that deliver nothing, by `linkKey`. Checked when a message is due for delivery. */
   readonly cuts: readonly string[]
+  /** The servers that lose their next message, as `lossOnDelivery` says. Absent if there is none. */
+  readonly dropsNext?: readonly ServerId[]
 }
 
 /** The name of one direction of a link: `S1>S2`. */
@@ -80,12 +82,33 @@ export function isCut({ cuts }: LinkRules, from: Peer, to: Peer): boolean {
   return cuts.length > 0 && cuts.includes(linkKey(from, to))
 }
 
-/** Why a link drops a message that is due, or null. Every receiver asks this before it takes a message. */
+/**
+ * Why a link drops a message that is due, or null. Every receiver asks this before it takes a message. `dropsNext`
+ * spares heartbeats, and replies to AppendEntries, because those to heartbeats look like all others.
+ */
 export function lossOnDelivery(
   links: LinkRules,
   { message }: Pick<Envelope, 'id' | 'message'>,
-): 'cut' | null {
-  return isCut(links, message.from, message.to) ? 'cut' : null
+): 'cut' | 'byHand' | null {
+  if (isCut(links, message.from, message.to)) return 'cut'
+  if (!dropsNext(links, message.to)) return null
+  return isHeartbeat(message) || message.type === 'AppendEntriesResponse' ? null : 'byHand'
+}
+
+export function isHeartbeat(message: Message): boolean {
+  return message.type === 'AppendEntries' && message.entries.length === 0
+}
+
+export function dropsNext(links: LinkRules, peer: Peer): boolean {
+  return isServer(peer) && links.dropsNext?.includes(peer) === true
+}
+
+/** The version stays the same, because a host and the fold each end the fault when a message is dropped by hand. */
+export function withDropNext(links: LinkRules, peer: Peer, isOn: boolean): LinkRules {
+  if (!isServer(peer) || dropsNext(links, peer) === isOn) return links
+  const { dropsNext: before = [], ...others } = links
+  const after = isOn ? [...before, peer] : before.filter((server) => server !== peer)
+  return after.length === 0 ? others : { ...others, dropsNext: after }
 }
 
 /** Whether a peer is a server. All others are clients. */

@@ -3,6 +3,7 @@ import { get, set } from '../lib/persistent-map'
 import { micros } from '../raft/index'
 import type { DoneClientStep } from '../client/host'
 import type { DoneStep } from '../server/host-options'
+import { withDropNext } from '../server/links'
 import { quietly, withSlot, type Applied } from './applied'
 import { applyClientBoot, applyClientStep } from './apply-client'
 import {
@@ -51,6 +52,8 @@ export function apply(before: World, record: WorldRecord, done: Done = {}): Appl
     case 'discard': {
       const landed = land(world.inFlight, record.message)
       const taken = landed.taken === null ? [] : [landed.taken]
+      if (record.reason === 'byHand')
+        for (const { to } of taken) world.links = withDropNext(world.links, to, false)
       return { ...quietly({ ...world, inFlight: landed.inFlight }), taken }
     }
     case 'refused': {

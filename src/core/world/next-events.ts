@@ -80,14 +80,11 @@ function messagesOf(world: World): readonly NextEvent[] {
 /** A sentence if the message would be lost when it is delivered now, else null. */
 function lossOf(flying: InFlight, { links, servers }: World): string | null {
   const { from, to } = flying
-  switch (lossOnDelivery(links, flying)) {
-    case 'cut':
-      return `It is lost: the link from ${from} to ${to} is cut.`
-    case null: {
-      const isDown = isServer(to) && (servers[to]?.server ?? null) === null
-      return isDown ? `It is lost: ${to} has crashed.` : null
-    }
-  }
+  const loss = lossOnDelivery(links, flying)
+  if (loss === 'cut') return `It is lost: the link from ${from} to ${to} is cut.`
+  if (isServer(to) && (servers[to]?.server ?? null) === null)
+    return `It is lost: ${to} has crashed.`
+  return loss && `It is lost: the next message to ${to} is dropped.`
 }
 
 /** A sentence if the message can't be delivered now, else null. */

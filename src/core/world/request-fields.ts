@@ -32,6 +32,7 @@ export const requestFields: { readonly [Type in ActionType]: Fields<Type> } = {
   skewClock: ['server', 'rate'],
   setOptions: ['options'],
   setRule: ['rule', 'isOn'],
+  dropNext: ['server', 'isOn'],
   drop: ['message'],
   deliver: ['message'],
   hold: ['message'],

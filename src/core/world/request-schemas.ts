@@ -81,6 +81,7 @@ const asking = {
   server,
   mode: v.optional(v.nullable(readMode), null),
   as,
+  isOnce: v.exactOptional(v.literal(true, 'true')),
   client: v.exactOptional(v.string('the name of a client')),
 }
 const message = v.string('the id of a message')
@@ -188,6 +189,7 @@ export const requestSchemas = [
     ),
   }),
   fields({ type: v.literal('link'), which, rule: v.nullable(linkRule) }),
+  fields({ type: v.literal('dropNext'), server: peer, isOn: v.optional(flag, true) }),
   fields({ type: v.literal('drop'), message }),
   fields({ type: v.literal('deliver'), message }),
   fields({ type: v.literal('hold'), message }),

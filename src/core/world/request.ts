@@ -42,6 +42,8 @@ export type Request =
    * away: one link is then like the others, and these are as in a new cluster.
    */
   | { readonly type: 'link'; readonly which: LinkChoice; readonly rule: LinkRule | null }
+  /** Drops the next message to a server that is no heartbeat and no reply to AppendEntries. `isOn: false` cancels that. */
+  | { readonly type: 'dropNext'; readonly server: ServerId; readonly isOn: boolean }
   /** Drops one message that is in flight. */
   | { readonly type: 'drop'; readonly message: MessageId }
   /** Only while time is paused: delivers one message now, whether or not it is due. */
@@ -121,6 +123,8 @@ export interface Asking {
   readonly server: ServerId | null
   /** How to answer a `get`; null uses the cluster's option. Other commands ignore it. */
   readonly mode: ReadMode | null
+  /** The client waits for the answer until it gives up, and does not send the command again. */
+  readonly isOnce?: true
   /**
    * The client to send the command for. It goes to `server` once, without retries. A registered client is named
    * by its session, `c1#17`.

@@ -62,6 +62,7 @@ const oneOfEach: { readonly [Type in Request['type']]: Extract<Request, { type: 
   setConfiguration: { type: 'setConfiguration', servers: [s1, s2], voters: [s1] },
   disk: { type: 'disk', server: s1, delayMs: 20, isFull: false },
   timeout: { type: 'timeout', server: s1, timer: 'heartbeat' },
+  dropNext: { type: 'dropNext', server: s1, isOn: true },
   skewClock: { type: 'skewClock', server: s1, rate: 2 },
   pause: { type: 'pause' },
   play: { type: 'play' },

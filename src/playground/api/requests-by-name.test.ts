@@ -43,6 +43,7 @@ const calls: Readonly<Record<Request['type'], (raft: ByName) => unknown>> = {
   setConfiguration: (raft) => raft.setConfiguration(['S1'], ['S1', 'S2']),
   snapshot: (raft) => raft.snapshot('S1'),
   disk: (raft) => raft.disk('S1', 20),
+  dropNext: (raft) => raft.dropNext('S1'),
   skewClock: (raft) => raft.skewClock('S1', 1.5),
   setOptions: (raft) => raft.setOptions({ preVote: false }),
   setRule: (raft) => raft.setRule('rememberVote', false),

@@ -105,6 +105,8 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
   setOptions(options: Field<'setOptions', 'options'>): Promise<Answer>
   /** Turns one of Raft's safety rules on or off. `state().rules` has their names. */
   setRule(rule: keyof Rules, isOn: boolean): Promise<Answer>
+  /** Drops the next message to a server that is no heartbeat and no reply to AppendEntries. `false` cancels that. */
+  dropNext(server: string, isOn?: boolean): Promise<Answer>
   /** Drops a message. `state().messages` has the ids. */
   drop(message: string): Promise<Answer>
   /** Delivers a message now, even if it isn't due. Only while time is paused. */

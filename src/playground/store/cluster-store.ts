@@ -9,7 +9,7 @@ import type {
   StorageKind,
 } from '../../runtime/cluster/cluster'
 import type { ServerId } from '../../core/raft/index'
-import type { Message } from '../../core/server/messages'
+import { isHeartbeat } from '../../core/server/links'
 import { recordBytes } from '../../core/world/record-bytes'
 import type { InFlight, World } from '../../core/world/world'
 
@@ -202,11 +202,6 @@ function isWithScenarioClient({ record, applied: { sent, world } }: RecordedStep
     (record.type === 'step' && record.inputs.some(({ type }) => type === 'ask')) ||
     sent.some(({ message, to }) => message.type === 'ClientResponse' && !(to in world.clients))
   )
-}
-
-/** Dozens of these are lost on a cut link. */
-function isHeartbeat(message: Message): boolean {
-  return message.type === 'AppendEntries' && message.entries.length === 0
 }
 
 function isRoutine(type: string): boolean {

@@ -2,6 +2,7 @@ import type { OperationType } from '../../core/kv/operation'
 import { unreachable } from '../../core/lib/assert'
 import {
   configurationOf,
+  whyNoChange,
   type AdminOutcome,
   type AdminRefusal,
   type AdminRequest,
@@ -22,8 +23,8 @@ export interface AskPorts {
   order(server: ServerId, order: HostOrder): Promise<void>
   /** Sends a request to a server's Raft, and resolves with its answer. */
   ask(server: ServerId, ask: AdminRequest): Promise<AdminOutcome>
-  /** Starts one more server, which is not a member yet. Resolves with its name. */
-  addServer(): Promise<ServerId>
+  /** Starts one more server, which is not a member yet. */
+  addServer(): Promise<void>
 }
 
 type AskType =
@@ -50,7 +51,7 @@ export async function carryOutAsk(
   }
   const leader = () => requiredLeader(ports.world())
   if (isOperation(request)) {
-    const { server, mode, as, ...operation } = request
+    const { server, mode, as, isOnce: _, ...operation } = request
     if (as === null) throw onlyByHand(request)
     if (server === null) throw new RequestError('A request by hand needs a server.')
     const made = requestByHand(operation, server, { mode, as })
@@ -69,9 +70,11 @@ export async function carryOutAsk(
       mustListen(leader())
       const next = nextServer(ports.world())
       if (next.type === 'none') throw new RequestError(next.why)
-      const server = await ports.addServer()
-      // The leader may have changed while the server started.
-      return ask(leader(), { type: 'addServer', server, as: request.as })
+      const add = () => ask(leader(), { type: 'addServer', server: next.server, as: request.as })
+      // A new server must run when the leader first sends to it, but a refused one must not start.
+      if (wouldRefuseChange(ports.world(), leader())) return add().then(() => ports.addServer())
+      await ports.addServer()
+      return add()
     }
     case 'promote':
       return ask(leader(), { type: 'addServer', server: request.server, as: 'voter' })
@@ -92,6 +95,11 @@ export async function carryOutAsk(
     default:
       return unreachable(request)
   }
+}
+
+function wouldRefuseChange({ servers }: World, leader: ServerId): boolean {
+  const raft = servers[leader]?.server?.raft
+  return raft?.role.type === 'leader' && whyNoChange(raft, raft.role) !== null
 }
 
 function requiredLeader(world: World): ServerId {

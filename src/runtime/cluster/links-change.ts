@@ -1,12 +1,14 @@
-import { defaultLinkRule, linkKey, type LinkRules } from '../../core/server/links'
+import { defaultLinkRule, linkKey, withDropNext, type LinkRules } from '../../core/server/links'
 import type { Peer } from '../../core/server/messages'
 import type { Request } from '../../core/world/request'
 
 /** Requests that change the links. */
-export type LinkRequest = Extract<Request, { readonly type: 'cut' | 'heal' | 'partition' | 'link' }>
+export type LinkRequest = Extract<Request, { readonly type: (typeof linkTypes)[number] }>
+
+const linkTypes = ['cut', 'heal', 'partition', 'link', 'dropNext'] as const
 
 export function isLinkRequest(request: Request): request is LinkRequest {
-  return ['cut', 'heal', 'partition', 'link'].includes(request.type)
+  return linkTypes.some((type) => type === request.type)
 }
 
 /** The link rules after a request, as a new version. `before` is not changed. */
@@ -22,6 +24,8 @@ export function changeLinks(before: LinkRules, request: LinkRequest): LinkRules 
     }
     case 'partition':
       return { ...links, cuts: cutsBetween(request.groups) }
+    case 'dropNext':
+      return withDropNext(links, request.server, request.isOn)
     case 'link': {
       const { which, rule } = request
       if (which.type !== 'one') return { ...links, [which.type]: rule ?? defaultLinkRule }

@@ -4,7 +4,7 @@ import type { Operation } from '../../core/kv/operation'
 import { entries, get } from '../../core/lib/persistent-map'
 import { fromMs, micros, type ServerId } from '../../core/raft/index'
 import type { HostOrder } from '../../core/server/host-order'
-import { isServer, lossOnDelivery } from '../../core/server/links'
+import { dropsNext, isServer, lossOnDelivery } from '../../core/server/links'
 import {
   clientId,
   messageId,
@@ -151,10 +151,11 @@ async function deliver(flying: InFlight, ports: PausedPorts): Promise<void> {
   const sentence = whyNotDelivered(flying, world)
   if (sentence !== null) throw new RequestError(sentence)
   const loss = lossOnDelivery(world.links, flying)
+  const isDown = isServer(to) && slotIn(world, to).server === null
+  if (isDown && loss !== 'cut') return lose(flying, 'down', ports)
   if (loss !== null) return lose(flying, loss, ports)
   const envelope = { id, due, message }
   if (!isServer(to)) return ports.orderClient(to, { type: 'deliver', envelope })
-  if (slotIn(world, to).server === null) return lose(flying, 'down', ports)
   return ports.order(to, { type: 'deliver', envelope })
 }
 
@@ -163,8 +164,13 @@ async function lose(
   reason: DiscardReason,
   ports: PausedPorts,
 ): Promise<void> {
+  const before = ports.world().links
   await forget(id, to, ports)
-  return ports.record({ type: 'discard', message: id, at: ports.world().at, reason })
+  await ports.record({ type: 'discard', message: id, at: ports.world().at, reason })
+  const { links, servers } = ports.world()
+  // The host has not seen this loss, and would drop one more message.
+  if (isServer(to) && dropsNext(before, to) && !dropsNext(links, to) && servers[to]?.server)
+    await ports.order(to, { type: 'links', links })
 }
 
 /** Removes a message from its receiver's inbox, so that it does not arrive when time goes on. */

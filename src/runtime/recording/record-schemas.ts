@@ -60,6 +60,7 @@ const clientInputs = {
     operation: part.operation,
     server: v.nullable(server),
     mode: v.nullable(part.readMode),
+    isOnce: v.exactOptional(v.literal(true)),
   }),
   servers: v.object({ type: v.literal('servers'), servers: part.servers }),
 } satisfies ByType<RecordedClientInput>

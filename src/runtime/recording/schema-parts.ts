@@ -78,6 +78,7 @@ export const links = v.object({
   clients: oneLink,
   single: v.record(v.string(), oneLink),
   cuts: v.array(text),
+  dropsNext: v.exactOptional(v.array(server)),
 })
 
 const oneFault = v.variant(

@@ -187,6 +187,7 @@ const clientState = v.object({
       bytes: count,
       submittedAt: time,
       giveUpAt: time,
+      isOnce: v.exactOptional(v.literal(true)),
       ...attempts,
     }),
   ),

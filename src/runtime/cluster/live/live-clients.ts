@@ -9,10 +9,11 @@ import { carryOutAtClient, type ClientOrder } from '../../../core/client/host-or
 import type { ClientReport } from '../../../core/client/report'
 import type { Operation } from '../../../core/kv/operation'
 import { seedOf } from '../../../core/lib/seed-of'
-import type { ReadMode, ServerId, Micros } from '../../../core/raft/index'
+import type { ServerId, Micros } from '../../../core/raft/index'
 import type { LinkRules } from '../../../core/server/links'
 import { clientId, type ClientId } from '../../../core/server/messages'
 import type { Clock, Envelope, Network } from '../../../core/server/ports'
+import type { Asking } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { RequestError } from '../../../core/lib/request-error'
 import { inboxOf } from '../host-start'
@@ -25,12 +26,7 @@ import { clientsChannel } from '../worker-types'
  */
 export interface LiveClients {
   /** Submits an operation through a client, by default the page's own, which is the first. */
-  submit(
-    operation: Operation,
-    server: ServerId | null,
-    mode: ReadMode | null,
-    client?: string,
-  ): Promise<ClientResult>
+  submit(request: Operation & Asking): Promise<ClientResult>
   /** Sends an order to a client, and returns the number of its last step. */
   order(client: ClientId, order: ClientOrder): number
   /** Makes clients without a session ask for one, if time runs and there is a leader. */
@@ -68,15 +64,11 @@ export function startLiveClients(ports: LiveClientsPorts): LiveClients {
   let registeredAt = -Infinity
 
   return {
-    submit: (operation, server, mode, client) =>
-      new Promise((resolve) =>
-        hosts[client === undefined ? 0 : ids.indexOf(clientId(client))]?.submit(
-          operation,
-          server,
-          resolve,
-          mode,
-        ),
-      ),
+    submit: ({ server, mode, client, isOnce, as: _, ...operation }) =>
+      new Promise((resolve) => {
+        const host = hosts[client === undefined ? 0 : ids.indexOf(clientId(client))]
+        host?.submit(operation, server, resolve, mode, isOnce)
+      }),
     order(id, given) {
       const found = clients.find((client) => client.id === id)
       if (found === undefined) throw new RequestError(`There is no client ${id}.`)

@@ -49,9 +49,12 @@ export async function takeRequest(asked: Request, parts: LiveParts): Promise<Req
   return parts.queue.run(() => carried)
 }
 
-/** While time is paused, requests run one at a time. Crashes and client commands do not wait. */
+/**
+ * While time is paused, requests run one at a time. Crashes and client commands do not wait. A new server always
+ * waits, because the leader may refuse it after the one before.
+ */
 function isInTurn(request: Request, { perMille }: World): boolean {
-  return perMille === 0 && isAwaited(request)
+  return (perMille === 0 && isAwaited(request)) || request.type === 'addServer'
 }
 
 function isAwaited(request: Request): boolean {
@@ -67,6 +70,8 @@ async function carryOutLive(wanted: Request, live: LiveParts): Promise<RequestRe
   waits.check()
   // The first record says whether time is paused.
   if (isAwaited(wanted)) await waits.until(({ count }) => count > (run.header.image?.count ?? 0))
+  // A dropped message ends `dropsNext` without a new version.
+  if (world().links.version === run.links.version) run.links = world().links
   const isPaused = world().perMille === 0 && wanted.type !== 'play'
   const ports = portsOf({ ...live, isPaused })
   // If the caller starts a new cluster in the same tick, refuse the request rather than leave its outcome unknown.
@@ -149,7 +154,7 @@ function isEnding(slot: ServerSlot | undefined): boolean {
   return slot?.server != null && slot.failure !== null
 }
 
-async function addServer(live: LiveParts): Promise<ServerId> {
+async function addServer(live: LiveParts): Promise<void> {
   const { run, waits, world } = live
   const id = await live.newServer()
   run.addServer(id)
@@ -158,7 +163,6 @@ async function addServer(live: LiveParts): Promise<ServerId> {
   await waits.until(({ servers }) => servers[id]?.status !== 'starting')
   const failure = world().servers[id]?.failure ?? null
   if (failure !== null) throw new RequestError(`${id} does not start: ${failure}`)
-  return id
 }
 
 async function start({ run, world, firstStart }: LiveParts, server: ServerId): Promise<void> {
@@ -176,10 +180,7 @@ async function start({ run, world, firstStart }: LiveParts, server: ServerId): P
 const accepted: RequestResult = { type: 'accepted' }
 
 async function carryOut(request: Request, ports: Ports): Promise<RequestResult> {
-  if (isSubmitted(request)) {
-    const { server, mode, client, as: _, ...operation } = request
-    return ports.run.clients.submit(operation, server, mode, client)
-  }
+  if (isSubmitted(request)) return ports.run.clients.submit(request)
   if (request.type === 'pause' || request.type === 'play' || request.type === 'setSpeed') {
     ports.setSpeed(request)
     await ports.waits.caughtUp()
@@ -199,8 +200,10 @@ async function setLinks(links: LinkRules, ports: Ports): Promise<void> {
 
 async function configure(changed: Configured, ports: Ports): Promise<void> {
   const { run } = ports
+  // The servers are told at once, so that they have the options before any later request.
+  if (!ports.isPaused) run.configure(changed.options, changed.rules)
   await ports.keepOptions(changed)
-  if (!ports.isPaused) return run.configure(changed.options, changed.rules)
+  if (!ports.isPaused) return
   run.keepOptions(changed.options, changed.rules)
   await ports.record({ type: 'options', ...changed, at: run.now() })
   await orderInTurn({ type: 'configure', ...changed }, ports)

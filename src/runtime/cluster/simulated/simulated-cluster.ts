@@ -23,12 +23,9 @@ export function openSimulatedCluster(header: RunHeader): Cluster {
 
   async function request(asked: Request): Promise<RequestResult> {
     const wanted = validRequest(asked, current.world())
-    if (!isSubmitted(wanted)) {
-      await queue.run(() => dispatch(wanted, current))
-      return { type: 'accepted' }
-    }
-    const { server, mode, client, as: _, ...operation } = wanted
-    return current.submit(operation, server, mode, client)
+    if (isSubmitted(wanted)) return current.submit(wanted)
+    await queue.run(() => dispatch(wanted, current))
+    return { type: 'accepted' }
   }
 
   function begin(image: World): void {

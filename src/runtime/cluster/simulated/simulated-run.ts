@@ -12,7 +12,6 @@ import {
   type AdminOutcome,
   type Micros,
   type AdminRequest,
-  type ReadMode,
   type ServerId,
 } from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
@@ -29,6 +28,7 @@ import {
 import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/record'
 import { whyNotRefolded } from '../../../core/world/refold'
+import type { Asking } from '../../../core/world/request'
 import type { ServerSlot } from '../../../core/world/world'
 import type { Audit, ClusterEvent, RecordedStep } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
@@ -43,12 +43,7 @@ export interface SimulatedRun extends DispatchPorts {
   open(): void
   now(): Micros
   /** Submits an operation through a client, by default the first. It ends when its answer is delivered. */
-  submit(
-    operation: Operation,
-    server: ServerId | null,
-    mode: ReadMode | null,
-    client?: string,
-  ): Promise<ClientResult>
+  submit(request: Operation & Asking): Promise<ClientResult>
   readDisk(server: ServerId): DiskDump
   readonly tape: Tape
   verify(): Audit
@@ -79,11 +74,11 @@ export function startSimulatedRun(header: RunHeader, tell: State['tell']): Simul
     ...portsOf(run),
     open: () => open(run),
     now: () => run.time.now(),
-    submit: (operation, server, mode, client) =>
+    submit: ({ server, mode, client, isOnce, as: _, ...operation }) =>
       new Promise((resolve) => {
         const [first] = run.clients.values()
         const host = client === undefined ? first : run.clients.get(clientId(client))
-        host?.submit(operation, server, resolve, mode)
+        host?.submit(operation, server, resolve, mode, isOnce)
         settle(run)
       }),
     tape,
@@ -148,7 +143,6 @@ function portsOf(run: State): DispatchPorts {
       const all = Object.values(fold.world().servers).map((slot) => slot.id)
       for (const client of clients.values()) client.setServers(all)
       restart(run, id)
-      return id
     },
   }
   return ports

@@ -70,6 +70,7 @@ export function lineOf(request: Request, world: World): Statement | null {
     case 'play':
     case 'setSpeed':
     case 'link':
+    case 'dropNext':
     case 'wake':
       return null
     case 'register':

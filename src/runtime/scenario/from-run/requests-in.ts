@@ -6,7 +6,7 @@ import { unreachable } from '../../../core/lib/assert'
 import { digest } from '../../../core/lib/digest'
 import { get } from '../../../core/lib/persistent-map'
 import { micros, serverId, type Micros, type ServerId, type Timer } from '../../../core/raft/index'
-import { isServer, linkKey, type LinkRules } from '../../../core/server/links'
+import { dropsNext, isServer, linkKey, type LinkRules } from '../../../core/server/links'
 import {
   clientId,
   type ClientRead,
@@ -225,7 +225,7 @@ function fired({ server, now }: StepReport, applied: Applied, before: World): re
 function askChoices(
   server: ServerId,
   ask: ManualRequest,
-  { isNewcomer }: Known,
+  { before, isNewcomer }: Known,
 ): readonly Request[] {
   switch (ask.type) {
     case 'snapshot':
@@ -235,7 +235,9 @@ function askChoices(
     case 'changeVoters':
       return [{ type: 'changeVoters', server, how: ask.how, voters: ask.voters }]
     case 'addServer': {
-      if (isNewcomer(ask.server)) return [{ type: 'addServer', as: ask.as }]
+      // A server that the leader refuses is not started.
+      if (isNewcomer(ask.server) || !(ask.server in before.servers))
+        return [{ type: 'addServer', as: ask.as }]
       return [{ type: ask.as === 'voter' ? 'promote' : 'demote', server: ask.server }]
     }
     case 'removeServer':
@@ -261,7 +263,11 @@ function askChoices(
 function linkRequests(before: LinkRules, after: LinkRules): readonly Request[] {
   const rules = ruleChoices(before, after)
   const cuts = cutChoices(before.cuts, after.cuts)
-  if (rules.length + cuts.length > 0) return [...cuts, ...rules]
+  const drops = [...(before.dropsNext ?? []), ...(after.dropsNext ?? [])]
+    .filter((server) => dropsNext(before, server) !== dropsNext(after, server))
+    .map((server): Request => ({ type: 'dropNext', server, isOn: dropsNext(after, server) }))
+  const changes = [...cuts, ...rules, ...drops]
+  if (changes.length > 0) return changes
   if (after.cuts.length === 0) return [{ type: 'heal', from: null, to: null }]
   return [{ type: 'link', which: { type: 'servers' }, rule: after.servers }]
 }
@@ -328,8 +334,8 @@ function isSameList(a: readonly string[], b: readonly string[]): boolean {
 }
 
 /** A command that the user gave to the page's own client, as a request. */
-function submitted({ operation, server, mode }: Submission): Request {
-  return { ...operation, server, mode, as: null }
+function submitted({ type: _, operation, ...asking }: Submission): Request {
+  return { ...operation, ...asking, as: null }
 }
 
 /**
