@@ -14,8 +14,7 @@ test('a server is added, votes once it has caught up, and the leader is removed'
   await raft.untilConverged()
   expect((await raft.server('S6')).values).toEqual({ x: 'before anybody came' })
 
-  await view.server(old.id).click()
-  await view.button('Remove').click()
+  await view.actOn(old.id, 'Remove')
   await raft.members.untilVoters(['S1', 'S2', 'S3', 'S4', 'S5', 'S6'].filter((id) => id !== old.id))
   await expect(view.server(old.id)).toHaveAttribute('data-role', 'outside')
   const leader = await raft.untilLeader({ after: old.term })

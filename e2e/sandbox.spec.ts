@@ -26,7 +26,7 @@ test('the four main actions are in view among at most 28 controls', async ({ raf
 test('the main actions are on the server, the link and the message', async ({ raft, view }) => {
   await raft.open({ speed: 0 })
   await view.server('S1').click()
-  await view.button('Time out').click()
+  await view.button('Time out: S1').click()
   await view.message('S1 to S2').click()
   await view.button('Drop this message').click()
   await expect(view.message('S1 to S2')).toHaveCount(0)
@@ -76,7 +76,7 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   const rival = await raft.untilLeader({ after: old.term })
 
   await view.server(old.id).click()
-  await view.button('Put here').click()
+  await view.button(`Put here: ${old.id}`).click()
   await view.showPanel('Commands')
   await expect(commands.first()).toHaveText(
     `put x=2 to ${old.id} waiting: ${old.id} reaches 2 of 5 and needs 3`,
@@ -234,4 +234,18 @@ test('chaos that was started by a link shows the moment of its violation', async
   await expect(view.sentence).toContainText('is broken')
   // The audit at the end allows no violation.
   await page.evaluate(() => window.raft.newCluster(3))
+})
+
+test('a follower that is timed out by its key wins', async ({ raft, view }) => {
+  await raft.openWithLeader()
+  await raft.untilConverged()
+  await raft.setSpeed(0.05)
+  await raft.setOptions({ preVote: false })
+  const [follower = ''] = await raft.othersThan((await raft.untilLeader()).id)
+  await view.server(follower).click()
+  await view.press('t')
+  await raft.until(
+    ({ servers }, id) => servers.some((each) => each.id === id && each.role === 'leader'),
+    follower,
+  )
 })

@@ -14,9 +14,7 @@ test('a follower that missed what was compacted installs the snapshot, and keeps
   // From here on the leader is the one whose log is compacted.
   const leader = await raft.pauseWithLeader()
 
-  await view.server(leader.id).click()
-  await view.unfold('More')
-  await view.button('Take a snapshot').click()
+  await view.actOn(leader.id, 'Take a snapshot')
   await raft.until(
     ({ servers }, id) => servers.some((server) => server.id === id && server.snapshot !== null),
     leader.id,

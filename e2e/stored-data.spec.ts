@@ -136,7 +136,7 @@ test('two tabs keep each other’s settings, folds, scenarios, branches and trac
     await expect(a.screen.radio('off')).toBeChecked()
     await a.screen.press('Escape')
     await a.screen.server('S1').click()
-    await expect(a.screen.button('Demote')).toBeVisible()
+    await expect(a.screen.button('Pop out')).toBeVisible()
     await scenarioA.show()
     await scenarioA.button('My draft of scenario').click()
     await scenarioA.expectText('# typed in A')

@@ -12,7 +12,7 @@ test('a leader runs in its own window: closing it is the crash, opening it again
   const { id: first } = await raft.untilLeader()
   const [server = ''] = await raft.othersThan(first)
   const there = await ServerWindow.popOut(raft, server)
-  await view.button('Make leader').click()
+  await view.actOn(server, 'Make leader')
   await expect(there.page).toHaveTitle(`${server} leader`)
   await raft.put('x', '7')
   await expect(there.values).toHaveText('x=7')

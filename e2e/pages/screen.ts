@@ -52,7 +52,7 @@ export class Screen {
     this.captionText = this.caption.getByRole('paragraph')
     this.halves = page.getByRole('list', { name: 'Joint consensus' }).getByRole('listitem')
     this.logs = page.getByRole('region', { name: 'Logs' })
-    this.handOver = page.getByRole('button', { name: /^Make S\d leader$/ })
+    this.handOver = page.getByRole('button', { name: /^Make S\d leader: / })
     this.inProduction = page.getByRole('switch', { name: 'Raft as in production' })
     this.infos = page.locator('[data-kind="info"]').getByRole('paragraph')
     this.notices = page.locator('[data-kind="problem"]').getByRole('paragraph')
@@ -141,6 +141,17 @@ export class Screen {
   ): Promise<void> {
     await this.tool(menu).click()
     await this.item(item).click()
+  }
+
+  /** Chooses an action in a server's menu on the stage, which may be behind More. */
+  async actOn(server: string, action: string): Promise<void> {
+    await this.openMenuOf(server)
+    await this.button(`${action}: ${server}`).click()
+  }
+
+  async openMenuOf(server: string): Promise<void> {
+    await this.server(server).click()
+    await this.button(`More: ${server}`).click()
   }
 
   /** Lets the command line send to this server only. */

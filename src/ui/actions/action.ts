@@ -30,7 +30,7 @@ interface Requesting<Subject> {
 }
 
 interface Running<Subject> {
-  /** Changes the page. If it returns a promise that rejects, the user is told why. */
+  /** Changes the page, after any requests. If it returns a promise that rejects, the user is told why. */
   readonly run: (page: ActionPage, subject: Subject) => void | Promise<unknown>
 }
 

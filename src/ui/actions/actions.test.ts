@@ -92,7 +92,7 @@ describe('actions on a server', () => {
     ['timeOut', 'S2', 'while S2 waits for its disk', ['Time out', { type: 'timeout', server: 'S2', timer: 'election' }]],
     ['timeOut', 'S2', 'after S2 has failed', ['Time out', 'S2 does nothing any more: its disk is full.']],
     ['compact', 'S2', 'while S2 waits for its disk', ['Take a snapshot', { type: 'snapshot', server: 'S2' }]],
-    ['put', 'S2', 'in the sample', ['Put here', { type: 'put', key: 'x', value: '10', server: 'S2', mode: null, as: null }]],
+    ['put', 'S2', 'in the sample', ['Put here', { type: 'put', key: 'x', value: '10', server: 'S2', mode: null, as: null, isOnce: true }]],
     ['compact', 'S2', 'in the sample', ['Take a snapshot', { type: 'snapshot', server: 'S2' }]],
     ['compact', 'S2', 'with nothing applied', ['Take a snapshot', 'S2 has applied no entry yet.']],
     ['compact', 'S2', 'while S2 is frozen', ['Take a snapshot', 'S2 is frozen.']],

@@ -31,6 +31,7 @@ export function activeFaults(world: World): readonly ActiveFault[] {
   return [
     ...cutFaults(world),
     ...ruleFaults(world.links),
+    ...dropFaults(world.links),
     ...Object.values(world.servers).flatMap(serverFaults),
     ...heldFaults(world),
   ]
@@ -38,7 +39,9 @@ export function activeFaults(world: World): readonly ActiveFault[] {
 
 /** The requests that end all faults of links: cuts, loss, copies and delay. Empty if there is none. */
 export function healAll({ links }: World): readonly Request[] {
-  const general = generalFaults(links).flatMap(({ requests }) => requests)
+  const general = [...generalFaults(links), ...dropFaults(links)].flatMap(
+    ({ requests }) => requests,
+  )
   const hasOwnFault = Object.values(links.single).some(isFaulty)
   if (links.cuts.length === 0 && general.length === 0 && !hasOwnFault) return []
   return [
@@ -117,6 +120,17 @@ function generalFaults(links: LinkRules): readonly ActiveFault[] {
       const label = `${ruleWords(rule).join(', ')} ${names[type]}`
       return fault(label, null, 'Heal', { type: 'link', which: { type }, rule: healed })
     })
+}
+
+function dropFaults({ dropsNext = [] }: LinkRules): readonly ActiveFault[] {
+  const label = 'loses next message'
+  return dropsNext.map((server) =>
+    fault(`${server} ${label}`, { type: 'server', server, label }, 'Cancel', {
+      type: 'dropNext',
+      server,
+      isOn: false,
+    }),
+  )
 }
 
 function serverFaults(slot: ServerSlot): readonly ActiveFault[] {

@@ -4,8 +4,7 @@ import { nextServer } from '../../core/world/new-world'
 import { leaderOf, serversOf } from '../../core/world/queries'
 import type { Request } from '../../core/world/request'
 import type { ServerSlot, World } from '../../core/world/world'
-import { followNewBranch } from '../../playground/store/new-branch'
-import { offerOf, type Action, type ActionPage } from './action'
+import { offerOf, type Action } from './action'
 import { healAll } from './active-faults'
 import { whyNotPaused } from './paused'
 import { popOut, whyNoPopOut } from './pop-out'
@@ -16,6 +15,7 @@ import {
   whyNoLeader,
   whyNoOtherServer,
 } from './server-actions'
+import { splitVote, whyNoSplit } from './split-vote'
 
 export interface ClusterSubject {
   readonly world: World
@@ -81,19 +81,22 @@ export const clusterActions = {
       { type: 'link', which: { type: 'clients' }, rule: defaultLinkRule },
     ],
   },
-  snapshotAll: {
-    label: 'Take a snapshot',
-    searchLabel: 'Take a snapshot on every server',
-    hint: 'Every running server takes a snapshot, and keeps as many entries as “Keep entries” says (§7)',
-    whyNot: ({ world }) =>
-      snapshotsIn(world).length === 0 ? 'No running server has applied an entry.' : null,
-    requests: ({ world }) => snapshotsIn(world),
+  splitVote: {
+    label: 'Split the vote',
+    hint: 'Times out followers together, so that none gets a majority. The leader crashes first if the number of voters is odd.',
+    whyNot: ({ world }) => whyNoSplit(world),
+    run: splitVote,
   },
   dropEntries: {
     label: 'Snapshot, and drop the entries',
     hint: 'Sets “Keep entries” to 0 and takes a snapshot. A server that lacks an entry then gets InstallSnapshot (§7)',
     whyNot: ({ world }) => whyNoEntriesDrop(world),
-    run: dropEntries,
+    requests: ({ world }) => [
+      { type: 'setOptions', options: { snapshotTail: 0 } },
+      ...runningIn(world).flatMap(
+        (slot) => offerOf(serverActions.compact, { world, slot }).requests,
+      ),
+    ],
   },
   addServer: {
     label: 'Add server',
@@ -160,20 +163,6 @@ export function minorityOf(world: World): readonly ServerId[] {
 
 export function isProduction({ options }: World): boolean {
   return options.preVote && options.checkQuorum
-}
-
-function snapshotsIn(world: World): readonly Request[] {
-  return runningIn(world).flatMap(
-    (slot) => offerOf(serverActions.compact, { world, slot }).requests,
-  )
-}
-
-/** Each server must have the option before it takes its snapshot, so the requests are not sent at once. */
-async function dropEntries(page: ActionPage, { world }: ClusterSubject): Promise<void> {
-  const { cluster } = page
-  const keepNone: Request = { type: 'setOptions', options: { snapshotTail: 0 } }
-  await Promise.all([cluster.request(keepNone), followNewBranch(page, [keepNone])])
-  await Promise.all(snapshotsIn(world).map((request) => cluster.request(request)))
 }
 
 /** A server without new entries takes no snapshot, and keeps its log. What counts is the leader's. */

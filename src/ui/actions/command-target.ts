@@ -1,7 +1,10 @@
 import { createStore } from 'zustand/vanilla'
 
-import type { ServerId } from '../../core/raft/index'
-import type { Request } from '../../core/world/request'
+import { decodeCommand } from '../../core/kv/command'
+import { definitionOf } from '../../core/kv/operation'
+import { entries } from '../../core/lib/persistent-map'
+import { entryAt, logIndex, type ServerId } from '../../core/raft/index'
+import { committedLog } from '../../core/world/committed'
 import type { World } from '../../core/world/world'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -28,7 +31,16 @@ export function nextValue(world: World | null): string {
   return String(Math.max(1, ...Object.values(world?.clients ?? {}).map((one) => one.nextSerial)))
 }
 
-/** Puts the next value of x, through this server only or through any. */
-export function nextPut(world: World, server: ServerId | null): Request {
-  return { type: 'put', key: 'x', value: nextValue(world), server, mode: null, as: null }
+/** The key of the last committed write that a log still has. Otherwise any key with a value, or x. */
+export function lastWrittenKey(world: World): string {
+  const log = committedLog(world)
+  for (let index = world.committed.index; index > log.baseIndex; index--) {
+    const entry = entryAt(log, logIndex(index))
+    const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
+    if (command?.type === 'operation' && !definitionOf(command.operation).isRead)
+      return command.operation.key
+  }
+  for (const { server } of Object.values(world.servers))
+    if (server !== null) for (const [key] of entries(server.store.values)) return key
+  return 'x'
 }

@@ -1,5 +1,5 @@
-import { isVoter, type ServerId } from '../../core/raft/index'
-import { isCut } from '../../core/server/links'
+import { isVoter, type ReadMode, type ServerId } from '../../core/raft/index'
+import { dropsNext, isCut } from '../../core/server/links'
 import { whyBusy } from '../../core/world/next-events'
 import { changeSide, partitionOf } from '../../core/world/partition'
 import {
@@ -12,8 +12,8 @@ import {
 import type { Request } from '../../core/world/request'
 import type { ServerSlot, World } from '../../core/world/world'
 import { select } from '../../playground/store/selection-store'
-import { plainKey, type Action } from './action'
-import { nextPut, nextValue } from './command-target'
+import { plainKey, type Action, type ActionPage } from './action'
+import { lastWrittenKey, nextValue } from './command-target'
 import { bothWays } from './link-actions'
 import { popOut, whyNoPopOut } from './pop-out'
 
@@ -46,16 +46,42 @@ export const serverActions = {
     label: ({ slot }) => (isLeader(slot) ? 'Heartbeat' : 'Time out'),
     searchLabel: ({ slot }) =>
       isLeader(slot) ? `Send ${slot.id}’s heartbeats` : `Time out ${slot.id}`,
-    hint: ({ slot }) => `Fires the ${timerOf(slot)} timer now`,
+    hint: (subject) =>
+      `Fires the ${timerOf(subject.slot)} timer now${beforeTimeout(subject).length === 0 ? '' : ', and switches leader stickiness off, as in Figure 2'}`,
     key: plainKey('T', 'time out the selected server now'),
     whyNot: whyNoOrders,
-    requests: ({ slot }) => [{ type: 'timeout', server: slot.id, timer: timerOf(slot) }],
+    requests: ({ world, slot }) => [
+      ...beforeTimeout({ world, slot }),
+      { type: 'timeout', server: slot.id, timer: timerOf(slot) },
+    ],
   },
   put: {
     label: 'Put here',
     searchLabel: ({ slot }) => `Put to ${slot.id}`,
-    hint: ({ world, slot }) => `Sends “put x=${nextValue(world)}” to ${slot.id} only`,
-    requests: ({ world, slot }) => [nextPut(world, slot.id)],
+    hint: ({ world, slot }) => `Sends “put x=${nextValue(world)}” to ${slot.id}, without retries`,
+    requests: ({ world, slot }) => [
+      {
+        type: 'put',
+        key: 'x',
+        value: nextValue(world),
+        server: slot.id,
+        mode: null,
+        as: null,
+        isOnce: true,
+      },
+    ],
+    run: clearSelection,
+  },
+  get: reads('Get here', null, 'and to no other server'),
+  getLocal: reads('Get from memory', 'local', 'which answers alone, so the value may be stale'),
+  dropNext: {
+    label: 'Drop the next message',
+    searchLabel: ({ world, slot }) =>
+      `${dropsNext(world.links, slot.id) ? 'Don’t drop' : 'Drop'} the next message to ${slot.id}`,
+    hint: 'Heartbeats and replies to AppendEntries still arrive',
+    requests: ({ world, slot }) => [
+      { type: 'dropNext', server: slot.id, isOn: !dropsNext(world.links, slot.id) },
+    ],
   },
   compact: {
     label: 'Take a snapshot',
@@ -136,6 +162,38 @@ export const serverActions = {
     requests: ({ slot }) => [{ type: 'removeServer', server: slot.id }],
   },
 } satisfies Readonly<Record<string, Action<ServerSubject>>>
+
+function reads(label: string, mode: ReadMode | null, note: string): Action<ServerSubject> {
+  return {
+    label,
+    searchLabel: ({ slot }) =>
+      `${mode === null ? 'Get from' : 'Get from the memory of'} ${slot.id}`,
+    hint: ({ world, slot }) => `Sends “get ${lastWrittenKey(world)}” to ${slot.id}, ${note}`,
+    requests: ({ world, slot }) => [
+      { type: 'get', key: lastWrittenKey(world), server: slot.id, mode, as: null },
+    ],
+    run: clearSelection,
+  }
+}
+
+/** A selected server puts its marks on the logs, where they would distract from the command. */
+function clearSelection({ viewStore }: ActionPage): void {
+  select(viewStore, null)
+}
+
+/** A user who has switched pre-vote on wants to see it refuse a needless election. */
+function beforeTimeout({ world, slot }: ServerSubject): readonly Request[] {
+  return isLeader(slot) || world.options.preVote ? [] : electAsInFigure2(world)
+}
+
+/**
+ * The requests after which servers vote as in Figure 2, even while they hear from a leader. That would make leases
+ * unsafe, so `safeLeases` takes them away.
+ */
+export function electAsInFigure2({ options }: World): readonly Request[] {
+  if (!options.sticky && !options.preVote) return []
+  return [{ type: 'setOptions', options: { sticky: false, preVote: false, safeLeases: true } }]
+}
 
 /** Whether the server has no thread. One that is still starting has a thread, which can crash. */
 export function isDown({ status }: ServerSlot): boolean {

@@ -54,7 +54,10 @@ export function useShortcuts(steps?: StepKeys): void {
       if (event.repeat && !repeats) return
       // A held key that reaches the end of the run or of the speeds has done what the user wanted.
       if (!event.repeat) explain(whyNot)
-      if (typeof offer !== 'string') perform(offer)
+      if (typeof offer === 'string') return
+      // A puzzle's options are part of its task.
+      const requests = offer.requests.filter(({ type }) => !lesson || type !== 'setOptions')
+      perform({ ...offer, requests })
     }
     return listenForKeys(onKeyDown)
   }, [stores, perform])

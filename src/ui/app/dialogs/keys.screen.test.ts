@@ -77,6 +77,15 @@ describe('keys', () => {
     )
   })
 
+  it.each([
+    ['the sandbox', undefined, ['setOptions', 'timeout']],
+    ['a puzzle', { move: () => {} }, ['timeout']],
+  ])('T switches stickiness off only outside lessons: %s', async (_, steps, types) => {
+    const { keys, requests } = await openKeys('cluster S1 S2 S3\nopt sticky=true', steps)
+    await keys('2t')
+    expect(requests.map(({ type }) => type)).toEqual(types)
+  })
+
   it('a key that doesn’t apply says why, once, until the next key', async () => {
     const { keys, notices, requests } = await openKeys(`${ledByS1}\nfreeze S2`)
     await keys('t')

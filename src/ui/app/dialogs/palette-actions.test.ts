@@ -19,7 +19,11 @@ const words = (state: ActionState, text = '') =>
 describe('what can be done, by name', () => {
   it.each<{ text: string; expected: readonly string[]; why: string }>([
     { text: 'crash s2', expected: ['Crash S2'], why: 'a server that runs can crash' },
-    { text: 's4 re', expected: ['Restart S4', 'Remove S4'], why: 'one that is down can start' },
+    {
+      text: 's4 re',
+      expected: ['Restart S4', 'Remove S4', 'Get from S4', 'Get from the memory of S4'],
+      why: 'one that is down can start',
+    },
     {
       text: 'partition',
       expected: [
@@ -165,8 +169,8 @@ describe('every ability and page is found', () => {
     ['cut off s2', 'Isolate S2'],
     ['kill s2', 'Crash S2'],
     ['chaos', 'Run chaos'],
-    ['snapshot', 'Take a snapshot on every server'],
-    ['compact', 'Take a snapshot on every server'],
+    ['snapshot', 'Snapshot, and drop the entries'],
+    ['compact', 'Snapshot, and drop the entries'],
     ['disk', 'Disk faults'],
     ['torn', 'Disk faults'],
     ['latency', 'Network'],

@@ -1,7 +1,8 @@
+import { modeOf } from '../../../route'
 import type { Request } from '../../../core/world/request'
 import { hasWindows } from '../../../runtime/cluster/windows/switchboard'
 import { ActionButton } from '../../actions/ActionButton'
-import { offerOf, type Action } from '../../actions/action'
+import { offerOf } from '../../actions/action'
 import {
   isLeader,
   serverActions,
@@ -20,10 +21,18 @@ interface ServerActionsProps {
   readonly perform: Perform
 }
 
-/** The actions for a server. Each button stays in its place, whatever the server's state. */
+/**
+ * The actions for a server, where the picture has no menu for it: in a lesson, and in the other views. Each button
+ * stays in its place, whatever the server's state.
+ */
 export function ServerActions({ subject, perform }: ServerActionsProps) {
-  const { crashOrRestart, freezeOrThaw, timeOut, put, transfer, makeLeader, promote, remove } =
-    serverActions
+  const hasMenu = useFrameStore(
+    useStores().viewStore,
+    ({ route, stage }) => modeOf(route) !== 'learn' && stage === 'ring',
+  )
+  if (hasMenu) return null
+  const { crashOrRestart, freezeOrThaw, timeOut, put, transfer, makeLeader } = serverActions
+  const { promote, remove, compact, demote } = serverActions
   const standing = standingIn(subject)
   const actions = [
     crashOrRestart,
@@ -33,8 +42,16 @@ export function ServerActions({ subject, perform }: ServerActionsProps) {
     isLeader(subject.slot) ? transfer : makeLeader,
     ...(standing === 'voter' ? [] : [promote]),
     ...(standing === 'outside' ? [] : [remove]),
+    compact,
+    demote,
   ]
-  return <Buttons actions={actions} subject={subject} perform={perform} />
+  return (
+    <div className={panel.actions}>
+      {actions.map((action, place) => (
+        <ActionButton key={place} offer={offerOf(action, subject)} perform={perform} />
+      ))}
+    </div>
+  )
 }
 
 interface MoreActionsProps extends ServerActionsProps {
@@ -44,8 +61,6 @@ interface MoreActionsProps extends ServerActionsProps {
 /** The rare actions. They are folded at first, and stay as the user left them. */
 export function MoreActions({ subject, perform, send }: MoreActionsProps) {
   const { id: server, clock } = subject.slot
-  const { compact, demote, popOut } = serverActions
-  const actions = hasWindows ? [compact, demote, popOut] : [compact, demote]
   const { viewStore } = useStores()
   const isOpen = useFrameStore(viewStore, ({ unfolded }) => unfolded.includes('serverActions'))
   const setOpen = (isNowOpen: boolean) =>
@@ -57,7 +72,9 @@ export function MoreActions({ subject, perform, send }: MoreActionsProps) {
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
       <summary>More</summary>
-      <Buttons actions={actions} subject={subject} perform={perform} />
+      {hasWindows && (
+        <ActionButton offer={offerOf(serverActions.popOut, subject)} perform={perform} />
+      )}
       <Dial
         label="Clock rate"
         value={clock.ratePerMille / 1000}
@@ -68,19 +85,5 @@ export function MoreActions({ subject, perform, send }: MoreActionsProps) {
         onCommit={(rate) => send({ type: 'skewClock', server, rate })}
       />
     </details>
-  )
-}
-
-interface ButtonsProps extends ServerActionsProps {
-  readonly actions: readonly Action<ServerSubject>[]
-}
-
-function Buttons({ actions, subject, perform }: ButtonsProps) {
-  return (
-    <div className={panel.actions}>
-      {actions.map((action, place) => (
-        <ActionButton key={place} offer={offerOf(action, subject)} perform={perform} />
-      ))}
-    </div>
   )
 }

@@ -52,12 +52,12 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
           slot.server !== null &&
           ' It runs in a window of its own, and closing that is a crash.'}
       </p>
-      <MoreActions subject={{ world, slot }} perform={perform} send={send} />
       <VotesSection world={world} slot={slot} />
       <Section title="On disk" note="survives a crash">
         <Fields of={durableFields(slot)} />
       </Section>
       <MemorySections id={id} />
+      <MoreActions subject={{ world, slot }} perform={perform} send={send} />
       <ConfigurationSection world={world} slot={slot} />
       {server !== null && <ValuesSection values={server.store.values} />}
       <DiskSection slot={slot} />

@@ -36,11 +36,12 @@ function messageTo(name: string) {
   }
 }
 
-/** The inspector alone, over a scenario's cluster or over a world that never changes. */
+/** The inspector alone, as beside a view without menus, over a scenario's cluster or over a world that never changes. */
 async function inspect(start: string | World, what: Selection | ((world: World) => Selection)) {
   const cluster = typeof start === 'string' ? { scenario: start } : { world: start }
   const app = await openApp('#/sandbox', { ...cluster, only: createElement(Inspector) })
   const world = () => app.clusterStore.getState().world ?? sample
+  app.viewStore.setState({ stage: 'space' })
   select(app.viewStore, typeof what === 'function' ? what(world()) : what)
   await screen.findByLabelText('Clear the selection')
   /** Types a number into the field of a slider. Of several with one label, `place` chooses. */
@@ -93,6 +94,12 @@ describe('a server', () => {
     )
     expect(section('Values')).toMatchInlineSnapshot(`"Values 3 keys x 5 y 5 z 1"`)
     expect(section('Votes')).toBe('')
+  })
+
+  it('has no buttons beside the ring, where the server has a menu', async () => {
+    const { viewStore } = await inspect(sample, server('S1'))
+    viewStore.setState({ stage: 'ring' })
+    await becomes(buttons, '')
   })
 
   it('a follower shows its timer and its leader', async () => {

@@ -117,17 +117,21 @@ describe('a change of members', () => {
     await patiently(() => expect(all('dialog[open]')).toEqual([]))
   })
 
-  it('is at hand in the panel of each server', async () => {
-    all('button[data-server="S6"]')[0]?.click()
-    await click('Promote')
-    all('button[data-server="S7"]')[0]?.click()
-    await click('Add')
-    all('button[data-server="S2"]')[0]?.click()
-    await click('Remove')
-    await click('Make leader')
-    await click('Take a snapshot')
-    all('button[data-server="S1"]')[0]?.click()
-    await click('Make S4 leader')
+  it('is at hand in the menu of each server', async () => {
+    const choices = [
+      ['S6', 'Promote'],
+      ['S7', 'Add'],
+      ['S2', 'Remove'],
+      ['S2', 'Make leader'],
+      ['S2', 'Take a snapshot'],
+      ['S1', 'Make S4 leader'],
+    ]
+    for (const [server, action] of choices) {
+      all(`button[data-server="${server}"]`)[0]?.click()
+      await click(`More: ${server}`)
+      await click(`${action}: ${server}`)
+      await patiently(() => expect(all('[aria-label=Selection]')).toEqual([]))
+    }
     expect(asked).toEqual([
       { type: 'promote', server: 'S6' },
       { type: 'promote', server: 'S7' },

@@ -130,14 +130,6 @@ describe('servers', () => {
     await becomes(crashed, [])
   })
 
-  it('takes a snapshot on every running server', async () => {
-    const { choose, requests } = await openTools(null, `${ledByS3}\nheartbeat S3\nsettle\ncrash S5`)
-    await choose('More', 'Take a snapshot')
-    expect(requests).toEqual(
-      ['S1', 'S2', 'S3', 'S4'].map((server) => ({ type: 'snapshot', server })),
-    )
-  })
-
   it('drops the entries with a snapshot, so that a server that is behind needs it', async () => {
     const { choose, requests } = await openTools(null, `${ledByS3}\nheartbeat S3\nsettle\ncrash S5`)
     await choose('More', 'Snapshot, and drop the entries')
@@ -155,7 +147,7 @@ describe('servers', () => {
     await press('More', find('[aria-label=Tools]'))
     await one('[role=menu]')
     const offered = textsOf('[role=menuitem]:not([aria-disabled=true], :disabled)').join()
-    expect(offered).toContain('Take a snapshot')
+    expect(offered).toContain('Add server')
     expect(offered).not.toContain('Snapshot, and drop the entries')
   })
 

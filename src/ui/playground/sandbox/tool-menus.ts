@@ -30,6 +30,7 @@ export const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Grou
   Crash: (subject) => [
     forEachServer(serverActions.crashOrRestart, subject),
     items(subject, clusterActions.crashLeader, clusterActions.crashAll, clusterActions.restartAll),
+    items(subject, clusterActions.splitVote),
   ],
   Partition: (subject) => [
     [
@@ -40,6 +41,7 @@ export const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Grou
     items(subject, clusterActions.healAll),
   ],
   Drop: (subject) => [
+    forEachServer(serverActions.dropNext, subject),
     lossPercents.map((percent) => ({
       offer: offerOf(lossActions.set, { ...subject, percent }),
       isChosen: percent === subject.world.links.servers.lossPercent,
@@ -53,7 +55,6 @@ export const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Grou
       ...items(subject, toolActions.network, toolActions.disks),
     ],
     [
-      ...items(subject, clusterActions.snapshotAll),
       { offer: offerOf(clusterActions.dropEntries, subject), note: 'for InstallSnapshot' },
       ...items(subject, clusterActions.addServer, toolActions.members),
     ],

@@ -116,11 +116,19 @@ function roomBeside(server: string, { servers, size, disc }: StageLayout) {
   return { maxWidth, maxHeight: size.height - edge }
 }
 
-const firstActions = ['crashOrRestart', 'cutOffOrReconnect', 'put', 'timeOut'] as const
+const firstActions = [
+  'crashOrRestart',
+  'cutOffOrReconnect',
+  'put',
+  'get',
+  'getLocal',
+  'timeOut',
+] as const
 const moreActions = [
   'freezeOrThaw',
   'changeSide',
   'makeLeader',
+  'transfer',
   'compact',
   'promote',
   'demote',

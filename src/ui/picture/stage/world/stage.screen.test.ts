@@ -200,13 +200,29 @@ describe('the stage', () => {
     await openStage({ scenario: threeInStep })
     const offered = '[aria-label=Selection] button'
     click(/^S2, /u)
-    await seesTexts(offered, ['Crash', 'Isolate', 'Put here', 'Time out', 'More…'])
+    await seesTexts(offered, [
+      'Crash',
+      'Isolate',
+      'Put here',
+      'Get here',
+      'Get from memory',
+      'Time out',
+      'More…',
+    ])
     click('Isolate: S2')
     await one('[aria-label="partition S1 S3 | S2: heal"]')
     await seesTexts(offered, [])
     expect(pressed()).toEqual(['S2'])
     click(/^S2, /u)
-    await seesTexts(offered, ['Crash', 'Reconnect', 'Put here', 'Time out', 'More…'])
+    await seesTexts(offered, [
+      'Crash',
+      'Reconnect',
+      'Put here',
+      'Get here',
+      'Get from memory',
+      'Time out',
+      'More…',
+    ])
     click('More: S2')
     await one('[aria-label="Freeze: S2"]')
   })

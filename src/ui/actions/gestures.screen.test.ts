@@ -1,0 +1,200 @@
+import { describe, expect, it } from 'vitest'
+
+import { lastIndex, paperOptions, serverId, type RaftOptions } from '../../core/raft/index'
+import { leaderOf, logOf, serversOf } from '../../core/world/queries'
+import type { Request } from '../../core/world/request'
+import { plainHeader } from '../../core/world/testing/header'
+import { select } from '../../playground/store/selection-store'
+import { toldRun } from '../../playground/testing/linked-run'
+import { recordingOf, toldCluster } from '../../runtime/cluster/testing/told-cluster'
+import { readRun, writeRun } from '../../runtime/recording/run-codec'
+import { finish } from '../../runtime/recording/shared-run'
+import { openStores } from '../parts/stores'
+import { offerOf, type Offer } from './action'
+import { activeFaults } from './active-faults'
+import { clusterActions } from './cluster-actions'
+import { serverActions } from './server-actions'
+
+/** A paused cluster with a leader, in which x=1 is committed. */
+async function openClass(size = 5, seed = 1, options: Partial<RaftOptions> = {}) {
+  const servers = Array.from({ length: size }, (_, i) => serverId(`S${i + 1}`))
+  const header = { ...plainHeader, servers, seed, options: { ...paperOptions, ...options } }
+  const told = toldCluster(header)
+  const { cluster, world } = told
+  const page = { ...openStores(cluster, {}), open: () => {} }
+  async function run(ms = 800): Promise<void> {
+    const end = world().at + ms * 1000
+    while (world().at < end) await cluster.request({ type: 'step' })
+  }
+  async function send(...requests: readonly Request[]): Promise<void> {
+    for (const request of requests) {
+      const answer = cluster.request(request)
+      if (!('key' in request)) await answer
+    }
+  }
+  async function perform(offer: Offer): Promise<void> {
+    expect(offer.whyNot).toBeNull()
+    await send(...offer.requests)
+    await offer.run?.(page)
+  }
+  function offer(name: keyof typeof serverActions, server: string): Offer {
+    const slot = world().servers[serverId(server)]
+    if (slot === undefined) throw new Error(`There is no ${server}.`)
+    return offerOf(serverActions[name], { world: world(), slot })
+  }
+  const put = (key: string) =>
+    send({ type: 'put', key, value: '1', server: null, mode: null, as: null })
+  await run()
+  await put('x')
+  await run()
+  const leader = leaderOf(world()) ?? serverId('S1')
+  const follower = servers.find((id) => id !== leader) ?? leader
+  const steps = () => told.steps.map(({ step }) => step)
+  const recording = () => recordingOf(told.first, steps())
+  const story = () =>
+    toldRun(recording())
+      .story.map(({ sentence }) => sentence)
+      .join('\n')
+  const split = () => offerOf(clusterActions.splitVote, { world: world(), isPaused: true })
+  const act = (name: keyof typeof serverActions, server: string) => perform(offer(name, server))
+  return {
+    ...page,
+    world,
+    run,
+    send,
+    put,
+    perform,
+    offer,
+    act,
+    split,
+    leader,
+    follower,
+    steps,
+    recording,
+    story,
+  }
+}
+
+describe('Time out', () => {
+  it('lets the follower win, and a step says why', async () => {
+    const { act, run, world, follower, story } = await openClass()
+    await act('timeOut', follower)
+    await run()
+    expect(leaderOf(world())).toBe(follower)
+    expect(story()).toContain('is now off. As in Figure 2, servers vote even while they hear')
+  })
+
+  it('takes the leases away, also those that were not safe', async () => {
+    const { act, world, follower, story } = await openClass(5, 1, {
+      reads: 'lease',
+      safeLeases: false,
+    })
+    await act('timeOut', follower)
+    expect(world().options).toMatchObject({ sticky: false, safeLeases: true })
+    expect(story()).toContain('Reads no longer use a lease.')
+  })
+
+  it('leaves the options alone for a heartbeat, and with pre-vote', async () => {
+    const plain = await openClass()
+    expect(plain.offer('timeOut', plain.leader).requests).toHaveLength(1)
+    const { offer, follower } = await openClass(5, 1, { preVote: true })
+    expect(offer('timeOut', follower).requests).toHaveLength(1)
+  })
+})
+
+describe('Split the vote', () => {
+  const cases = [3, 4, 5, 7].flatMap((size) => [0, 25, 40].map((ms) => ({ size, ms })))
+  it.each(cases)('splits $size servers, $ms ms into a write', async ({ size, ms }) => {
+    const { put, perform, split, run, world, story } = await openClass(size, size + ms, {
+      preVote: ms === 40,
+    })
+    await put('y')
+    await run(ms)
+    await perform(split())
+    await run(2000)
+    expect(story()).toContain('The votes split in term')
+    expect(leaderOf(world())).not.toBeNull()
+  })
+
+  it('takes three candidates while five run and none leads', async () => {
+    const { send, leader, perform, split, run, story } = await openClass()
+    await send({ type: 'crash', server: leader, fault: null }, { type: 'restart', server: leader })
+    await perform(split())
+    await run()
+    expect(story()).toMatch(/The votes split in term \d: S\d has \d, S\d has \d and S\d has \d/)
+  })
+
+  it('says why it cannot', async () => {
+    const { send, split, leader, follower } = await openClass(3)
+    await send({ type: 'crash', server: follower, fault: null })
+    expect(split().whyNot).toBe('It takes 2 running followers in the latest term.')
+    await send({ type: 'crash', server: leader, fault: null })
+    expect(split().whyNot).toBe('A majority of the voters must run.')
+    await send({ type: 'cut', from: leader, to: follower })
+    expect(split().whyNot).toBe('Heal all links first.')
+  })
+})
+
+describe('commands at a server', () => {
+  it('read the key that was last written', async () => {
+    const { put, run, act, offer, follower } = await openClass()
+    await put('y')
+    await run()
+    await act('get', follower)
+    await run()
+    const read = { type: 'get', key: 'y', server: follower, as: null }
+    expect(offer('get', follower).requests).toEqual([{ ...read, mode: null }])
+    expect(offer('getLocal', follower).requests).toEqual([{ ...read, mode: 'local' }])
+  })
+
+  it('Put here sends once, and leaves nothing selected', async () => {
+    const { act, run, steps, leader, viewStore } = await openClass()
+    await act('cutOffOrReconnect', leader)
+    select(viewStore, { type: 'server', server: leader })
+    const { length: before } = steps()
+    await act('put', leader)
+    await run(2000)
+    const sent = steps()
+      .slice(before)
+      .flatMap(({ applied }) => applied.sent)
+    expect(sent.filter(({ message }) => message.type === 'ClientRequest')).toHaveLength(1)
+    expect(viewStore.getState().selection).toBeNull()
+  })
+})
+
+describe('Drop the next message', () => {
+  it('waits for a write, loses one copy, and is in the link', async () => {
+    const { act, run, world, leader, follower, story, recording } = await openClass()
+    const faults = () => activeFaults(world()).map(({ label }) => label)
+    await act('dropNext', follower)
+    await run()
+    expect(faults()).toEqual([`${follower} loses next message`])
+    await act('put', leader)
+    await run()
+    expect(faults()).toEqual([])
+    expect(story().match(/is dropped/g)).toHaveLength(1)
+    const ends = Object.values(world().servers).map((slot) => lastIndex(logOf(slot)))
+    expect(new Set(ends).size).toBe(1)
+    const bytes = finish(writeRun({ ...recording(), beside: null }, Infinity)) ?? new Uint8Array()
+    const { records } = recording()
+    expect(finish(readRun(bytes))).toMatchObject({ ending: null, recording: { records } })
+  })
+
+  it('can be cancelled', async () => {
+    const { act, send, run, world, leader, follower, story } = await openClass()
+    await act('dropNext', follower)
+    await send(...activeFaults(world()).flatMap(({ requests }) => requests))
+    await act('put', leader)
+    await run()
+    expect(story()).not.toContain('is dropped')
+  })
+})
+
+it('a refused Add server starts no server', async () => {
+  const { send, run, world, story } = await openClass(3)
+  const add: Request = { type: 'addServer', as: 'voter' }
+  await expect(send(add, add)).rejects.toThrow('is not committed yet')
+  await run()
+  expect(serversOf(world())).toEqual(['S1', 'S2', 'S3', 'S4'])
+  expect(story()).toContain('refuses')
+})

@@ -1,0 +1,90 @@
+import { RequestError } from '../../core/lib/request-error'
+import { isJoint, isVoter, lastPosition, type ServerId } from '../../core/raft/index'
+import { defaultLinkRule } from '../../core/server/links'
+import { configurationIn, currentTermOf, logOf, majorityOf } from '../../core/world/queries'
+import type { ServerSlot, World } from '../../core/world/world'
+import { followNewBranch } from '../../playground/store/new-branch'
+import { queueOf } from '../../runtime/cluster/paused'
+import type { ActionPage } from './action'
+import { healAll } from './active-faults'
+import { electAsInFigure2, isLeader } from './server-actions'
+
+/**
+ * Makes followers campaign in the same term, and gives each of them too few votes. Time is paused meanwhile, because
+ * the request that reaches a voter first gets its vote.
+ */
+export async function splitVote(page: ActionPage): Promise<void> {
+  const { cluster, clusterStore } = page
+  const { moment, isPausedByMove } = cluster.state()
+  const { world, present } = clusterStore.getState()
+  if (world === null) return
+  const isRunning = (present?.world ?? world).perMille > 0 || (moment !== null && isPausedByMove)
+  if (moment !== null) await Promise.all([cluster.fork(), followNewBranch(page, [])])
+  else if (isRunning) await cluster.request({ type: 'pause' })
+  try {
+    await campaignTogether(page, () => clusterStore.getState().world ?? world)
+  } finally {
+    if (isRunning) await cluster.request({ type: 'play' })
+  }
+}
+
+async function campaignTogether({ cluster }: ActionPage, world: () => World): Promise<void> {
+  const split = planSplit(world())
+  if (typeof split === 'string') throw new RequestError(split)
+  const { crashed, candidates, voters } = split
+  for (const request of electAsInFigure2(world())) await cluster.request(request)
+  if (crashed !== null) await cluster.request({ type: 'crash', server: crashed, fault: null })
+  for (const server of candidates)
+    await cluster.request({ type: 'timeout', server, timer: 'election' })
+  await cluster.request({ type: 'advance', ms: defaultLinkRule.delayMinMs })
+  for (const [place, voter] of voters.entries()) {
+    const candidate = candidates[Math.floor((place * candidates.length) / voters.length)]
+    const first = queueOf(world()).findLast(
+      ({ message, from, to }) =>
+        message.type === 'RequestVote' && from === candidate && to === voter,
+    )
+    if (first !== undefined) await cluster.request({ type: 'deliver', message: first.id })
+  }
+}
+
+export function whyNoSplit(world: World): string | null {
+  const split = planSplit(world)
+  return typeof split === 'string' ? split : null
+}
+
+/** Both lists begin with the newest log, so a voter that refuses its own candidate refuses the others too. */
+interface Split {
+  readonly crashed: ServerId | null
+  readonly candidates: readonly ServerId[]
+  readonly voters: readonly ServerId[]
+}
+
+/** The servers' parts in a split vote, or the sentence that says why there can be none. */
+function planSplit(world: World): Split | string {
+  const configuration = configurationIn(world)
+  if (isJoint(configuration)) return 'Joint consensus must end first.'
+  if (healAll(world).length > 0) return 'Heal all links first.'
+  if (world.disk === 'hand') return 'Release the disk writes first.'
+  const running = Object.values(world.servers).filter(
+    ({ id, status }) => status === 'up' && isVoter(configuration, id),
+  )
+  const majority = majorityOf(configuration.voters.length)
+  if (running.length < majority) return 'A majority of the voters must run.'
+  // One of two candidates would win, so it takes a crash or a third candidate.
+  const isOdd = Math.ceil(running.length / 2) >= majority
+  const crashed = isOdd ? (running.find(isLeader)?.id ?? null) : null
+  const left = running.filter(({ id }) => id !== crashed).toSorted(byNewestLog)
+  const term = Math.max(...running.map(currentTermOf))
+  const wanted = isOdd && crashed === null ? 3 : 2
+  const candidates = left
+    .filter((slot) => !isLeader(slot) && currentTermOf(slot) === term)
+    .slice(0, wanted)
+  if (candidates.length < wanted) return `It takes ${wanted} running followers in the latest term.`
+  const voters = left.filter((slot) => !candidates.includes(slot))
+  return { crashed, candidates: candidates.map(({ id }) => id), voters: voters.map(({ id }) => id) }
+}
+
+function byNewestLog(one: ServerSlot, other: ServerSlot): number {
+  const [a, b] = [lastPosition(logOf(one)), lastPosition(logOf(other))]
+  return b.term - a.term || b.index - a.index
+}
