@@ -64,8 +64,9 @@ export function startLiveClients(ports: LiveClientsPorts): LiveClients {
   let registeredAt = -Infinity
 
   return {
-    submit: ({ server, mode, client, isOnce, as: _, ...operation }) =>
+    submit: (request) =>
       new Promise((resolve) => {
+        const { server, mode, client, isOnce, as: _, ...operation } = request
         const host = hosts[client === undefined ? 0 : ids.indexOf(clientId(client))]
         host?.submit(operation, server, resolve, mode, isOnce)
       }),

@@ -74,8 +74,9 @@ export function startSimulatedRun(header: RunHeader, tell: State['tell']): Simul
     ...portsOf(run),
     open: () => open(run),
     now: () => run.time.now(),
-    submit: ({ server, mode, client, isOnce, as: _, ...operation }) =>
+    submit: (request) =>
       new Promise((resolve) => {
+        const { server, mode, client, isOnce, as: _, ...operation } = request
         const [first] = run.clients.values()
         const host = client === undefined ? first : run.clients.get(clientId(client))
         host?.submit(operation, server, resolve, mode, isOnce)

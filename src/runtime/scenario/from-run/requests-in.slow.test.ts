@@ -69,9 +69,10 @@ describe('the requests that are read back from a recording', () => {
 
   it('tell who comes from who has come, and was refused', async () => {
     const { ask, steps, world } = toldCluster(plainHeader)
-    // A leader that has not committed an entry of its own term refuses the change, but the new server stays.
+    // The leader accepts the first change, and refuses the others because that one is not committed.
     const election: readonly Request[] = [
       { type: 'setOptions', options: { noop: false } },
+      { type: 'setRule', rule: 'changeAfterOwnTermCommit', isOn: false },
       { type: 'timeout', server: s1, timer: 'election' },
     ]
     await ask(...election)

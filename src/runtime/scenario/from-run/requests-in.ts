@@ -334,8 +334,8 @@ function isSameList(a: readonly string[], b: readonly string[]): boolean {
 }
 
 /** A command that the user gave to the page's own client, as a request. */
-function submitted({ type: _, operation, ...asking }: Submission): Request {
-  return { ...operation, ...asking, as: null }
+function submitted({ operation, server, mode, isOnce }: Submission): Request {
+  return { ...operation, server, mode, as: null, ...(isOnce && { isOnce }) }
 }
 
 /**
