@@ -179,13 +179,21 @@ export function readRecord(value: unknown): WorldRecord | null {
   return parsed.output as SchemasMatch as WorldRecord
 }
 
-/** Whether a run leaves heartbeats out, or has a slow or full disk. Links have these from version 4 on, and files from 3. */
-export function hasSkipsOrDisks(run: Pick<SharedRun, 'header' | 'records' | 'beside'>): boolean {
-  const isNew = ({ type }: WorldRecord): boolean => type === 'skip' || type === 'disk'
-  const slots = Object.values(run.header.image?.servers ?? {})
+/** Whether a run has something that links have only from version 4 on, and files from version 3. */
+export function needsLatestFormat(run: Pick<SharedRun, 'header' | 'records' | 'beside'>): boolean {
+  const { image } = run.header
+  const pending = Object.values(image?.clients ?? {}).flatMap((client) => client.pending)
   return (
-    slots.some(({ diskSetting }) => diskSetting !== undefined) ||
-    run.records.some(isNew) ||
-    (run.beside?.records.some(isNew) ?? false)
+    Object.values(image?.servers ?? {}).some(({ diskSetting }) => diskSetting !== undefined) ||
+    pending.some(({ isOnce }) => isOnce) ||
+    image?.links.dropsNext !== undefined ||
+    run.records.some(isOfLatestFormat) ||
+    (run.beside?.records.some(isOfLatestFormat) ?? false)
   )
+}
+
+function isOfLatestFormat(record: WorldRecord): boolean {
+  if (record.type === 'links') return record.links.dropsNext !== undefined
+  if (record.type === 'clientStep') return record.inputs.some((input) => 'isOnce' in input)
+  return record.type === 'skip' || record.type === 'disk'
 }

@@ -18,7 +18,7 @@ import {
 import { codeHeader, codeBranches, type CodedBranches } from './codec-header'
 import { codeAsJson, codeRecord, writeByItself } from './codec-record'
 import { firstScene, sceneAfter, type CodecState } from './codec-scene'
-import { hasSkipsOrDisks, readRecord } from './record-schemas'
+import { needsLatestFormat, readRecord } from './record-schemas'
 import { packed } from './schema-parts'
 import { firstEventOf, type BesideBranch, type SharedRun, type Progress } from './shared-run'
 import { readHeader } from './state-schemas'
@@ -43,7 +43,7 @@ export type Recording = Pick<SharedRun, 'header' | 'records' | 'stood' | 'beside
 
 /** The version of the bytes that a run needs. */
 export function formatOf(run: Recording): number {
-  if (hasSkipsOrDisks(run)) return formatOfSkips
+  if (needsLatestFormat(run)) return formatOfSkips
   return run.beside === null && run.stood.length === 0 ? formatOfOne : formatOfTwo
 }
 

@@ -2,7 +2,7 @@ import { endOfString, parseJson } from '../../core/lib/json'
 import { ellipsize } from '../../core/lib/printable'
 import { hashText } from '../../core/world/hash'
 import type { RunHeader, WorldRecord } from '../../core/world/record'
-import { hasSkipsOrDisks, readRecord } from './record-schemas'
+import { needsLatestFormat, readRecord } from './record-schemas'
 import { packed, unknownFields } from './schema-parts'
 import {
   readName,
@@ -59,7 +59,7 @@ function headOf(run: SharedRun): object {
   const events = records.length
   const { records: own, ...other } = beside ?? { records: [] }
   return {
-    format: hasSkipsOrDisks(run) ? fileFormat : olderFormat,
+    format: needsLatestFormat(run) ? fileFormat : olderFormat,
     kind,
     events,
     ...(name === null ? {} : { name }),
