@@ -55,17 +55,11 @@ function worldOf(voters: readonly ServerId[]): World {
 }
 
 it.each([
-  {
-    servers: 5,
-    groups: [
-      ['S1', 'S4'],
-      ['S2', 'S3', 'S5'],
-    ],
-  },
+  { servers: 5, groups: [['S1'], ['S2', 'S3', 'S4', 'S5']] },
   { servers: 3, groups: [['S1'], ['S2', 'S3']] },
   { servers: 4, groups: [['S1'], ['S2', 'S3', 'S4']] },
 ])(
-  'of $servers servers the leader keeps a minority, with those that are down',
+  'of $servers servers the leader is cut off alone, wherever the crashed one sits',
   ({ servers, groups }) => {
     const ids = Array.from({ length: servers }, (_, i) => serverId(`S${i + 1}`))
     expect(splitRequest(worldOf(ids))).toEqual({ type: 'partition', groups })

@@ -145,18 +145,10 @@ function raftOf(id: string | null, world: World): Server['raft'] | undefined {
   return id === null ? undefined : world.servers[serverId(id)]?.server?.raft
 }
 
-/** A partition that leaves the leader with a minority, while the other side can elect a new leader. */
+/** Cuts off the leader alone, because the other side needs all servers that still run to elect a new one. */
 export function splitRequest(world: World): Request {
   const ids = votersOf(configurationIn(world))
   const leader = leaderOf(world) ?? ids[0]
-  const isDown = (id: ServerId) => world.servers[id]?.server == null
-  // Only running servers are counted: those that are down vote on neither side.
-  const others = ids
-    .filter((id) => id !== leader)
-    .toSorted((a, b) => Number(isDown(b)) - Number(isDown(a)))
-  const minority = Math.floor((ids.length - 1) / 2)
-  const side: readonly ServerId[] =
-    leader === undefined ? [] : [leader, ...others.slice(0, minority - 1)]
-  const groups = [side, ids.filter((id) => !side.includes(id))]
+  const groups = [ids.filter((id) => id === leader), ids.filter((id) => id !== leader)]
   return { type: 'partition', groups: groups.filter((group) => group.length > 0) }
 }

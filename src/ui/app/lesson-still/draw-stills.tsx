@@ -19,12 +19,13 @@ import { DialogContext } from '../../parts/Dialog'
 import { StoresContext, type Stores } from '../../parts/stores'
 import { FirstSizeContext, type Size } from '../../parts/use-size'
 import { lostAt, partGone } from '../../picture/layout/detail'
+import { layoutStage } from '../../picture/layout/stage-layout'
 import { leadOf, standingPart } from '../../picture/links/standing'
 import { specOf } from '../../picture/slide/picture-spec'
 import { viewOf } from '../../picture/slide/SlidePicture'
 import styles from '../App.module.css'
 import { createMarkup } from './markup'
-import { layoutOf, type StageFacts, type StillFlight } from './place-labels'
+import type { StageFacts, StillFlight } from './place-labels'
 import type { LessonStills, StepStill } from './show-still'
 
 /** The size of the stage and of the logs in a still. It lies between their sizes on a phone and on a laptop. */
@@ -112,7 +113,7 @@ function labelsOf(lesson: Lesson, step: number): readonly StepLabel[] {
 
 function factsOf(world: World, now: number, size: Size): StageFacts {
   const ring = { size, servers: serversOf(world), sides: partitionOf(world) }
-  const layout = layoutOf(ring)
+  const layout = layoutStage(ring.servers, size)
   const inFlight = [...entries(world.inFlight)].map(([, flight]) => flight)
   const flights = inFlight.flatMap((flight): StillFlight[] => {
     const lane = layout.lane(flight.from, flight.to)

@@ -1,10 +1,9 @@
 import type { ServerId } from '../../../core/raft/index'
 import type { Side } from '../../../core/world/partition'
 import type { Size } from '../../parts/use-size'
-import { arrangeRing } from '../../picture/layout/arrange'
 import { arrangeNotes, emptyArrangement, groundOf } from '../../picture/layout/arrange-notes'
 import { divideOf } from '../../picture/layout/divide'
-import { layoutStage, type StageLayout } from '../../picture/layout/stage-layout'
+import { layoutStage } from '../../picture/layout/stage-layout'
 import { placeFlights, sceneOf, type FlightBox } from '../../picture/links/place-flights'
 import { sizeOf, translation } from '../../picture/links/standing'
 
@@ -22,13 +21,9 @@ export interface StillFlight extends Pick<FlightBox, 'lane' | 'part'> {
   readonly isSwallowed: boolean
 }
 
-export function layoutOf({ servers, sides, size }: Omit<StageFacts, 'flights'>): StageLayout {
-  return layoutStage(servers, size, {}, arrangeRing(servers, sides, size))
-}
-
 /** Places notes and messages as `Notes` and `Flights` do. The build can't, because only a browser can measure words. */
 export function placeLabels(stage: HTMLElement, facts: StageFacts): void {
-  const layout = layoutOf(facts)
+  const layout = layoutStage(facts.servers, facts.size)
   const divide = divideOf(facts.sides, layout)?.points ?? []
   const layer = stage.querySelector('[data-note]')?.parentElement
   const { notes } = layer

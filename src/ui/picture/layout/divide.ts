@@ -14,8 +14,8 @@ export interface Divide {
 }
 
 /**
- * One straight line between two sides. If there are more, or the user has mixed their servers, every side but the
- * largest gets a line around it. Null without a partition.
+ * One straight line between two sides. If there are more, or no such line fits, every side but the largest gets a
+ * line around it. That line is narrow between its servers, so that it passes those of other sides. Null without a partition.
  */
 export function divideOf(sides: readonly Side[], layout: StageLayout): Divide | null {
   const hulls = sides
@@ -26,7 +26,7 @@ export function divideOf(sides: readonly Side[], layout: StageLayout): Divide | 
   const straight = hulls.length === 2 ? lineBetween(one, other, layout) : null
   if (straight !== null) return straight
   const room = sideRoom(sides, layout)
-  const outlines = hulls.slice(0, -1).map((hull) => outlineAround(hull, room))
+  const outlines = hulls.slice(0, -1).map((hull) => outlineAround(hull, room, layout.disc / 6))
   return { path: outlines.join(''), end: one[0], points: [] }
 }
 

@@ -40,21 +40,23 @@ export function gapBetween(groups: readonly (readonly Point[])[]): number {
   return Math.min(...distances)
 }
 
-/** An outline at a distance from the corners of a convex polygon, which go clockwise. Its own corners are round. */
-export function outlineAround(points: readonly Point[], distance: number): string {
+/**
+ * An outline around the corners of a convex polygon, which go clockwise. It goes round each corner at `radius`, and
+ * along each side at the distance `beside`, which may be less.
+ */
+export function outlineAround(points: readonly Point[], radius: number, beside = radius): string {
   const [first] = points
   if (first === undefined) return ''
+  const arc = `A${radius} ${radius} 0`
   if (points.length === 1) {
-    const { x, y } = first
-    const [left, right] = [at(x - distance, y), at(x + distance, y)]
-    return `M${left}A${distance} ${distance} 0 1 1 ${right}A${distance} ${distance} 0 1 1 ${left}Z`
+    const [left, right] = [-radius, radius].map((dx) => at({ x: first.x + dx, y: first.y }))
+    return `M${left}${arc} 1 1 ${right}${arc} 1 1 ${left}Z`
   }
-  const sides = points.map((from, i) =>
-    sideOf(from, points[(i + 1) % points.length] ?? from, distance),
-  )
+  const sides = points.map((from, i) => sideOf(from, points[i + 1] ?? first, radius, beside))
   const path = sides.map(({ start, end }, i) => {
-    const next = sides[(i + 1) % sides.length]
-    return `${i === 0 ? `M${start}` : ''}L${end}A${distance} ${distance} 0 0 1 ${next?.start ?? start}`
+    const next = sides[(i + 1) % sides.length]?.start ?? start
+    const isLongArc = turnsRight(points[i + 1] ?? first, next, end)
+    return `${i === 0 ? `M${at(start)}` : ''}L${at(end)}${arc} ${Number(isLongArc)} 1 ${at(next)}`
   })
   return `${path.join('')}Z`
 }
@@ -71,16 +73,17 @@ export function discsAlong(points: readonly Point[], radius: number): readonly D
   })
 }
 
-/** Moves one side of the outline outwards. The order is clockwise on the screen, so outwards is to the left. */
-function sideOf(from: Point, to: Point, distance: number) {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
-  const out = {
-    x: ((to.y - from.y) / length) * distance,
-    y: (-(to.x - from.x) / length) * distance,
-  }
-  return { start: at(from.x + out.x, from.y + out.y), end: at(to.x + out.x, to.y + out.y) }
+/** One side of the outline, from circle to circle. The order is clockwise on the screen, so outwards is to the left. */
+function sideOf(from: Point, to: Point, radius: number, beside: number) {
+  const length = distance(from, to) || 1
+  const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length]
+  // Circles that overlap meet halfway.
+  const inset = Math.min(length / 2, Math.sqrt(radius ** 2 - beside ** 2))
+  const out = Math.sqrt(radius ** 2 - inset ** 2)
+  const along = (far: number) => ({ x: from.x + far * x + out * y, y: from.y + far * y - out * x })
+  return { start: along(inset), end: along(length - inset) }
 }
 
-function at(x: number, y: number): string {
+function at({ x, y }: Point): string {
   return `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`
 }

@@ -2,7 +2,7 @@ import type { Size } from '../../parts/use-size'
 import type { Point } from './lane'
 
 /** The positions of the servers: equal angles on an ellipse that fills the stage, with S1 on top. */
-export interface Ring {
+interface Ring {
   /** The diameter of a server's disc. */
   readonly disc: number
   readonly places: readonly Point[]
@@ -30,7 +30,8 @@ export function fontFor(size: Size): number {
   return Math.round(Math.min(30, Math.max(12, extentOf(size) / 35)))
 }
 
-export function layoutRing(count: number, size: Size, angles = anglesOf(count)): Ring {
+export function layoutRing(count: number, size: Size): Ring {
+  const angles = anglesOf(count)
   const share = count <= 3 ? 0.19 : count <= 5 ? 0.165 : count <= 7 ? 0.135 : 0.115
   const wanted = Math.max(fullDisc + 2, extentOf(size) * share)
   const [xs, ys] = [angles.map(Math.cos), angles.map(Math.sin)]
@@ -57,7 +58,7 @@ export function layoutRing(count: number, size: Size, angles = anglesOf(count)):
 }
 
 /** The angles clockwise from the top. Two servers are side by side. */
-export function anglesOf(count: number): readonly number[] {
+function anglesOf(count: number): readonly number[] {
   const first = count === 2 ? -Math.PI : -Math.PI / 2
   return Array.from({ length: count }, (_, i) => first + (2 * Math.PI * i) / count)
 }

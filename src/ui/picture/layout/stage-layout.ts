@@ -3,7 +3,7 @@ import type { Peer } from '../../../core/server/messages'
 import type { Spot } from '../../../playground/store/selection-store'
 import type { Size } from '../../parts/use-size'
 import { laneAlong, linkLine, reversed, type Lane, type Point } from './lane'
-import { fontFor, haloRoom, layoutRing, type Ring } from './ring'
+import { fontFor, haloRoom, layoutRing } from './ring'
 
 /**
  * The positions of the servers, and the paths between them. A pure function of the servers, the stage's size, and
@@ -40,8 +40,8 @@ export function layoutStage(
   servers: readonly ServerId[],
   size: Size,
   moved: Moved = {},
-  ring: Ring = layoutRing(servers.length, size),
 ): StageLayout {
+  const ring = layoutRing(servers.length, size)
   const { placeAt, spotAt } = spotsOn(size, ring.disc)
   const [radius, font] = [ring.disc / 2, fontFor(size)]
   const places = new Map<string, Point>()

@@ -1,14 +1,12 @@
 import { useMemo, type ReactNode } from 'react'
 
 import { serverId } from '../../../core/raft/index'
-import { arrangeRing } from '../layout/arrange'
 import { divideOf } from '../layout/divide'
 import type { RingStore } from '../layout/ring-model'
 import { StageContext } from '../layout/stage-context'
 import { layoutStage, type Moved } from '../layout/stage-layout'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './Stage.module.css'
-import { useRingTransition } from './use-ring-transition'
 import { useStageBox } from './use-stage-box'
 
 interface StageFrameProps {
@@ -25,16 +23,12 @@ export function StageFrame(props: StageFrameProps) {
   const { element, size, servers, loop, notes } = useStageBox(ring)
   // The sides as text, so that equal ones compare as equal.
   const named = useFrameStore(ring, ({ sides }) => sides?.().map((side) => side.join(' ')) ?? [])
-  const target = useMemo(() => {
-    const sides = named.map((side) => side.split(' ').map(serverId))
-    return { sides, places: size && arrangeRing(servers, sides, size) }
-  }, [size, servers, named])
-  const places = useRingTransition(target.places, size)
   const arranged = useMemo(() => {
-    if (size === null || places === null) return null
-    const layout = layoutStage(servers, size, moved, places)
-    return { layout, sides: target.sides, divide: divideOf(target.sides, layout) }
-  }, [servers, size, target, places, moved])
+    if (size === null) return null
+    const sides = named.map((side) => side.split(' ').map(serverId))
+    const layout = layoutStage(servers, size, moved)
+    return { layout, sides, divide: divideOf(sides, layout) }
+  }, [servers, size, named, moved])
   const shared = useMemo(
     () => arranged && { ...arranged, ring, loop, notes, focusedLink, isOnSlide },
     [arranged, ring, loop, notes, focusedLink, isOnSlide],

@@ -180,6 +180,16 @@ describe('the stage', () => {
     `)
   })
 
+  it('leaves every server in its seat when the sides of a partition are mixed', async () => {
+    const seatsAfter = async (lines: string) => {
+      await openStage({ scenario: `cluster S1 S2 S3 S4 S5\nready\n${lines}` })
+      return attributesOf('.react-flow__node', 'style').slice(-5)
+    }
+    const seats = await seatsAfter('')
+    expect(await seatsAfter('part S1,S3|S2,S4,S5')).toEqual(seats)
+    expect(all('[data-divide]')).toHaveLength(1)
+  })
+
   it('shows the sides of a partition, and marks a stale answer', async () => {
     await openStage({ scenario: `${staleRead}put C x=3 @S1\nput D x=4 @S2` })
     await one('[data-client][data-state=wrong]')

@@ -52,11 +52,7 @@ export function useMoving() {
       onNodeDragStop(_: unknown, { id, position }: Node) {
         const { world } = clusterStore.getState()
         const to = joinedAt(middleOf(position))
-        if (world !== null && to !== null) {
-          // The others stay where they are, or the new side would move away from under the server.
-          for (const [other, place] of layout.servers) if (other !== id) moveTo(other, place)
-          ask(...changeSide(world, serverId(id), to))
-        }
+        if (world !== null && to !== null) ask(...changeSide(world, serverId(id), to))
         setDrag(null)
       },
       onKeyDown(event: KeyboardEvent) {

@@ -1,0 +1,40 @@
+import { describe, expect, it } from 'vitest'
+
+import { serverId } from '../../../core/raft/index'
+import { divideOf } from './divide'
+import { distance } from './lane'
+import { layoutStage } from './stage-layout'
+
+const serversUpTo = (count: number) =>
+  Array.from({ length: count }, (_, i) => serverId(`S${i + 1}`))
+const sidesOf = (...sides: readonly string[]) => sides.map((side) => side.split(' ').map(serverId))
+const laptop = { width: 640, height: 520 }
+
+describe.each([laptop, { width: 422, height: 229 }, { width: 390, height: 342 }])(
+  'on a stage of $width × $height',
+  (size) => {
+    it.each([2, 3, 5])('one line cuts off any minority of neighbours among %i servers', (count) => {
+      const servers = serversUpTo(count)
+      const layout = layoutStage(servers, size)
+      for (const first of servers.keys()) {
+        for (let cut = 1; cut <= count / 2; cut++) {
+          const turned = [...servers.slice(first), ...servers.slice(0, first)]
+          const sides = [turned.slice(0, cut), turned.slice(cut)]
+          const gaps = divideOf(sides, layout)?.points.flatMap((point) =>
+            [...layout.servers.values()].map((server) => distance(server, point)),
+          )
+          expect(gaps?.length, sides.join(' | ')).toBeGreaterThan(0)
+          expect(Math.min(...(gaps ?? [])), sides.join(' | ')).toBeGreaterThan(layout.disc / 2)
+        }
+      }
+    })
+  },
+)
+
+it.each([
+  { why: 'three sides', sides: sidesOf('S1', 'S2', 'S3 S4 S5'), outlines: 2 },
+  { why: 'mixed sides', sides: sidesOf('S1 S3', 'S2 S4 S5'), outlines: 1 },
+])('$why get a line around each but the largest', ({ sides, outlines }) => {
+  const divide = divideOf(sides, layoutStage(serversUpTo(5), laptop))
+  expect(divide?.path.match(/Z/gu)).toHaveLength(outlines)
+})
