@@ -69,7 +69,7 @@ export function HeroStage() {
   )
 }
 
-/** The role of a server, and the end of its log. */
+/** The role of a server, and its newest commands. */
 function Label({ id }: { readonly id: string }) {
   const word = useFrameStore(useStores().clusterStore, ({ world }) => {
     const view = serverView(world, serverId(id))
@@ -77,9 +77,7 @@ function Label({ id }: { readonly id: string }) {
   })
   return (
     <ServerLabel id={id} word={word}>
-      <span aria-hidden="true">
-        <MiniLog server={id} room={7} />
-      </span>
+      <MiniLog server={id} />
     </ServerLabel>
   )
 }

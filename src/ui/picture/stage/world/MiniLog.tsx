@@ -12,31 +12,30 @@ import type { World } from '../../../../core/world/world'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { EntryCell } from '../../logs/EntryCell'
-import { cellText, fitText } from '../../logs/log-texts'
+import { commandText, fitText, isSession } from '../../logs/log-texts'
 import styles from './MiniLog.module.css'
 
-interface MiniLogProps {
-  readonly server: string
-  /** The number of characters that fit into an entry. */
-  readonly room: number
-}
-
+/** How many commands are shown, and how many characters of each. */
 const shown = 2
+const room = 7
 
-/** A server's newest entries in small. */
-export function MiniLog({ server, room }: MiniLogProps) {
+/** A server's newest commands in small. No-ops and sessions are left out, because a new visitor can't know them. */
+export function MiniLog({ server }: { readonly server: string }) {
   const { log, solid } = useFrameStore(useStores().clusterStore, ({ world }) =>
     logIn(world, server),
   )
-  const first = Math.max(firstIndex(log), lastIndex(log) - shown + 1)
-  const cells = Array.from({ length: shown }, (_, i) => {
-    const index = first + i
-    const entry = entryAt(log, logIndex(index))
-    if (entry === undefined) return null
-    const text = fitText(cellText(entry), room)
-    return <EntryCell key={index} term={entry.term} text={text} isCommitted={index <= solid} />
-  })
-  return <span className={styles.log}>{cells}</span>
+  const cells = []
+  for (let at: number = lastIndex(log); at >= firstIndex(log) && cells.length < shown; at--) {
+    const entry = entryAt(log, logIndex(at))
+    if (entry?.type !== 'command' || isSession(commandText(entry))) continue
+    const text = fitText(commandText(entry), room)
+    cells.unshift(<EntryCell key={at} term={entry.term} text={text} isCommitted={at <= solid} />)
+  }
+  return (
+    <span className={styles.log} aria-hidden="true">
+      {cells}
+    </span>
+  )
 }
 
 /** A server's log, and its last solid entry. A crash loses the commit index. */
