@@ -59,6 +59,7 @@ export function Introduction({ firstRun }: { readonly firstRun: FirstRun }) {
               Skip the introduction
             </button>
           </PageBar>
+          <div data-dock />
           <ol>
             {parts.map((title, i) => (
               <li key={title} aria-current={i === part ? 'step' : undefined}>

@@ -81,7 +81,7 @@ function MovesOrOutcome({ puzzle, prediction }: BoardProps) {
   useSpoken(title + why)
   // A screen reader can still find the last announcement, so an outcome must not outlast its picture.
   useLayoutEffect(() => (title === '' ? undefined : () => speak('')), [title])
-  // A card would cover what the learner selects next, so the board itself describes the selected message.
+  // A card would move what the learner selects next, so the board itself describes the selected message.
   useLayoutEffect(() => {
     cardStore.setState({ isOff: true })
     return () => cardStore.setState({ isOff: false })

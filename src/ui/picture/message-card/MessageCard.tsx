@@ -26,7 +26,6 @@ import { cardStore } from './card-store'
 import { sendAndClose } from './catch-message'
 import { receiverOf, summaryOf, type Receiver } from './comparison'
 import { flightAt } from './looked-at'
-import { placeCard, type Obstacle } from './place-card'
 import { progressText } from './progress-text'
 import { useCatching } from './use-catching'
 
@@ -85,8 +84,13 @@ function Selected({ id, layer, canDrop }: SelectedProps) {
       layer={layer}
       drop={canDrop ? offerOf(messageActions.drop, { world, id, isPaused }) : null}
     />,
-    document.body,
+    dockOf(layer),
   )
+}
+
+/** The place beside the ring that the page keeps for the card. It takes no room while it is empty. */
+function dockOf(layer: HTMLElement): Element {
+  return layer.closest('main, [data-slide]')?.querySelector('[data-dock]') ?? layer
 }
 
 interface CardProps {
@@ -103,9 +107,9 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
   const { run } = useRequest('notice')
   const card = useRef<HTMLElement>(null)
   const { id, from, to, message } = flight
-  usePlace(card, layer, flight)
   useKeyboardFocus(card, layer)
   useEffect(() => {
+    card.current?.scrollIntoView({ block: 'nearest' })
     cardStore.setState({ id })
     return () => cardStore.setState({ id: null })
   }, [id])
@@ -132,8 +136,12 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
         </button>
       </div>
       <Content message={message} receiver={receiver} />
-      {drop !== null && !isGone && <Progress flight={flight} />}
-      {drop !== null && <PausedActions id={id} />}
+      {drop !== null && (
+        <div className={styles.foot}>
+          {!isGone && <Progress flight={flight} />}
+          <PausedActions id={id} />
+        </div>
+      )}
     </section>
   )
 }
@@ -202,65 +210,4 @@ function useKeyboardFocus(card: RefObject<HTMLElement | null>, layer: HTMLElemen
       next?.focus({ preventScroll: true })
     }
   }, [card, layer])
-}
-
-/** Puts the card beside its message. It doesn't follow one that moves, or its buttons could not be hit. */
-function usePlace(
-  card: RefObject<HTMLElement | null>,
-  layer: HTMLElement,
-  { from, to }: InFlight,
-): void {
-  const { layout } = useStage()
-  const pausedAt = useFrameStore(useStores().clusterStore, ({ world }) =>
-    world?.perMille === 0 ? world.at : null,
-  )
-  useEffect(() => {
-    const { current } = card
-    const stage = layer.closest('[role=group]')
-    if (current === null || stage === null) return
-    current.style.setProperty('--scale', String(Math.min(1.8, Math.max(1, layout.font / 18))))
-    const place = () => {
-      const ends = `[data-server="${CSS.escape(from)}"], [data-server="${CSS.escape(to)}"]`
-      const message = boxesOf(layer, selectedMessage, 20_000, 10)
-      const servers = boxesOf(stage, ends, 3000, 8)
-      const obstacles = [
-        ...message,
-        ...servers,
-        ...boxesOf(stage, '[data-server], [data-note], [data-message] button', 60, 0),
-        ...boxesOf(document, '#root :is(.btn, input, select)', 60, 0),
-        ...boxesOf(document, '[data-panel=narration]', 4000, 0),
-        ...boxesOf(document, 'th[scope=row]', 2000, 4),
-        ...boxesOf(document, '[data-slide] td > *', 300, 0),
-        // A negative cost draws the card onto the stage.
-        ...boxesOf(stage, ':scope > *', -500, 0).slice(0, 1),
-      ]
-      const near = message[0] ?? servers[0] ?? stage.getBoundingClientRect()
-      const { clientWidth: width, clientHeight: height } = document.documentElement
-      const anchor = { x: near.x + near.width / 2, y: near.y + near.height / 2 }
-      const { x, y } = placeCard(current.getBoundingClientRect(), anchor, obstacles, {
-        width,
-        height,
-      })
-      current.style.setProperty('translate', `${x}px ${y}px`)
-    }
-    place()
-    const observer = new ResizeObserver(place)
-    // A new layout may arrive while the browser reports sizes, and it calls a new observer at that time a loop.
-    const frame = requestAnimationFrame(() => observer.observe(current))
-    addEventListener('resize', place)
-    addEventListener('scroll', place)
-    return () => {
-      cancelAnimationFrame(frame)
-      observer.disconnect()
-      removeEventListener('resize', place)
-      removeEventListener('scroll', place)
-    }
-  }, [card, layer, layout, from, to, pausedAt])
-}
-
-function boxesOf(root: ParentNode, selector: string, cost: number, room: number): Obstacle[] {
-  return [...root.querySelectorAll(selector)].map((element) => {
-    const { x, y, width, height } = element.getBoundingClientRect()
-    return { x: x - room, y: y - room, width: width + 2 * room, height: height + 2 * room, cost }
-  })
 }

@@ -4,6 +4,8 @@ import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { page } from 'vitest/browser'
 
 import { patiently } from '../../../core/lib/testing/patiently'
+import { setPresenting } from '../../../playground/store/navigate'
+import { select } from '../../../playground/store/selection-store'
 import { createStillCluster } from '../../../playground/store/still-cluster'
 import type { Request } from '../../../core/world/request'
 import { sampleMessages } from '../../../core/world/testing/sample-messages'
@@ -11,9 +13,10 @@ import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { App } from '../../app/App'
 import '../../parts/base.css'
 import '../../parts/tokens.css'
-import { StoresContext, openStores } from '../../parts/stores'
+import { StoresContext, openStores, type Stores } from '../../parts/stores'
 
 let root: Root
+let stores: Stores
 const asked: Request[] = []
 
 beforeEach(async () => {
@@ -24,7 +27,7 @@ beforeEach(async () => {
     return still.request(each)
   }
   root = createRoot(document.body.appendChild(document.createElement('div')))
-  const stores = openStores({ ...still, request }, {})
+  stores = openStores({ ...still, request }, {})
   root.render(createElement(StoresContext, { value: stores }, createElement(App)))
 })
 
@@ -66,19 +69,42 @@ it('a click behind a moving message pauses and opens its card, and Drop plays on
   expect(find('[role=tabpanel]').dataset['tab']).toBe('story')
   await patiently(() => expect(document.body.textContent.match(/prevLogTerm/g)).toHaveLength(1))
 
-  for (const [width, height] of [
-    [844, 390],
-    [390, 844],
-  ] as const) {
-    await page.viewport(width, height)
-    await patiently(() => {
-      const { left, top, right, bottom } = card().getBoundingClientRect()
-      expect(Math.min(left, top, width - right, height - bottom)).toBeGreaterThan(0)
-    })
-  }
-
   find('[aria-label="Drop this message"]').click()
   const drop = { type: 'drop', message: sampleMessages()[0]?.id }
   await patiently(() => expect(asked.slice(1)).toEqual([drop, { type: 'play' }]))
   expect(errors).toEqual([])
 })
+
+const views = [
+  { width: 1280, height: 720, font: 14, presented: 17 },
+  { width: 768, height: 1024, font: 14, presented: 14 },
+  { width: 844, height: 390, font: 14, presented: 14 },
+  { width: 390, height: 844, font: 14, presented: 14 },
+].flatMap(({ presented, ...view }) => [
+  { ...view, isPresenting: false },
+  { ...view, isPresenting: true, font: presented },
+])
+
+it.each(views)(
+  'the card is in view and covers nothing at $width × $height (Present: $isPresenting)',
+  async ({ width, height, font, isPresenting }) => {
+    await page.viewport(width, height)
+    setPresenting(stores.viewStore, isPresenting)
+    select(stores.viewStore, { type: 'message', id: sampleMessages()[0]!.id })
+    await patiently(() => {
+      const card = find('[aria-label="Selected message"]')
+      expect(parseFloat(getComputedStyle(card).fontSize)).toBeGreaterThanOrEqual(font)
+      const box = find('[data-dock]').getBoundingClientRect()
+      expect(Math.min(box.x, box.y, width - box.right, height - box.bottom)).toBeGreaterThan(-1)
+      expect(box.height).toBeGreaterThan(200)
+      const others = '[data-stage], [aria-label=Tools], [role=grid] th, [aria-label=Panels]'
+      const covered = [...document.querySelectorAll(others)].filter((other) => {
+        const { left, top, right, bottom } = other.getBoundingClientRect()
+        const across = Math.min(right, box.right) - Math.max(left, box.left)
+        const down = Math.min(bottom, box.bottom) - Math.max(top, box.top)
+        return across > 1 && down > 1
+      })
+      expect(covered).toEqual([])
+    })
+  },
+)

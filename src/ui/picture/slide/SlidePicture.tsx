@@ -117,6 +117,7 @@ function ClusterPicture(
             </div>
           )}
         </div>
+        <div className={styles.dock} data-dock />
         <div className={styles.key}>
           <PictureKey view={view} />
         </div>

@@ -81,6 +81,7 @@ export function Screen() {
             </Region>
           </div>
         )}
+        <div className={styles.dock} data-dock />
         {isPresenting ? <PresentCorner /> : <Panels className={styles.panels} />}
       </main>
     </div>

@@ -45,7 +45,7 @@ export function HeroFlights() {
   )
   return (
     <StageContext value={withTraffic}>
-      <Flights Card={CardLoader} />
+      <Flights />
     </StageContext>
   )
 }
