@@ -35,7 +35,7 @@ export function MessageBody({ message, receiver, inLesson }: MessageBodyProps) {
       {compared?.result == null && !isAsking && <p>{messagePurpose(message)}</p>}
       <dl className={styles.fields}>
         {fields.map(([name, value]) => (
-          <div key={name} data-wide={name.length + value.length > 20}>
+          <div key={name}>
             <dt>{name}</dt>
             <dd>{value}</dd>
           </div>
