@@ -29,7 +29,7 @@ export function pressOf(event: KeyboardEvent, hasKeys: boolean, isPointerFocus: 
         'input:not([type=checkbox], [type=radio], [type=range]), textarea, select, [contenteditable=true]',
       ) != null,
     isInLine: target instanceof HTMLInputElement,
-    isInDialog: document.querySelector('dialog[open], [popover]:popover-open') !== null,
+    isInDialog: document.querySelector('dialog[open], [popover=auto]:popover-open') !== null,
     isOnControl: target?.closest('button, a, input, summary, [role=button], [role=tab]') != null,
     isPointerFocus,
     hasShift: event.shiftKey,

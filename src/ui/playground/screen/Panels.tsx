@@ -47,6 +47,12 @@ export function Panels({ className }: { readonly className: string | undefined }
     if (front !== 'story') tabs.current?.querySelector(`#tab-${front}`)?.scrollIntoView(options)
     else tabs.current?.querySelector('[role=tablist]')?.scrollTo({ left: 0 })
   }, [front])
+  function choose(tab: Tab['id']): void {
+    if (tab === 'selection') viewStore.setState({ selectionBehind: null })
+    else showPanel(viewStore, tab)
+    // On a phone, only the tabs are in view at first.
+    tabs.current?.parentElement?.scrollIntoView({ block: 'nearest' })
+  }
   return (
     <aside className={`${className} ${styles.panels}`} aria-label="Panels">
       <h2 className="vh">The story and the panels</h2>
@@ -57,11 +63,7 @@ export function Panels({ className }: { readonly className: string | undefined }
           className={styles.tabs}
           tabs={tabsOf(panel, selection, hasChaos)}
           chosen={front}
-          onChoose={(tab) =>
-            tab === 'selection'
-              ? viewStore.setState({ selectionBehind: null })
-              : showPanel(viewStore, tab)
-          }
+          onChoose={choose}
         />
         <ViewMenu />
       </div>

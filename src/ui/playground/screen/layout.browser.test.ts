@@ -42,6 +42,7 @@ async function crashOften({ cluster }: Stores): Promise<void> {
 }
 
 const storyRows = 'ol[aria-label=Story] > li'
+const servers = 'button[data-server]'
 const logRows = '[role=grid] tbody th'
 
 function all(selector: string): readonly Element[] {
@@ -56,6 +57,14 @@ function edgesInView(element: Element): readonly boolean[] {
 
 function wholeInView(selector: string): number {
   return all(selector).filter((element) => edgesInView(element).every(Boolean)).length
+}
+
+/** How many servers a finger can reach in their middle. */
+function serversInView(): number {
+  return all(servers).filter((disc) => {
+    const { x, y, width, height } = disc.getBoundingClientRect()
+    return disc.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+  }).length
 }
 
 function stageBox(): readonly number[] {
@@ -84,7 +93,6 @@ describe('the layout of the screen', () => {
   it.each([
     [1280, 720],
     [768, 1024],
-    [390, 844],
   ])('keeps the story and the logs in view beside a selection, at %i×%i', async (width, height) => {
     const stores = await open('sandbox', width, height)
     await crashOften(stores)
@@ -101,6 +109,7 @@ describe('the layout of the screen', () => {
     [390, 844],
   ])('begins a long story with a whole row, at %i×%i', async (width, height) => {
     await crashOften(await open('sandbox', width, height))
+    await page.getByRole('tab', { name: 'Story' }).click()
     await patiently(() => expect(wholeInView(`${storyRows}:last-child`)).toBe(1))
     const topRow = all(storyRows).find((row) => edgesInView(row).includes(true))
     expect(topRow && edgesInView(topRow)).toEqual([true, true])
@@ -124,5 +133,43 @@ describe('the layout of the screen', () => {
     setPresenting(viewStore, true)
     await patiently(() => expect(all('[aria-label="Stop presenting"]')).toHaveLength(1))
     await patiently(() => expect(wholeInView(logRows)).toBe(5))
+  })
+})
+
+describe('a phone', () => {
+  it.each(['intro', 'sandbox'] as const)('gives the ring two fifths of the %s', async (name) => {
+    await open(name, 390, 844)
+    expect(stageBox()[3]).toBeGreaterThanOrEqual(0.4 * 844)
+  })
+
+  it('shows five rows of the story below the ring', async () => {
+    await crashOften(await open('sandbox', 390, 844))
+    await page.getByRole('tab', { name: 'Story' }).click()
+    await patiently(() => expect(wholeInView(storyRows)).toBeGreaterThanOrEqual(5))
+    expect(serversInView()).toBe(5)
+  })
+
+  it('keeps the logs in view at a selection, whose tab brings its panel', async () => {
+    const { viewStore } = await open('sandbox', 390, 844)
+    select(viewStore, { type: 'server', server: s2 })
+    await patiently(() => expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch('On disk'))
+    expect(wholeInView(logRows)).toBe(5)
+    viewStore.setState(({ selection }) => ({ selectionWithoutMenu: selection }))
+    await page.getByRole('tab', { name: 'S2' }).click()
+    await patiently(() => expect(wholeInView('[aria-label="Clear the selection"]')).toBe(1))
+    expect(serversInView()).toBe(5)
+  })
+
+  it.each([
+    [390, 844],
+    [844, 390],
+  ])('has the menu of a server below the ring, at %i×%i', async (width, height) => {
+    await open('sandbox', width, height)
+    await page.getByRole('button', { name: /^S2,/u }).first().click()
+    await page.getByRole('button', { name: 'More: S2' }).click()
+    const [, top = 0, , stageHeight = 0] = stageBox()
+    const menu = all('[aria-label=Selection]')[0]?.getBoundingClientRect()
+    expect(menu?.top).toBeGreaterThanOrEqual(top + stageHeight)
+    expect(menu?.bottom).toBe(height)
   })
 })

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react'
+import { useLayoutEffect, useRef, useState, type ComponentProps, type RefObject } from 'react'
 
 import { peerName } from '../../../../core/explain/words'
 import type { World } from '../../../../core/world/world'
@@ -11,6 +11,7 @@ import { usePerform } from '../../../actions/use-perform'
 import { useStores } from '../../../parts/stores'
 import { useDataStore } from '../../../parts/use-data-store'
 import { useFrameStore } from '../../../parts/use-frame-store'
+import { useMedia } from '../../../parts/use-media'
 import { pointAt } from '../../layout/lane'
 import { Note } from '../../layout/Notes'
 import { useStage } from '../../layout/stage-context'
@@ -21,7 +22,7 @@ import { closeMenu, discOf, selectedLinkButton, useServerMenu } from './use-serv
 
 type Subject = Extract<Selection, { readonly type: 'server' | 'link' }>
 
-/** A short menu beside the selected server or link. */
+/** A short menu beside the selected server or link, or on a phone below the ring. */
 export function SelectionBar() {
   const selection = useFrameStore(useStores().viewStore, (state) =>
     state.selection === state.selectionWithoutMenu ? null : state.selection,
@@ -52,7 +53,8 @@ function Buttons({ subject }: { readonly subject: Subject }) {
   const line = subject.type === 'link' ? layout.line(subject.a, subject.b) : null
   const server = subject.type === 'server' ? subject.server : subject.b
   const name = subject.type === 'server' ? subject.server : 'this link'
-  const room = owner === null ? undefined : roomBeside(owner, layout)
+  const isSheet = useMedia('(max-width: 599px), (max-height: 499px)')
+  const room = owner === null || isSheet ? undefined : roomBeside(owner, layout)
   const isNarrow = room !== undefined && room.maxWidth < twoColumns[isOpen ? 'all' : 'first']
   // One column has no room for all actions.
   const offers = !isOpen ? first : isNarrow ? more : [...first, ...more]
@@ -67,17 +69,8 @@ function Buttons({ subject }: { readonly subject: Subject }) {
     perform(offer)
   }
   if (first.length === 0) return null
-  return (
-    <Note
-      ref={menu}
-      style={room}
-      at={line === null ? server : pointAt(line, 0.5)}
-      className={`${styles.selection} nopan nowheel`}
-      isMenu
-      data-wide={!isNarrow && (isOpen || layout.size.height < tallStage)}
-      role="group"
-      aria-label="Selection"
-    >
+  const content = (
+    <>
       <b>{titleOf(subject)}</b>
       {offers.map((offer, i) => (
         <ActionButton
@@ -100,8 +93,29 @@ function Buttons({ subject }: { readonly subject: Subject }) {
           {isOpen ? 'Less' : 'More…'}
         </button>
       )}
+    </>
+  )
+  const className = `${styles.selection} nopan nowheel`
+  const props = { ref: menu, className, role: 'group', 'aria-label': 'Selection' }
+  if (isSheet) return <Sheet {...props}>{content}</Sheet>
+  return (
+    <Note
+      {...props}
+      style={room}
+      at={line === null ? server : pointAt(line, 0.5)}
+      isMenu
+      data-wide={!isNarrow && (isOpen || layout.size.height < tallStage)}
+    >
+      {content}
     </Note>
   )
+}
+
+/** A popover, because the stage clips all else that is in it. */
+function Sheet(props: ComponentProps<'div'> & { readonly ref: RefObject<HTMLDivElement | null> }) {
+  const { ref } = props
+  useLayoutEffect(() => ref.current?.showPopover(), [ref])
+  return <div {...props} popover="manual" />
 }
 
 function titleOf(subject: Subject): string {
