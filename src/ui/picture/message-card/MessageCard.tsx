@@ -90,7 +90,7 @@ function Selected({ id, layer, canDrop }: SelectedProps) {
 
 /** The place beside the ring that the page keeps for the card. It takes no room while it is empty. */
 function dockOf(layer: HTMLElement): Element {
-  return layer.closest('main, [data-slide]')?.querySelector('[data-dock]') ?? layer
+  return layer.closest('main, [data-slide]')?.querySelector('[data-dock]') ?? document.body
 }
 
 interface CardProps {
@@ -195,8 +195,6 @@ function PausedActions({ id }: { readonly id: MessageId }) {
     </div>
   )
 }
-
-const selectedMessage = '[data-selected=true] button'
 
 /** If the message was selected with a key, the focus moves to the card, and afterwards back to the stage. */
 function useKeyboardFocus(card: RefObject<HTMLElement | null>, layer: HTMLElement): void {

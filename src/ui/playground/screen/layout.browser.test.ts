@@ -72,6 +72,44 @@ function stageBox(): readonly number[] {
   return [x, y, width, height]
 }
 
+describe('a phone', () => {
+  it.each(['intro', 'sandbox'] as const)('gives the ring two fifths of the %s', async (name) => {
+    await open(name, 390, 844)
+    expect(stageBox()[3]).toBeGreaterThanOrEqual(0.4 * 844)
+  })
+
+  it('shows five rows of the story below the ring', async () => {
+    await crashOften(await open('sandbox', 390, 844))
+    await page.getByRole('tab', { name: 'Story' }).click()
+    await patiently(() => expect(wholeInView(storyRows)).toBeGreaterThanOrEqual(5))
+    expect(serversInView()).toBe(5)
+  })
+
+  it('keeps the logs in view at a selection, whose tab brings its panel', async () => {
+    const { viewStore } = await open('sandbox', 390, 844)
+    select(viewStore, { type: 'server', server: s2 })
+    await patiently(() => expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch('On disk'))
+    expect(wholeInView(logRows)).toBe(5)
+    viewStore.setState(({ selection }) => ({ selectionWithoutMenu: selection }))
+    await page.getByRole('tab', { name: 'S2' }).click()
+    await patiently(() => expect(wholeInView('[aria-label="Clear the selection"]')).toBe(1))
+    expect(serversInView()).toBe(5)
+  })
+
+  it.each([
+    [390, 844],
+    [844, 390],
+  ])('has the menu of a server below the ring, at %i×%i', async (width, height) => {
+    await open('sandbox', width, height)
+    await page.getByRole('button', { name: /^S2,/u }).first().click()
+    await page.getByRole('button', { name: 'More: S2' }).click()
+    const [, top = 0, , stageHeight = 0] = stageBox()
+    const menu = all('[aria-label=Selection]')[0]?.getBoundingClientRect()
+    expect(menu?.top).toBeGreaterThanOrEqual(top + stageHeight)
+    expect(menu?.bottom).toBe(height)
+  })
+})
+
 describe('the layout of the screen', () => {
   it.each([
     [1440, 900],
@@ -133,43 +171,5 @@ describe('the layout of the screen', () => {
     setPresenting(viewStore, true)
     await patiently(() => expect(all('[aria-label="Stop presenting"]')).toHaveLength(1))
     await patiently(() => expect(wholeInView(logRows)).toBe(5))
-  })
-})
-
-describe('a phone', () => {
-  it.each(['intro', 'sandbox'] as const)('gives the ring two fifths of the %s', async (name) => {
-    await open(name, 390, 844)
-    expect(stageBox()[3]).toBeGreaterThanOrEqual(0.4 * 844)
-  })
-
-  it('shows five rows of the story below the ring', async () => {
-    await crashOften(await open('sandbox', 390, 844))
-    await page.getByRole('tab', { name: 'Story' }).click()
-    await patiently(() => expect(wholeInView(storyRows)).toBeGreaterThanOrEqual(5))
-    expect(serversInView()).toBe(5)
-  })
-
-  it('keeps the logs in view at a selection, whose tab brings its panel', async () => {
-    const { viewStore } = await open('sandbox', 390, 844)
-    select(viewStore, { type: 'server', server: s2 })
-    await patiently(() => expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch('On disk'))
-    expect(wholeInView(logRows)).toBe(5)
-    viewStore.setState(({ selection }) => ({ selectionWithoutMenu: selection }))
-    await page.getByRole('tab', { name: 'S2' }).click()
-    await patiently(() => expect(wholeInView('[aria-label="Clear the selection"]')).toBe(1))
-    expect(serversInView()).toBe(5)
-  })
-
-  it.each([
-    [390, 844],
-    [844, 390],
-  ])('has the menu of a server below the ring, at %i×%i', async (width, height) => {
-    await open('sandbox', width, height)
-    await page.getByRole('button', { name: /^S2,/u }).first().click()
-    await page.getByRole('button', { name: 'More: S2' }).click()
-    const [, top = 0, , stageHeight = 0] = stageBox()
-    const menu = all('[aria-label=Selection]')[0]?.getBoundingClientRect()
-    expect(menu?.top).toBeGreaterThanOrEqual(top + stageHeight)
-    expect(menu?.bottom).toBe(height)
   })
 })

@@ -371,12 +371,13 @@ it('the stage of the first page shows the last two entries of each server', asyn
 
 it('the stage of the first page shows no log until it has a command', async () => {
   const scenario = 'cluster S1 S2 S3\nready\ntimeout S1\nsettle'
-  const { cluster, clusterStore } = await openStage({ scenario }, createElement(HeroStage))
+  const { cluster } = await openStage({ scenario }, createElement(HeroStage))
   await becomes(labels, ['leader', 'follower', 'follower'])
   const put = { type: 'put', key: 'x', value: '1', server: s1, mode: null, as: null } as const
   cluster.request(put).catch(() => {})
   // The page's client opens its session first.
-  const length = () => clusterStore.getState().world?.servers[s1]?.server?.raft.log.entries.size
-  while (length() !== 3) await cluster.request({ type: 'step' })
-  await becomes(() => labels()[0], 'leader term 1 x=1')
+  await waitFor(async () => {
+    await cluster.request({ type: 'step' })
+    expect(labels()[0]).toBe('leader term 1 x=1')
+  })
 })
