@@ -23,6 +23,7 @@ export {
   entryAt,
   entryBytes,
   firstIndex,
+  firstIndexOfTermAt,
   lastIndex,
   lastIndexOfTerm,
   lastPosition,

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { select } from '../../playground/store/selection-store'
 import { Icon } from './Icon'
 import styles from './Panel.module.css'
+import { useTintOf } from './picture-context'
 import { useStores } from './stores'
 
 interface SectionProps {
@@ -69,4 +70,19 @@ export function PanelHead({ title, icon, children }: PanelHeadProps) {
 /** Shows why a request failed, beside the control that sent it. */
 export function Problem({ text }: { readonly text: string | null }) {
   return text === null ? null : <p className={styles.problem}>{text}</p>
+}
+
+/** A term's number on its colour, after the words in `children`. */
+export function TermChip({
+  term,
+  children,
+}: {
+  readonly term: number
+  readonly children?: ReactNode
+}) {
+  return (
+    <span className="chip" data-tint={useTintOf()(term)}>
+      {children}term {term}
+    </span>
+  )
 }

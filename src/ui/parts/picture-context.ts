@@ -4,6 +4,7 @@ import type { LinkRules } from '../../core/server/links'
 import type { World } from '../../core/world/world'
 import type { Supposition, Target } from '../../runtime/scenario/language/syntax'
 import { usualParts, type PicturePart } from '../../runtime/scenario/language/picture-parts'
+import { tintOf } from './server/server-view'
 
 export type Parts = ReadonlySet<PicturePart>
 
@@ -62,4 +63,11 @@ export function isLesson({ kind }: PictureSpec): boolean {
 
 export function showsSerials(parts: Parts): boolean {
   return parts.has('serials') || parts.has('sessions')
+}
+
+/** Gives the number of a term's colour. `TermColours` provides one that keeps the terms in view apart. */
+export const TintContext = createContext(tintOf)
+
+export function useTintOf(): typeof tintOf {
+  return useContext(TintContext)
 }

@@ -167,7 +167,7 @@ export function spokenServer(id: string, view: ServerView): string {
   return `${id}, ${role}${standing}${other}, term ${view.term}${votes}, log ends at ${view.lastIndex}, commit ${view.commitIndex}`
 }
 
-/** The number of a term's colour, 1 to 8, or 0 before the first term. The term's number is always shown too. */
+/** The number of a term's usual colour, 1 to 8, or 0 before the first term. The term's number is always shown too. */
 export function tintOf(term: number): number {
   return term === 0 ? 0 : ((term - 1) % 8) + 1
 }

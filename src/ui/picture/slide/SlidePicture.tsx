@@ -13,6 +13,7 @@ import {
   type PictureSpec,
 } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
+import { TermColours } from '../../parts/TermColours'
 import { PictureKey } from '../stage/world/PictureKey'
 import { SlideStage } from '../stage/world/WorldStage'
 import styles from './SlidePicture.module.css'
@@ -78,7 +79,11 @@ export function SlidePicture(props: SlidePictureProps) {
         </Region>
       </div>
     )
-  return <ClusterPicture {...{ spec, view, isLive, isMoving }} futures={props.futures} />
+  return (
+    <TermColours>
+      <ClusterPicture {...{ spec, view, isLive, isMoving }} futures={props.futures} />
+    </TermColours>
+  )
 }
 
 function ClusterPicture(

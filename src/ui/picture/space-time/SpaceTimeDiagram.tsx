@@ -2,6 +2,7 @@ import { memo, useMemo, type KeyboardEvent, type MouseEvent } from 'react'
 
 import type { MessageId } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
+import { useTintOf } from '../../parts/picture-context'
 import styles from './SpaceTime.module.css'
 import {
   SpaceTimeLanes,
@@ -43,6 +44,7 @@ interface DiagramProps {
  * a click is matched to the nearest event or message by its position.
  */
 export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: DiagramProps) {
+  const tint = useTintOf()
   const { width, height } = view
   const { layout, labels } = useMemo(() => {
     const layout = layOut(model, view, lit)
@@ -86,7 +88,7 @@ export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: D
           )}
         </clipPath>
       </defs>
-      <Lanes layout={layout} lit={lit} />
+      <Lanes tint={tint} layout={layout} lit={lit} />
       <g aria-hidden="true" clipPath="url(#space-time-plot)">
         <Lines layout={layout} />
       </g>
@@ -99,7 +101,7 @@ export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: D
       >
         <Points layout={layout} steps={steps} focused={lit?.last ?? moment} />
       </g>
-      <Labels labels={labels} />
+      <Labels tint={tint} labels={labels} />
     </svg>
   )
 }

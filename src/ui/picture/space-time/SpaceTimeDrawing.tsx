@@ -23,14 +23,23 @@ import {
  */
 
 const token = (name: string) => `var(--${name})`
-const termColour = (term: number) => token(term === 0 ? 'muted' : `t${tintOf(term)}`)
+const termColour = (term: number, tint = tintOf) => token(term === 0 ? 'muted' : `t${tint(term)}`)
+
+interface Tinted {
+  /** The page's colours of the terms. A file has the usual ones. */
+  readonly tint?: typeof tintOf | undefined
+}
 
 interface LayerProps {
   readonly layout: Layout
 }
 
 /** The lanes with their names and the numbers of events, over the past and future of the selection. */
-export function SpaceTimeLanes({ layout, lit }: LayerProps & { readonly lit: Lit | null }) {
+export function SpaceTimeLanes({
+  layout,
+  lit,
+  tint,
+}: LayerProps & Tinted & { readonly lit: Lit | null }) {
   const { isDown, begin, end, lanes, ticks, breaks } = layout
   const [top, bottom] = [(lanes[0]?.u ?? 0) - 10, (lanes.at(-1)?.u ?? 0) + 10]
   const cone = lit === null ? null : conePaths(layout, lit)
@@ -62,7 +71,12 @@ export function SpaceTimeLanes({ layout, lit }: LayerProps & { readonly lit: Lit
             {lane.name ?? laneName(lane.id)}
           </text>
           {firstTerm(bars) > 0 && (
-            <TermChip term={firstTerm(bars)} x={isDown ? u : begin - 18} y={isDown ? 32 : u} />
+            <TermChip
+              tint={tint}
+              term={firstTerm(bars)}
+              x={isDown ? u : begin - 18}
+              y={isDown ? 32 : u}
+            />
           )}
           {lane.kind !== 'server' && (
             <path
@@ -72,7 +86,7 @@ export function SpaceTimeLanes({ layout, lit }: LayerProps & { readonly lit: Lit
             />
           )}
           {bars.map((bar) => (
-            <RoleBar key={bar.event} layout={layout} bar={bar} u={u} />
+            <RoleBar key={bar.event} layout={layout} bar={bar} u={u} tint={tint} />
           ))}
         </g>
       ))}
@@ -97,12 +111,17 @@ const roleEdges = {
 }
 
 /** A bar shows a server's role by its width and edges, and the term by colour. */
-function RoleBar({ layout, bar, u }: LayerProps & { readonly bar: Bar; readonly u: number }) {
+function RoleBar({
+  layout,
+  bar,
+  u,
+  tint,
+}: LayerProps & Tinted & { readonly bar: Bar; readonly u: number }) {
   const { role, term } = bar
   if (role === 'down') return null
   return (
     <g stroke={token('text')}>
-      <rect {...barBox(layout, bar, u)} fill={termColour(term)} strokeWidth="0.75" />
+      <rect {...barBox(layout, bar, u)} fill={termColour(term, tint)} strokeWidth="0.75" />
       {role !== 'follower' && (
         <path d={barEdges(layout, bar, u)} strokeWidth="1.25" {...roleEdges[role]} />
       )}
@@ -117,7 +136,10 @@ function firstTerm(bars: readonly Bar[]): number {
 }
 
 /** The labels beside events, each on a plate that hides the lines behind it. Screen readers get the events' names instead. */
-export function SpaceTimeLabels({ labels }: { readonly labels: readonly PlacedLabel[] }) {
+export function SpaceTimeLabels({
+  labels,
+  tint,
+}: Tinted & { readonly labels: readonly PlacedLabel[] }) {
   const plates = labels.map(
     ({ x, y, width }) => `M${round(x)} ${round(y - 11)}h${round(width)}v14h${-round(width)}z`,
   )
@@ -136,7 +158,7 @@ export function SpaceTimeLabels({ labels }: { readonly labels: readonly PlacedLa
             {text}
           </text>
         ) : (
-          <TermChip key={`term ${event}`} term={term} x={x + width / 2} y={y - 4} />
+          <TermChip key={`term ${event}`} tint={tint} term={term} x={x + width / 2} y={y - 4} />
         ),
       )}
     </g>
@@ -144,10 +166,14 @@ export function SpaceTimeLabels({ labels }: { readonly labels: readonly PlacedLa
 }
 
 /** A term's number on the term's colour, around a point. */
-function TermChip({ term, x, y }: Readonly<Record<'term' | 'x' | 'y', number>>) {
+function TermChip({ term, x, y, tint }: Tinted & Readonly<Record<'term' | 'x' | 'y', number>>) {
   const width = chipWidth(term)
   return (
-    <g transform={`translate(${round(x)} ${round(y)})`} fill={termColour(term)} textAnchor="middle">
+    <g
+      transform={`translate(${round(x)} ${round(y)})`}
+      fill={termColour(term, tint)}
+      textAnchor="middle"
+    >
       <rect x={-width / 2} y="-7" width={width} height="14" rx="2" stroke={token('text')} />
       <text y="4" fill={token('on-strong')} fontFamily={token('mono')} fontWeight="600">
         {term}

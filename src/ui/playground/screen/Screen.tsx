@@ -7,6 +7,7 @@ import { panelOf } from '../../../playground/store/navigate'
 import { useShortcuts } from '../../actions/use-shortcuts'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
+import { TermColours } from '../../parts/TermColours'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { LogGrid } from '../../picture/logs/world/LogGrid'
 import { Stage } from '../../picture/stage/world/Stage'
@@ -31,6 +32,14 @@ const ChaosSummary = lazy(async () => (await import('../chaos/ChaosReport')).Cha
  * without the panels. The style sheet arranges the parts for each size of window.
  */
 export function Screen() {
+  return (
+    <TermColours>
+      <Parts />
+    </TermColours>
+  )
+}
+
+function Parts() {
   const { cluster, clusterStore, viewStore } = useStores()
   const view = useFrameStore(viewStore, (state) => state.stage)
   const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)

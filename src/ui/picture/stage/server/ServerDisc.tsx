@@ -1,8 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 
 import type { ServerId } from '../../../../core/raft/index'
-import { tintOf } from '../../../parts/server/server-view'
-import { usePicture } from '../../../parts/picture-context'
+import { usePicture, useTintOf } from '../../../parts/picture-context'
 import { useMedia } from '../../../parts/use-media'
 import styles from './ServerDisc.module.css'
 import { fullDisc, haloRoom } from '../../layout/ring'
@@ -53,6 +52,7 @@ interface DiscProps {
  * member or whose role is unknown is hollow, and one that is down is grey with a red cross. It needs no cluster.
  */
 export function Disc({ name, disc, view, term, children }: DiscProps) {
+  const tintOf = useTintOf()
   const { role, status } = view
   const radius = disc / 2
   const hasTerm = term !== null && role !== 'down' && disc >= fullDisc

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest'
+
+import { firstOwners, giveColours } from './TermColours'
+
+it('the first eight terms have their usual colours', () => {
+  expect(giveColours(firstOwners, [8, 0, 3, 1])).toBe(firstOwners)
+})
+
+it('a term passes over the colours of those in view, and keeps its own when they go', () => {
+  const owners = giveColours(firstOwners, [9, 2, 1])
+  expect(owners).toEqual([1, 2, 9, 4, 5, 6, 7, 8])
+  expect(giveColours(owners, [9])).toBe(owners)
+  expect(giveColours(owners, [9, 3])).toEqual([1, 2, 9, 3, 5, 6, 7, 8])
+})
+
+it('of more terms than colours, the first eight get one', () => {
+  const inView = [81, 73, 65, 57, 49, 41, 33, 25, 17, 9, 1]
+  expect(new Set(giveColours(firstOwners, inView))).toEqual(new Set(inView.slice(0, 8)))
+})
