@@ -1,6 +1,7 @@
 import { useRef, useState, type PointerEvent, type ReactNode } from 'react'
 
-import { tintOf } from '../../parts/server/server-view'
+import { useTintOf } from '../../parts/picture-context'
+import { useTimelineTerms } from '../../parts/TermColours'
 import { useSize } from '../../parts/use-size'
 import styles from './StepSlider.module.css'
 import type { Player } from './player'
@@ -153,6 +154,8 @@ interface TermLineProps {
 
 /** The line behind the dots of a slider, in the colours of the terms. */
 export function TermLine({ terms, lastTerm = 0, width }: TermLineProps) {
+  const tintOf = useTintOf()
+  useTimelineTerms(terms)
   const labelOf = (term: number) =>
     term === terms.at(-1) && term < lastTerm ? `terms ${term}–${lastTerm}` : `term ${term}`
   const stretches = terms.flatMap((term, i) => {

@@ -6,6 +6,7 @@ import { quietAt } from '../../../playground/story/timeline/quiet-lookup'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import type { EventPlayer } from './player'
+import { useTintOf } from '../../parts/picture-context'
 import styles from './Timeline.module.css'
 import { drawTimeline, timeText, chipWidth, type Row, type Bar } from './timeline-picture'
 import { eventAtX, xOf, type View } from './timeline-view'
@@ -36,7 +37,7 @@ export const TimelinePicture = memo(function TimelinePicture({
   width,
   pitch,
 }: TimelinePictureProps) {
-  const picture = drawTimeline(timeline, servers, view, width)
+  const picture = drawTimeline(timeline, servers, view, width, useTintOf())
   const bottom = top + servers.length * pitch
   const layer = (Part: ComponentType<TimelineLaneProps>) =>
     picture.rows.map((row, i) => (

@@ -5,7 +5,7 @@ import { minGapEvents } from '../../../playground/story/timeline/quiet-lookup'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import { at, emptyList, slice, type List } from '../../../core/lib/persistent-list'
-import { tintOf } from '../../parts/server/server-view'
+import { tintOf as usualTintOf } from '../../parts/server/server-view'
 import { axisEvents, eventsIn, exactEventAtX, xOf, eventAtX, type View } from './timeline-view'
 
 /** The timeline as rectangles: a row for each server, the role by height, the term by colour. */
@@ -47,6 +47,7 @@ export function drawTimeline(
   servers: readonly string[],
   view: View,
   width: number,
+  tintOf = usualTintOf,
 ): TimelinePicture {
   const x = (event: number) => xOf(view, width, event)
   const end = Math.min(width, x(timeline.last.event))
@@ -55,7 +56,7 @@ export function drawTimeline(
   return {
     rows: servers.map((id) => ({
       id,
-      ...drawLane(timeline.lanes[id] ?? emptyList(), view, timeline.last.event, width),
+      ...drawLane(timeline.lanes[id] ?? emptyList(), view, timeline.last.event, width, tintOf),
       crashes: marks.of('crash', id),
       restarts: marks.of('restart', id),
       truncations: marks.of('truncation', id),
@@ -179,6 +180,7 @@ function drawLane(
   view: View,
   last: number,
   width: number,
+  tintOf: typeof usualTintOf,
 ): { readonly bars: readonly Bar[]; readonly chips: readonly Chip[] } {
   const bars: Bar[] = []
   const chips: Chip[] = []

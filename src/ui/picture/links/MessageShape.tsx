@@ -1,7 +1,6 @@
 import type { Message } from '../../../core/server/messages'
 import { Icon } from '../../parts/Icon'
-import { usePicture } from '../../parts/picture-context'
-import { tintOf } from '../../parts/server/server-view'
+import { usePicture, useTintOf } from '../../parts/picture-context'
 import type { Tag } from '../layout/ring-model'
 import { EntryCell } from '../logs/EntryCell'
 import styles from './Flights.module.css'
@@ -35,6 +34,7 @@ interface TaggedShapeProps {
  * and a reply is pale. An entry in it is a cell of its own term. It takes plain values, so it serves traces too.
  */
 export function TaggedShape({ term, isReply, tag, heading }: TaggedShapeProps) {
+  const tintOf = useTintOf()
   const hasTerms = usePicture().parts.has('terms')
   const tint = term === null ? 0 : tintOf(hasTerms ? term : 1)
   const look = { 'data-tint': tint, 'data-reply': isReply }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import { tintOf } from '../../parts/server/server-view'
+import { useTintOf } from '../../parts/picture-context'
 import styles from './EntryCell.module.css'
 import { isQuiet as isQuietText } from './log-texts'
 
@@ -38,6 +38,7 @@ interface EntryCellProps {
  * its size from the text around it, or from `--cell-width` and `--cell-height`.
  */
 export function EntryCell(props: EntryCellProps) {
+  const tintOf = useTintOf()
   const { term, text, isCommitted, form = 'stacked', mark, tries } = props
   const isNumber = term !== null && form !== 'blank' && (form === 'narrow' || text === '')
   const isQuiet = props.isQuiet ?? isQuietText(text)

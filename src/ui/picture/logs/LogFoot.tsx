@@ -1,7 +1,7 @@
 import type { KeyboardEvent, PointerEvent } from 'react'
 
 import { firstIndex } from '../../../core/raft/index'
-import { tintOf } from '../../parts/server/server-view'
+import { useTintOf } from '../../parts/picture-context'
 import styles from './LogGrid.module.css'
 import { termRuns } from './log-view'
 import type { Grid } from './use-grid'
@@ -32,6 +32,7 @@ export function LogFoot({ grid, words }: LogFootProps) {
 
 /** A whole log as a strip: the terms as colours if they are known, and a frame around the visible part. */
 function LogOverview({ grid }: Pick<LogFootProps, 'grid'>) {
+  const tintOf = useTintOf()
   const { end, firstSeen, centre } = grid
   const { start, reference } = grid.model
   const columns = end - start + 1
