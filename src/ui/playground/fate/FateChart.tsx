@@ -3,7 +3,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { grouped } from '../../../core/explain/words'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { useShown } from '../../actions/playback/use-shown'
-import { tintOf } from '../../parts/server/server-view'
+import { TermChip } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText, useRequest } from '../../parts/use-request'
@@ -54,10 +54,7 @@ export function FateChart({
         <p className={styles.answer} role={fate.problem === null ? undefined : 'alert'}>
           {fate.problem ?? (
             <>
-              Entry {index} of{' '}
-              <span className="chip" data-tint={tintOf(term)}>
-                term {term}
-              </span>{' '}
+              Entry {index} of <TermChip term={term} />{' '}
               <b>
                 {answerWords(
                   fate.isPreview && shown === undefined ? null : fate.samples,

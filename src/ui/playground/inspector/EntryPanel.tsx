@@ -20,8 +20,7 @@ import { entryActions, type EntrySubject } from '../../actions/entry-actions'
 import { usePerform } from '../../actions/use-perform'
 import { entryWords } from '../../picture/logs/world/entry-words'
 import panel from '../../parts/Panel.module.css'
-import { Section, Fields, PanelHead } from '../../parts/Section'
-import { tintOf } from '../../parts/server/server-view'
+import { Section, Fields, PanelHead, TermChip } from '../../parts/Section'
 import { useSteadyWorld } from './use-steady-world'
 
 /** One log entry: its command and client, which servers have it, and whether it can still be lost. */
@@ -43,11 +42,7 @@ export function EntryPanel({
     <>
       <PanelHead title={`Index ${index}`}>
         <span>at {server}</span>
-        {entry !== undefined && (
-          <span className="chip" data-tint={tintOf(entry.term)}>
-            term {entry.term}
-          </span>
-        )}
+        {entry !== undefined && <TermChip term={entry.term} />}
       </PanelHead>
       <div className={panel.actions}>
         {offers

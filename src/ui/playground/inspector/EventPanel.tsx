@@ -14,8 +14,7 @@ import { offerOf } from '../../actions/action'
 import { eventActions, eventMessageActions } from '../../actions/event-actions'
 import { usePerform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
-import { PanelHead, Problem, Section } from '../../parts/Section'
-import { tintOf } from '../../parts/server/server-view'
+import { PanelHead, Problem, Section, TermChip } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { MessageBody } from '../../picture/message-card/MessageBody'
@@ -68,11 +67,7 @@ function Told({ seen }: { readonly seen: SeenEvent }) {
     <>
       <PanelHead title={`Event ${event}`}>
         <span>at {ms(applied.world.at)} ms</span>
-        {id !== null && term !== undefined && (
-          <span className="chip" data-tint={tintOf(term)}>
-            {id} in term {term}
-          </span>
-        )}
+        {id !== null && term !== undefined && <TermChip term={term}>{id} in </TermChip>}
       </PanelHead>
       <EventActions seen={seen} />
       <Reason boxes={boxes} />

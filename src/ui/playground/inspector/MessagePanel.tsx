@@ -18,8 +18,7 @@ import { messageActions } from '../../actions/message-actions'
 import { isTimePaused } from '../../actions/paused'
 import { usePerform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
-import { Section, PanelHead, Problem } from '../../parts/Section'
-import { tintOf } from '../../parts/server/server-view'
+import { Section, PanelHead, Problem, TermChip } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { usePolled } from '../../parts/use-polled'
@@ -62,11 +61,7 @@ export function MessagePanel({ id }: { readonly id: MessageId }) {
         <span>
           {peerName(from)} to {peerName(to)}
         </span>
-        {term !== null && (
-          <span className="chip" data-tint={tintOf(term)}>
-            term {term}
-          </span>
-        )}
+        {term !== null && <TermChip term={term} />}
       </PanelHead>
       <MessageActions id={id} />
       <Section title="Progress" note={isGone ? fate : progressText(known, now)}>

@@ -16,8 +16,8 @@ import type { ServerSlot } from '../../../core/world/world'
 import { usePerform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
-import { Section, Fields, PanelHead, Problem } from '../../parts/Section'
-import { drawnRole, roleWord, tintOf } from '../../parts/server/server-view'
+import { Section, Fields, PanelHead, Problem, TermChip } from '../../parts/Section'
+import { drawnRole, roleWord } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { usePolled } from '../../parts/use-polled'
@@ -98,9 +98,7 @@ function PanelHeadOf({ slot }: { readonly slot: ServerSlot }) {
   return (
     <PanelHead title={slot.id} icon={<RoleGlyph role={role} size={24} />}>
       <span>{roleWord({ status: slot.status, role })}</span>
-      <span className="chip" data-tint={tintOf(term)}>
-        term {term}
-      </span>
+      <TermChip term={term} />
     </PanelHead>
   )
 }
