@@ -69,8 +69,18 @@ function Buttons({ subject }: { readonly subject: Subject }) {
     perform(offer)
   }
   if (first.length === 0) return null
-  const content = (
-    <>
+  const Box = isSheet ? Sheet : Note
+  return (
+    <Box
+      ref={menu}
+      style={room}
+      at={line === null ? server : pointAt(line, 0.5)}
+      className={`${styles.selection} nopan nowheel`}
+      isMenu
+      data-wide={!isNarrow && (isOpen || layout.size.height < tallStage)}
+      role="group"
+      aria-label="Selection"
+    >
       <b>{titleOf(subject)}</b>
       {offers.map((offer, i) => (
         <ActionButton
@@ -93,29 +103,20 @@ function Buttons({ subject }: { readonly subject: Subject }) {
           {isOpen ? 'Less' : 'More…'}
         </button>
       )}
-    </>
-  )
-  const className = `${styles.selection} nopan nowheel`
-  const props = { ref: menu, className, role: 'group', 'aria-label': 'Selection' }
-  if (isSheet) return <Sheet {...props}>{content}</Sheet>
-  return (
-    <Note
-      {...props}
-      style={room}
-      at={line === null ? server : pointAt(line, 0.5)}
-      isMenu
-      data-wide={!isNarrow && (isOpen || layout.size.height < tallStage)}
-    >
-      {content}
-    </Note>
+    </Box>
   )
 }
 
-/** A popover, because the stage clips all else that is in it. */
-function Sheet(props: ComponentProps<'div'> & { readonly ref: RefObject<HTMLDivElement | null> }) {
-  const { ref } = props
+type SheetProps = ComponentProps<typeof Note> & { readonly ref: RefObject<HTMLDivElement | null> }
+
+/** Takes the place of a note. It is a popover, because the stage clips all else that is in it. */
+function Sheet({ ref, className, role, 'aria-label': label, children }: SheetProps) {
   useLayoutEffect(() => ref.current?.showPopover(), [ref])
-  return <div {...props} popover="manual" />
+  return (
+    <div ref={ref} className={className} role={role} aria-label={label} popover="manual">
+      {children}
+    </div>
+  )
 }
 
 function titleOf(subject: Subject): string {
