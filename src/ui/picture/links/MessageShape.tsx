@@ -1,7 +1,6 @@
 import type { Message } from '../../../core/server/messages'
 import { Icon } from '../../parts/Icon'
-import { usePicture } from '../../parts/picture-context'
-import { tintOf } from '../../parts/server/server-view'
+import { usePicture, useTintOf } from '../../parts/picture-context'
 import type { Tag } from '../layout/ring-model'
 import { EntryCell } from '../logs/EntryCell'
 import styles from './Flights.module.css'
@@ -36,7 +35,7 @@ interface TaggedShapeProps {
  */
 export function TaggedShape({ term, isReply, tag, heading }: TaggedShapeProps) {
   const hasTerms = usePicture().parts.has('terms')
-  const look = { 'data-tint': tintOfMessage(term, hasTerms), 'data-reply': isReply }
+  const look = { 'data-tint': useMessageTint(term), 'data-reply': isReply }
   if (tag === null) return <span className={styles.dot} {...look} />
   return (
     <span className={styles.shape} {...look}>
@@ -78,11 +77,12 @@ export function Trail({
   term,
   isLost,
 }: Pick<TaggedShapeProps, 'term'> & { readonly isLost: boolean }) {
-  const hasTerms = usePicture().parts.has('terms')
-  return <path data-tint={tintOfMessage(term, hasTerms)} data-trail={isLost ? 'lost' : 'sent'} />
+  return <path data-tint={useMessageTint(term)} data-trail={isLost ? 'lost' : 'sent'} />
 }
 
-function tintOfMessage(term: number | null, hasTerms: boolean): number {
+function useMessageTint(term: number | null): number {
+  const tintOf = useTintOf()
+  const hasTerms = usePicture().parts.has('terms')
   return term === null ? 0 : tintOf(hasTerms ? term : 1)
 }
 

@@ -3,9 +3,8 @@ import { useMemo, type ComponentType, type ReactNode } from 'react'
 import { serverId, type ServerId } from '../../../core/raft/index'
 import type { Side } from '../../../core/world/partition'
 import type { FaultPlace } from '../../actions/active-faults'
-import { usePicture } from '../../parts/picture-context'
+import { usePicture, useTintOf } from '../../parts/picture-context'
 import { Seats } from '../../parts/server/Seats'
-import { tintOf } from '../../parts/server/server-view'
 import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { FaultMarks, type FaultChipProps, type FaultSummaryProps } from '../faults/FaultChip'
@@ -94,6 +93,7 @@ function Label({ id, chips }: { readonly id: ServerId; readonly chips: readonly 
   const needsTerm = hasTerms && layout.disc < fullDisc
   const label = useDataStore(ring, ({ labelOf }) => labelOf?.(id, layout) ?? noLabel)
   const { word, lines, counts = [] } = label
+  const tintOf = useTintOf()
   const tint = useFrameStore(ring, ({ discOf }) => tintOf((hasTerms && discOf(id)?.term) || 1))
   const term = useFrameStore(ring, ({ discOf }) => {
     const disc = needsTerm ? discOf(id) : null

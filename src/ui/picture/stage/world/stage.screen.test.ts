@@ -181,6 +181,16 @@ describe('the stage', () => {
     `)
   })
 
+  it('leaves every server in its seat when the sides of a partition are mixed', async () => {
+    const seatsAfter = async (lines: string) => {
+      await openStage({ scenario: `cluster S1 S2 S3 S4 S5\nready\n${lines}` })
+      return attributesOf('.react-flow__node', 'style').slice(-5)
+    }
+    const seats = await seatsAfter('')
+    expect(await seatsAfter('part S1,S3|S2,S4,S5')).toEqual(seats)
+    expect(all('[data-divide]')).toHaveLength(1)
+  })
+
   it('shows the sides of a partition, and marks a stale answer', async () => {
     await openStage({ scenario: `${staleRead}put C x=3 @S1\nput D x=4 @S2` })
     await one('[data-client][data-state=wrong]')
@@ -374,4 +384,17 @@ it('the stage of the first page shows the last two entries of each server', asyn
       "false",
     ]
   `)
+})
+
+it('the stage of the first page shows no log until it has a command', async () => {
+  const scenario = 'cluster S1 S2 S3\nready\ntimeout S1\nsettle'
+  const { cluster } = await openStage({ scenario }, createElement(HeroStage))
+  await becomes(labels, ['leader', 'follower', 'follower'])
+  const put = { type: 'put', key: 'x', value: '1', server: s1, mode: null, as: null } as const
+  cluster.request(put).catch(() => {})
+  // The page's client opens its session first.
+  await waitFor(async () => {
+    await cluster.request({ type: 'step' })
+    expect(labels()[0]).toBe('leader term 1 x=1')
+  })
 })
