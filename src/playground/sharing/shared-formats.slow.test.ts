@@ -112,6 +112,25 @@ it('a link of format 4 opens whole with the elections of a minority left out', a
   expect(skipped.some(({ hardState }) => hardState !== undefined)).toBe(true)
 })
 
+describe('a run with a command sent once and a message dropped in advance', () => {
+  const link = made('format-4-gestures.link.txt').trim()
+
+  it('opens whole', async () => {
+    const { run, complaints } = opened(await openLink(link))
+    expect(complaints).toEqual([])
+    let world = newWorld(run.header)
+    for (const record of run.records) world = apply(world, record).world
+    expect(worldHash(world)).toBe(run.hash)
+  })
+
+  it.each(['isOnce', 'dropsNext'])('needs the latest format for %s alone', async (field) => {
+    const { run } = opened(await openLink(link))
+    const records = run.records.filter((record) => JSON.stringify(record).includes(field))
+    expect(JSON.parse(encodeRunFile({ ...run, records }))).toMatchObject({ format: 3 })
+    expect(JSON.parse(encodeRunFile({ ...run, records: [] }))).toMatchObject({ format: 1 })
+  })
+})
+
 function made(file: string): string {
   return readFileSync(`src/playground/testing/${file}`, 'utf8')
 }
