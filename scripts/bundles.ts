@@ -14,6 +14,7 @@ const bundles = {
   common: [
     'ui/app/Notices.tsx',
     'ui/app/Overlays.tsx',
+    'ui/picture/stage/world/MiniLog.tsx',
     'ui/picture/stage/world/Traffic.tsx',
     // These are small. Without them here, their other importers would load a lesson or the editor to get them.
     'core/lib/xml-text.ts',

@@ -5,7 +5,6 @@ import { navigate } from '../../../playground/store/navigate'
 import { grains } from '../../../playground/store/selection-store'
 import { debugPage, fieldOf, pageOfRun, type LinkPage, type Page } from '../../../route'
 import type { Stores } from '../../parts/stores'
-import { openScenarioLink } from './open-scenario'
 import { showRun } from '../../playground/sharing/show-run'
 import { openAnyFile } from './open-any-file'
 
@@ -52,7 +51,7 @@ async function load(
       return pageOfRun(link)
     }
     case 'scenario':
-      return openScenarioLink(link, stores)
+      return (await import('./open-scenario')).openScenarioLink(link, stores)
     case 'chaos':
       await (await import('../../playground/chaos/start-chaos')).openChaosLink(link, stores)
       // Without the link, because a reload or the Back button must not start it again.

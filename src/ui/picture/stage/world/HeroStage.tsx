@@ -9,16 +9,16 @@ import { Region, lazy } from '../../../parts/Region'
 import { roleWord, serverView } from '../../../parts/server/server-view'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
-import { MiniLog } from './MiniLog'
 import { ServerLabel } from '../server/ServerLabel'
 import styles from '../Stage.module.css'
 import { FixedServers } from '../server/ServerNode'
 import { useStageBox } from '../use-stage-box'
 import { worldRing } from './world-ring'
 
-// No message is sent before the first election timeout.
+// No message is sent before the first election timeout, and no command either.
 const BusyLinks = lazy(async () => (await import('./Traffic')).BusyLinks)
 const Flights = lazy(async () => (await import('./Traffic')).HeroFlights)
+const MiniLog = lazy(async () => (await import('./MiniLog')).MiniLog)
 
 /** The stage of the first page: the cluster as a picture, without anything to move. It does without React Flow. */
 export function HeroStage() {
@@ -77,7 +77,9 @@ function Label({ id }: { readonly id: string }) {
   })
   return (
     <ServerLabel id={id} word={word}>
-      <MiniLog server={id} />
+      <Region name="The log" isSmall>
+        <MiniLog server={id} />
+      </Region>
     </ServerLabel>
   )
 }
