@@ -1,4 +1,4 @@
-import { expect, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 
 interface Point {
   readonly x: number
@@ -18,6 +18,11 @@ export class Stage {
     const box = await this.page.locator(`button[data-server="${server}"]`).boundingBox()
     if (box === null) throw new Error(`The stage shows no server ${server}.`)
     return { x: Math.round(box.x + box.width / 2), y: Math.round(box.y + box.height / 2) }
+  }
+
+  /** The texts of the commands in a server's row of the logs. */
+  commandsInLogOf(server: string): Locator {
+    return this.page.locator(`td[data-server="${server}"] b[data-quiet=false]`)
   }
 
   /** Moves a server with the mouse. */

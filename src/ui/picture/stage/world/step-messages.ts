@@ -3,6 +3,7 @@ import type { Message } from '../../../../core/server/messages'
 import type { InFlight, LostMessage, World } from '../../../../core/world/world'
 import type { Subject } from '../../../../playground/story/story-step'
 import { carries, isQuiet } from '../../layout/detail'
+import { cellText, isQuiet as isQuietText } from '../../logs/log-texts'
 import { roundOfRead } from './server-counts'
 
 /** More would cover the picture. */
@@ -40,9 +41,11 @@ function isOfElection(
   return electionTypes.some((type) => type === message.type)
 }
 
-/** Whether a message only distracts from a step, as a new leader's first entries do from its election. */
+/** Whether a message only distracts from a step, as a new leader's no-op does from its election. */
 export function isBesideStep({ message }: InFlight, subject: Subject): boolean {
-  return subject.type === 'election' && message.type.startsWith('AppendEntries')
+  if (subject.type !== 'election') return false
+  if (message.type !== 'AppendEntries') return message.type === 'AppendEntriesResponse'
+  return message.entries.every((entry) => isQuietText(cellText(entry)))
 }
 
 /** The plain word for a heartbeat or a reply that means something in this step, or else empty. */
