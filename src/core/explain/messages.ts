@@ -1,4 +1,5 @@
 import { decodeCommand } from '../kv/command'
+import { isHeartbeat } from '../server/links'
 import type { Message } from '../server/messages'
 import type { InFlight } from '../world/world'
 import { count, peerName, shortened } from './words'
@@ -160,10 +161,6 @@ function wordsOf(message: Message): MessageWords<Message> {
 /** As a heading: `RequestVote reply`, `Heartbeat`. */
 export function messageTitle(message: Message): string {
   return isHeartbeat(message) ? 'Heartbeat' : wordsOf(message).name
-}
-
-export function isHeartbeat(message: Message): boolean {
-  return message.type === 'AppendEntries' && message.entries.length === 0
 }
 
 export type VoteRequest = MessageOf<'PreVote' | 'RequestVote'>

@@ -96,10 +96,13 @@ export function describeLinks({ links }: LinksRecord, { world }: Applied): Sente
   if (describeRule(links.clients) !== describeRule(before.clients)) {
     return network('Links of clients', `now have ${describeRule(links.clients)}`)
   }
-  const drops = links.dropsNext?.join(', ') ?? (before.dropsNext && 'no server')
-  const otherwise =
-    drops === undefined ? 'stays as it was' : `will drop the next message to ${drops}`
-  return describeOwnRule(before.single, links.single) ?? network('The network', otherwise)
+  const ownRule = describeOwnRule(before.single, links.single)
+  return ownRule ?? network('The network', describeDrops(before, links))
+}
+
+function describeDrops(before: LinkRules, { dropsNext }: LinkRules): string {
+  if (dropsNext !== undefined) return `will drop the next message to ${dropsNext.join(', ')}`
+  return before.dropsNext === undefined ? 'stays as it was' : 'will not drop the next message'
 }
 
 /** The change to the rule of one direction of a link. */

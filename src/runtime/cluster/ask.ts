@@ -2,6 +2,8 @@ import type { OperationType } from '../../core/kv/operation'
 import { unreachable } from '../../core/lib/assert'
 import {
   configurationOf,
+  currentConfiguration,
+  isJoint,
   whyNoChange,
   type AdminOutcome,
   type AdminRefusal,
@@ -99,7 +101,8 @@ export async function carryOutAsk(
 
 function wouldRefuseChange({ servers }: World, leader: ServerId): boolean {
   const raft = servers[leader]?.server?.raft
-  return raft?.role.type === 'leader' && whyNoChange(raft, raft.role) !== null
+  if (raft?.role.type !== 'leader') return false
+  return whyNoChange(raft, raft.role) !== null || isJoint(currentConfiguration(raft))
 }
 
 function requiredLeader(world: World): ServerId {

@@ -83,7 +83,7 @@ export const clusterActions = {
   },
   splitVote: {
     label: 'Split the vote',
-    hint: 'Times out followers together, so that none gets a majority. The leader crashes first if the number of voters is odd.',
+    hint: 'Times out followers together, so that none gets a majority. If all of an odd number of voters run, the leader crashes first.',
     whyNot: ({ world }) => whyNoSplit(world),
     run: splitVote,
   },

@@ -190,6 +190,15 @@ describe('Drop the next message', () => {
   })
 })
 
+it('an Add server that joint consensus refuses starts no server either', async () => {
+  const { send, world } = await openClass(3)
+  await send({ type: 'setRule', rule: 'oneChangeAtATime', isOn: false })
+  const voters = serversOf(world()).slice(0, 2)
+  await send({ type: 'changeVoters', server: null, how: 'joint', voters })
+  await expect(send({ type: 'addServer', as: 'voter' })).rejects.toThrow('joint consensus')
+  expect(serversOf(world())).toEqual(['S1', 'S2', 'S3'])
+})
+
 it('a refused Add server starts no server', async () => {
   const { send, run, world, story } = await openClass(3)
   const add: Request = { type: 'addServer', as: 'voter' }

@@ -20,6 +20,8 @@ import { popOut, whyNoPopOut } from './pop-out'
 export interface ServerSubject {
   readonly world: World
   readonly slot: ServerSlot
+  /** The options of a lesson or a puzzle are part of its task, so no action changes them. */
+  readonly isInLesson?: boolean
 }
 
 /** What the user can do to one server. */
@@ -50,9 +52,9 @@ export const serverActions = {
       `Fires the ${timerOf(subject.slot)} timer now${beforeTimeout(subject).length === 0 ? '' : ', and switches leader stickiness off, as in Figure 2'}`,
     key: plainKey('T', 'time out the selected server now'),
     whyNot: whyNoOrders,
-    requests: ({ world, slot }) => [
-      ...beforeTimeout({ world, slot }),
-      { type: 'timeout', server: slot.id, timer: timerOf(slot) },
+    requests: (subject) => [
+      ...beforeTimeout(subject),
+      { type: 'timeout', server: subject.slot.id, timer: timerOf(subject.slot) },
     ],
   },
   put: {
@@ -182,8 +184,8 @@ function clearSelection({ viewStore }: ActionPage): void {
 }
 
 /** A user who has switched pre-vote on wants to see it refuse a needless election. */
-function beforeTimeout({ world, slot }: ServerSubject): readonly Request[] {
-  return isLeader(slot) || world.options.preVote ? [] : electAsInFigure2(world)
+function beforeTimeout({ world, slot, isInLesson = false }: ServerSubject): readonly Request[] {
+  return isInLesson || isLeader(slot) || world.options.preVote ? [] : electAsInFigure2(world)
 }
 
 /**

@@ -25,6 +25,7 @@ export interface TimeSubject extends Shown {
   /** Whether the debugger is running on, or searching. */
   readonly isBusy: boolean
   readonly branches: number
+  readonly isInLesson: boolean
   readonly hasLeftLesson: boolean
   readonly isPresenting: boolean
 }
@@ -64,8 +65,10 @@ export function debugPart(state: DebugState) {
 }
 
 export function viewPart(view: ViewState) {
+  const isInLesson = modeOf(view.route) === 'learn'
   return {
-    hasLeftLesson: hasLesson(view) && modeOf(view.route) !== 'learn',
+    isInLesson,
+    hasLeftLesson: hasLesson(view) && !isInLesson,
     isPresenting: view.route.isPresenting,
   }
 }

@@ -54,10 +54,7 @@ export function useShortcuts(steps?: StepKeys): void {
       if (event.repeat && !repeats) return
       // A held key that reaches the end of the run or of the speeds has done what the user wanted.
       if (!event.repeat) explain(whyNot)
-      if (typeof offer === 'string') return
-      // A puzzle's options are part of its task.
-      const requests = offer.requests.filter(({ type }) => !lesson || type !== 'setOptions')
-      perform({ ...offer, requests })
+      if (typeof offer !== 'string') perform(offer)
     }
     return listenForKeys(onKeyDown)
   }, [stores, perform])

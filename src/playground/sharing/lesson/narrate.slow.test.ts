@@ -56,9 +56,11 @@ describe('a run that is written as a scenario, and then narrated,', () => {
     expect(matching(said, /crashes.*full/u)).toHaveLength(1)
   })
 
-  it('does not blame the user for what a link lost or copied', async () => {
+  it('tells what a link lost or copied, and does not blame the user', async () => {
     const { text, said } = await retold(await runOf([link(20, 20)]))
     expect(text).toMatch(/^drop [^]*^dup /mu)
+    expect(matching(said, /(is|are) dropped/u)).not.toEqual([])
+    expect(matching(said, /(is|are) duplicated/u)).not.toEqual([])
     expect(matching(said, /by hand|fault/u)).toEqual([])
   })
 

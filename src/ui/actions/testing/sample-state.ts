@@ -23,6 +23,7 @@ export function sampleState(): ActionState {
     isAway: false,
     wayToLive: null,
     isBusy: false,
+    isInLesson: false,
     hasLeftLesson: false,
     isPresenting: false,
     isChaosRunning: false,

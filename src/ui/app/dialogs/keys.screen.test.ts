@@ -3,7 +3,9 @@ import { createElement, useState } from 'react'
 import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
+import { navigate } from '../../../playground/store/navigate'
 import { select } from '../../../playground/store/selection-store'
+import { parseRoute } from '../../../route'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
 import { DialogContext, type DialogName } from '../../parts/Dialog'
@@ -78,10 +80,11 @@ describe('keys', () => {
   })
 
   it.each([
-    ['the sandbox', undefined, ['setOptions', 'timeout']],
-    ['a puzzle', { move: () => {} }, ['timeout']],
-  ])('T switches stickiness off only outside lessons: %s', async (_, steps, types) => {
-    const { keys, requests } = await openKeys('cluster S1 S2 S3\nopt sticky=true', steps)
+    ['#/sandbox', ['setOptions', 'timeout']],
+    ['#/learn/no-refusal', ['timeout']],
+  ])('T switches stickiness off only outside lessons: %s', async (address, types) => {
+    const { keys, requests, viewStore } = await openKeys('cluster S1 S2 S3\nopt sticky=true')
+    navigate(viewStore, parseRoute(address) ?? expect.unreachable())
     await keys('2t')
     expect(requests.map(({ type }) => type)).toEqual(types)
   })

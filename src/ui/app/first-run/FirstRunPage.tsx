@@ -56,6 +56,7 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
           <a href={sections.Sandbox}>Open the sandbox</a>
         </p>
       </div>
+      <div className={styles.dock} data-dock />
       <p className={styles.foot}>
         Real Raft: each server is a Web Worker with its own database{atSpeed}.
       </p>

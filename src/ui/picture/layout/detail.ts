@@ -1,5 +1,5 @@
 import { entries } from '../../../core/lib/persistent-map'
-import { serverId } from '../../../core/raft/index'
+import { serverId, type ServerId } from '../../../core/raft/index'
 import { isCut, isServer } from '../../../core/server/links'
 import type { Message, Peer } from '../../../core/server/messages'
 import { serversOf } from '../../../core/world/queries'
@@ -49,9 +49,9 @@ export function isQuiet({ message, from, to }: InFlight, world: World | null): b
   )
 }
 
-/** Whether a message has the entry at an index. */
-export function carries(message: Message, index: number): boolean {
-  if (message.type !== 'AppendEntries') return false
+/** Whether a message has a leader's entry at an index. */
+export function carries(message: Message, leader: ServerId, index: number): boolean {
+  if (message.type !== 'AppendEntries' || message.from !== leader) return false
   return message.prevLogIndex < index && index <= message.prevLogIndex + message.entries.length
 }
 

@@ -26,11 +26,11 @@ interface ServerActionsProps {
  * stays in its place, whatever the server's state.
  */
 export function ServerActions({ subject, perform }: ServerActionsProps) {
-  const hasMenu = useFrameStore(
-    useStores().viewStore,
-    ({ route, stage }) => modeOf(route) !== 'learn' && stage === 'ring',
-  )
-  if (hasMenu) return null
+  const { isInLesson, stage } = useFrameStore(useStores().viewStore, (view) => ({
+    isInLesson: modeOf(view.route) === 'learn',
+    stage: view.stage,
+  }))
+  if (!isInLesson && stage === 'ring') return null
   const { crashOrRestart, freezeOrThaw, timeOut, put, transfer, makeLeader } = serverActions
   const { promote, remove, compact, demote } = serverActions
   const standing = standingIn(subject)
@@ -48,7 +48,11 @@ export function ServerActions({ subject, perform }: ServerActionsProps) {
   return (
     <div className={panel.actions}>
       {actions.map((action, place) => (
-        <ActionButton key={place} offer={offerOf(action, subject)} perform={perform} />
+        <ActionButton
+          key={place}
+          offer={offerOf(action, { ...subject, isInLesson })}
+          perform={perform}
+        />
       ))}
     </div>
   )

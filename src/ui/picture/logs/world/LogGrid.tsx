@@ -33,7 +33,7 @@ function useFollowedEntry(): FollowedEntry | null {
     if (subject?.type !== 'entry') return null
     const { leader, index, from } = subject
     const copies = lost.filter(
-      ({ flight, event }) => event >= from && carries(flight.message, index),
+      ({ flight, event }) => event >= from && carries(flight.message, leader, index),
     )
     return { leader, index, lostTo: [...new Set(copies.map(({ flight }) => flight.to))] }
   })

@@ -47,7 +47,7 @@ export function HeroFlights() {
   )
   return (
     <StageContext value={withTraffic}>
-      <Flights />
+      <Flights Card={CardLoader} />
     </StageContext>
   )
 }

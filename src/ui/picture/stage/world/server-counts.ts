@@ -48,11 +48,11 @@ function votesAt(world: World, slot: ServerSlot, spec: PictureSpec, step: Step):
   return countOf(currentConfiguration(raft), votersFor(slot, voters), () => text)
 }
 
-/** The voters that have answered the round of a leader's oldest read: one that waits, or has waited until this step. */
+/** The voters that have answered the round of a leader's oldest read: one that has waited until this step, or else a new one. */
 function confirmationsAt({ id, server }: ServerSlot, before: World | null): Count | null {
   const role = server?.raft.role
   if (server === null || role?.type !== 'leader') return null
-  const round = roundOfRead(server) ?? roundOfRead(before?.servers[id]?.server ?? null)
+  const round = roundOfRead(before?.servers[id]?.server ?? null) ?? roundOfRead(server)
   if (round === undefined) return null
   return countOf(
     currentConfiguration(server.raft),

@@ -30,7 +30,7 @@ export function lostInStep(
 function isAbout(message: Message, subject: Subject): boolean {
   if (subject.type === 'election') return isOfElection(message) && message.term === subject.term
   if (message.type === 'ClientResponse') return message.outcome.type === 'done'
-  return subject.type === 'entry' && carries(message, subject.index)
+  return subject.type === 'entry' && carries(message, subject.leader, subject.index)
 }
 
 const electionTypes = ['RequestVote', 'RequestVoteResponse', 'PreVote', 'PreVoteResponse'] as const

@@ -83,6 +83,23 @@ deliver AER S2>S1
     await seesTexts('[data-lost]', [])
   })
 
+  it('does not take what another leader has lost at the same index for its own', async () => {
+    const { goTo } = await openInDetail(`${elected}settle
+part S1,S2|S3,S4,S5
+timeout S3
+settle
+put A x=1 @S1
+settle
+put B y=9 @S3
+put C x=2 @S1
+settle
+hb S3
+settle`)
+    await goTo('The followers learn of the commit')
+    await seesTexts('[data-lost]', ['no-op y=9 lost', 'no-op y=9 lost'])
+    expect(textsOf('[data-aside]')).not.toContain('sent again')
+  })
+
   it('draws the no-op thin, until it is selected', async () => {
     const { viewStore } = await openInDetail(lostCopy)
     await seesTexts('td[data-entry][data-server=S1]', ['', 'term 1 x=1'])
@@ -100,6 +117,18 @@ describe('the picture of a read', () => {
       Array.from({ length: 4 }, () => 'still leader?'),
     )
     await seesTexts('[data-label]', ['1 of 5 confirm that S1 leads'])
+  })
+
+  it('counts the answers for the read that is answered, while a later one waits', async () => {
+    const { goTo } = await openInDetail(`${elected}settle
+get A x @S1
+get B y @S1
+deliver AE S1>S5 nth=1
+drop AE S1>S5
+drop AE S1>S4
+settle`)
+    await goTo('get x returns nothing')
+    await seesTexts('[data-label]', ['3 of 5 confirm that S1 leads'])
   })
 
   it('says on its card that a new leader holds it, and blames no crashed server', async () => {
