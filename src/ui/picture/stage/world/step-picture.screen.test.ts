@@ -127,6 +127,8 @@ deliver AE S1>S5 nth=1
 drop AE S1>S5
 drop AE S1>S4
 settle`)
+    await goTo('get y goes to S1')
+    await seesTexts('[data-label]', ['1 of 5 confirm that S1 leads'])
     await goTo('get x returns nothing')
     await seesTexts('[data-label]', ['3 of 5 confirm that S1 leads'])
   })
