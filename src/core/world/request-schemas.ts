@@ -211,6 +211,7 @@ export const requestSchemas = [
   fields({
     type: v.literal('addServer'),
     as: v.optional(oneOf('voter', 'learner'), 'voter'),
+    alwaysStarts: v.exactOptional(v.literal(true, 'true')),
   }),
   fields({ type: v.literal('promote'), server: peer }),
   fields({ type: v.literal('demote'), server: peer }),

@@ -84,9 +84,9 @@ export type Request =
     }
   /**
    * Starts a new server, which catches up as a learner and is then promoted if it is to be a voter (thesis
-   * §4.2.1).
+   * §4.2.1). If the leader refuses, the server starts only with `alwaysStarts`.
    */
-  | { readonly type: 'addServer'; readonly as: 'voter' | 'learner' }
+  | { readonly type: 'addServer'; readonly as: 'voter' | 'learner'; readonly alwaysStarts?: true }
   /** A learner becomes a voter once it has caught up. */
   | { readonly type: 'promote'; readonly server: ServerId }
   /** Makes a voter, or a server that is no member, a learner. */

@@ -40,7 +40,7 @@ export interface StoryStep {
 export type Subject = { readonly from: number } & (
   | { readonly type: 'election'; readonly term: number }
   | { readonly type: 'entry'; readonly leader: ServerId; readonly index: number }
-  | { readonly type: 'read' }
+  | { readonly type: 'read'; readonly leader: ServerId | null }
 )
 
 /** A real moment on the way to a step. Its sentence doesn't give away what comes later. */

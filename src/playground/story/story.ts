@@ -140,10 +140,12 @@ function subjectOf(episode: Episode): Subject | undefined {
       return { type: 'election', term, from }
     }
     case 'command': {
-      const { entry, server: leader, mode, from: sent } = episode.command
+      const { entry, server: leader, mode, forwardedTo, asked, from: sent } = episode.command
       if (entry !== null && leader !== null)
         return { type: 'entry', leader, index: entry.index, from: sent }
-      return mode === null ? undefined : { type: 'read', from: sent }
+      return mode === null
+        ? undefined
+        : { type: 'read', leader: forwardedTo ?? leader ?? asked, from: sent }
     }
     case 'commitWaits':
       return { type: 'entry', leader: episode.server, index: episode.entry.index, from }

@@ -73,8 +73,8 @@ export async function carryOutAsk(
       const next = nextServer(ports.world())
       if (next.type === 'none') throw new RequestError(next.why)
       const add = () => ask(leader(), { type: 'addServer', server: next.server, as: request.as })
-      // A new server must run when the leader first sends to it, but a refused one must not start.
-      if (wouldRefuseChange(ports.world(), leader())) return add().then(() => ports.addServer())
+      // A new server must run when the leader first sends to it, so it starts before the answer.
+      if (!startsServer(request, ports.world())) return add().then(() => ports.addServer())
       await ports.addServer()
       return add()
     }
@@ -99,10 +99,15 @@ export async function carryOutAsk(
   }
 }
 
-function wouldRefuseChange({ servers }: World, leader: ServerId): boolean {
-  const raft = servers[leader]?.server?.raft
-  if (raft?.role.type !== 'leader') return false
-  return whyNoChange(raft, raft.role) !== null || isJoint(currentConfiguration(raft))
+/** Whether a request to add a server starts one: not if the leader is going to refuse it. */
+export function startsServer(
+  request: Extract<Request, { type: 'addServer' }>,
+  world: World,
+): boolean {
+  const leader = leaderOf(world)
+  const raft = leader === null ? undefined : world.servers[leader]?.server?.raft
+  if (request.alwaysStarts || raft?.role.type !== 'leader') return true
+  return whyNoChange(raft, raft.role) === null && !isJoint(currentConfiguration(raft))
 }
 
 function requiredLeader(world: World): ServerId {

@@ -1,3 +1,4 @@
+import { startsServer } from '../../cluster/ask'
 import { queueOf, heldIn } from '../../cluster/paused'
 import { get } from '../../../core/lib/persistent-map'
 import { micros, type ServerId } from '../../../core/raft/index'
@@ -61,7 +62,8 @@ export function lineOf(request: Request, world: World): Statement | null {
       return { type: 'setconf', servers: request.servers, voters: request.voters }
     case 'addServer': {
       const next = nextServer(world)
-      return next.type === 'none' ? null : { type: 'add', server: next.server, as: request.as }
+      if (next.type === 'none' || !startsServer(request, world)) return null
+      return { type: 'add', server: next.server, as: request.as }
     }
     case 'removeServer':
       return { type: 'remove', server: request.server }

@@ -69,16 +69,15 @@ describe('the requests that are read back from a recording', () => {
 
   it('tell who comes from who has come, and was refused', async () => {
     const { ask, steps, world } = toldCluster(plainHeader)
-    // The leader accepts the first change, and refuses the others because that one is not committed.
+    // A leader that has not committed an entry of its own term refuses the change, but the new server stays.
     const election: readonly Request[] = [
       { type: 'setOptions', options: { noop: false } },
-      { type: 'setRule', rule: 'changeAfterOwnTermCommit', isOn: false },
       { type: 'timeout', server: s1, timer: 'election' },
     ]
     await ask(...election)
     for (let i = 0; i < 3; i++) await ask({ type: 'deliver', message: first(world()).id })
     const members: readonly Request[] = [
-      { type: 'addServer', as: 'voter' },
+      { type: 'addServer', as: 'voter', alwaysStarts: true },
       { type: 'promote', server: serverId('S4') },
       { type: 'addServer', as: 'learner' },
     ]

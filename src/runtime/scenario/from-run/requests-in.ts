@@ -6,6 +6,7 @@ import { unreachable } from '../../../core/lib/assert'
 import { digest } from '../../../core/lib/digest'
 import { get } from '../../../core/lib/persistent-map'
 import { micros, serverId, type Micros, type ServerId, type Timer } from '../../../core/raft/index'
+import { startsServer } from '../../cluster/ask'
 import { dropsNext, isServer, linkKey, type LinkRules } from '../../../core/server/links'
 import {
   clientId,
@@ -235,9 +236,10 @@ function askChoices(
     case 'changeVoters':
       return [{ type: 'changeVoters', server, how: ask.how, voters: ask.voters }]
     case 'addServer': {
-      // A server that the leader refuses is not started.
-      if (isNewcomer(ask.server) || !(ask.server in before.servers))
-        return [{ type: 'addServer', as: ask.as }]
+      const add = { type: 'addServer', as: ask.as } as const
+      if (!(ask.server in before.servers)) return [add]
+      if (isNewcomer(ask.server))
+        return [startsServer(add, before) ? add : { ...add, alwaysStarts: true }]
       return [{ type: ask.as === 'voter' ? 'promote' : 'demote', server: ask.server }]
     }
     case 'removeServer':

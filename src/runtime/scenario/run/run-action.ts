@@ -111,7 +111,8 @@ export function membersRequest(statement: MembersStatement): Request {
       }
     }
     case 'add':
-      return { type: 'addServer', as: statement.as }
+      // Later lines may name the server, whatever the leader answers.
+      return { type: 'addServer', as: statement.as, alwaysStarts: true }
     case 'promote':
     case 'demote':
       return { type: statement.type, server: statement.server }

@@ -131,6 +131,7 @@ describe('members and snapshots', () => {
   it.each([
     { text: `cluster S1 S2 S3\n${led('log=1:x~1,1:x~2,1 commit=3 snapshot=2')}ready\nexpect S1.si=2 S1.st=1 S1.log=1 S1.kv.x=2 S1.next.S3=1\nhb S1\ndeliver AE|IS *>S3\nexpect inflight.ISR=1 S3.si=2 S3.kv.x=2\nsettle\nexpect S3.last=3 violation=none broken=none`, why: 'a server may begin with a snapshot, and send it' },
     { text: `cluster S1 S2 S3\nspare S4\n${led('log=1 commit=1')}ready\ndemote S4\nsettle\nhb S1\nsettle\nexpect conf=ok S1.learners=S4 S1.voters=S1S2S3 S4.last=2`, why: 'a server that is there may come as a learner' },
+    { text: `cluster S1 S2 S3\n${led('log=1 commit=1')}ready\nadd S4\nadd S5\nexpect conf!=ok S5.last=0\nsettle\ndemote S5\nsettle\nexpect conf=ok S1.learners=S5`, why: 'a server that is refused is there for later lines' },
     { text: `cluster S1 S2 S3\n${led('log=1 commit=1')}ready\ndemote S3\nsettle\nexpect conf=ok S1.voters=S1S2 S1.learners=S3\npromote S3\nsettle\nexpect S1.voters=S1S2S3 S1.learners=-`, why: 'a voter may become a learner, and a voter again' },
   ])('$why', async ({ text }) => {
     const { failures } = await run(`${text}\n`)

@@ -40,7 +40,7 @@ export function Flights({ Card }: FlightsProps) {
   const all = useMemo(() => [...flights, ...struck], [flights, struck])
   const list = useRef<HTMLUListElement>(null)
   const trails = useRef<SVGSVGElement>(null)
-  const tagIndex = useFlying({ list, trails }, all)
+  const tagIndex = useFlying({ list, trails }, all, struck.length > 0)
   const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (
     <>
@@ -96,7 +96,7 @@ function LostBody({ flight }: { readonly flight: RingFlight }) {
   const { ring, layout, loop } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   const perMille = useFrameStore(ring, (model) => model.perMille)
-  const scene = useScene(perMille)
+  const scene = useScene(perMille === 0)
   const element = useRef<HTMLDivElement>(null)
   const lane = useMemo(() => layout.lane(flight.from, flight.to), [layout, flight])
   useLayoutEffect(() => {

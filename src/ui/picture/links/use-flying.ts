@@ -46,11 +46,15 @@ interface Cramped {
  * the compositor plays at the display's rate. While time stands still, they are placed so that they cover nothing.
  * Returns the index of the first of their tags for which the stage has room.
  */
-export function useFlying({ list, trails }: Elements, flights: readonly RingFlight[]): number {
+export function useFlying(
+  { list, trails }: Elements,
+  flights: readonly RingFlight[],
+  hasStruck: boolean,
+): number {
   const { ring, layout, loop } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   const perMille = useFrameStore(ring, (model) => model.perMille)
-  const scene = useScene(perMille)
+  const scene = useScene(perMille === 0 || hasStruck)
   const [cramped, setCramped] = useState<Cramped | null>(null)
   // The messages that a stage begins with were sent before, so they don't glide out of their senders.
   const [first] = useState(flights)
@@ -117,10 +121,10 @@ function needShorterTags(
   })
 }
 
-/** What standing messages keep clear of. While time runs, labels change too often to be among it. */
-export function useScene(perMille: number): Obstacles {
+/** What standing messages keep clear of. Labels change often while time runs, so they count only if some message stands. */
+export function useScene(isAnyStanding: boolean): Obstacles {
   const { layout, notes, divide } = useStage()
-  const labels = useFrameStore(notes, (boxes) => (perMille === 0 ? boxes : null))
+  const labels = useFrameStore(notes, (boxes) => (isAnyStanding ? boxes : null))
   return useMemo(
     () => sceneOf(layout, labels ?? [], divide?.points ?? []),
     [layout, labels, divide],

@@ -12,15 +12,16 @@ export interface FollowedEntry {
   readonly lostTo: readonly string[]
 }
 
-/** A few words on what has become of the entry at a follower. Null if its row says enough. */
+/** A few words on what has become of the entry at a server. Null if its row says enough. */
 export function fateOf(followed: FollowedEntry, row: Row, { servers }: World): Aside | null {
   const index = logIndex(followed.index)
   const leader = servers[followed.leader]?.server?.raft
-  if (leader?.role.type !== 'leader' || row.id === leader.id || row.status === 'down') return null
+  if (leader?.role.type !== 'leader' || row.status === 'down') return null
   const term = termAt(leader.log, index)
   const wasLost = followed.lostTo.includes(row.id)
   const note = (...lines: string[]): Aside => ({ ghosts: [], lines, fate: 'arrived' })
   if (term === null || index <= row.snapshotIndex) return null
+  if (row.id === leader.id) return leader.storedIndex < index ? note('not on', 'disk yet') : null
   if (termAt(row.log, index) !== term)
     return wasLost ? { ...note('sent, lost'), fate: 'lost' } : null
   if (index <= row.commitIndex) return wasLost ? note('sent again') : null

@@ -18,7 +18,7 @@ export function countsAt(
   const { parts, look, isAsking } = spec
   const { subject } = step
   const shown = parts.has('copies') && !parts.has('logs') ? copiesOf(world, look) : null
-  const isAboutRead = subject?.type === 'read' || (isLesson(spec) && !isAsking)
+  const isAboutRead = subject?.type === 'read' ? subject.leader === id : isLesson(spec) && !isAsking
   return [
     parts.has('roles') && votesAt(world, slot, spec, step),
     parts.has('roles') && isAboutRead && confirmationsAt(slot, step.before),

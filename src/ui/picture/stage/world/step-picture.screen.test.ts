@@ -100,6 +100,12 @@ settle`)
     expect(textsOf('[data-aside]')).not.toContain('sent again')
   })
 
+  it('says why the leader does not count its own copy yet', async () => {
+    await openInDetail(`${elected}settle\nopt disk=hand\nput A x=1 @S1`)
+    await seesTexts('[data-label]', ['0 of 5 copies confirmed'])
+    await seesTexts('[data-aside]', ['not on disk yet', '', '', '', ''])
+  })
+
   it('draws the no-op thin, until it is selected', async () => {
     const { viewStore } = await openInDetail(lostCopy)
     await seesTexts('td[data-entry][data-server=S1]', ['', 'term 1 x=1'])
@@ -131,6 +137,19 @@ settle`)
     await seesTexts('[data-label]', ['1 of 5 confirm that S1 leads'])
     await goTo('get x returns nothing')
     await seesTexts('[data-label]', ['3 of 5 confirm that S1 leads'])
+  })
+
+  it('has no seats for a read that waits at another leader', async () => {
+    const { goTo } = await openInDetail(`${elected}settle
+part S1|S2,S3,S4,S5
+timeout S2
+settle
+get A x @S1
+settle
+get B x @S2
+settle`)
+    await goTo('S2 checks that it leads')
+    await seesTexts('[data-label]', ['1 of 5 confirm that S2 leads'])
   })
 
   it('says on its card that a new leader holds it, and blames no crashed server', async () => {
