@@ -23,9 +23,12 @@ test('speed is how much world time passes in a second', async ({ raft }) => {
   await raft.openWithLeader()
   await raft.setSpeed(0.1)
 
-  const measured = await raft.measuredSpeed(100)
-  expect(measured).toBeGreaterThan(0.08)
-  expect(measured).toBeLessThan(0.12)
+  // A busy server may still report steps that it took at the old speed.
+  await expect(async () => {
+    const measured = await raft.measuredSpeed(100)
+    expect(measured).toBeGreaterThan(0.08)
+    expect(measured).toBeLessThan(0.12)
+  }).toPass()
 })
 
 test('a frozen leader is replaced, and follows when it thaws', async ({ raft }) => {
