@@ -78,7 +78,7 @@ export interface Submission {
   readonly server: ServerId | null
   /** How to answer a `get`; null uses the cluster's option. Other operations ignore it. */
   readonly mode: ReadMode | null
-  /** Turns off the retries for lack of an answer. */
+  /** The client does not send it again when no answer comes. */
   readonly isOnce?: true
 }
 

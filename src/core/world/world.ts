@@ -136,7 +136,8 @@ export interface RunHeader {
 export interface LostMessage {
   readonly flight: InFlight
   readonly event: number
-  /** Whether its link lost it as it was sent, and whether a cut did on its way. Otherwise it was dropped. */
+  /** Whether its link lost it when it was sent. */
   readonly isRandom: boolean
+  /** Whether its link was cut when it was due. A message with neither flag was dropped by hand. */
   readonly isCutOff: boolean
 }

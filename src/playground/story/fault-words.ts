@@ -200,7 +200,7 @@ export function optionsWords({ before, after }: EpisodeOf<'options'>): StepWords
   return { kind, title, sentence: `${capital(listed(changes, 3))}.${which}${effect}` }
 }
 
-/** What it means that leader stickiness is off, as sentences after a space. */
+/** Explains what changes when leader stickiness is switched off. */
 function unstickyText({ safeLeases, reads }: RaftOptions): string {
   const leases = safeLeases === true && reads === 'lease' ? ' Reads no longer use a lease.' : ''
   return ` As in Figure 2, servers vote even while they hear from a leader.${leases}`

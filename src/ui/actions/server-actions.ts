@@ -48,8 +48,11 @@ export const serverActions = {
     label: ({ slot }) => (isLeader(slot) ? 'Heartbeat' : 'Time out'),
     searchLabel: ({ slot }) =>
       isLeader(slot) ? `Send ${slot.id}’s heartbeats` : `Time out ${slot.id}`,
-    hint: (subject) =>
-      `Fires the ${timerOf(subject.slot)} timer now${beforeTimeout(subject).length === 0 ? '' : ', and switches leader stickiness off, as in Figure 2'}`,
+    hint: (subject) => {
+      const fires = `Fires the ${timerOf(subject.slot)} timer now`
+      if (beforeTimeout(subject).length === 0) return fires
+      return `${fires}, and switches leader stickiness off, as in Figure 2`
+    },
     key: plainKey('T', 'time out the selected server now'),
     whyNot: whyNoOrders,
     requests: (subject) => [
@@ -74,8 +77,12 @@ export const serverActions = {
     ],
     run: clearSelection,
   },
-  get: reads('Get here', null, 'and to no other server'),
-  getLocal: reads('Get from memory', 'local', 'which answers alone, so the value may be stale'),
+  get: readAction('Get here', null, 'and to no other server'),
+  getLocal: readAction(
+    'Get from memory',
+    'local',
+    'which answers alone, so the value may be stale',
+  ),
   dropNext: {
     label: 'Drop the next message',
     searchLabel: ({ world, slot }) =>
@@ -165,7 +172,7 @@ export const serverActions = {
   },
 } satisfies Readonly<Record<string, Action<ServerSubject>>>
 
-function reads(label: string, mode: ReadMode | null, note: string): Action<ServerSubject> {
+function readAction(label: string, mode: ReadMode | null, note: string): Action<ServerSubject> {
   return {
     label,
     searchLabel: ({ slot }) =>

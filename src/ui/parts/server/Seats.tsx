@@ -1,5 +1,32 @@
-import type { SeatRow } from './seat-rows'
+import type { Configuration, ServerId } from '../../../core/raft/index'
+import { halvesOf } from '../../../core/world/queries'
+import { countText } from '../../../core/world/quorum-texts'
 import styles from './Seats.module.css'
+
+/** One group of voters whose majority is needed. */
+interface SeatRow {
+  readonly voters: number
+  readonly needed: number
+  readonly taken: number
+}
+
+/** Votes, copies or confirmations, counted towards a majority. */
+export interface Count {
+  readonly rows: readonly SeatRow[]
+  readonly text: string
+}
+
+/** Counts the voters that pass a test. `say` gets their number, such as `3 of 5`. */
+export function countOf(
+  configuration: Configuration,
+  isCounted: (id: ServerId) => boolean,
+  say: (counted: string) => string,
+): Count {
+  const rows = halvesOf(configuration).map(({ voters, needed }) => {
+    return { voters: voters.length, needed, taken: voters.filter(isCounted).length }
+  })
+  return { rows, text: say(countText(configuration, (_, place) => rows[place]?.taken ?? 0)) }
+}
 
 /** In the units of the drawing, of which 16 are as high as a line of text. */
 const pitch = 14

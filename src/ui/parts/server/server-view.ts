@@ -95,7 +95,7 @@ function otherStandingOf(world: World, slot: ServerSlot): string {
   return isOut ? `${word}, but does not know it` : `${word} in ${of}’s log`
 }
 
-/** Returns the test for a voter of a server. A leader stops counting at a majority, so later votes are read from `servers`. */
+/** Tells who has voted for a server. A leader stops counting at a majority, so later votes are read from `servers`. */
 export function votersFor(
   { id, server }: ServerSlot,
   servers: World['servers'],

@@ -2,7 +2,7 @@ import { emptyLog, lastIndex, logIndex, termAt, type ServerId } from '../../../c
 import type { Target } from '../../../runtime/scenario/language/syntax'
 import { leaderOf, logOf, placedOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { countOf, type Count } from '../../parts/server/seat-rows'
+import { countOf, type Count } from '../../parts/server/Seats'
 import { disksOf, holds } from './log-view'
 
 /** How many voters have one entry of a server on their disks. */

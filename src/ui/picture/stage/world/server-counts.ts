@@ -1,7 +1,7 @@
 import { currentConfiguration, lastIndex, type ServerId } from '../../../../core/raft/index'
 import type { ServerSlot, World } from '../../../../core/world/world'
 import { isLesson, type PictureSpec } from '../../../parts/picture-context'
-import { countOf, type Count } from '../../../parts/server/seat-rows'
+import { countOf, type Count } from '../../../parts/server/Seats'
 import { tallyOf, votersFor } from '../../../parts/server/server-view'
 import type { Step } from '../../layout/stage-context'
 import { copiesOf } from '../../logs/copies'

@@ -42,7 +42,7 @@ function isOfElection(
 }
 
 /** Whether a message only distracts from a step, as a new leader's no-op does from its election. */
-export function isBesideStep({ message }: InFlight, subject: Subject): boolean {
+export function isDistraction({ message }: InFlight, subject: Subject): boolean {
   if (subject.type !== 'election') return false
   if (message.type !== 'AppendEntries') return message.type === 'AppendEntriesResponse'
   return message.entries.every((entry) => isQuietText(cellText(entry)))

@@ -15,7 +15,7 @@ import { lowStage } from '../../layout/ring'
 import type { RingFlight, RingModel } from '../../layout/ring-model'
 import type { Step } from '../../layout/stage-context'
 import { envelopeOf, slideName, tagIn, tagOf } from '../../links/tag'
-import { isBesideStep, lostInStep, wordInStep } from './step-messages'
+import { isDistraction, lostInStep, wordInStep } from './step-messages'
 
 /** More messages than this would cover each other with their names. */
 const maxNamed = { usual: 5, onLowStage: 2 }
@@ -79,8 +79,8 @@ export function createTraffic(
         // The mark of a late reply could contradict the outcome on the command's card.
         const isDot = quiet.get(flight.id) === true || isLateReply(flight, world)
         const word = subject === undefined ? '' : wordInStep(flight, subject, world)
-        const isBeside = subject !== undefined && isBesideStep(flight, subject)
-        const look = { isDot: word === '' && (isDot || isBeside), isNamed, word }
+        const distracts = subject !== undefined && isDistraction(flight, subject)
+        const look = { isDot: word === '' && (isDot || distracts), isNamed, word }
         return drawingOf(flight, { ...look, lostAt: lostAt(flight, world) })
       })
     },
