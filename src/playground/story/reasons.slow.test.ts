@@ -193,6 +193,23 @@ describe('in detail', () => {
     ])
   })
 
+  it('a redirect names the leader', async () => {
+    const { story } = await runOf([put('1'), crashLeader, put('2')])
+    expect(sentences(inDetail(story))).toContainEqual(
+      expect.stringMatching(
+        /^S\d does not lead, so it tells the client to send put x=2 to S\d\.$/u,
+      ),
+    )
+  })
+
+  it('a replacement without a refusal shows the entries on their way', async () => {
+    const { story } = await linkedRun('partition-demo')
+    expect(titlesOf(story, /replace x=2/u)).toEqual([
+      'S3 sends its entries',
+      'S1 and S2 replace x=2',
+    ])
+  })
+
   it('a read has the answers that confirm its leader', async () => {
     const story = await storyAfter('get A x @S1 mode=readindex; settle')
     expect(sentences(inDetail(story))).toContain('S2, S3, S4 and S5 answer that S1 still leads.')

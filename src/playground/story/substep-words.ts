@@ -122,7 +122,12 @@ function lastAt(trail: readonly Fact[], stage: CommandStage): FactOf<'command'> 
 function addRequest({ trail, command, stage }: EpisodeOf<'command'>, add: Add): void {
   const [full, name] = [fullName(command), commandName(command.operation)]
   const sent = lastAt(trail, 'sent')
-  if (sent?.command.asked != null && sent.command.obstacle === null)
+  const redirect = detailsIn(trail, 'redirected').at(-1)
+  if (redirect !== undefined) {
+    const { server, detail } = redirect
+    const told = `${server} does not lead, so it tells the client to send ${full} to ${detail.leaderId}.`
+    add(redirect, `${server} names the leader`, told)
+  } else if (sent?.command.asked != null && sent.command.obstacle === null)
     add(sent, `The client sends ${full}`, `The client sends ${full} to ${sent.command.asked}.`)
   const [resent] = stage === 'sent' ? [] : detailsIn(trail, 'resent')
   const retry = `The client has no result, so it sends ${full} again, to ${resent?.server}.`
@@ -245,8 +250,19 @@ function addRepair({ trail }: Episode, add: Add): void {
       because.type === 'tooShort'
         ? `its log ends at index ${because.lastIndex}, and the message continues after index ${because.prevLogIndex}`
         : `its entry at index ${because.prevLogIndex} has term ${because.mine}, and the leader’s has term ${because.theirs}`
-    add(refused, `${server} refuses`, `${server} refuses ${leader}’s message, because ${why}.`)
+    const sent = detailsIn(trail, 'refusalSent').find(
+      (each) => each.server === server && each.event >= refused.event,
+    )
+    add(
+      sent ?? refused,
+      `${server} refuses`,
+      `${server} refuses ${leader}’s message, because ${why}.`,
+    )
   }
+  const conflict = detailsIn(trail, 'conflictSent').at(-1)
+  const entries = `${conflict?.server} sends its entries`
+  const other = `to ${conflict?.detail.follower}, which has another one at index ${conflict?.detail.index}`
+  add(conflict, entries, `${entries} ${other}.`)
   const back = detailsIn(trail, 'backtracked').at(-1)
   const begins = `For ${back?.detail.follower}, it now begins at index ${back?.detail.nextIndex}.`
   add(back, `${back?.server} goes back`, `${back?.server} goes back in its log. ${begins}`)

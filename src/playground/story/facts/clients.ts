@@ -146,6 +146,7 @@ const unsent = {
   copies: null,
   isWritten: false,
   tooFew: null,
+  appendedAt: null,
   committedAt: null,
   reply: null,
   repeat: null,

@@ -105,6 +105,7 @@ function afterProposal(
     ...command,
     server: raft.id,
     entry,
+    appendedAt: world.count,
     copies,
     obstacle: reachOf(world, raft.id, commitRules(raft.rules)).isQuorum ? null : 'noMajority',
     isReplaced: false,

@@ -1,9 +1,12 @@
-import type { RaftNode, ServerId } from '../../../core/raft/index'
+import { logIndex, termAt, type RaftNode, type ServerId } from '../../../core/raft/index'
+import { isCut } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
 import type { Applied } from '../../../core/world/applied'
 import type { Detail } from './fact'
 import { note, type Observer } from './observer'
+
+type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
 
 /** Notes something that only a substep tells. */
 export function noteDetail(
@@ -54,15 +57,45 @@ export function followRepairs(observer: Observer, raft: RaftNode, decision: Serv
   }
 }
 
-/** Requests for votes, their answers, and the answers to a leader leave a server only once its disk has what they promise. */
+/** Notes the messages that substeps show. Most leave a server only once its disk has what they promise. */
 export function afterSending(observer: Observer, server: ServerId, { sent, lost }: Applied): void {
   if (sent.length + lost.length === 0 || observer.known.stuck.includes(server)) return
-  for (const { message } of [...sent, ...lost]) {
-    if (message.type === 'AppendEntriesResponse' && message.success) afterAnswer(observer, message)
-    if (message.type !== 'RequestVote' && message.type !== 'RequestVoteResponse') continue
-    const type = message.type === 'RequestVote' ? 'requestsSent' : 'answerSent'
-    return noteDetail(observer, subjects.election, server, { type, term: message.term })
+  const messages = [...sent, ...lost].map(({ message }) => message)
+  const vote = messages.find(
+    (message) => message.type === 'RequestVote' || message.type === 'RequestVoteResponse',
+  )
+  if (vote !== undefined) {
+    const type = vote.type === 'RequestVote' ? 'requestsSent' : 'answerSent'
+    noteDetail(observer, subjects.election, server, { type, term: vote.term })
   }
+  for (const message of messages) {
+    if (message.type === 'AppendEntries') afterEntries(observer, message)
+    if (message.type === 'ClientResponse') afterRedirect(observer, message)
+    if (message.type !== 'AppendEntriesResponse') continue
+    if (message.success) afterAnswer(observer, message)
+    else noteDetail(observer, subjects.logOf(server), server, { type: 'refusalSent' })
+  }
+}
+
+/** A leader sends a follower entries that will replace some of its own. */
+function afterEntries(observer: Observer, message: MessageOf<'AppendEntries'>): void {
+  const { from, to: follower, prevLogIndex, prevLogTerm, entries } = message
+  const { servers, links } = observer.world
+  const log = servers[follower]?.server?.raft.log
+  if (entries.length === 0 || log === undefined || isCut(links, from, follower)) return
+  const first = entries.findIndex(
+    ({ term }, i) => (termAt(log, logIndex(prevLogIndex + 1 + i)) ?? term) !== term,
+  )
+  if (first < 0 || termAt(log, prevLogIndex) !== prevLogTerm) return
+  const index = prevLogIndex + 1 + first
+  noteDetail(observer, subjects.logOf(follower), from, { type: 'conflictSent', follower, index })
+}
+
+function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>): void {
+  const { from, to, serial, outcome } = message
+  const command = observer.known.commands.find(({ id }) => id === `${to} ${serial}`)
+  if (outcome.type === 'redirect' && outcome.leaderId !== null && command?.server === null)
+    noteDetail(observer, command.id, from, { type: 'redirected', leaderId: outcome.leaderId })
 }
 
 /** A follower's answer may confirm its copy of a command, or the leader for a read. */

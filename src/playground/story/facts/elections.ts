@@ -175,7 +175,7 @@ function afterCandidacy(
   )
   const isOutside = members.isCommitted && standingOf(members.configuration, server) === 'outside'
   const candidacy = { server, term, isPreVote, isOutside, ballots, tries: 1 }
-  noteNews(observer, { type: 'candidacy', candidacy, isTimeout })
+  noteNews(observer, { type: 'candidacy', candidacy, isTimeout, lastLeader: known.lastLeader })
 }
 
 function afterWin(
@@ -192,8 +192,10 @@ function afterWin(
     (slot) => slot.server?.raft.role.type === 'leader' && slot.server.raft.currentTerm < term,
   )
   const oldLeader = old === undefined ? null : { server: old.id, isFrozen: old.status === 'frozen' }
-  noteNews(observer, { type: 'won', server, term, votes, voters, isMajority, oldLeader })
-  if (term >= observer.known.ledTerm) remember(observer, { ledTerm: term, leader: server })
+  const electors = votersOf(currentConfiguration(raft)).filter(hasVoted)
+  noteNews(observer, { type: 'won', server, term, votes, voters, electors, isMajority, oldLeader })
+  if (term >= observer.known.ledTerm)
+    remember(observer, { ledTerm: term, lastLeader: server, leader: server })
 }
 
 function afterStepDown(

@@ -24,6 +24,8 @@ export type Fact = Happening & {
   readonly event: number
   /** Whether it is an act of the user or a fault. The steps before it then stay where they are. */
   readonly isAct: boolean
+  /** The events of the facts that have caused it, oldest first. An act has none. */
+  readonly causes: readonly number[]
 }
 export type FactOf<Type extends Fact['type']> = Extract<Fact, { readonly type: Type }>
 export type DecisionOf<Type extends ServerDecision['type']> = Extract<
@@ -66,7 +68,9 @@ export type Detail =
         | 'readNoted'
         | 'roundAnswered'
         | 'readConfirmed'
+        | 'refusalSent'
     }
+  | { readonly type: 'redirected'; readonly leaderId: ServerId }
   | { readonly type: 'changeCopied'; readonly index: number }
   | {
       readonly type: 'refused'
@@ -74,6 +78,7 @@ export type Detail =
       readonly because: Exclude<AppendRefusal, { type: 'olderTerm' }>
     }
   | { readonly type: 'backtracked'; readonly follower: ServerId; readonly nextIndex: number }
+  | { readonly type: 'conflictSent'; readonly follower: ServerId; readonly index: number }
   | { readonly type: 'snapshotSent'; readonly follower: ServerId }
 
 /** A fact that is a step of the story by itself. Where it lists `servers`, it has one, and a step may have more. */
@@ -334,7 +339,8 @@ export interface Command {
   /** The confirmed copies on disks at the moment of the commit, if they were no majority. */
   readonly tooFew: Reach | null
   readonly obstacle: Obstacle | null
-  /** The event at which a leader committed the entry. */
+  /** The events at which a leader appended the entry, and committed it. */
+  readonly appendedAt: number | null
   readonly committedAt: number | null
   /** What came of executing the entry, whether or not the client knows. */
   readonly reply: Reply | null
@@ -385,7 +391,13 @@ export type ReadBasis = ReadMode | 'unconfirmed'
 export type Obstacle = 'noLeader' | 'noMajority' | 'down' | 'frozen' | 'ownTerm' | 'noContact'
 
 export type ElectionNews =
-  | { readonly type: 'candidacy'; readonly candidacy: Candidacy; readonly isTimeout: boolean }
+  | {
+      readonly type: 'candidacy'
+      readonly candidacy: Candidacy
+      readonly isTimeout: boolean
+      /** The winner of the latest election. */
+      readonly lastLeader: ServerId | null
+    }
   | ({ readonly type: 'ballot'; readonly voter: ServerId; readonly ballot: Ballot } & Pick<
       Candidacy,
       'server' | 'term' | 'isPreVote'
@@ -409,6 +421,8 @@ export interface Win {
   readonly term: number
   readonly votes: number
   readonly voters: number
+  /** The servers whose votes it has counted. */
+  readonly electors: readonly ServerId[]
   /** Without some rules, fewer votes than a majority win. */
   readonly isMajority: boolean
   /** A leader of an older term that still leads. */

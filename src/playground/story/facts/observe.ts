@@ -36,6 +36,7 @@ export function observeStart(observer: Observer): void {
   const leader = currentLeaderOf(world)
   remember(observer, {
     ledTerm: leader === null ? 0 : (world.servers[leader]?.server?.raft.currentTerm ?? 0),
+    lastLeader: leader,
     leader,
     lastExecuted: committed.index,
     hasAllRules: obeysAll(rules),
@@ -115,6 +116,7 @@ export function observeJump(observer: Observer, skipped: number): void {
     commands: [],
     changes: [],
     successors: {},
+    latest: {},
     minorityCommits: [],
     isCounting: true,
     nextInLoad: null,

@@ -6,6 +6,7 @@ import {
 } from '../../../core/raft/index'
 import { defaultLinks, type LinkRules } from '../../../core/server/links'
 import type { World } from '../../../core/world/world'
+import { causesOf, topicsOf, type Latest } from './causes'
 import type {
   Command,
   Counts,
@@ -31,6 +32,7 @@ export interface Observer {
 export interface Known {
   /** The commands that are followed one by one, and a few that have ended. */
   readonly commands: readonly Command[]
+  readonly latest: Latest
   readonly streak: Streak
   /** The event of the user's last act that was no command. */
   readonly lastAct: number
@@ -52,8 +54,9 @@ export interface Known {
   readonly lastWrite: number
   /** The latest term whose leader was seen to wait for an entry of its own. */
   readonly waitingTerm: number
-  /** The highest term that had a leader, and that server while it leads. */
+  /** The highest term that had a leader, its winner, and that server while it leads. */
   readonly ledTerm: number
+  readonly lastLeader: ServerId | null
   readonly leader: ServerId | null
   readonly successors: Successors
   /** The highest term that began before the run, or in skipped events. Any term up to it may have had a leader. */
@@ -96,6 +99,7 @@ interface Streak {
 
 export const nothingKnown: Known = {
   commands: [],
+  latest: {},
   streak: { count: 0, from: 0, event: 0, at: 0, isPinned: false },
   lastAct: 0,
   isCounting: false,
@@ -109,6 +113,7 @@ export const nothingKnown: Known = {
   waitingTerm: 0,
   ledTerm: 0,
   unseenTerm: 0,
+  lastLeader: null,
   leader: null,
   successors: {},
   hasAllRules: true,
@@ -126,15 +131,24 @@ export function remember(observer: Observer, change: Partial<Known>): void {
 }
 
 /** Appends a fact that follows from others. */
-export function note({ facts, world }: Observer, happening: Happening): void {
-  facts.push({ ...happening, event: world.count, isAct: false })
+export function note(observer: Observer, happening: Happening): void {
+  const { world, known } = observer
+  const causes = causesOf(happening, { world, latest: known.latest, commands: known.commands })
+  append(observer, { ...happening, event: world.count, isAct: false, causes })
 }
 
 /** Appends an act of the user, or a fault. */
 export function noteAct(observer: Observer, happening: Happening): void {
   const { count: event } = observer.world
-  observer.facts.push({ ...happening, event, isAct: true })
+  append(observer, { ...happening, event, isAct: true, causes: [] })
   if (happening.type !== 'command') remember(observer, { lastAct: event })
+}
+
+function append(observer: Observer, fact: Fact): void {
+  observer.facts.push(fact)
+  const news = topicsOf(fact).map((topic) => [topic, fact.event] as const)
+  if (news.length > 0)
+    remember(observer, { latest: { ...observer.known.latest, ...Object.fromEntries(news) } })
 }
 
 export function noteCounts(observer: Observer, counts: Counts): void {

@@ -12,9 +12,11 @@ export interface Plot {
   readonly episodes: Episodes
   /** The latest facts that are in no episode's trail yet. */
   readonly loose: readonly Fact[]
+  /** The facts of the event that has made this plot. */
+  readonly facts: readonly Fact[]
 }
 
-export const emptyPlot: Plot = { known: nothingKnown, episodes: [], loose: [] }
+export const emptyPlot: Plot = { known: nothingKnown, episodes: [], loose: [], facts: [] }
 
 /** Enough for one term in which nine servers have three candidates. */
 const maxTrail = 80
@@ -24,7 +26,8 @@ export function extendPlot(plot: Plot, world: World, look: (observer: Observer) 
   const observer: Observer = { world, known: plot.known, facts: [] }
   look(observer)
   const { known, facts } = observer
-  return facts.reduce(withFact, known === plot.known ? plot : { ...plot, known })
+  const next = facts.reduce(withFact, known === plot.known ? plot : { ...plot, known })
+  return next === plot ? plot : { ...next, facts }
 }
 
 /** An episode that begins or grows takes the loose facts of its subjects into its trail. */
@@ -45,11 +48,14 @@ function withFact(plot: Plot, fact: Fact): Plot {
 function isNewDetail({ episodes, loose }: Plot, fact: Fact): boolean {
   if (fact.type !== 'detail') return fact.type === 'command' && fact.stage !== 'asked'
   const since = episodes.at(-1)?.event ?? 0
-  const content = digest({ ...fact, event: 0 })
+  const content = contentOf(fact)
   return !loose.some(
-    (each) =>
-      each.event > since && each.type === 'detail' && digest({ ...each, event: 0 }) === content,
+    (each) => each.event > since && each.type === 'detail' && contentOf(each) === content,
   )
+}
+
+function contentOf(fact: Fact): number {
+  return digest({ ...fact, event: 0, causes: [] })
 }
 
 function subjectsOf(part: Fact | Episode): readonly string[] {

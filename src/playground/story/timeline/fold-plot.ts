@@ -1,7 +1,8 @@
 import { append, emptyList, slice, type List } from '../../../core/lib/persistent-list'
+import type { Fact } from '../facts/fact'
 import { observe, observeJump, observeStart } from '../facts/observe'
 import { emptyPlot, extendPlot, type Plot } from '../plot/plot'
-import { lastOf } from './event-list'
+import { between, lastOf } from './event-list'
 import type { LazyPlot, PlotVersion } from './lazy-plot'
 
 const maxVersions = 4096
@@ -17,6 +18,13 @@ export function foldPlot(lazy: LazyPlot): Plot {
     each.state = { type: 'folded', versions }
   }
   return lastOf(versions)?.plot ?? emptyPlot
+}
+
+/** The facts of an event. In a very long run, some of the older ones are no longer kept. */
+export function factsAt(lazy: LazyPlot, event: number): readonly Fact[] {
+  foldPlot(lazy)
+  if (lazy.state.type !== 'folded') return []
+  return between(lazy.state.versions, event, event).flatMap(({ plot }) => plot.facts)
 }
 
 function versionsAfter(versions: List<PlotVersion>, { event, state }: LazyPlot): List<PlotVersion> {

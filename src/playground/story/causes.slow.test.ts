@@ -1,0 +1,89 @@
+import { expect, it } from 'vitest'
+
+import { defaultRaftOptions, paperOptions } from '../../core/raft/index'
+import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
+import { parseScenario } from '../../runtime/scenario/language/parse'
+import { scenarioHeader } from '../../runtime/scenario/run/first-world'
+import { runScenario } from '../../runtime/scenario/run/run'
+import { openDebugger } from '../debug/open-debugger'
+import { memberActs, mixedActs, playActs, randomActs } from '../testing/acted-run'
+import type { Fact } from './facts/fact'
+import { factsAt } from './timeline/fold-plot'
+import { extendTimeline, newTimeline } from './timeline/timeline'
+import type { Timeline } from './timeline/timeline-data'
+
+function factsOf({ plot, last }: Timeline): readonly Fact[] {
+  return Array.from({ length: last.event }, (_, i) => factsAt(plot, i + 1)).flat()
+}
+
+function nameOf(fact: Fact): string {
+  if (fact.type === 'command') return fact.stage
+  if (fact.type === 'vote') return fact.news.type
+  return fact.type === 'detail' ? fact.detail.type : fact.type
+}
+
+/** The last fact of a name, its latest cause, and so on. */
+async function chainOf(lines: string, name: string): Promise<readonly string[]> {
+  const text = `cluster S1 S2 S3 S4 S5; opt noop=true; ready; timeout S1; settle; ${lines}`
+  const parsed = parseScenario(text.replaceAll('; ', '\n'))
+  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+  const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
+  await runScenario(parsed.scenario, cluster)
+  const facts = factsOf((cluster.state().branches.at(-1) ?? expect.unreachable()).timeline)
+  const chain: string[] = []
+  let fact = facts.findLast((each) => nameOf(each) === name)
+  while (fact !== undefined) {
+    chain.push(nameOf(fact))
+    const [cause, earlier] = [fact.causes.at(-1), facts.slice(0, facts.indexOf(fact))]
+    fact = earlier.findLast(({ event, type }) => event === cause && type !== 'detail')
+  }
+  return chain
+}
+
+it('a win goes back through a vote and a timeout to the leader’s crash', async () => {
+  expect(await chainOf('crash S1; timeout S3; settle', 'won')).toEqual([
+    'won',
+    'ballot',
+    'candidacy',
+    'crash',
+  ])
+})
+
+it('a replaced entry goes back to the partition that caused the election', async () => {
+  const apart = 'part S1|S2,S3,S4,S5; put A x=1 @S1; timeout S3; settle'
+  expect(await chainOf(`${apart}; heal; hb S3; settle`, 'replacement')).toEqual([
+    'replacement',
+    'won',
+    'ballot',
+    'candidacy',
+    'links',
+  ])
+})
+
+it('a commit goes back to its command, and a wait to the fault', async () => {
+  expect(await chainOf('put A x=1 @S1; settle', 'committed')).toContain('appended')
+  const chain = await chainOf('crash S3; crash S4; crash S5; put A x=1 @S1', 'appended')
+  expect(chain).toEqual(['appended', 'crash'])
+})
+
+it('a fault that has ended is no cause', async () => {
+  expect(await chainOf('cut S1>S3; heal; timeout S3', 'candidacy')).toEqual(['candidacy'])
+})
+
+const runs = Object.entries({ randomActs, mixedActs, memberActs }).flatMap(([name, actsOf]) =>
+  [1, 2].map((seed) => ({ name, actsOf, seed })),
+)
+
+it.each(runs)('in $name $seed every cause is an earlier fact', async ({ actsOf, seed }) => {
+  const options = seed === 1 ? defaultRaftOptions : paperOptions
+  const { first, steps } = await playActs(actsOf(seed), seed, options)
+  const facts = factsOf(steps.reduce(extendTimeline, newTimeline(first)))
+  const unknown = facts.flatMap(({ causes }, i) =>
+    causes.filter((cause) => !facts.slice(0, i).some(({ event }) => event === cause)),
+  )
+  expect(unknown).toEqual([])
+  const needCause = ['won', 'stepDown', 'replacement', 'catchUp', 'committed', 'stuck']
+  const needing = facts.filter((fact) => needCause.includes(nameOf(fact)))
+  expect(needing.length).toBeGreaterThan(0)
+  expect(needing.filter(({ causes }) => causes.length === 0)).toEqual([])
+})
