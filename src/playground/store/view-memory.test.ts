@@ -23,6 +23,7 @@ it('what was kept comes back', () => {
     theme: 'dark',
     hasKeys: false,
     speech: 'all',
+    grain: 'substep',
     unfolded: ['serverActions'],
     lessonsDone: ['figure-8'],
   } as const

@@ -1,7 +1,7 @@
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
 import { debugPage, modeOf, replacedLessons, type Page } from '../../route'
-import { foldIds, type FoldId, type ViewState, type ViewStore } from './selection-store'
+import { foldIds, grains, type FoldId, type ViewState, type ViewStore } from './selection-store'
 
 const preferenceNames = ['theme', 'hasKeys', 'speech'] as const
 
@@ -17,9 +17,12 @@ export function recallView(site: string): Partial<ViewState> {
   const view = openStored(storageKeys.view, site).read('view') ?? {}
   const folds = openStored(storageKeys.folds, site).read('open') ?? {}
   const progress = openStored(storageKeys.progress, site).read('done') ?? []
+  const chosen = openStored(storageKeys.grain, site).read('chosen')
+  const grain = grains.find((each) => each === chosen)
   const wasOpen = (id: FoldId) => foldTitles[id].some((title) => view.unfolded?.includes(title))
   return {
     ...changedPreferences({}, view),
+    ...(grain && { grain }),
     unfolded: foldIds.filter((id) => folds[id] ?? wasOpen(id)),
     lessonsDone: currentNames([...progress, ...(view.lessonsDone ?? [])]),
   }
@@ -69,6 +72,8 @@ export function keepView(store: ViewStore, site: string): void {
     const { route, lessonsDone, unfolded } = state
     const place = { hasStarted: route.page !== 'intro', mode: modeOf(route) }
     view.write('view', { ...changedPreferences(before, state), ...place })
+    if (state.grain !== before.grain)
+      openStored(storageKeys.grain, site).write('chosen', state.grain)
     saveProgress(lessonsDone.filter((name) => !before.lessonsDone.includes(name)))
     for (const id of foldIds) {
       const isOpen = unfolded.includes(id)

@@ -53,6 +53,11 @@ const cases: { readonly [Name in KeyName]: Case<ValueOf<Name>> } = {
     merged: ['terms', 'test', 'workshop/election'],
     partlyDamaged: [[{}, 'terms'], ['terms']],
   },
+  grain: {
+    key: 'raft-grain/chosen',
+    siteKey: `raft-grain/${site}chosen`,
+    ...lastWriteWins('substep', 'event'),
+  },
   folds: {
     key: 'raft-folds/open',
     siteKey: `raft-folds/${site}open`,

@@ -72,6 +72,18 @@ describe('after the last step', () => {
     expect(story().at(-1)?.sentence).toMatch(/^y=2 is in the logs of 2 of 3 servers/u)
   })
 
+  it('stops in detail when the voters answer, although that is known only at the win', async () => {
+    await debug.request({ type: 'crash', server: s1, fault: null })
+    const visited = new Set<number>()
+    for (let presses = 0; presses < 3; presses++) {
+      await debug.move('nextSubstep')
+      visited.add(shown())
+    }
+    expect(visited).toContain(
+      inDetail(story()).findLast(({ title }) => title === 'The voters answer')?.event,
+    )
+  })
+
   it('stops in detail when the followers learn of a commit', async () => {
     const put = { type: 'put', key: 'y', value: '2', server: null, mode: null, as: null } as const
     // The command is answered only as time goes on.

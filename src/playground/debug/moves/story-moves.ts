@@ -39,7 +39,14 @@ export async function nextStep(
   if (context.state().shown !== context.live()) return
   travel.backToPresent()
   // The user has looked back while time went on.
-  if (!context.isRunning()) await runOn(context, isDetailed)
+  if (context.isRunning()) return
+  const { count: end } = context.shownWorld()
+  await runOn(context, isDetailed)
+  const { moment, stop } = context.state()
+  if (!isDetailed || moment !== null || stop !== null) return
+  // A substep is known only once its step has come further, so running on may have passed some.
+  const [first, ...later] = shownStory(context, true).filter(({ event }) => event > end)
+  if (first !== undefined && later.length > 0) await travel.goTo(first.event)
 }
 
 /** Goes to the step before the one that is told, and from the first step to the start. */
