@@ -39,7 +39,13 @@ export interface StoryStep {
 /** What a step is about, so that its picture can show the votes, copies and messages. It began at the event `from`. */
 export type Subject = { readonly from: number } & (
   | { readonly type: 'election'; readonly term: number }
-  | { readonly type: 'entry'; readonly leader: ServerId; readonly index: number }
+  | {
+      readonly type: 'entry'
+      readonly leader: ServerId
+      readonly index: number
+      /** The event at which the leader has found a retry of it in its client's session. */
+      readonly retryAt?: number | undefined
+    }
   | { readonly type: 'read'; readonly leader: ServerId | null }
 )
 

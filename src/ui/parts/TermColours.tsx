@@ -25,12 +25,23 @@ const colours = firstOwners.length
 
 const TimelineTermsContext = createContext<(terms: readonly number[]) => void>(() => {})
 
-/** Gives each term of the shown world, and of a timeline among the children, a colour of its own. */
-export function TermColours({ children }: { readonly children: ReactNode }) {
-  const inWorld = useFrameStore(useStores().clusterStore, ({ world }) => termsIn(world))
+/** Gives each term of the shown world a colour of its own. */
+export function WorldColours({ children }: { readonly children: ReactNode }) {
+  const terms = useFrameStore(useStores().clusterStore, ({ world }) => termsIn(world))
+  return <TermColours terms={terms}>{children}</TermColours>
+}
+
+interface TermColoursProps {
+  /** The most important ones first. */
+  readonly terms: readonly number[]
+  readonly children: ReactNode
+}
+
+/** Gives each of these terms, and of a timeline among the children, a colour of its own. */
+export function TermColours({ terms, children }: TermColoursProps) {
   const [onTimeline, setOnTimeline] = useState<readonly number[]>([])
   const [last, setLast] = useState(firstOwners)
-  const owners = giveColours(last, [...inWorld, ...onTimeline.toReversed()])
+  const owners = giveColours(last, [...terms, ...onTimeline.toReversed()])
   if (owners !== last) setLast(owners)
   const ownTintOf = useCallback(
     (term: number) => owners.indexOf(term) + 1 || tintOf(term),

@@ -3,6 +3,7 @@ import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
 import type { StoryStep, Subject } from '../../../playground/story/story-step'
 import { plotUntil } from '../../../playground/story/timeline/lazy-plot'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 
@@ -26,7 +27,9 @@ export function useStoryInGrain(): ShownStory {
 /** What the step that is shown or played is about, and whether the user has stopped at its moment or is on the way there. */
 export function useSubject(): { subject: Subject | undefined; isAtMoment: boolean } {
   const { debugStore, viewStore } = useStores()
-  const grain = useFrameStore(viewStore, (state) => state.grain)
+  const chosen = useFrameStore(viewStore, (state) => state.grain)
+  // A lesson's step may be any substep of its recording.
+  const grain = usePicture().kind === 'recordedLesson' ? 'substep' : chosen
   return useFrameStore(debugStore, (state) => {
     const { steps } = shownStoryOf(state, grain === 'substep')
     const event = state.playingTo ?? state.moment?.event ?? shownBranch(state).length

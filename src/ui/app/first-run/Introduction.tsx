@@ -4,6 +4,7 @@ import { navigate } from '../../../playground/store/navigate'
 import type { World } from '../../../core/world/world'
 import { PageBar } from '../../controls/header/PageBar'
 import { useStores } from '../../parts/stores'
+import { WorldColours } from '../../parts/TermColours'
 import { usePolled } from '../../parts/use-polled'
 import { LogGrid } from '../../picture/logs/world/LogGrid'
 import { Stage } from '../../picture/stage/world/Stage'
@@ -41,35 +42,37 @@ export function Introduction({ firstRun }: { readonly firstRun: FirstRun }) {
     [isHealed, clusterStore],
   )
   return (
-    <main className={pageStyles.page}>
-      <div className={pageStyles.stage}>
-        <Stage />
-      </div>
-      <section className={styles.sentence} aria-label="What happens" data-panel="narration">
-        <Caption firstRun={firstRun} />
-      </section>
-      <Ways firstRun={firstRun} />
-      <div className={styles.side}>
-        <div className={styles.logs}>
-          <LogGrid since={beforeHeal} />
+    <WorldColours>
+      <main className={pageStyles.page}>
+        <div className={pageStyles.stage}>
+          <Stage />
         </div>
-        <div className={styles.parts}>
-          <PageBar title="Introduction">
-            <button type="button" onClick={() => firstRun.send({ type: 'end' })}>
-              Skip the introduction
-            </button>
-          </PageBar>
-          <div data-dock />
-          <ol>
-            {parts.map((title, i) => (
-              <li key={title} aria-current={i === part ? 'step' : undefined}>
-                {i + 1}. {title}
-              </li>
-            ))}
-          </ol>
+        <section className={styles.sentence} aria-label="What happens" data-panel="narration">
+          <Caption firstRun={firstRun} />
+        </section>
+        <Ways firstRun={firstRun} />
+        <div className={styles.side}>
+          <div className={styles.logs}>
+            <LogGrid since={beforeHeal} />
+          </div>
+          <div className={styles.parts}>
+            <PageBar title="Introduction">
+              <button type="button" onClick={() => firstRun.send({ type: 'end' })}>
+                Skip the introduction
+              </button>
+            </PageBar>
+            <div data-dock />
+            <ol>
+              {parts.map((title, i) => (
+                <li key={title} aria-current={i === part ? 'step' : undefined}>
+                  {i + 1}. {title}
+                </li>
+              ))}
+            </ol>
+          </div>
         </div>
-      </div>
-    </main>
+      </main>
+    </WorldColours>
   )
 }
 

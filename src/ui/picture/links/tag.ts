@@ -85,7 +85,11 @@ export const briefTitles = {
 } as const
 
 function briefTitle(message: Message): string {
-  if (message.type === 'ClientResponse') return ''
+  if (message.type === 'AppendEntriesResponse' && !message.success) return 'refused'
+  if (message.type === 'ClientResponse') {
+    const { outcome } = message
+    return outcome.type === 'redirect' && outcome.leaderId !== null ? `ask ${outcome.leaderId}` : ''
+  }
   if (message.type === 'ClientRead') return fitText(`get ${message.key}`, cellRoom)
   if (message.type !== 'ClientRequest') return briefTitles[message.type]
   const command = decodeCommand(message.command)

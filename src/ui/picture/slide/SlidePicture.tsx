@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { Fragment, type ReactNode } from 'react'
 
 import { lastIndex } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
@@ -13,12 +13,13 @@ import {
   type PictureSpec,
 } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
-import { TermColours } from '../../parts/TermColours'
+import { WorldColours } from '../../parts/TermColours'
 import { PictureKey } from '../stage/world/PictureKey'
 import { SlideStage } from '../stage/world/WorldStage'
 import styles from './SlidePicture.module.css'
 
-// A lesson doesn't need the story of a run.
+// A written lesson doesn't need the story of a run.
+const StepMarks = lazy(async () => (await import('../stage/world/StepMarks')).StepMarks)
 const LogGrid = lazy(async () => (await import('../logs/world/LogGrid')).LogGrid)
 
 const SlideHistory = lazy(async () => (await import('../history/SlideHistory')).SlideHistory)
@@ -80,9 +81,9 @@ export function SlidePicture(props: SlidePictureProps) {
       </div>
     )
   return (
-    <TermColours>
+    <WorldColours>
       <ClusterPicture {...{ spec, view, isLive, isMoving }} futures={props.futures} />
-    </TermColours>
+    </WorldColours>
   )
 }
 
@@ -94,6 +95,7 @@ function ClusterPicture(
 ) {
   const { spec, view, isLive = false, isMoving = false } = props
   const inset = insetOf(spec)
+  const Marks = followsStory(spec) ? StepMarks : Fragment
   return (
     <PictureContext value={spec}>
       <div className={styles.box} data-slide>
@@ -101,7 +103,9 @@ function ClusterPicture(
           {view !== 'logs' && (
             <div className={styles.ring} data-messages={isMoving || spec.parts.has('messages')}>
               <Region name="The servers">
-                <SlideStage />
+                <Marks>
+                  <SlideStage />
+                </Marks>
               </Region>
             </div>
           )}
@@ -133,10 +137,16 @@ function ClusterPicture(
 
 /** A lesson tells the logs what to mark its changes against. Elsewhere the story of the run does. */
 function SlideLogs({ showsTerms }: { readonly showsTerms: boolean }) {
-  const { before: ofStep } = usePicture()
-  const { before = ofStep } = useStores()
-  if (before === undefined) return <LogGrid size="slide" showsTerms={showsTerms} />
+  const spec = usePicture()
+  const { before = spec.before } = useStores()
+  if (before === undefined || followsStory(spec))
+    return <LogGrid size="slide" showsTerms={showsTerms} since={before} />
   return <Logs size="slide" showsTerms={showsTerms} before={before} />
+}
+
+/** Whether a lesson's picture shows the votes, copies and lost messages of its recording's story. They could answer a question. */
+function followsStory({ kind, hasQuestion }: PictureSpec): boolean {
+  return kind === 'recordedLesson' && hasQuestion !== true
 }
 
 /** A picture can't be empty: without logs there is a ring. */

@@ -7,7 +7,7 @@ import { panelOf } from '../../../playground/store/navigate'
 import { useShortcuts } from '../../actions/use-shortcuts'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
-import { TermColours } from '../../parts/TermColours'
+import { WorldColours } from '../../parts/TermColours'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { LogGrid } from '../../picture/logs/world/LogGrid'
 import { Stage } from '../../picture/stage/world/Stage'
@@ -33,9 +33,9 @@ const ChaosSummary = lazy(async () => (await import('../chaos/ChaosReport')).Cha
  */
 export function Screen() {
   return (
-    <TermColours>
+    <WorldColours>
       <Parts />
-    </TermColours>
+    </WorldColours>
   )
 }
 

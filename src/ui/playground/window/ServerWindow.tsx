@@ -16,6 +16,7 @@ import { Problem } from '../../parts/Section'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
 import { drawnRole, roleWord, tintOf } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
+import { WorldColours } from '../../parts/TermColours'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './ServerWindow.module.css'
 
@@ -36,19 +37,21 @@ export function ServerWindow({ id }: { readonly id: ServerId }) {
       </main>
     )
   return (
-    <main className={styles.window}>
-      <Head slot={slot} />
-      {slot.server === null ? (
-        <Crashed world={world} slot={slot} />
-      ) : (
-        <>
-          <Numbers slot={slot} />
-          <Latest id={id} />
-        </>
-      )}
-      <LogGrid size="slide" only={id} />
-      {slot.server !== null && <Values of={slot.server.store.values} />}
-    </main>
+    <WorldColours>
+      <main className={styles.window}>
+        <Head slot={slot} />
+        {slot.server === null ? (
+          <Crashed world={world} slot={slot} />
+        ) : (
+          <>
+            <Numbers slot={slot} />
+            <Latest id={id} />
+          </>
+        )}
+        <LogGrid size="slide" only={id} />
+        {slot.server !== null && <Values of={slot.server.store.values} />}
+      </main>
+    </WorldColours>
   )
 }
 

@@ -12,7 +12,7 @@ import { useWorldBefore } from './use-world-before'
 
 interface LogGridProps extends Omit<LogsProps, 'before' | 'followed' | 'foot'> {
   /** Marks the changes since this world instead. */
-  readonly since?: World | null
+  readonly since?: World | null | undefined
 }
 
 /** The logs of a run. They mark what has changed in the current step of its story. */

@@ -22,8 +22,10 @@ export function fateOf(followed: FollowedEntry, row: Row, { servers }: World): A
   const note = (...lines: string[]): Aside => ({ ghosts: [], lines, fate: 'arrived' })
   if (term === null || index <= row.snapshotIndex) return null
   if (row.id === leader.id) return leader.storedIndex < index ? note('not on', 'disk yet') : null
-  if (termAt(row.log, index) !== term)
-    return wasLost ? { ...note('sent, lost'), fate: 'lost' } : null
+  const own = termAt(row.log, index)
+  // Beside another entry at that index, the note must say whose copy it means.
+  const lost = own === null ? note('sent, lost') : note(`${leader.id}’s copy`, 'is lost')
+  if (own !== term) return wasLost ? { ...lost, fate: 'lost' } : null
   if (index <= row.commitIndex) return wasLost ? note('sent again') : null
   if (termAt(diskOf(row.slot).log, index) !== term) return note('not on', 'disk yet')
   const isConfirmed = (leader.role.progress[row.id]?.matchIndex ?? 0) >= index

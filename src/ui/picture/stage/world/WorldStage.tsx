@@ -37,8 +37,12 @@ export function SlideStage() {
   const { before = ofStep } = useStores()
   const ofStory = useContext(StepContext)
   const ofLesson = useMemo(
-    () => ({ before: isAsking ? null : (before ?? null), from: (before?.count ?? -1) + 1 }),
-    [before, isAsking],
+    () => ({
+      ...ofStory,
+      before: isAsking ? null : (before ?? null),
+      from: (before?.count ?? -1) + 1,
+    }),
+    [ofStory, before, isAsking],
   )
   return (
     <StepContext value={before === undefined ? ofStory : ofLesson}>

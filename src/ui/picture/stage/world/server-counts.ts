@@ -1,4 +1,10 @@
-import { currentConfiguration, lastIndex, type ServerId } from '../../../../core/raft/index'
+import {
+  currentConfiguration,
+  lastIndex,
+  logIndex,
+  termAt,
+  type ServerId,
+} from '../../../../core/raft/index'
 import type { ServerSlot, World } from '../../../../core/world/world'
 import { isLesson, type PictureSpec } from '../../../parts/picture-context'
 import { countOf, type Count } from '../../../parts/server/Seats'
@@ -22,9 +28,19 @@ export function countsAt(
   return [
     parts.has('roles') && votesAt(world, slot, spec, step),
     parts.has('roles') && isAboutRead && confirmationsAt(slot, step.before),
-    subject?.type === 'entry' && subject.leader === id && copiesKnownTo(slot, subject.index),
+    subject?.type === 'entry' &&
+      subject.leader === id &&
+      !isRetrySkipped(world, id, step) &&
+      copiesKnownTo(slot, subject.index),
     shown?.server === id && { ...shown, text: `entry ${shown.index}: ${shown.text}` },
   ].filter((count) => count !== false && count !== null)
+}
+
+/** Whether the step is about a retry that this server has not executed again. */
+export function isRetrySkipped({ count }: World, id: ServerId, { subject }: Step): boolean {
+  return (
+    subject?.type === 'entry' && subject.leader === id && count >= (subject.retryAt ?? Infinity)
+  )
 }
 
 /** Whether the votes of an election that is over are still shown. */
@@ -73,9 +89,15 @@ function copiesKnownTo({ id, server }: ServerSlot, index: number): Count | null 
   const raft = server?.raft
   if (raft?.role.type !== 'leader' || index > lastIndex(raft.log)) return null
   const { progress } = raft.role
+  const term = termAt(raft.log, logIndex(index)) ?? raft.currentTerm
+  const mustWait =
+    index > raft.commitIndex && term < raft.currentTerm && raft.rules.commitOnlyOwnTerm
   return countOf(
     currentConfiguration(raft),
     (voter) => (voter === id ? raft.storedIndex : (progress[voter]?.matchIndex ?? 0)) >= index,
-    (counted) => `${counted} copies confirmed`,
+    (counted) =>
+      mustWait
+        ? `${counted} copies, but an entry of old term ${term} must wait`
+        : `${counted} copies confirmed`,
   )
 }

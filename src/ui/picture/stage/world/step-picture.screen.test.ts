@@ -59,6 +59,20 @@ joint S1 S1 S2 S3 S4 S5`)
   })
 })
 
+it('the leader’s count says that an entry of an old term must wait', async () => {
+  const inherited = 'put A x=1 @S1\ndeliver AE S1>S2\ndrop *\ncrash S1\ntimeout S2\nsettle'
+  const { goTo } = await openInDetail(
+    `${elected.replace('noop=true', 'noop=false')}settle\n${inherited}\nhb S2\nsettle`,
+  )
+  await goTo('S2 may not commit x=1 yet')
+  await seesTexts('[data-label=S2]', ['3 of 5 copies, but an entry of old term 1 must wait'])
+})
+
+it('the leader’s label says that a retry is not executed again', async () => {
+  await openInDetail(`${elected}settle\nincr c.a n @S1\nsettle\nincr c.b n @S1 seq=1\nsettle`)
+  await seesTexts('[data-label=S1]', ['a retry: not executed again'])
+})
+
 describe('the picture of a write', () => {
   const lostCopy = `${elected}settle
 put A x=1 @S1

@@ -13,7 +13,7 @@ import { isCampaign } from '../../../parts/server/vote-text'
 import { useStores } from '../../../parts/stores'
 import type { DiscModel, LabelModel, RingModel, RingStore } from '../../layout/ring-model'
 import { StepContext, type Step } from '../../layout/stage-context'
-import { countsAt, showsVotes } from './server-counts'
+import { countsAt, isRetrySkipped, showsVotes } from './server-counts'
 import { isNewVoter, labelWord, otherStandingText, slideNotes, spokenOnSlide } from './slide-labels'
 import { createTraffic } from './world-flights'
 import { linkState, worldRing } from './world-ring'
@@ -111,6 +111,7 @@ function labelOf(
   const hasRoom = !isOnSlide || width >= narrowSlide
   const role = labelWord(world, id, spec.parts, isOnSlide)
   const isPlain = role === '' || role === 'follower'
+  const retry = isRetrySkipped(world, id, step) ? 'a retry: not executed again' : null
   // Outside a lesson, votes matter only during an election.
   const notes =
     isOnSlide || isCampaign(world) || showsVotes(spec, step)
@@ -119,7 +120,7 @@ function labelOf(
   const otherStanding = hasRoom ? otherStandingText(world, id, spec.parts) : ''
   const place = windowsStore.getState().servers.includes(id) ? 'own window' : ''
   return {
-    word: isPlain && hasRoom && spec.parts.has('roles') ? (change ?? role) : role,
+    word: retry ?? (isPlain && hasRoom && spec.parts.has('roles') ? (change ?? role) : role),
     counts: countsAt(world, id, spec, step),
     lines: [...notes, otherStanding, place].filter(Boolean),
   }
