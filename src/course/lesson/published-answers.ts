@@ -13,7 +13,7 @@ export function findPublishedAnswer(
   answersById: readonly Answer[],
   words: string,
 ): Answer | undefined {
-  const published = breakItAnswers.get(name)
+  const published = breakIts.get(name)?.words
   if (published !== undefined) return answersById[published.indexOf(words)]
   const outcome = outcomes.get(words)
   if (outcome !== undefined) return answersById.find(({ answer }) => answer === outcome)
@@ -28,7 +28,7 @@ export function findPublishedAnswer(
  * and the one that has taken its place in the text gets a new id.
  */
 export function withRetiredAnswer(name: string, written: readonly Answer[]): readonly Answer[] {
-  const id = breakItAnswers.get(name)?.indexOf(leaderDeletes) ?? -1
+  const id = breakIts.get(name)?.words.indexOf(leaderDeletes) ?? -1
   const successor = written[id]
   if (successor === undefined) return written
   const why =
@@ -44,7 +44,7 @@ export function inPrintedOrder(
   name: string,
   written: readonly Answer[],
 ): readonly Answer[] | undefined {
-  return printedOrders.get(name)?.flatMap((id) => written[id] ?? [])
+  return breakIts.get(name)?.key.flatMap((id) => written[id] ?? [])
 }
 
 function numbersIn(words: string): string | undefined {
@@ -71,36 +71,31 @@ const appliedDiffer = 'Applied entries differ (State Machine Safety)'
 const onlyProgress = 'Only progress: some work may never finish'
 const nothing = 'Nothing: the cluster stays safe and working'
 
-/** The published sentences of each *Break it*, in the order of their ids. */
-const breakItAnswers: ReadonlyMap<string, readonly string[]> = new Map([
-  ['many-votes', [twoLeaders, leaderDeletes, onlyProgress, nothing]],
-  ['old-votes', [twoLeaders, leaderDeletes, onlyProgress, nothing]],
-  ['forget-vote', [twoLeaders, leaderDeletes, onlyProgress, nothing]],
-  ['fewer-copies', [entryLost, twoLeaders, onlyProgress, nothing]],
-  ['no-check', [logsDiffer, twoLeaders, onlyProgress, nothing]],
-  ['always-delete', [entryLost, twoLeaders, onlyProgress, nothing]],
-  ['trust-commit', [appliedDiffer, twoLeaders, onlyProgress, nothing]],
-  ['any-log', [entryLost, logsDiffer, onlyProgress, nothing]],
-  ['count-old-copies', [entryLost, logsDiffer, onlyProgress, nothing]],
-  ['better-log', [onlyProgress, entryLost, twoLeaders, nothing]],
-  ['vote-back', [nothing, twoLeaders, entryLost, onlyProgress]],
-  ['jump-back', [nothing, logsDiffer, entryLost, onlyProgress]],
-  ['one-by-one', [nothing, entryLost, appliedDiffer, onlyProgress]],
-])
+interface Published {
+  /** The sentences, in the order of their ids. */
+  readonly words: readonly string[]
+  /** The ids, in the order of their letters on a printed key. */
+  readonly key: readonly number[]
+}
 
-/** The ids of each one's answers, in the order of their published letters. */
-const printedOrders: ReadonlyMap<string, readonly number[]> = new Map([
-  ['many-votes', [0, 2, 1, 3]],
-  ['old-votes', [1, 0, 3, 2]],
-  ['forget-vote', [2, 0, 3, 1]],
-  ['fewer-copies', [1, 0, 2, 3]],
-  ['no-check', [0, 1, 3, 2]],
-  ['always-delete', [2, 1, 0, 3]],
-  ['trust-commit', [0, 1, 2, 3]],
-  ['any-log', [0, 3, 2, 1]],
-  ['count-old-copies', [1, 2, 0, 3]],
-  ['better-log', [3, 1, 0, 2]],
-  ['vote-back', [3, 0, 2, 1]],
-  ['jump-back', [2, 0, 1, 3]],
-  ['one-by-one', [0, 2, 1, 3]],
+const breakIts: ReadonlyMap<string, Published> = new Map([
+  ['many-votes', { words: [twoLeaders, leaderDeletes, onlyProgress, nothing], key: [0, 2, 1, 3] }],
+  ['old-votes', { words: [twoLeaders, leaderDeletes, onlyProgress, nothing], key: [1, 0, 3, 2] }],
+  ['forget-vote', { words: [twoLeaders, leaderDeletes, onlyProgress, nothing], key: [2, 0, 3, 1] }],
+  ['fewer-copies', { words: [entryLost, twoLeaders, onlyProgress, nothing], key: [1, 0, 2, 3] }],
+  ['no-check', { words: [logsDiffer, twoLeaders, onlyProgress, nothing], key: [0, 1, 3, 2] }],
+  ['always-delete', { words: [entryLost, twoLeaders, onlyProgress, nothing], key: [2, 1, 0, 3] }],
+  [
+    'trust-commit',
+    { words: [appliedDiffer, twoLeaders, onlyProgress, nothing], key: [0, 1, 2, 3] },
+  ],
+  ['any-log', { words: [entryLost, logsDiffer, onlyProgress, nothing], key: [0, 3, 2, 1] }],
+  [
+    'count-old-copies',
+    { words: [entryLost, logsDiffer, onlyProgress, nothing], key: [1, 2, 0, 3] },
+  ],
+  ['better-log', { words: [onlyProgress, entryLost, twoLeaders, nothing], key: [3, 1, 0, 2] }],
+  ['vote-back', { words: [nothing, twoLeaders, entryLost, onlyProgress], key: [3, 0, 2, 1] }],
+  ['jump-back', { words: [nothing, logsDiffer, entryLost, onlyProgress], key: [2, 0, 1, 3] }],
+  ['one-by-one', { words: [nothing, entryLost, appliedDiffer, onlyProgress], key: [0, 2, 1, 3] }],
 ])

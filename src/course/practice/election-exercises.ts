@@ -1,5 +1,6 @@
+import { listed } from '../../core/explain/words'
 import type { RaftNode, ServerId } from '../../core/raft/index'
-import { askLines, listOf, pickLines, type Choice, type Exercise, type Random } from './exercise'
+import { askLines, pickLines, type Choice, type Exercise, type Random } from './exercise'
 import {
   declareCluster,
   elect,
@@ -96,7 +97,7 @@ export function electionExercise(random: Random, variant: number): Exercise | nu
     .slice(0, winners.length)
     .toSorted()
   // At least half of the questions catch the belief that the longest logs win.
-  if (variant >= 2 && listOf(longest) === listOf(winners)) return null
+  if (variant >= 2 && listed(longest) === listed(winners)) return null
   const wrong = new Map<string, Choice>()
   for (
     let set: readonly ServerId[] = longest;
@@ -104,7 +105,7 @@ export function electionExercise(random: Random, variant: number): Exercise | nu
     set = random.sample(running, winners.length)
   ) {
     const loser = elections.find(({ id, hasWon }) => !hasWon && set.includes(id))
-    if (loser !== undefined) wrong.set(listOf(set), { text: listOf(set), why: loser.result })
+    if (loser !== undefined) wrong.set(listed(set), { text: listed(set), why: loser.result })
   }
   const question = 'Which servers would win if they were the first?'
   const votes = elections.map(({ id, voters }) => `${id} gets ${voters.length}`)
@@ -114,8 +115,8 @@ export function electionExercise(random: Random, variant: number): Exercise | nu
     ask: askLines(
       question,
       {
-        text: listOf(winners),
-        why: `A voter compares the terms of the last entries, and the lengths of the logs only if those terms are equal. A candidate needs 3 votes. ${listOf(votes)}.`,
+        text: listed(winners),
+        why: `A voter compares the terms of the last entries, and the lengths of the logs only if those terms are equal. A candidate needs 3 votes. ${listed(votes)}.`,
       },
       [...wrong.values()],
     ),
@@ -137,7 +138,7 @@ function tryElection(cluster: ScriptedCluster, id: ServerId) {
   const run = forkCluster(cluster)
   const { hasWon, voters } = elect(run, id)
   const log = logTerms(cluster, id)
-  const votes = voters.length === 1 ? 'only its own vote' : `votes from ${listOf(voters)}`
+  const votes = voters.length === 1 ? 'only its own vote' : `votes from ${listed(voters)}`
   const result = `${id}’s log ends with entry ${log.length} of term ${log.at(-1)}. With that log ${id} gets ${votes}, so it ${hasWon ? 'wins' : 'loses'}.`
   // Without the server's name, so that servers with equal logs share one reason.
   const why = `A candidate whose log ends with entry ${log.length} of term ${log.at(-1)} gets ${votes}, so it ${hasWon ? 'wins' : 'loses'}.`

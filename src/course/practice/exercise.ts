@@ -81,8 +81,3 @@ export function createRandom(seed: number): Random {
     },
   }
 }
-
-/** `S1, S2 and S3` */
-export function listOf(names: readonly string[]): string {
-  return names.join(', ').replace(/, (?=[^,]*$)/u, ' and ')
-}

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import { listed } from '../../core/explain/words'
 import { queueOf } from '../../runtime/cluster/paused'
 import { digestText } from '../../core/lib/digest'
 import { entriesBetween, firstIndex, lastIndex, type RaftNode } from '../../core/raft/index'
@@ -8,7 +9,6 @@ import { readLesson } from '../lesson/course'
 import { answerWords, type Answer, type Question } from '../lesson/lesson'
 import { lessonMoments } from '../../runtime/scenario/run/lesson-moments'
 import { measureLesson } from '../testing/lesson-length'
-import { listOf } from './exercise'
 import { practiceName, practiceOf } from './practice'
 import { practiceText } from './practice-text'
 
@@ -82,7 +82,7 @@ const oracles = {
   election(worlds, _, { isBuilt }) {
     expect(worlds).toHaveLength(nodesOf(worlds[0]).length + 1)
     const winners = worlds.flatMap(leadersOf).map(({ id }) => id)
-    return isBuilt ? winners : [listOf(winners)]
+    return isBuilt ? winners : [listed(winners)]
   },
   commit([before, after]) {
     const { id, commitIndex = 0, currentTerm } = leadersOf(after)[0] ?? {}

@@ -1,6 +1,7 @@
+import { listed } from '../../core/explain/words'
 import type { AppendEntries } from '../../core/raft/index'
 import { majorityOf } from '../../core/world/queries'
-import { askLines, listOf, pickLines, type Exercise, type Random } from './exercise'
+import { askLines, pickLines, type Exercise, type Random } from './exercise'
 import {
   declareCluster,
   elect,
@@ -43,7 +44,7 @@ export function majorityExercise(random: Random, variant: number): Exercise | nu
   const restarted = down.slice(0, needed)
   return {
     opening: withRestarted(0).lines,
-    situation: `${leader} leads a cluster of ${ids.length} servers. ${listOf(down)} ${down.length === 1 ? 'has' : 'have'} crashed. A client wants to write x=1.`,
+    situation: `${leader} leads a cluster of ${ids.length} servers. ${listed(down)} ${down.length === 1 ? 'has' : 'have'} crashed. A client wants to write x=1.`,
     ask: askLines(
       'How many servers must come back, at least, before the write is committed?',
       {
@@ -64,7 +65,7 @@ export function majorityExercise(random: Random, variant: number): Exercise | nu
       ...restarted.map((id) => `restart ${id}`),
       `put A x=1 @${leader}`,
       'deliver AE',
-      `say "${listOf(restarted) || 'No server'} ${needed > 1 ? 'come' : 'comes'} back, and x=1 reaches ${running + needed} of ${ids.length} servers."`,
+      `say "${needed === 0 ? 'No server' : listed(restarted)} ${needed > 1 ? 'come' : 'comes'} back, and x=1 reaches ${running + needed} of ${ids.length} servers."`,
       'show logs copies',
       'deliver AER',
       'say "That is a majority, so the write is committed, and the client gets its answer."',

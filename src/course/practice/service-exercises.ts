@@ -1,8 +1,9 @@
+import { listed } from '../../core/explain/words'
 import { applyCommand, emptyStore, withSessions } from '../../core/kv/store'
 import { get } from '../../core/lib/persistent-map'
 import type { ServerId } from '../../core/raft/index'
 import { majorityOf } from '../../core/world/queries'
-import { askLines, listOf, pickLines, type Exercise, type Random } from './exercise'
+import { askLines, pickLines, type Exercise, type Random } from './exercise'
 import {
   changeVoters,
   declareCluster,
@@ -156,7 +157,7 @@ export function readExercise(random: Random, variant: number): Exercise | null {
   const choices = readOutcomes.map((text, i) => ({ text, why: objections[i] ?? '' }))
   return {
     opening: [...cluster.lines, `part ${few.join(',')}|${many.join(',')}`],
-    situation: `${leader} leads term ${term}, and its commitIndex is 3. A partition cuts ${listOf(few)} off from the others.`,
+    situation: `${leader} leads term ${term}, and its commitIndex is 3. A partition cuts ${listed(few)} off from the others.`,
     ask: askLines(
       `A client asks ${asked} for x, and must not get an old value. What does ${asked} do?`,
       { text: readOutcomes[outcome] ?? '', why },
@@ -204,12 +205,12 @@ export function membersExercise(random: Random): Exercise | null {
     return null
   return {
     opening: cluster.lines,
-    situation: `${leader} leads the voters ${listOf(old)}. It has just appended entry 2, a configuration that ${isAdded ? 'adds' : 'removes'} ${changed}.`,
+    situation: `${leader} leads the voters ${listed(old)}. It has just appended entry 2, a configuration that ${isAdded ? 'adds' : 'removes'} ${changed}.`,
     pick,
     solution: groups.flatMap(({ group, run, why }, i) => [
       i === 0 ? 'mark start' : 'fork start',
       ...run.lines,
-      `say "Entry 2 reaches ${listOf(group)}. ${why}"`,
+      `say "Entry 2 reaches ${listed(group)}. ${why}"`,
       `look ${leader}.log[2]`,
     ]),
   }
@@ -249,7 +250,7 @@ export function snapshotExercise(random: Random): Exercise | null {
   })
   const pick = pickLines(`Which followers get InstallSnapshot from ${leader}?`, marks)
   if (pick === undefined) return null
-  const behind = listOf(marks.filter(({ isRight }) => isRight).map(({ answer }) => answer))
+  const behind = listed(marks.filter(({ isRight }) => isRight).map(({ answer }) => answer))
   return {
     opening: cluster.lines,
     situation: `${leader} has replaced entries 1 to ${cut} by a snapshot. It knows how far each follower’s log goes, and now sends a message to each follower.`,
