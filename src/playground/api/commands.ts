@@ -45,21 +45,17 @@ export function doneOrThrow(asked: CommandRequest, outcome: ClientResult, world:
   )
 }
 
-export interface AnswerOptions {
-  readonly cluster: Debugger
-  readonly store: ClusterStore
-  /** Whether to keep waiting while the user has paused time. */
-  readonly isPatient: boolean
-}
-
 /**
  * Waits for a command's result. While time is paused no result can arrive, so this rejects with a
  * `CommandError` instead of waiting forever. The command is still pending, and continues when time does.
+ * With `isPatient`, it keeps waiting if the user has paused time.
  */
 export function answerInTime(
   asked: Operation,
   answer: Promise<RequestResult>,
-  { cluster, store, isPatient }: AnswerOptions,
+  cluster: Debugger,
+  store: ClusterStore,
+  isPatient: boolean,
 ): Promise<ClientResult> {
   return new Promise((resolve, reject) => {
     const end = (finish: () => void) => {

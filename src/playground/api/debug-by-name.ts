@@ -84,12 +84,11 @@ export function debugByName(cluster: Debugger, shown: () => World): DebugByName 
     fork: cluster.fork,
     replayWithout: cluster.replayWithout,
     async told(from, to) {
-      const { sentenceText: lineText, sentencesOf: lines } =
-        await import('../../core/explain/sentences')
+      const { sentenceText, sentencesOf } = await import('../../core/explain/sentences')
       const steps = await cluster.events(from, to)
       return steps.map((step) => {
-        const sentences = lines({ ...step, isTranscript: true })
-        return `${step.event} ${sentences.map(lineText).join(' ')}`
+        const sentences = sentencesOf({ ...step, isTranscript: true })
+        return `${step.event} ${sentences.map(sentenceText).join(' ')}`
       })
     },
     debug: { ...cluster, request: (request) => cluster.request(upgradeRequest(request)) },
@@ -122,19 +121,13 @@ async function stepUntil(
 }
 
 function whereabouts({ branches, shown, moment, stop }: DebugState, world: World): Whereabouts {
-  const length = branches.find(({ id }) => id === shown)?.length ?? world.count
   return {
     event: world.count,
-    length,
+    length: branches.find(({ id }) => id === shown)?.length ?? world.count,
     branch: shown,
     isPast: moment !== null,
     hash: hashText(worldHash(world)),
-    branches: branches.map(({ id, name, parent, length: events }) => ({
-      id,
-      name,
-      parent,
-      length: events,
-    })),
+    branches: branches.map(({ id, name, parent, length }) => ({ id, name, parent, length })),
     stop: stop === null ? null : { event: stop.event, sentence: stop.sentence },
   }
 }

@@ -17,7 +17,6 @@ import {
   type ReadMode,
   type Snapshot,
 } from '../../core/raft/index'
-import type { WaitingRead } from '../../core/server/server'
 import { diskOf } from '../../core/world/disk-of'
 import type { ServerSlot } from '../../core/world/world'
 
@@ -108,10 +107,9 @@ export function serverState(slot: ServerSlot): ServerState {
   const { id, server, status, incarnation, clock } = slot
   const disk = diskOf(slot)
   const raft = server?.raft ?? null
-  const log = raft?.log ?? disk.log
+  const { log, snapshot, currentTerm, votedFor } = raft ?? disk
   const role = raft?.role ?? null
   const leader = role?.type === 'leader' ? role : null
-  const snapshot = raft === null ? disk.snapshot : raft.snapshot
   return {
     id,
     isUp: server !== null,
@@ -121,8 +119,8 @@ export function serverState(slot: ServerSlot): ServerState {
     role: role?.type ?? 'down',
     membership: membershipOf(slot),
     configuration: raft === null ? null : configurationState(raft),
-    term: raft?.currentTerm ?? disk.currentTerm,
-    votedFor: raft === null ? disk.votedFor : raft.votedFor,
+    term: currentTerm,
+    votedFor,
     leader: leader !== null ? id : role?.type === 'follower' ? role.leaderId : null,
     commitIndex: raft?.commitIndex ?? 0,
     lastApplied: server?.lastApplied ?? 0,
@@ -138,7 +136,7 @@ export function serverState(slot: ServerSlot): ServerState {
       snapshotIndex: disk.snapshot?.lastIncludedIndex ?? 0,
     },
     ...beliefsOf(raft, leader),
-    reads: (server?.reads ?? []).map(readState),
+    reads: (server?.reads ?? []).map(({ key, mode }) => ({ key, mode })),
     // Created on access: most who wait for a state don't look at thousands of values.
     get values() {
       return server === null ? {} : Object.fromEntries(entries(server.store.values))
@@ -147,17 +145,9 @@ export function serverState(slot: ServerSlot): ServerState {
 }
 
 function beliefsOf(raft: RaftNode | null, leader: Leader | null) {
-  if (raft === null || leader === null) {
-    return {
-      nextIndex: null,
-      matchIndex: null,
-      progress: null,
-      leaseEnd: null,
-      transferringTo: null,
-    }
-  }
-  const end = leaseEnd(raft, leader)
+  const end = raft && leader && leaseEnd(raft, leader)
   const each = <T>(valueOf: (progress: Progress) => T) =>
+    leader &&
     Object.fromEntries(
       Object.entries(leader.progress).map(([peer, progress]) => [peer, valueOf(progress)]),
     )
@@ -166,7 +156,7 @@ function beliefsOf(raft: RaftNode | null, leader: Leader | null) {
     matchIndex: each(({ matchIndex }) => matchIndex),
     progress: each(({ state }) => state),
     leaseEnd: end === null ? null : end / 1000,
-    transferringTo: leader.transfer?.to ?? null,
+    transferringTo: leader?.transfer?.to ?? null,
   }
 }
 
@@ -187,10 +177,6 @@ function configurationState({ configurations, commitIndex }: RaftNode): Configur
 function snapshotState(snapshot: Snapshot): SnapshotState {
   const { lastIncludedIndex, lastIncludedTerm, data, configuration } = snapshot
   return { lastIncludedIndex, lastIncludedTerm, length: data.length, configuration }
-}
-
-function readState({ key, mode }: WaitingRead): ServerState['reads'][number] {
-  return { key, mode }
 }
 
 const logStates = new WeakMap<Log, readonly LogEntryState[]>()

@@ -38,14 +38,10 @@ export function createUntil(state: () => RaftState, cluster: Debugger, store: Cl
           end(() => reject(error instanceof Error ? error : new Error(String(error))))
         }
       }
-      const late = () =>
-        end(() =>
-          reject(
-            new Error(
-              `The condition was not met within ${timeoutMs} ms.${whyNot(state(), cluster, store)}`,
-            ),
-          ),
-        )
+      const late = () => {
+        const missed = `The condition was not met within ${timeoutMs} ms.`
+        end(() => reject(new Error(missed + whyNot(state(), cluster, store))))
+      }
       const timer = setTimeout(late, timeoutMs)
       const unsubscribe = store.subscribe(look)
       look()

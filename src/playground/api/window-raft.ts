@@ -75,7 +75,7 @@ export function createRaftApi(cluster: Debugger, store: ClusterStore): RaftApi {
     const answer = request(asked)
     answer.catch(() => undefined)
     await playing
-    return answerInTime(asked, answer, { cluster, store, isPatient })
+    return answerInTime(asked, answer, cluster, store, isPatient)
   }
 
   const shown = (): World => {
