@@ -80,9 +80,7 @@ function momentOf({ world, recent }: ClusterState, steps: readonly StoryStep[]):
   const last = recent.at(-1)
   const event = `Event ${world?.count ?? 0}.`
   if (last === undefined) return event
-  return `${event} ${sentencesOf(last)
-    .map((line) => sentenceText({ ...line, section: null }))
-    .join(' ')}`
+  return `${event} ${spokenSentences(last).join(' ')}`
 }
 
 /** The last sentence, and how many others there were. */
@@ -110,8 +108,9 @@ export function storyNews(
 /** The sentences of all events since one. */
 export function sentencesSince({ recent }: ClusterState, event: number): readonly string[] {
   const first = recent.findLastIndex((step) => step.event <= event) + 1
-  return recent
-    .slice(first)
-    .flatMap((step) => sentencesOf(step))
-    .map((line) => sentenceText({ ...line, section: null }))
+  return recent.slice(first).flatMap(spokenSentences)
+}
+
+function spokenSentences(step: ClusterState['recent'][number]): readonly string[] {
+  return sentencesOf(step).map((line) => sentenceText({ ...line, section: null }))
 }

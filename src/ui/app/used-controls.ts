@@ -15,8 +15,8 @@ export function keepFocus(page: Document): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const isNowhere = () => page.activeElement === null || page.activeElement === page.body
 
-  const onFocusIn = ({ target }: FocusEvent) => {
-    path = target instanceof Element ? pathOf(target) : []
+  const onFocusIn = (event: FocusEvent) => {
+    path = event.composedPath().filter((each) => each instanceof Element)
   }
   const settle = () => {
     timer = undefined
@@ -38,12 +38,6 @@ export function keepFocus(page: Document): () => void {
     page.removeEventListener('focusin', onFocusIn)
     page.removeEventListener('focusout', look)
   }
-}
-
-function pathOf(element: Element): readonly Element[] {
-  const path: Element[] = []
-  for (let each: Element | null = element; each !== null; each = each.parentElement) path.push(each)
-  return path
 }
 
 function isUsable(control: Element | undefined): boolean {

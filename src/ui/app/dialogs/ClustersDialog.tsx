@@ -34,21 +34,18 @@ interface Found {
 
 async function look(said = ''): Promise<Found> {
   const site = await nameSite(new URL('.', location.href).pathname)
-  const clusters = site === null ? [] : await keptClusters(site)
-  const why =
-    site === null
-      ? 'This browser or frame does not let the page store anything.'
-      : 'This browser cannot list its databases.'
-  const isKnown = site !== null && clusters !== null
-  return { site: site ?? '', clusters: clusters ?? [], said: isKnown ? said : why }
+  if (site === null) return none('This browser or frame does not let the page store anything.')
+  const clusters = await keptClusters(site)
+  if (clusters === null) return none('This browser cannot list its databases.')
+  return { site, clusters, said }
+}
+
+function none(said: string): Found {
+  return { site: '', clusters: [], said }
 }
 
 function Clusters() {
-  const [{ site, clusters, said }, setFound] = useState<Found>({
-    site: '',
-    clusters: [],
-    said: 'Loading…',
-  })
+  const [{ site, clusters, said }, setFound] = useState(none('Loading…'))
   const [problem, setProblem] = useState<string | null>(null)
   useSpoken(said)
   useEffect(() => {

@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client'
 
 import { openLiveCluster } from '../../../runtime/cluster/live/live-cluster'
 import { keepThreadScripts } from '../../../runtime/cluster/live/thread-scripts'
-import { defaultSettings } from '../../../runtime/cluster/reload/settings'
+import { defaultSettings, newRunName } from '../../../runtime/cluster/reload/settings'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { speedFrom } from '../../../runtime/cluster/speeds'
@@ -50,9 +50,8 @@ export async function openEmbed(root: HTMLElement, address: URL): Promise<void> 
 async function openOwn({ searchParams }: URL): Promise<Cluster> {
   // A frame with an opaque origin can start workers only from copies.
   if (origin === 'null') await keepThreadScripts()
-  const [number = 0] = crypto.getRandomValues(new Uint32Array(1))
   return openLiveCluster({
-    cluster: `frame-${number.toString(36)}`,
+    cluster: `frame-${newRunName()}`,
     settings: { ...defaultSettings, options: paperOptions },
     storage: 'memory',
     ...speedFrom(searchParams.get('speed')),

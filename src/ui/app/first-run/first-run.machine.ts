@@ -24,10 +24,17 @@ export interface Story {
   readonly rival: string | null
 }
 
-const seenIn = ({ event }: { readonly event: { readonly seen: Glance } }) => event.seen
-const noteLeader = { type: 'noteLeader', params: seenIn } as const
-const hasNewLeader = { type: 'hasNewLeader', params: seenIn } as const
-const isVoting = { type: 'isVoting', params: seenIn } as const
+interface Sighting {
+  readonly context: Story
+  readonly event: { readonly seen: Glance }
+}
+
+const hasLeader = ({ event }: Sighting) => event.seen.leader !== null
+const hasNewLeader = ({ context, event: { seen } }: Sighting) =>
+  seen.leader !== null && seen.term > context.term
+const isVoting = ({ event }: Sighting) => event.seen.isVoting
+const isWritten = ({ event }: Sighting) => event.seen.isWritten
+const noteLeader = { type: 'noteLeader', params: ({ event }: Sighting) => event.seen } as const
 const renewIfNeeded = { guard: 'needsNewServers', target: 'renewing' } as const
 
 /**
@@ -54,13 +61,7 @@ export const firstRunMachine = setup({
     noteRival: assign(({ context }) => ({ rival: context.leader })),
     noteCrash: assign(({ context }) => ({ crashed: context.leader })),
   },
-  guards: {
-    needsNewServers: () => false,
-    hasLeader: (_, seen: Glance) => seen.leader !== null,
-    hasNewLeader: ({ context }, seen: Glance) => seen.leader !== null && seen.term > context.term,
-    isVoting: (_, seen: Glance) => seen.isVoting,
-    isWritten: (_, seen: Glance) => seen.isWritten,
-  },
+  guards: { needsNewServers: () => false },
 }).createMachine({
   id: 'firstRun',
   context: { leader: null, term: 0, crashed: null, rival: null },
@@ -69,20 +70,13 @@ export const firstRunMachine = setup({
   states: {
     electing: {
       on: {
-        world: {
-          guard: { type: 'hasLeader', params: seenIn },
-          target: 'leading',
-          actions: noteLeader,
-        },
+        world: { guard: hasLeader, target: 'leading', actions: noteLeader },
         crash: renewIfNeeded,
       },
     },
     leading: {
       on: {
-        world: [
-          { guard: { type: 'hasLeader', params: seenIn }, actions: noteLeader },
-          { target: 'electing' },
-        ],
+        world: [{ guard: hasLeader, actions: noteLeader }, { target: 'electing' }],
         crash: [renewIfNeeded, { target: 'draining', actions: ['noteCrash', 'crashLeader'] }],
       },
     },
@@ -91,7 +85,7 @@ export const firstRunMachine = setup({
     renewed: {
       on: {
         world: {
-          guard: { type: 'hasLeader', params: seenIn },
+          guard: hasLeader,
           target: 'draining',
           actions: [noteLeader, 'noteCrash', 'crashLeader'],
         },
@@ -122,7 +116,7 @@ export const firstRunMachine = setup({
     writing: {
       on: {
         world: [
-          { guard: { type: 'isWritten', params: seenIn }, target: 'settled', actions: noteLeader },
+          { guard: isWritten, target: 'settled', actions: noteLeader },
           { guard: hasNewLeader, actions: [noteLeader, 'writeFirst'] },
         ],
       },

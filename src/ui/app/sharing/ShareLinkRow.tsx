@@ -32,21 +32,15 @@ interface ShareLinkRowProps extends WordsProps {
 export function ShareLinkRow({ shown, extent, ...fields }: ShareLinkRowProps) {
   const made = useShareLink(shown, extent)
   useSpoken(stateWords(made))
-  switch (made.type) {
-    case 'making':
-      return (
-        <p className={styles.state}>
-          Writing the link<span aria-hidden="true">: {Math.round(made.done * 100)} %</span>
-        </p>
-      )
-    case 'failed':
-      return <Problem text={made.problem} />
-    case 'made': {
-      const { link } = made
-      if (link !== null) return <Link key={link} link={link} {...fields} />
-      return <p className={styles.state}>{stateWords(made)}</p>
-    }
-  }
+  if (made.type === 'failed') return <Problem text={made.problem} />
+  if (made.type === 'making')
+    return (
+      <p className={styles.state}>
+        Writing the link<span aria-hidden="true">: {Math.round(made.done * 100)} %</span>
+      </p>
+    )
+  if (made.link === null) return <p className={styles.state}>{stateWords(made)}</p>
+  return <Link key={made.link} link={made.link} {...fields} />
 }
 
 /** The text in place of a missing link. */

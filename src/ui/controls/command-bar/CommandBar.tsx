@@ -31,7 +31,7 @@ export function CommandBar() {
   return (
     <form
       className={styles.bar}
-      onSubmit={onSubmit}
+      onSubmit={(event) => void onSubmit(event)}
       onBlur={forgetProblem}
       aria-label="Command line"
     >
@@ -104,7 +104,8 @@ function useCommandLine() {
   const problem = refusal?.own === own ? refusal.text : null
   const { remember, onKeyDown } = useHistory(setLine)
 
-  const run = async () => {
+  const onSubmit = async (event: FormEvent) => {
+    event.preventDefault()
     const text = line.trim() === '' ? example : line
     const parsed = parseCommand(text)
     if (parsed.type === 'problem') return setRefusal({ own, text: parsed.text })
@@ -123,10 +124,6 @@ function useCommandLine() {
     } catch (error) {
       setRefusal({ own, text: problemText(error) })
     }
-  }
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    void run()
   }
 
   const forgetProblem = () => setRefusal(null)

@@ -111,12 +111,8 @@ function withoutEquals(words: readonly Word[], fields: number): readonly Word[] 
 function valueOf(word: Word | undefined, kind: FieldKind): string | number | null | undefined {
   if (word === undefined) return 1
   if (kind === 'text') return word.text
-  if (kind === 'textOrAbsent') return expectedOf(word)
+  if (kind === 'textOrAbsent') return word.text === '-' && !word.isQuoted ? null : word.text
   return /^[+-]?\d{1,15}$/.test(word.text) ? Number(word.text) : undefined
-}
-
-function expectedOf(word: Word): string | null {
-  return word.text === '-' && !word.isQuoted ? null : word.text
 }
 
 function isPin(word: Word): boolean {

@@ -6,17 +6,12 @@ import { RequestError } from '../../../core/lib/request-error'
 import { EventList } from '../story/EventList'
 import { eventRows, type EventRow } from '../story/event-rows'
 import { goToEvent } from '../../actions/event-actions'
-import { Dialog } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import { Problem, Section } from '../../parts/Section'
 import { useStores, type Stores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './HttpDialog.module.css'
-
-interface HttpDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
 
 interface Asked {
   readonly method: string
@@ -35,7 +30,7 @@ interface Answer {
 }
 
 /** Sends HTTP requests to the cluster, and shows the answer and what happened for it. */
-export function HttpDialog({ isOpen, onClose }: HttpDialogProps) {
+export function HttpDialog({ isOpen, onClose }: DialogState) {
   const stores = useStores()
   const [asked, setAsked] = useState<Asked>({ method: 'GET', path: 'kv/x', body: '', header: '' })
   const [answer, setAnswer] = useState<Answer | null>(null)

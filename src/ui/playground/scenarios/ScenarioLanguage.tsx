@@ -1,5 +1,3 @@
-import { Fragment } from 'react'
-
 import { language, type LanguageSection } from '../../../runtime/scenario/language/language'
 
 /** Shows the description of the scenario language. */
@@ -8,25 +6,19 @@ export function ScenarioLanguage() {
 }
 
 function Part({ title, says, lines, words }: LanguageSection) {
+  const entries = [...lines, ...words.map(({ word, means }) => ({ line: word, does: means }))]
   return (
     <section aria-label={title}>
       <h3>{title}</h3>
       {says.map((text) => (
-        <p key={text}>
-          <WithCode text={text} />
-        </p>
+        <p key={text}>{withCode(text)}</p>
       ))}
-      {lines.length + words.length > 0 && (
+      {entries.length > 0 && (
         <dl>
-          {[
-            ...lines.map(({ line, does }) => ({ name: line, does })),
-            ...words.map(({ word, means }) => ({ name: word, does: means })),
-          ].map(({ name, does }, i) => (
+          {entries.map(({ line, does }, i) => (
             <div key={i}>
-              <dt>{name}</dt>
-              <dd>
-                <WithCode text={does} />
-              </dd>
+              <dt>{line}</dt>
+              <dd>{withCode(does)}</dd>
             </div>
           ))}
         </dl>
@@ -36,10 +28,6 @@ function Part({ title, says, lines, words }: LanguageSection) {
 }
 
 /** Shows the text between backticks as code. */
-function WithCode({ text }: { readonly text: string }) {
-  return text
-    .split('`')
-    .map((part, i) =>
-      i % 2 === 1 ? <code key={i}>{part}</code> : <Fragment key={i}>{part}</Fragment>,
-    )
+function withCode(text: string) {
+  return text.split('`').map((part, i) => (i % 2 === 1 ? <code key={i}>{part}</code> : part))
 }
