@@ -217,7 +217,7 @@ function startNode(
     take,
     submit: (operation: Operation) =>
       new Promise<ClientResult>((resolve) => {
-        client.submit(operation, null, resolve)
+        client.submit({ type: 'submit', operation, server: null, mode: null }, resolve)
       }),
     close() {
       client.close()

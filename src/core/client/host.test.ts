@@ -48,7 +48,9 @@ function setUp(change: { readonly links?: LinkRules; readonly isRunning?: boolea
     wire,
     results,
     submit: (operation: Operation = get) =>
-      host.submit(operation, null, (result) => results.push(result)),
+      host.submit({ type: 'submit', operation, server: null, mode: null }, (result) =>
+        results.push(result),
+      ),
     endTask: () => {
       const due = turns
       turns = []

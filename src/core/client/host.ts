@@ -1,5 +1,4 @@
-import type { Operation } from '../kv/operation'
-import type { Micros, ReadMode, ServerId } from '../raft/index'
+import type { Micros, ServerId } from '../raft/index'
 import { createDrainLoop } from '../server/drain-loop'
 import { createInbox, type Inbox } from '../server/inbox'
 import { lossOnDelivery, post, type LinkRules, type Posted } from '../server/links'
@@ -16,6 +15,7 @@ import {
   type ClientOptions,
   type ClientResult,
   type ClientStep,
+  type Submission,
 } from './client'
 import type { ClientReport, RecordedClientInput } from './report'
 import { stepClient } from './step'
@@ -63,17 +63,8 @@ export interface ClientPorts {
 }
 
 export interface ClientHost {
-  /**
-   * Submits an operation. `server` is the only server to ask, `mode` says how to answer a `get`; null uses
-   * the default for either. `onSettled` is called exactly once, later.
-   */
-  submit(
-    operation: Operation,
-    server: ServerId | null,
-    onSettled: (result: ClientResult) => void,
-    mode?: ReadMode | null,
-    isOnce?: true,
-  ): void
+  /** `onSettled` is called exactly once, later. */
+  submit(submission: Submission, onSettled: OnSettled): void
   /** Handles envelopes from the network. */
   receive(envelopes: readonly Envelope[]): void
   /** Delivers one message now, as the user ordered while time was paused. */
@@ -82,8 +73,6 @@ export interface ClientHost {
   forget(id: MessageId): void
   /** Makes the client check now whether an operation has waited too long. */
   wake(): void
-  /** The number of the client's last step. */
-  lastStep(): number
   setLinks(links: LinkRules): void
   setServers(servers: readonly ServerId[]): void
   /**
@@ -110,12 +99,7 @@ export function startClientHost(options: ClientHostOptions, ports: ClientPorts):
   if (options.image === null) ports.report([bootReport(options, ports.clock.now())], true)
   else if (host.client.links !== options.links.version) receiveLinks(host)
   return {
-    submit: (operation, server, onSettled, mode = null, isOnce) =>
-      order(
-        host,
-        { type: 'submit', operation, server, mode, ...(isOnce && { isOnce }) },
-        onSettled,
-      ),
+    submit: (submission, onSettled) => order(host, submission, onSettled),
     receive(envelopes) {
       inbox.add(envelopes, host.onDiscarded)
       drain()
@@ -131,7 +115,6 @@ export function startClientHost(options: ClientHostOptions, ports: ClientPorts):
       host.orders.push(gatherOrder({ type: 'wake' }))
       drain()
     },
-    lastStep: () => host.client.n,
     setLinks(links) {
       host.links = links
       receiveLinks(host)

@@ -1,8 +1,10 @@
+import type { Submission } from '../../core/client/client'
+import type { Operation } from '../../core/kv/operation'
 import type { ServerId } from '../../core/raft/index'
 import type { DiskFault } from '../../core/server/disk-fault'
 import type { HostOrder } from '../../core/server/host-order'
 import type { LinkRules } from '../../core/server/links'
-import { inPerMille, type Request } from '../../core/world/request'
+import { inPerMille, type Asking, type Request } from '../../core/world/request'
 import { checkRequest } from '../../core/world/validate'
 import type { World } from '../../core/world/world'
 import { carryOutAsk, onlyByHand, type AskPorts } from './ask'
@@ -31,6 +33,12 @@ export function validRequest(asked: unknown, world: World): Request {
   const checked = checkRequest(asked, world)
   if (checked.type === 'bad') throw new RequestError(checked.sentence)
   return checked.request
+}
+
+/** The input for the client that sends a command. */
+export function submissionOf(request: Operation & Asking): Submission {
+  const { server, mode, isOnce, client: _client, as: _as, ...operation } = request
+  return { type: 'submit', operation, server, mode, ...(isOnce && { isOnce }) }
 }
 
 /**

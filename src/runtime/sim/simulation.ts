@@ -136,7 +136,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
     submit(client, operation, server, onSettled, mode = null) {
       const host = clients.get(client)
       assert(host !== undefined, `${client} is a client`)
-      host.submit(operation, server, onSettled, mode)
+      host.submit({ type: 'submit', operation, server, mode }, onSettled)
     },
     later: (ms, run) => time.schedule(micros(time.now() + fromMs(ms)), run),
     run: (ms) => void runUntil(state, () => false, ms),

@@ -3,17 +3,15 @@ import {
   type Joining,
 } from '../../adapters/network-broadcastchannel'
 import { createReporter } from '../../adapters/reporter-port'
-import { pageClientOptions, type ClientResult } from '../../../core/client/client'
+import { pageClientOptions, type ClientResult, type Submission } from '../../../core/client/client'
 import { startClientHost, type ClientHost } from '../../../core/client/host'
 import { carryOutAtClient, type ClientOrder } from '../../../core/client/host-order'
 import type { ClientReport } from '../../../core/client/report'
-import type { Operation } from '../../../core/kv/operation'
 import { seedOf } from '../../../core/lib/seed-of'
 import type { ServerId, Micros } from '../../../core/raft/index'
 import type { LinkRules } from '../../../core/server/links'
 import { clientId, type ClientId } from '../../../core/server/messages'
 import type { Clock, Envelope, Network } from '../../../core/server/ports'
-import type { Asking } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { RequestError } from '../../../core/lib/request-error'
 import { inboxOf } from '../host-start'
@@ -26,9 +24,8 @@ import { clientsChannel } from '../worker-types'
  */
 export interface LiveClients {
   /** Submits an operation through a client, by default the page's own, which is the first. */
-  submit(request: Operation & Asking): Promise<ClientResult>
-  /** Sends an order to a client, and returns the number of its last step. */
-  order(client: ClientId, order: ClientOrder): number
+  submit(submission: Submission, client?: string): Promise<ClientResult>
+  order(client: ClientId, order: ClientOrder): void
   /** Makes clients without a session ask for one, if time runs and there is a leader. */
   register(world: World): void
   discard: ClientHost['discard']
@@ -64,17 +61,15 @@ export function startLiveClients(ports: LiveClientsPorts): LiveClients {
   let registeredAt = -Infinity
 
   return {
-    submit: (request) =>
+    submit: (submission, client) =>
       new Promise((resolve) => {
-        const { server, mode, client, isOnce, as: _, ...operation } = request
         const host = hosts[client === undefined ? 0 : ids.indexOf(clientId(client))]
-        host?.submit(operation, server, resolve, mode, isOnce)
+        host?.submit(submission, resolve)
       }),
     order(id, given) {
       const found = clients.find((client) => client.id === id)
       if (found === undefined) throw new RequestError(`There is no client ${id}.`)
       carryOutAtClient(found.host, given)
-      return found.host.lastStep()
     },
     register({ clients: states, servers: slots, perMille, at }) {
       const isDue = perMille > 0 && at >= registeredAt + pageClientOptions.attemptTimeout

@@ -11,6 +11,7 @@ import { RequestError } from '../../../core/lib/request-error'
 import {
   dispatch,
   orderInTurn,
+  submissionOf,
   validRequest,
   type Configured,
   type DispatchPorts,
@@ -180,7 +181,7 @@ async function start({ run, world, firstStart }: LiveParts, server: ServerId): P
 const accepted: RequestResult = { type: 'accepted' }
 
 async function carryOut(request: Request, ports: Ports): Promise<RequestResult> {
-  if (isSubmitted(request)) return ports.run.clients.submit(request)
+  if (isSubmitted(request)) return ports.run.clients.submit(submissionOf(request), request.client)
   if (request.type === 'pause' || request.type === 'play' || request.type === 'setSpeed') {
     ports.setSpeed(request)
     await ports.waits.caughtUp()

@@ -2,7 +2,7 @@ import type { RunHeader } from '../../../core/world/record'
 import { isSubmitted, type Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import type { Cluster, RequestResult } from '../cluster'
-import { dispatch, validRequest } from '../dispatch'
+import { dispatch, submissionOf, validRequest } from '../dispatch'
 import { headerAfter } from '../reload/settings'
 import { createSubscribers } from '../subscribers'
 import { createTaskQueue } from '../task-queue'
@@ -23,7 +23,7 @@ export function openSimulatedCluster(header: RunHeader): Cluster {
 
   async function request(asked: Request): Promise<RequestResult> {
     const wanted = validRequest(asked, current.world())
-    if (isSubmitted(wanted)) return current.submit(wanted)
+    if (isSubmitted(wanted)) return current.submit(submissionOf(wanted), wanted.client)
     await queue.run(() => dispatch(wanted, current))
     return { type: 'accepted' }
   }

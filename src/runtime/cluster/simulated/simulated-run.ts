@@ -2,9 +2,8 @@ import { dump, type DiskDump } from '../../adapters/disk/disk-dump'
 import { diskFull } from '../../adapters/disk/storage-faulty'
 import { newMemoryDisk, recordsOf } from '../../adapters/disk/storage-memory'
 import { createCheckedFold } from '../../../core/invariants/checked-fold'
-import { pageClientOptions, type ClientResult } from '../../../core/client/client'
+import { pageClientOptions, type ClientResult, type Submission } from '../../../core/client/client'
 import { carryOutAtClient } from '../../../core/client/host-order'
-import type { Operation } from '../../../core/kv/operation'
 import { assert } from '../../../core/lib/assert'
 import { seedOf } from '../../../core/lib/seed-of'
 import {
@@ -28,7 +27,6 @@ import {
 import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/record'
 import { whyNotRefolded } from '../../../core/world/refold'
-import type { Asking } from '../../../core/world/request'
 import type { ServerSlot } from '../../../core/world/world'
 import type { Audit, ClusterEvent, RecordedStep } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
@@ -43,7 +41,7 @@ export interface SimulatedRun extends DispatchPorts {
   open(): void
   now(): Micros
   /** Submits an operation through a client, by default the first. It ends when its answer is delivered. */
-  submit(request: Operation & Asking): Promise<ClientResult>
+  submit(submission: Submission, client?: string): Promise<ClientResult>
   readDisk(server: ServerId): DiskDump
   readonly tape: Tape
   verify(): Audit
@@ -74,12 +72,11 @@ export function startSimulatedRun(header: RunHeader, tell: State['tell']): Simul
     ...portsOf(run),
     open: () => open(run),
     now: () => run.time.now(),
-    submit: (request) =>
+    submit: (submission, client) =>
       new Promise((resolve) => {
-        const { server, mode, client, isOnce, as: _, ...operation } = request
         const [first] = run.clients.values()
         const host = client === undefined ? first : run.clients.get(clientId(client))
-        host?.submit(operation, server, resolve, mode, isOnce)
+        host?.submit(submission, resolve)
         settle(run)
       }),
     tape,
