@@ -37,7 +37,7 @@ export function createCausalMerge(first: World): CausalMerge {
   /** Deletes the queue of an incarnation that has ended and reports nothing more. */
   function forget({ server, incarnation }: { server: ServerId; incarnation: number }): void {
     const source = `${server}.${incarnation}`
-    if (queues.get(source)?.head() !== undefined) return
+    if (queues.get(source)?.waiting.size) return
     queues.delete(source)
     lastSteps.delete(source)
   }
@@ -46,27 +46,28 @@ export function createCausalMerge(first: World): CausalMerge {
   function next(): Queue | null {
     let best: Queue | null = null
     for (const queue of queues.values()) {
-      const head = queue.head()
+      const head = headOf(queue)
       if (head === undefined || !isReady(head, past)) continue
-      if (best === null || timeOf(head) < timeOf(best.head())) best = queue
+      if (best === null || timeOf(head) < timeOf(headOf(best))) best = queue
     }
     return best
   }
 
   return {
     add(source, records) {
-      const queue = queues.get(source) ?? createQueue()
+      const queue = queues.get(source) ?? { waiting: new Map(), taken: 0 }
       queues.set(source, queue)
       for (const record of records) {
-        queue.push(record)
+        queue.waiting.set(endOf(queue), record)
         if (record.type === 'step') lastSteps.set(source, record.n)
       }
     },
     take() {
       const merged: WorldRecord[] = []
       for (let queue = next(); queue !== null; queue = next()) {
-        const record = queue.shift()
+        const record = headOf(queue)
         if (record === undefined) break
+        queue.waiting.delete(queue.taken++)
         addToPast(past, record)
         merged.push(record)
         if (record.type === 'crash' || record.type === 'refused') forget(record)
@@ -74,16 +75,10 @@ export function createCausalMerge(first: World): CausalMerge {
       return merged
     },
     mark() {
-      const ends = [...queues.values()].map((queue) => ({ queue, end: queue.added() }))
-      return () => ends.every(({ queue, end }) => queue.taken() >= end)
+      const ends = [...queues.values()].map((queue) => ({ queue, end: endOf(queue) }))
+      return () => ends.every(({ queue, end }) => queue.taken >= end)
     },
-    blocked() {
-      for (const queue of queues.values()) {
-        const head = queue.head()
-        if (head !== undefined) return head
-      }
-      return null
-    },
+    blocked: () => [...queues.values()].map(headOf).find((head) => head !== undefined) ?? null,
     lastStepOf: (source) => lastSteps.get(source) ?? 0,
   }
 }
@@ -167,37 +162,18 @@ function timeOf(record: WorldRecord | undefined): number {
   return record === undefined || record.type === 'hash' ? -1 : record.at
 }
 
+/** The records of one source, first in, first out. Taking one costs the same however many wait. */
 interface Queue {
-  push(record: WorldRecord): void
-  head(): WorldRecord | undefined
-  shift(): WorldRecord | undefined
-  /** How many records have ever been added, and how many of them removed. */
-  added(): number
-  taken(): number
+  /** By their position among all records of the source. */
+  readonly waiting: Map<number, WorldRecord>
+  taken: number
 }
 
-/** A first-in, first-out queue. Removing costs the same however long it is. */
-function createQueue(): Queue {
-  let items: WorldRecord[] = []
-  let first = 0
-  let taken = 0
-  return {
-    push: (record) => void items.push(record),
-    head: () => items[first],
-    shift() {
-      const item = items[first]
-      first++
-      taken++
-      if (first === items.length) {
-        items = []
-        first = 0
-      } else if (first > 1024 && first * 2 > items.length) {
-        items = items.slice(first)
-        first = 0
-      }
-      return item
-    },
-    added: () => taken + items.length - first,
-    taken: () => taken,
-  }
+function headOf({ waiting, taken }: Queue): WorldRecord | undefined {
+  return waiting.get(taken)
+}
+
+/** How many records have ever been added. */
+function endOf({ waiting, taken }: Queue): number {
+  return taken + waiting.size
 }

@@ -1,6 +1,7 @@
-import type { Release } from '../../adapters/lock-web'
-import type { SpillStore } from '../../adapters/spill-indexeddb'
-import type { MemoryDisks } from '../../adapters/disk/storage-remote'
+import { spillName } from '../../adapters/disk/database-indexeddb'
+import { serveMemoryDisks } from '../../adapters/disk/storage-remote'
+import { acquireServerLock } from '../../adapters/lock-web'
+import { createIndexedDbSpill, type SpillStore } from '../../adapters/spill-indexeddb'
 import type { CrashRecord, WorldRecord } from '../../../core/world/record'
 import type { RecorderWorker } from '../worker-types'
 import { yieldToBrowser } from '../task-queue'
@@ -8,18 +9,12 @@ import { createRecorder, type Recorder } from './recorder'
 import { startRecorderLoop, type RecorderLoop } from './recorder-loop'
 import type { Spill, Tape } from './tape'
 
-export interface RecorderPorts {
-  readonly acquireServerLock: (name: string) => Promise<Release>
-  readonly openSpill: (cluster: string) => SpillStore
-  /** The servers' disks in this thread's memory. */
-  readonly disks: MemoryDisks
-}
-
 /**
  * Runs the recorder on its thread. It receives every host's reports on a port of its own, folds
  * them between messages, and sends the page new records when the page asks for them.
  */
-export function createRecorderService(ports: RecorderPorts): RecorderWorker {
+export function createRecorderService(): RecorderWorker {
+  const disks = serveMemoryDisks()
   let run: RecordedRun | null = null
   let spillStore: SpillStore | null = null
   /** The records of each run since the cluster began, including the present one. */
@@ -30,18 +25,16 @@ export function createRecorderService(ports: RecorderPorts): RecorderWorker {
     return run
   }
 
-  /** Deletes the records of earlier runs, because a cluster begins that does not continue them. */
-  function beginAnew(store: SpillStore | null): void {
-    spillStore?.close()
-    spillStore = store
-    tapes.clear()
-  }
-
   return {
     begin(header, cluster, isSpilling) {
       if (run !== null) end(run)
-      ports.disks.erase()
-      if (header.image === null) beginAnew(isSpilling ? ports.openSpill(cluster) : null)
+      disks.erase()
+      // A cluster without an image continues no earlier run, so their records are deleted.
+      if (header.image === null) {
+        spillStore?.close()
+        spillStore = isSpilling ? createIndexedDbSpill(spillName(cluster)) : null
+        tapes.clear()
+      }
       const spill = spillStore === null ? null : spillOf(spillStore, header.run)
       const recorder = createRecorder(header, spill)
       run = { recorder, loop: startRecorderLoop(recorder), heard: [] }
@@ -52,14 +45,14 @@ export function createRecorderService(ports: RecorderPorts): RecorderWorker {
       heard.push(port)
       port.onmessage = ({ data }: MessageEvent<string>) => loop.onPost(source, data)
     },
-    openDisk: (server, port) => ports.disks.serve(server, port),
-    readDisk: (server) => ports.disks.dump(server),
-    faultDisk: (server, fault) => ports.disks.fault(server, fault),
+    openDisk: disks.serve,
+    readDisk: disks.dump,
+    faultDisk: disks.fault,
     async crash(server, incarnation, at, failure, fault, lock) {
       const { loop } = now()
       const source = `${server}.${incarnation}`
       // The lock of the dead thread is released after all its messages are posted.
-      const release = await ports.acquireServerLock(lock)
+      const release = await acquireServerLock(lock)
       release()
       await loop.drain(source)
       const lastN = loop.lastStepOf(source)
