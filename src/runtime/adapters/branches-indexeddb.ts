@@ -1,4 +1,4 @@
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb'
+import { openDB, type DBSchema } from 'idb'
 
 import { abortIfCached } from './abort-if-cached'
 import { databaseName } from './disk/database-indexeddb'
@@ -41,15 +41,16 @@ export async function openIndexedDbBranches(cluster: string): Promise<BranchStor
     blocking: () => database.close(),
   })
   return {
-    list: () => listOf(database),
+    async list() {
+      const all = await abortIfCached(database.transaction('branches')).store.getAll()
+      return all.toSorted((a, b) => b.at - a.at)
+    },
     async put(kept, text, deleted) {
       const transaction = abortIfCached(
         database.transaction(['branches', 'recordings'], 'readwrite'),
       )
-      const [branches, recordings] = [
-        transaction.objectStore('branches'),
-        transaction.objectStore('recordings'),
-      ]
+      const branches = transaction.objectStore('branches')
+      const recordings = transaction.objectStore('recordings')
       await Promise.all([
         ...deleted.flatMap((id) => [branches.delete(id), recordings.delete(id)]),
         branches.put(kept),
@@ -61,10 +62,4 @@ export async function openIndexedDbBranches(cluster: string): Promise<BranchStor
       (await abortIfCached(database.transaction('recordings')).store.get(id)) ?? null,
     close: () => database.close(),
   }
-}
-
-async function listOf(database: IDBPDatabase<Schema>): Promise<readonly KeptBranch[]> {
-  return (await abortIfCached(database.transaction('branches')).store.getAll()).toSorted(
-    (a, b) => b.at - a.at,
-  )
 }

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 
+import { isList, isRecord } from '../../core/kv/fields'
 import type { Configuration } from '../../core/raft/index'
 import type { Message, Peer } from '../../core/server/messages'
 import type { Envelope } from '../../core/server/ports'
@@ -21,12 +22,10 @@ export interface ReadPost {
  * every post.
  */
 export function readPost(self: Peer, post: unknown): ReadPost {
-  if (!Array.isArray(post))
-    return { envelopes: [], malformed: 'A post is not a list of envelopes.' }
+  if (!isList(post)) return { envelopes: [], malformed: 'A post is not a list of envelopes.' }
   const envelopes: Envelope[] = []
   let malformed: string | null = null
-  const items: readonly unknown[] = post
-  for (const item of items) {
+  for (const item of post) {
     const to = messageField(item, 'to')
     if (typeof to === 'string' && to !== self) continue
     if (isEnvelope(item)) envelopes.push(item)
@@ -62,8 +61,4 @@ function configurationsIn(message: Message): readonly Configuration[] {
   return message.entries
     .filter((entry) => entry.type === 'configuration')
     .map(({ configuration }) => configuration)
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null
 }

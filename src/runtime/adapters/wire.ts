@@ -1,3 +1,4 @@
+import { isList, isRecord } from '../../core/kv/fields'
 import type { Entry } from '../../core/raft/index'
 import type { Envelope } from '../../core/server/ports'
 
@@ -38,40 +39,23 @@ export function packPost(envelopes: readonly Envelope[]): WirePost {
  * malformed.
  */
 export function unpackPost(self: string, post: unknown): readonly unknown[] | null {
-  if (!isWirePost(post)) return null
-  if (!post.to.includes(self)) return []
+  if (!isRecord(post)) return null
+  const { to, text } = post
+  if (!isList(to) || typeof text !== 'string') return null
+  if (!to.includes(self)) return []
   try {
-    const body: unknown = JSON.parse(post.text)
-    return isWireBody(body) ? body.envelopes.map((packed) => unpack(packed, body.lists)) : null
+    const { lists, envelopes }: Record<keyof WireBody, unknown> = JSON.parse(text)
+    return isList(lists) && isList(envelopes) ? envelopes.map((each) => unpack(each, lists)) : null
   } catch {
-    // The text is not JSON, so no peer of this project sent it.
+    // The text is not a JSON object, so no peer of this project sent it.
     return null
   }
 }
 
 function unpack(packed: unknown, lists: readonly unknown[]): unknown {
-  if (!hasMessage(packed) || typeof packed.message.entries !== 'number') return packed
-  return { ...packed, message: { ...packed.message, entries: lists[packed.message.entries] } }
-}
-
-function isWirePost(post: unknown): post is WirePost {
-  if (typeof post !== 'object' || post === null) return false
-  return 'to' in post && Array.isArray(post.to) && 'text' in post && typeof post.text === 'string'
-}
-
-function isWireBody(body: unknown): body is WireBody {
-  if (typeof body !== 'object' || body === null) return false
-  return (
-    'lists' in body &&
-    Array.isArray(body.lists) &&
-    'envelopes' in body &&
-    Array.isArray(body.envelopes)
-  )
-}
-
-function hasMessage(
-  packed: unknown,
-): packed is { readonly message: { readonly entries?: unknown } } {
-  if (typeof packed !== 'object' || packed === null || !('message' in packed)) return false
-  return typeof packed.message === 'object' && packed.message !== null
+  if (!isRecord(packed) || !isRecord(packed['message'])) return packed
+  const message = packed['message']
+  const place = message['entries']
+  if (typeof place !== 'number') return packed
+  return { ...packed, message: { ...message, entries: lists[place] } }
 }

@@ -1,10 +1,5 @@
-import {
-  databaseName,
-  databaseNames,
-  deleteNamed,
-  openExisting,
-} from '../adapters/disk/database-indexeddb'
-import { readRecords } from '../adapters/disk/records-indexeddb'
+import { databaseName, databaseNames, deleteNamed } from '../adapters/disk/database-indexeddb'
+import { readExisting } from '../adapters/disk/records-indexeddb'
 import { tabLock, tryTabLock } from '../adapters/lock-web'
 import { storageKeys } from './keys'
 import { openStored } from './stored'
@@ -65,18 +60,9 @@ export async function deleteCluster(site: string, name: string): Promise<boolean
 }
 
 /** The bytes that a server has stored; 0 if its database can't be read. */
-function bytesIn(name: string): Promise<number> {
-  return new Promise((resolve) => {
-    openExisting(name, (database) => {
-      if (database === null || typeof database === 'string') return resolve(0)
-      database.onversionchange = () => database.close()
-      readRecords(database, (found) => {
-        database.close()
-        if (typeof found === 'string') return resolve(0)
-        const { hardState, snapshots, segments } = found
-        const records = [...snapshots, ...segments].map(({ bytes }) => bytes.length)
-        resolve(records.reduce((sum, each) => sum + each, hardState?.length ?? 0))
-      })
-    })
-  })
+async function bytesIn(name: string): Promise<number> {
+  const found = await readExisting(name).catch(() => null)
+  if (found === null) return 0
+  const records = [...found.snapshots, ...found.segments]
+  return records.reduce((sum, { bytes }) => sum + bytes.length, found.hardState?.length ?? 0)
 }

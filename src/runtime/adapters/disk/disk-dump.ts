@@ -1,4 +1,4 @@
-import type { StoredRecord, StoredRecords } from './recover'
+import type { StoredRecords } from './recover'
 import {
   decodeHardState,
   decodeSegment,
@@ -29,45 +29,22 @@ export interface DiskRow {
 /** The hard state first, then the snapshots, then the segments, in the order they were written. */
 export function dump(name: string, { hardState, snapshots, segments }: StoredRecords): DiskDump {
   const rows = [
-    ...(hardState === null ? [] : [hardStateRow(hardState)]),
-    ...snapshots.map(snapshotRow),
-    ...segments.map(segmentRow),
+    ...(hardState === null ? [] : [rowOf('hardState', hardStateKey, hardState)]),
+    ...snapshots.map(({ serial, bytes }) => rowOf('snapshots', serial, bytes)),
+    ...segments.map(({ serial, bytes }) => rowOf('segments', serial, bytes)),
   ]
   return { name, rows, bytes: rows.reduce((sum, row) => sum + row.bytes, 0) }
 }
 
-function hardStateRow(bytes: Uint8Array): DiskRow {
-  return {
-    store: 'hardState',
-    key: hardStateKey,
-    ...describeRecord(bytes, decodeHardState(bytes), describeHardState),
+function rowOf(store: DiskRow['store'], key: DiskRow['key'], bytes: Uint8Array): DiskRow {
+  function row<T>(decoded: Decoded<T>, describe: (value: T) => string): DiskRow {
+    const isIntact = decoded.type === 'ok'
+    const text = isIntact ? describe(decoded.value) : `damaged: ${decoded.reason}`
+    return { store, key, bytes: bytes.length, isIntact, text }
   }
-}
-
-function snapshotRow({ serial, bytes }: StoredRecord): DiskRow {
-  return {
-    store: 'snapshots',
-    key: serial,
-    ...describeRecord(bytes, decodeSnapshot(bytes), describeSnapshot),
-  }
-}
-
-function segmentRow({ serial, bytes }: StoredRecord): DiskRow {
-  return {
-    store: 'segments',
-    key: serial,
-    ...describeRecord(bytes, decodeSegment(bytes), describeSegment),
-  }
-}
-
-function describeRecord<T>(
-  bytes: Uint8Array,
-  decoded: Decoded<T>,
-  say: (value: T) => string,
-): Pick<DiskRow, 'bytes' | 'isIntact' | 'text'> {
-  const isIntact = decoded.type === 'ok'
-  const text = isIntact ? say(decoded.value) : `damaged: ${decoded.reason}`
-  return { bytes: bytes.length, isIntact, text }
+  if (store === 'hardState') return row(decodeHardState(bytes), describeHardState)
+  if (store === 'snapshots') return row(decodeSnapshot(bytes), describeSnapshot)
+  return row(decodeSegment(bytes), describeSegment)
 }
 
 function describeHardState({ currentTerm, votedFor }: HardState): string {

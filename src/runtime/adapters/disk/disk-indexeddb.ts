@@ -8,27 +8,16 @@ import {
   sentenceFor,
   storeNames,
 } from './database-indexeddb'
-import { collect, noRecords, readRecords } from './records-indexeddb'
+import { collect, readExisting } from './records-indexeddb'
 import { dump, type DiskDump } from './disk-dump'
 import { faultRecords } from './disk-fault'
 import type { StoredRecords } from './recover'
 import { createIndexedDbStorage } from './storage-indexeddb'
 
 /** The current rows of a server's database. Doesn't create the database if it is missing. */
-export function readDatabase(cluster: string, server: string): Promise<DiskDump> {
+export async function readDatabase(cluster: string, server: string): Promise<DiskDump> {
   const name = databaseName(cluster, server)
-  return new Promise((resolve, reject) => {
-    openExisting(name, (database) => {
-      if (database === null) return resolve(dump(name, noRecords))
-      if (typeof database === 'string') return reject(new Error(database))
-      database.onversionchange = () => database.close()
-      readRecords(database, (found) => {
-        database.close()
-        if (typeof found === 'string') reject(new Error(found))
-        else resolve(dump(name, found))
-      })
-    })
-  })
+  return dump(name, await readExisting(name))
 }
 
 /**

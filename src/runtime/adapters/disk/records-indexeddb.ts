@@ -1,7 +1,23 @@
-import { begin, hardStateKey, sentenceFor } from './database-indexeddb'
+import { begin, hardStateKey, openExisting, sentenceFor } from './database-indexeddb'
 import type { StoredRecord, StoredRecords } from './recover'
 
-export const noRecords: StoredRecords = { hardState: null, snapshots: [], segments: [] }
+const noRecords: StoredRecords = { hardState: null, snapshots: [], segments: [] }
+
+/** The records of a database, which is not created if it is missing. Rejects with one sentence. */
+export function readExisting(name: string): Promise<StoredRecords> {
+  return new Promise((resolve, reject) => {
+    openExisting(name, (database) => {
+      if (database === null) return resolve(noRecords)
+      if (typeof database === 'string') return reject(new Error(database))
+      database.onversionchange = () => database.close()
+      readRecords(database, (found) => {
+        database.close()
+        if (typeof found === 'string') reject(new Error(found))
+        else resolve(found)
+      })
+    })
+  })
+}
 
 /** Reads all records in one transaction. Calls back with a sentence if they can't be read. */
 export function readRecords(
@@ -22,8 +38,8 @@ export function collect(
   onFound: (found: StoredRecords) => void,
 ): void {
   const hardState = transaction.objectStore('hardState').get(hardStateKey)
-  const snapshots = readAll(snapshotsOf(transaction))
-  const segments = readAll(segmentsOf(transaction))
+  const snapshots = readAll(transaction.objectStore('snapshots'))
+  const segments = readAll(transaction.objectStore('segments'))
   // The requests of a transaction are answered in order, so this is the last answer.
   segments.values.onsuccess = () =>
     onFound({
@@ -44,14 +60,6 @@ function readAll(store: IDBObjectStore): ReadAll {
 
 function recordsIn({ keys, values }: ReadAll): readonly StoredRecord[] {
   return keys.result.map((key, i) => ({ serial: Number(key), bytes: bytesOf(values.result[i]) }))
-}
-
-export function snapshotsOf(transaction: IDBTransaction): IDBObjectStore {
-  return transaction.objectStore('snapshots')
-}
-
-export function segmentsOf(transaction: IDBTransaction): IDBObjectStore {
-  return transaction.objectStore('segments')
 }
 
 /** A value that is not a byte array counts as a damaged record. Without any bytes, it would look like a torn write. */

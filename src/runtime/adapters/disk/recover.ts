@@ -13,7 +13,6 @@ import {
   isCutShort,
   isWithoutLength,
   type HardState,
-  type Segment,
   type SnapshotRecord,
 } from './segment-codec'
 
@@ -161,17 +160,13 @@ function join(log: Log, stored: StoredRecord, stateSerial: number): Log | string
   if (decoded.type === 'damaged') {
     return `${name} is damaged, though it was acknowledged: ${decoded.reason}.`
   }
-  if (decoded.value.withHardState && stored.serial > stateSerial) {
+  const { serial, withHardState, firstIndex, entries } = decoded.value
+  if (withHardState && stored.serial > stateSerial) {
     return `${name} is newer than the hard state, and not the last: the disk has lost a write.`
   }
-  return joinIntact(log, decoded.value, stored.serial, name)
-}
-
-function joinIntact(log: Log, segment: Segment, serial: number, name: string): Log | string {
-  const { firstIndex, entries } = segment
   const { baseIndex } = log
   const last = lastIndex(log)
-  if (segment.serial !== serial) return `${name} says that it is record ${segment.serial}.`
+  if (serial !== stored.serial) return `${name} says that it is record ${serial}.`
   if (firstIndex > last + 1) {
     return `${name} begins at entry ${firstIndex}, but the log before it ends at ${last}.`
   }

@@ -1,7 +1,7 @@
 import type { Persist } from '../../../core/server/disk'
 import type { Loaded, Storage } from '../../../core/server/ports'
 import { begin, hardStateKey, open, sentenceFor, storeNames } from './database-indexeddb'
-import { readRecords, segmentsOf, snapshotsOf } from './records-indexeddb'
+import { readRecords } from './records-indexeddb'
 import { encodeWrite, recover, replacingSerial, type StoredRecords } from './recover'
 
 /**
@@ -54,10 +54,10 @@ export function createIndexedDbStorage(name: string): Storage {
       const stores = hardState === null && replacing === 0 ? (['segments'] as const) : storeNames
       const transaction = database === null ? whyClosed : begin(database, 'readwrite', stores)
       if (typeof transaction === 'string') return queueMicrotask(() => onDone(transaction))
-      if (replacing > 0) deleteRecords(transaction, below(replacing))
+      if (replacing > 0) deleteRecords(transaction, IDBKeyRange.upperBound(replacing, true))
       if (previous === null) deleteRecords(transaction, serial)
-      if (snapshot !== null) snapshotsOf(transaction).put(snapshot, serial)
-      if (segment !== null) segmentsOf(transaction).put(segment, serial)
+      if (snapshot !== null) transaction.objectStore('snapshots').put(snapshot, serial)
+      if (segment !== null) transaction.objectStore('segments').put(segment, serial)
       if (hardState !== null) transaction.objectStore('hardState').put(hardState, hardStateKey)
       transaction.oncomplete = () => {
         previous = write
@@ -81,10 +81,5 @@ function isWebKit(): boolean {
 
 /** Deletes the snapshots and segments with these serial numbers. */
 function deleteRecords(transaction: IDBTransaction, serials: number | IDBKeyRange): void {
-  for (const store of [snapshotsOf(transaction), segmentsOf(transaction)]) store.delete(serials)
-}
-
-/** All serial numbers below this one. */
-function below(serial: number): IDBKeyRange {
-  return IDBKeyRange.upperBound(serial, true)
+  for (const store of ['snapshots', 'segments']) transaction.objectStore(store).delete(serials)
 }
