@@ -38,7 +38,12 @@ export function parseBreakpointCode(code: string): Breakpoint | null {
 
 function valueOf(kind: Field['kind'], text: string): unknown {
   if (kind === 'number') return Number(text)
-  if (kind !== 'text') return text === '*' ? null : text
+  if (kind === 'text') return decoded(text)
+  return text === '*' ? null : text
+}
+
+/** Null if the text has an invalid percent sign. */
+export function decoded(text: string): string | null {
   try {
     return decodeURIComponent(text)
   } catch {

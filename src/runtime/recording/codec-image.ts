@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 
+import { isRecord } from '../../core/kv/fields'
 import { micros, serverId, type ServerId } from '../../core/raft/index'
 import { bootServer } from '../../core/server/boot'
 import type { Disk } from '../../core/server/disk'
@@ -90,7 +91,7 @@ function started(id: ServerId, disk: Disk, inForce: InForce, seed: number): Serv
  */
 function difference(expected: unknown, value: unknown): unknown {
   if (isSame(expected, value)) return undefined
-  if (!isFields(expected) || !isFields(value)) return { '=': value }
+  if (!isRecord(expected) || !isRecord(value)) return { '=': value }
   const isLess = Object.keys(expected).some((name) => !Object.hasOwn(value, name))
   if (isLess || expected['type'] !== value['type']) return { '=': value }
   const changes = Object.entries(value).map(
@@ -104,17 +105,13 @@ function difference(expected: unknown, value: unknown): unknown {
 }
 
 function patched(expected: unknown, change: unknown): unknown {
-  if (!isFields(change)) return expected
+  if (!isRecord(change)) return expected
   if (Object.hasOwn(change, '=')) return change['=']
-  if (!isFields(expected)) return expected
+  if (!isRecord(expected)) return expected
   const known = expected
   const changes = Object.entries(change).map(
     ([name, each]) =>
       [name, patched(Object.hasOwn(known, name) ? known[name] : undefined, each)] as const,
   )
   return { ...known, ...Object.fromEntries(changes) }
-}
-
-function isFields(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

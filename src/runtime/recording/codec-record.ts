@@ -26,7 +26,7 @@ import { packed } from './schema-parts'
 /**
  * Codes one record without the parts that follow from the world before it. If these parts of a
  * record are different from what follows, it does not come back unchanged. Then it must be written
- * with `codeAsJson`.
+ * with `writeAsJson`.
  */
 export function codeRecord(
   coder: Coder,
@@ -66,11 +66,10 @@ function happeningNext(scene: CodecState): WorldRecord {
   return codeStep(asExpected, scene, slot, isTimer ? 'wake' : 'first', null)
 }
 
-/** Codes a complete record. */
-export function codeAsJson(coder: Coder, record: WorldRecord | null): WorldRecord {
+/** Writes a complete record, which `codeRecord` can read. */
+export function writeAsJson(coder: Coder, record: WorldRecord): void {
   coder.count(json)
-  const text = coder.text(record === null ? null : JSON.stringify(packed(record)))
-  return record ?? readJson(text)
+  coder.text(JSON.stringify(packed(record)))
 }
 
 function readJson(text: string): WorldRecord {
@@ -104,7 +103,6 @@ const others = [
   'skip',
   'skipWithVotes',
 ] as const
-type Other = (typeof others)[number]
 
 function headOf(scene: CodecState, record: WorldRecord): number {
   if (record.type === 'step' || record.type === 'hash' || record.type === 'clientStep') {
@@ -133,9 +131,10 @@ function codeOther(
   record: WorldRecord | null,
 ): WorldRecord {
   if (head === json) return readJson(coder.text(null))
-  const type: Other | undefined = others[head - 1]
+  const type = others[head - 1]
   if (type === undefined) throw new DecodeError('unknown record type')
-  const same = <T extends WorldRecord['type']>(wanted: T) => of(record, wanted)
+  const same = <T extends WorldRecord['type']>(wanted: T) =>
+    record?.type === wanted ? (record as Extract<WorldRecord, { readonly type: T }>) : null
   const given = record !== null && 'at' in record ? record.at : null
   const at = micros(coder.near(given, world.at))
   switch (type) {
@@ -146,10 +145,8 @@ function codeOther(
       return { type, message: codeMessage(coder, world, same(type)?.message ?? null), at, reason }
     }
     case 'freeze':
-    case 'thaw': {
-      const frozen = record?.type === 'freeze' || record?.type === 'thaw' ? record : null
-      return { type, server: codeServer(coder, world, frozen?.server ?? null), at }
-    }
+    case 'thaw':
+      return { type, server: codeServer(coder, world, same(type)?.server ?? null), at }
     case 'clock': {
       const server = codeServer(coder, world, same(type)?.server ?? null)
       const now = micros(coder.near(same(type)?.now ?? null, at))
@@ -167,10 +164,8 @@ function codeOther(
     case 'newServer':
       return { type, server: serverId(coder.text(same(type)?.server ?? null)), at }
     case 'hold':
-    case 'release': {
-      const handled = record?.type === 'hold' || record?.type === 'release' ? record : null
-      return { type, message: codeMessage(coder, world, handled?.message ?? null), at }
-    }
+    case 'release':
+      return { type, message: codeMessage(coder, world, same(type)?.message ?? null), at }
     case 'duplicate': {
       const message = codeMessage(coder, world, same(type)?.message ?? null)
       return { type, message, copy: codeCopy(coder, message, same(type)?.copy ?? null), at }
@@ -261,20 +256,6 @@ function knownSlot(world: World, id: ServerId): ServerSlot {
   const slot = world.servers[id]
   if (slot === undefined) throw new EncodeError(`${id} is not in the world`)
   return slot
-}
-
-function of<T extends WorldRecord['type']>(
-  record: WorldRecord | null,
-  type: T,
-): Extract<WorldRecord, { readonly type: T }> | null {
-  return record !== null && isOf(record, type) ? record : null
-}
-
-function isOf<T extends WorldRecord['type']>(
-  record: WorldRecord,
-  type: T,
-): record is Extract<WorldRecord, { readonly type: T }> {
-  return record.type === type
 }
 
 function codeLinks(coder: Coder, { links }: World, given: LinkRules | null): LinkRules {

@@ -1,88 +1,60 @@
 import * as v from 'valibot'
 
-import type { RecordedClientInput } from '../../core/client/report'
 import type { Assignable, Shape } from '../../core/lib/shape'
-import type { RecordedInput } from '../../core/server/report'
 import type { WorldRecord } from '../../core/world/record'
 import * as part from './schema-parts'
 import type { SharedRun } from './shared-run'
 import { clientOptions, diskSetting, role } from './state-schemas'
 
-const { client, count, incarnation, messageId, server, text, time } = part
-
-/**
- * Requires a schema for each member of a union, so that a new type without one does not compile.
- */
-type ByType<T extends { readonly type: string }> = Readonly<Record<T['type'], v.GenericSchema>>
+const { client, count, incarnation, messageId, server, text, time, typed } = part
 
 const ask = v.variant('type', [
-  v.object({ type: v.literal('transfer'), to: server }),
-  v.object({
-    type: v.literal('changeVoters'),
-    how: v.picklist(['single', 'joint']),
-    voters: part.servers,
-  }),
-  v.object({ type: v.literal('addServer'), server, as: v.picklist(['voter', 'learner']) }),
-  v.object({ type: v.literal('removeServer'), server }),
-  v.object({ type: v.literal('setConfiguration'), configuration: part.configuration }),
-  v.object({ type: v.literal('snapshot') }),
-  v.object({
-    type: v.literal('request'),
+  typed('transfer', { to: server }),
+  typed('changeVoters', { how: v.picklist(['single', 'joint']), voters: part.servers }),
+  typed('addServer', { server, as: v.picklist(['voter', 'learner']) }),
+  typed('removeServer', { server }),
+  typed('setConfiguration', { configuration: part.configuration }),
+  typed('snapshot', {}),
+  typed('request', {
     request: v.variant('type', [part.messages.ClientRequest, part.messages.ClientRead]),
   }),
 ])
 
-const receive = v.object({ type: v.literal('receive'), message: messageId })
-const wake = v.object({ type: v.literal('wake') })
-const linksInput = v.object({ type: v.literal('links'), version: count })
-const inputs = {
+const receive = typed('receive', { message: messageId })
+const wake = typed('wake', {})
+const linksInput = typed('links', { version: count })
+const input = v.variant('type', [
   receive,
   wake,
-  timeout: v.object({ type: v.literal('timeout'), timer: part.timer }),
-  restartTimers: v.object({ type: v.literal('restartTimers') }),
-  ask: v.object({ type: v.literal('ask'), ask }),
-  stored: v.object({ type: v.literal('stored'), serial: count }),
-  storeFailed: v.object({ type: v.literal('storeFailed'), serial: count, reason: text }),
-  configure: v.object({
-    type: v.literal('configure'),
-    options: part.options,
-    rules: part.rules,
-  }),
-  links: linksInput,
-} satisfies ByType<RecordedInput>
-const input = v.variant('type', Object.values(inputs))
-const clientInputs = {
+  typed('timeout', { timer: part.timer }),
+  typed('restartTimers', {}),
+  typed('ask', { ask }),
+  typed('stored', { serial: count }),
+  typed('storeFailed', { serial: count, reason: text }),
+  typed('configure', { options: part.options, rules: part.rules }),
+  linksInput,
+])
+const clientInput = v.variant('type', [
   receive,
   wake,
-  links: linksInput,
-  submit: v.object({
-    type: v.literal('submit'),
+  linksInput,
+  typed('submit', {
     operation: part.operation,
     server: v.nullable(server),
     mode: v.nullable(part.readMode),
     isOnce: v.exactOptional(v.literal(true)),
   }),
-  servers: v.object({ type: v.literal('servers'), servers: part.servers }),
-} satisfies ByType<RecordedClientInput>
-const clientInput = v.variant('type', Object.values(clientInputs))
+  typed('servers', { servers: part.servers }),
+])
 
 const at = time
 const life = { server, incarnation }
-
-/** The schemas of all records. */
 const hardState = v.pick(part.diskContent, ['serial', 'currentTerm', 'votedFor'])
 
-const schemas = {
-  step: v.object({
-    type: v.literal('step'),
-    ...life,
-    n: count,
-    at,
-    now: time,
-    inputs: v.array(input),
-  }),
-  boot: v.object({
-    type: v.literal('boot'),
+/** The schemas of all records. With `SchemasMatch`, a record or an input without one does not compile. */
+const schemas = [
+  typed('step', { ...life, n: count, at, now: time, inputs: v.array(input) }),
+  typed('boot', {
     ...life,
     at,
     now: time,
@@ -96,25 +68,17 @@ const schemas = {
     options: part.options,
     rules: part.rules,
   }),
-  refused: v.object({ type: v.literal('refused'), ...life, at, reason: text }),
-  discard: v.object({
-    type: v.literal('discard'),
+  typed('refused', { ...life, at, reason: text }),
+  typed('discard', {
     message: messageId,
     at,
     reason: v.picklist(['cut', 'down', 'byHand', 'olderIncarnation', 'malformed', 'overloaded']),
   }),
-  hash: v.object({ type: v.literal('hash'), ...life, n: count, hash: part.uint32 }),
-  freeze: v.object({ type: v.literal('freeze'), server, at }),
-  thaw: v.object({ type: v.literal('thaw'), server, at }),
-  clock: v.object({
-    type: v.literal('clock'),
-    server,
-    at,
-    now: time,
-    ratePerMille: part.clockRate,
-  }),
-  clientBoot: v.object({
-    type: v.literal('clientBoot'),
+  typed('hash', { ...life, n: count, hash: part.uint32 }),
+  typed('freeze', { server, at }),
+  typed('thaw', { server, at }),
+  typed('clock', { server, at, now: time, ratePerMille: part.clockRate }),
+  typed('clientBoot', {
     client,
     at,
     servers: part.servers,
@@ -122,30 +86,16 @@ const schemas = {
     seed: part.uint32,
     links: count,
   }),
-  clientStep: v.object({
-    type: v.literal('clientStep'),
-    client,
-    n: count,
-    at,
-    inputs: v.array(clientInput),
-  }),
-  crash: v.object({
-    type: v.literal('crash'),
-    ...life,
-    lastN: count,
-    at,
-    failure: v.nullable(text),
-    fault: part.fault,
-  }),
-  newServer: v.object({ type: v.literal('newServer'), server, at }),
-  hold: v.object({ type: v.literal('hold'), message: messageId, at }),
-  release: v.object({ type: v.literal('release'), message: messageId, at }),
-  duplicate: v.object({ type: v.literal('duplicate'), message: messageId, copy: messageId, at }),
-  advance: v.object({ type: v.literal('advance'), at }),
-  setDisk: v.object({ type: v.literal('setDisk'), disk: part.disk, at }),
-  disk: v.object({ type: v.literal('disk'), server, ...diskSetting.entries, at }),
-  skip: v.object({
-    type: v.literal('skip'),
+  typed('clientStep', { client, n: count, at, inputs: v.array(clientInput) }),
+  typed('crash', { ...life, lastN: count, at, failure: v.nullable(text), fault: part.fault }),
+  typed('newServer', { server, at }),
+  typed('hold', { message: messageId, at }),
+  typed('release', { message: messageId, at }),
+  typed('duplicate', { message: messageId, copy: messageId, at }),
+  typed('advance', { at }),
+  typed('setDisk', { disk: part.disk, at }),
+  typed('disk', { server, ...diskSetting.entries, at }),
+  typed('skip', {
     at,
     servers: v.array(
       v.object({
@@ -159,15 +109,17 @@ const schemas = {
     placed: count,
     hash: part.uint32,
   }),
-  links: v.object({ type: v.literal('links'), links: part.links, at }),
-  speed: v.object({ type: v.literal('speed'), perMille: part.number(0, 1e6), at }),
-  options: v.object({ type: v.literal('options'), options: part.options, rules: part.rules, at }),
-} satisfies ByType<WorldRecord>
+  typed('links', { links: part.links, at }),
+  typed('speed', { perMille: part.number(0, 1e6), at }),
+  typed('options', { options: part.options, rules: part.rules, at }),
+]
 
-type Parsed = Shape<v.InferOutput<(typeof schemas)[keyof typeof schemas]>>
+type Parsed = Shape<v.InferOutput<(typeof schemas)[number]>>
 type SchemasMatch = Assignable<Parsed, Shape<WorldRecord>, Assignable<Shape<WorldRecord>, Parsed>>
 
-const schemaOf = new Map<unknown, v.GenericSchema>(Object.entries(schemas))
+const schemaOf = new Map<unknown, v.GenericSchema>(
+  schemas.map((schema) => [schema.entries.type.literal, schema]),
+)
 
 /** Reads a record from a link or a file; null if it is invalid. Unknown fields are left out. */
 export function readRecord(value: unknown): WorldRecord | null {

@@ -16,7 +16,7 @@ import {
   type Writer,
 } from './codec-bytes'
 import { codeHeader, codeBranches, type CodedBranches } from './codec-header'
-import { codeAsJson, codeRecord, writeByItself } from './codec-record'
+import { codeRecord, writeAsJson, writeByItself } from './codec-record'
 import { firstScene, sceneAfter, type CodecState } from './codec-scene'
 import { needsLatestFormat, readRecord } from './record-schemas'
 import { packed } from './schema-parts'
@@ -278,7 +278,7 @@ function recordBytes(
     if (!isExpected(error)) throw error
   }
   writer.take()
-  codeAsJson(writer, record)
+  writeAsJson(writer, record)
   return writer.take()
 }
 

@@ -2,7 +2,7 @@ import { formatLink, linkQuery } from '../../route'
 import { hashText, worldHash } from '../../core/world/hash'
 import type { World } from '../../core/world/world'
 import type { SetBreakpoint } from './breakpoint'
-import { breakpointCode, parseBreakpointCode } from './breakpoint-code'
+import { breakpointCode, decoded, parseBreakpointCode } from './breakpoint-code'
 import { lastEventOf, type Ending, type ReadRun } from './run-codec'
 import {
   readName,
@@ -196,13 +196,4 @@ export function parseBreakpoints(text: string): readonly SetBreakpoint[] | null 
 /** NaN if it is not a whole number. No schema accepts that. */
 function wholeOf(text: string | null | undefined): number {
   return typeof text === 'string' && /^\d{1,15}$/.test(text) ? Number(text) : NaN
-}
-
-/** Null if the text has an invalid percent sign. */
-function decoded(text: string): string | null {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return null
-  }
 }

@@ -34,6 +34,12 @@ import { diskFaults, linkRule } from '../../core/world/request-schemas'
 export { client, messageId, readId, text, uint32 } from '../../core/world/message-schemas'
 export * from '../../core/world/option-schemas'
 
+/** The member of a union that has this `type`. */
+export const typed = <Type extends string, Entries extends v.ObjectEntries>(
+  type: Type,
+  entries: Entries,
+) => v.object({ type: v.literal(type), ...entries })
+
 export const incarnation = whole(0, maxStarts)
 /** A time or a duration in microseconds. */
 export const time = whole(0, maxMicros)
@@ -86,13 +92,7 @@ const oneFault = v.variant(
   Object.values(diskFaults).map(({ entries }) => v.object(entries)),
 ) as unknown as v.GenericSchema<unknown, SingleDiskFault>
 export const fault = v.nullable(
-  v.union([
-    oneFault,
-    v.object({
-      type: v.literal('several'),
-      faults: v.pipe(v.array(oneFault), v.maxLength(64)),
-    }),
-  ]),
+  v.union([oneFault, typed('several', { faults: v.pipe(v.array(oneFault), v.maxLength(64)) })]),
 )
 
 const fieldSchemas = {

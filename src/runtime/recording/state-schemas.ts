@@ -7,7 +7,7 @@ import type { World } from '../../core/world/world'
 import { operationReplySchema } from '../../core/world/message-schemas'
 import * as part from './schema-parts'
 
-const { client, count, flag, incarnation, readId, server, text, time } = part
+const { client, count, flag, incarnation, readId, server, text, time, typed } = part
 
 const orNull = <T extends v.GenericSchema>(schema: T) => v.nullable(schema)
 const random = part.uint32
@@ -36,16 +36,10 @@ const progress = v.object({
 })
 
 export const role = v.variant('type', [
-  v.object({
-    type: v.literal('follower'),
-    leaderId: orNull(server),
-    heardAt: orNull(time),
-    ...timing,
-  }),
-  v.object({ type: v.literal('preCandidate'), votes, ...timing }),
-  v.object({ type: v.literal('candidate'), votes, ...timing }),
-  v.object({
-    type: v.literal('leader'),
+  typed('follower', { leaderId: orNull(server), heardAt: orNull(time), ...timing }),
+  typed('preCandidate', { votes, ...timing }),
+  typed('candidate', { votes, ...timing }),
+  typed('leader', {
     votes,
     progress: v.record(v.string(), progress),
     heartbeatDeadline: time,
@@ -170,19 +164,16 @@ const clientState = v.object({
   nextSerial: count,
   session: orNull(text),
   lastSession: count,
-  registration: orNull(
-    v.object({ type: v.literal('registration'), serial: v.literal(0), ...attempts }),
-  ),
+  registration: orNull(typed('registration', { serial: v.literal(0), ...attempts })),
   leaderHint: orNull(server),
   pending: v.array(
-    v.object({
-      type: v.literal('operation'),
+    typed('operation', {
       serial: count,
       operation: part.operation,
       request: v.variant('type', [
-        v.object({ type: v.literal('queued') }),
-        v.object({ type: v.literal('command'), session: text, command: text }),
-        v.object({ type: v.literal('read'), mode: orNull(part.readMode) }),
+        typed('queued', {}),
+        typed('command', { session: text, command: text }),
+        typed('read', { mode: orNull(part.readMode) }),
       ]),
       bytes: count,
       submittedAt: time,

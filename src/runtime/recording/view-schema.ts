@@ -7,15 +7,15 @@ import * as part from './schema-parts'
 import { readName, type BesideBranch, type StageView, type Selection } from './shared-run'
 import { readHash } from './opening-moment'
 
-const { client, count, messageId, peer, server } = part
+const { client, count, messageId, peer, server, typed } = part
 
 const selection = v.variant('type', [
-  v.object({ type: v.literal('server'), server }),
-  v.object({ type: v.literal('link'), a: peer, b: peer }),
-  v.object({ type: v.literal('message'), id: messageId }),
-  v.object({ type: v.literal('entry'), server, index: count }),
-  v.object({ type: v.literal('client'), client }),
-  v.object({ type: v.literal('event'), event: count }),
+  typed('server', { server }),
+  typed('link', { a: peer, b: peer }),
+  typed('message', { id: messageId }),
+  typed('entry', { server, index: count }),
+  typed('client', { client }),
+  typed('event', { event: count }),
 ])
 
 const breakpoints = v.pipe(
