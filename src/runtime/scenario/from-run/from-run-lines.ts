@@ -1,7 +1,7 @@
 import { startsServer } from '../../cluster/ask'
 import { queueOf, heldIn } from '../../cluster/paused'
 import { get } from '../../../core/lib/persistent-map'
-import { micros, type ServerId } from '../../../core/raft/index'
+import { micros, type ServerId, type Timer } from '../../../core/raft/index'
 import type { DiskFault as SufferedFault } from '../../../core/server/disk-fault'
 import { isServer } from '../../../core/server/links'
 import type { MessageId, Peer } from '../../../core/server/messages'
@@ -105,21 +105,12 @@ function messageLine(
   return { type: type === 'duplicate' ? 'dup' : type, pattern }
 }
 
-function timeoutLine(
-  server: ServerId,
-  timer: Extract<Request, { readonly type: 'timeout' }>['timer'],
-): Statement {
-  switch (timer) {
-    case 'election':
-      return { type: 'timeout', servers: [server] }
-    case 'heartbeat':
-      return { type: 'hb', server }
-    case 'quorumCheck':
-      return { type: 'checkquorum', server }
-    case 'transfer':
-      return { type: 'abort', server }
-  }
+function timeoutLine(server: ServerId, timer: Timer): Statement {
+  if (timer === 'election') return { type: 'timeout', servers: [server] }
+  return { type: timerKeywords[timer], server }
 }
+
+const timerKeywords = { heartbeat: 'hb', quorumCheck: 'checkquorum', transfer: 'abort' } as const
 
 /** Disk faults that the language can't express end the commands, see `isUnsaidFault`. */
 function faultsOf(fault: SufferedFault | null): readonly DiskFault[] {

@@ -167,23 +167,17 @@ interface Known {
  */
 function stepRequests(record: StepReport, applied: Applied, known: Known): readonly Request[] {
   const { server, inputs } = record
-  const { before } = known
-  const isByHand = before.disk === 'hand' && inputs.some(({ type }) => type === 'stored')
-  const completed: readonly Request[] = isByHand ? [{ type: 'complete', server }] : []
-  const received = inputs.flatMap((input): readonly Request[] =>
-    input.type === 'receive' ? [{ type: 'deliver', message: input.message }] : [],
-  )
-  const ordered = inputs.flatMap((input) => orderChoices(input, record, applied, known))
-  return isByHand
-    ? [...ordered, ...completed, ...received]
-    : inputs.flatMap((input) =>
-        input.type === 'receive'
-          ? [{ type: 'deliver', message: input.message } as const]
-          : orderChoices(input, record, applied, known),
-      )
+  const isByHand = known.before.disk === 'hand' && inputs.some(({ type }) => type === 'stored')
+  const requestsOf = (input: RecordedInput) => inputRequests(input, record, applied, known)
+  if (!isByHand) return inputs.flatMap(requestsOf)
+  return [
+    ...inputs.filter(({ type }) => type !== 'receive').flatMap(requestsOf),
+    { type: 'complete', server },
+    ...inputs.filter(({ type }) => type === 'receive').flatMap(requestsOf),
+  ]
 }
 
-function orderChoices(
+function inputRequests(
   input: RecordedInput,
   record: StepReport,
   applied: Applied,
@@ -192,6 +186,8 @@ function orderChoices(
   const { server } = record
   const { before } = known
   switch (input.type) {
+    case 'receive':
+      return [{ type: 'deliver', message: input.message }]
     case 'timeout':
       return [{ type: 'timeout', server, timer: input.timer }]
     case 'wake':
@@ -199,7 +195,6 @@ function orderChoices(
     case 'ask':
       return askChoices(server, input.ask, known)
     // These follow from a record of their own, or happen by themselves.
-    case 'receive':
     case 'configure':
     case 'restartTimers':
     case 'links':

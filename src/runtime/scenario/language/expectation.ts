@@ -36,15 +36,6 @@ export type StateKey = {
 type RunKey = 'leader' | 'conf' | 'transfer' | 'violation' | 'broken' | 'lin'
 export type ValueKind = FieldKind | RunKey | 'op'
 
-/** The result of a request. */
-export type OperationResult =
-  /** Answered with this value; null: absent. */
-  | { readonly type: 'value'; readonly value: string | null }
-  /** Null: the server knows no leader. */
-  | { readonly type: 'redirect'; readonly leader: ServerId | null }
-  | { readonly type: 'fail'; readonly reason: FailureReason }
-  | { readonly type: 'pending' }
-
 export const roleWords = ['down', 'follower', 'pre-candidate', 'candidate', 'leader'] as const
 
 /** Why a request failed: two reasons of the language itself, then those of the store. */

@@ -15,15 +15,13 @@ import {
 } from './readers'
 import {
   blame,
-  complete,
   expected,
   hasMore,
   offer,
-  settingOf,
   take,
   takeAllAs,
   takeAs,
-  takeSettings,
+  takeSetting,
   unknownWord,
   type Reader,
   type Reading,
@@ -54,7 +52,7 @@ export function parseServers(reading: Reading, type: 'cluster' | 'spare'): State
 export function parseAdd(reading: Reading): Statement | undefined {
   const word = take(reading)
   const server = readServerName(reading, word)
-  const as = takeSettings(reading, asReaders)
+  const as = takeSetting(reading, 'as', oneOf(['voter', 'learner']))
   const { known } = reading
   const next = nextAfter([...(known.servers ?? [])])
   offer(reading, word, () => nameOf(next))
@@ -63,14 +61,12 @@ export function parseAdd(reading: Reading): Statement | undefined {
   if (next.type === 'none') return blame(reading, word, next.why)
   if (next.server !== server)
     return blame(reading, word, `Expected ${next.server}: servers are counted.`)
-  return as && { type: 'add', server, as: as[0] ?? 'voter' }
+  return as === undefined ? undefined : { type: 'add', server, as: as ?? 'voter' }
 }
 
 function nameOf(next: ReturnType<typeof nextAfter>): readonly ServerId[] {
   return next.type === 'some' ? [next.server] : []
 }
-
-const asReaders = new Map([settingOf('as', oneOf(['voter', 'learner']), (_, as) => as)])
 
 /** `conf S1 S1,S2,S3,S4` */
 export function parseChange(reading: Reading, type: 'conf' | 'joint'): Statement | undefined {
@@ -90,10 +86,9 @@ export function parseSetConfiguration(reading: Reading): Statement | undefined {
 export function parseCrash(reading: Reading): Statement | undefined {
   const server = takeAs(reading, readServer)
   const seen = new Set<string>()
-  const faults: (DiskFault | undefined)[] = []
-  while (hasMore(reading)) faults.push(readFault(reading, take(reading), seen))
-  const all = complete(faults)
-  return server && all && { type: 'crash', server, faults: all }
+  const readNext: Reader<DiskFault> = (_, word) => readFault(reading, word, seen)
+  const faults = hasMore(reading) ? takeAllAs(reading, readNext) : []
+  return server && faults && { type: 'crash', server, faults }
 }
 
 /** `disk S1 full`, `disk S1 ok` */
@@ -149,15 +144,11 @@ function takeWords(reading: Reading): readonly Word[] {
 /** `clock S1 rate=0.25` */
 export function parseClock(reading: Reading): Statement | undefined {
   const server = takeAs(reading, readServer)
-  const isBare = !hasMore(reading)
-  const rates = takeSettings(reading, clockReaders)
-  if (isBare) return expected(reading, reading.line.end, '`rate=RATE`')
-  const rate = rates?.[0]
+  const rate = takeSetting(reading, 'rate', thousandthsFrom(0.1, 10))
+  if (rate === null) return expected(reading, reading.line.end, '`rate=RATE`')
   if (server === undefined || rate === undefined) return undefined
   return { type: 'clock', server, ratePerMille: rate }
 }
-
-const clockReaders = new Map([settingOf('rate', thousandthsFrom(0.1, 10), (_, rate) => rate)])
 
 const readLoss = wholeFrom(1)
 

@@ -25,8 +25,8 @@ import {
   complete,
   expected,
   hasMore,
+  mapped,
   offer,
-  settingOf,
   skipRest,
   take,
   takeAllAs,
@@ -65,9 +65,8 @@ export function parseSay(reading: Reading): Statement | undefined {
     const from = index + 1 + inner.length - inner.trimStart().length
     return readStateKey(reading, part(word, from, from + inner.trim().length))
   })
-  return values.includes(undefined)
-    ? undefined
-    : { type: 'say', text, values: values.filter((value) => value !== undefined) }
+  const all = complete(values)
+  return all && { type: 'say', text, values: all }
 }
 
 /** `goal "Two servers lead" leaders == 2` */
@@ -276,7 +275,7 @@ const readDelay: Reader<Partial<LinkRule>> = (reading, word) => {
 }
 
 const labelReaders = new Map<string, Reader<Partial<LinkRule>>>([
-  settingOf('loss', thousandthsFrom(0, 100), (_, n) => ({ lossPercent: n / 1000 })),
-  settingOf('dup', thousandthsFrom(0, 100), (_, n) => ({ duplicatePercent: n / 1000 })),
+  ['loss', mapped(thousandthsFrom(0, 100), (n) => ({ lossPercent: n / 1000 }))],
+  ['dup', mapped(thousandthsFrom(0, 100), (n) => ({ duplicatePercent: n / 1000 }))],
   ['delay', readDelay],
 ])

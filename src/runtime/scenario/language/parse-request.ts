@@ -7,10 +7,11 @@ import { oneOf, readAddress, readKey, readValue, wholeFrom, written } from './re
 import {
   blame,
   expected,
+  mapped,
   offer,
-  settingOf,
   take,
   takeAs,
+  takeSetting,
   takeSettings,
   type Reader,
   type Reading,
@@ -29,10 +30,10 @@ export function parseWrite(word: string, reading: Reading): Statement | undefine
   const type = writes.get(word)
   const operation = type && takeOperation(reading, type)
   const server = takeAs(reading, readAddress)
-  const seq = takeSettings(reading, seqReaders)
+  const seq = takeSetting(reading, 'seq', wholeFrom(1))
   if (name === undefined || operation === undefined) return undefined
   if (server === undefined || seq === undefined) return undefined
-  return { type: 'write', name, operation, server, seq: seq[0] ?? null }
+  return { type: 'write', name, operation, server, seq }
 }
 
 /** `get C x @S1 mode=lease` */
@@ -51,9 +52,9 @@ export function parseRead(reading: Reading): Statement | undefined {
 export function parseRegistration(reading: Reading): Statement | undefined {
   const client = takeAs(reading, readClient)
   const server = takeAs(reading, readAddress)
-  const limit = takeSettings(reading, limitReaders)
+  const limit = takeSetting(reading, 'limit', wholeFrom(1))
   if (client === undefined || server === undefined || limit === undefined) return undefined
-  return { type: 'register', client, server, limit: limit[0] ?? defaultClientOptions.maxSessions }
+  return { type: 'register', client, server, limit: limit ?? defaultClientOptions.maxSessions }
 }
 
 /** The name of a request or a mark: at most one dot, with the client before it. */
@@ -71,11 +72,9 @@ const readClient: Reader<string> = (reading, word) => {
   return isClient ? name : expected(reading, word, `a client, such as ${clientOf(name)}`)
 }
 
-const limitReaders = new Map([settingOf('limit', wholeFrom(1), (_, limit) => limit)])
-const seqReaders = new Map([settingOf('seq', wholeFrom(1), (_, seq) => seq)])
 const readSettingReaders = new Map<string, Reader<Partial<Read>>>([
-  settingOf('mode', oneOf(readModes), (_, mode) => ({ mode })),
-  settingOf('seq', wholeFrom(1), (_, seq) => ({ seq })),
+  ['mode', mapped(oneOf(readModes), (mode) => ({ mode }))],
+  ['seq', mapped(wholeFrom(1), (seq) => ({ seq }))],
 ])
 
 function takeNewRequest(reading: Reading): string | undefined {

@@ -17,12 +17,10 @@ import {
   expected,
   hasMore,
   mapped,
-  settingOf,
   take,
   takeSettings,
   type Reader,
   type Reading,
-  type SettingReaders,
 } from './reading'
 import { initialServer, type LogTerm, type NodeSetting, type Statement } from './syntax'
 import { part, splitOnce, type Word } from './words'
@@ -67,11 +65,6 @@ const readEntry: Reader<LogTerm> = (reading, word) => {
 const readLog: Reader<readonly LogTerm[]> = (reading, word) =>
   complete(itemsOf(word).map((entry) => readEntry(reading, entry)))
 
-const setCount = (key: 'term' | 'commit' | 'snapshot', value: number): NodeSetting => ({
-  key,
-  value,
-})
-
 const nodeAliases = {
   state: 'role',
   currentTerm: 'term',
@@ -80,16 +73,21 @@ const nodeAliases = {
   voters: 'conf',
 }
 
-const nodeReaders: SettingReaders<NodeSetting> = new Map([
-  settingOf('role', oneOf(['follower', 'leader']), (key, value): NodeSetting => ({ key, value })),
-  settingOf('term', wholeFrom(0), setCount),
-  settingOf('vote', orNone('-', readServer), (key, value): NodeSetting => ({ key, value })),
-  settingOf('log', readLog, (key, value): NodeSetting => ({ key, value })),
-  settingOf('commit', wholeFrom(0), setCount),
-  settingOf('snapshot', wholeFrom(0), setCount),
-  settingOf('conf', readServers, (key, value): NodeSetting => ({ key, value })),
-  settingOf('down', readFlag, (key, value): NodeSetting => ({ key, value })),
+const nodeReaders = new Map<string, Reader<NodeSetting>>([
+  settingOf('role', oneOf(['follower', 'leader'])),
+  settingOf('term', wholeFrom(0)),
+  settingOf('vote', orNone('-', readServer)),
+  settingOf('log', readLog),
+  settingOf('commit', wholeFrom(0)),
+  settingOf('snapshot', wholeFrom(0)),
+  settingOf('conf', readServers),
+  settingOf('down', readFlag),
 ])
+
+/** A key, and a reader that returns the value together with it. */
+function settingOf<Key extends string, Value>(key: Key, read: Reader<Value>) {
+  return [key, mapped(read, (value) => ({ key, value }))] as const
+}
 
 /** The reason why these settings cannot occur together in any run of Raft, or null. */
 function contradiction(settings: readonly NodeSetting[]): string | null {
@@ -115,18 +113,13 @@ export function parseOptions(reading: Reading): Statement | undefined {
   return settings && { type: 'opt', settings }
 }
 
-const optionReaders: SettingReaders<OptionSetting> = new Map([
-  ...[...optionKeys].map(([name, { values }]) =>
-    settingOf(name, readerOf(name, values), (key, value): OptionSetting => ({ key, value })),
-  ),
-  settingOf('commitOnlyOwnTerm', readFlag, (_, isOn): OptionSetting => ({
-    key: 'commitRule',
-    value: isOn ? 'paper' : 'naive',
-  })),
-  settingOf('truncateOnlyOnConflict', readFlag, (_, isOn): OptionSetting => ({
-    key: 'truncateAlways',
-    value: !isOn,
-  })),
+const optionReaders = new Map<string, Reader<OptionSetting>>([
+  ...[...optionKeys].map(([key, { values }]) => settingOf(key, readerOf(key, values))),
+  [
+    'commitOnlyOwnTerm',
+    mapped(readFlag, (isOn) => ({ key: 'commitRule', value: isOn ? 'paper' : 'naive' })),
+  ],
+  ['truncateOnlyOnConflict', mapped(readFlag, (isOn) => ({ key: 'truncateAlways', value: !isOn }))],
 ])
 
 const optionNames =

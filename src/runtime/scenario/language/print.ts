@@ -2,7 +2,6 @@ import { defaultClientOptions } from '../../../core/client/client'
 import { fieldsOf } from '../../../core/kv/operation'
 import { spellings } from '../../../core/kv/spelling'
 import { unreachable } from '../../../core/lib/assert'
-import type { Micros } from '../../../core/raft/index'
 import type { Expectation } from './expectation'
 import type { Link, Pattern, Servers } from './pattern'
 import type {
@@ -97,7 +96,7 @@ export function wordsOf(statement: Statement): readonly string[] {
     case 'event':
       return [statement.type, printArgument(statement)]
     case 'clock':
-      return ['clock', statement.server, `rate=${printThousandths(statement.ratePerMille)}`]
+      return ['clock', statement.server, `rate=${statement.ratePerMille / 1000}`]
     case 'transfer':
       return ['transfer', `${statement.from}>${statement.to}`]
     case 'conf':
@@ -117,7 +116,7 @@ type WithOneArgument = 'wait' | 'run' | 'seed' | 'mark' | 'fork' | 'recording' |
 function printArgument(statement: Extract<Statement, { readonly type: WithOneArgument }>): string {
   switch (statement.type) {
     case 'wait':
-      return printDuration(statement.duration)
+      return String(statement.duration / 1000)
     case 'run':
       return `${statement.duration / 1_000_000}s`
     case 'seed':
@@ -133,9 +132,7 @@ function printArgument(statement: Extract<Statement, { readonly type: WithOneArg
 
 function printLabel({ which, rule }: Extract<Statement, { readonly type: 'label' }>): string[] {
   const setting = (key: string, ...values: readonly (number | undefined)[]) => {
-    const texts = values.flatMap((n) =>
-      n === undefined ? [] : printThousandths(Math.round(n * 1000)),
-    )
+    const texts = values.flatMap((n) => (n === undefined ? [] : Math.round(n * 1000) / 1000))
     return texts.length === 0 ? [] : [`${key}=${[...new Set(texts)].join('-')}`]
   }
   return [
@@ -280,20 +277,6 @@ function printOperation(operation: WriteOperation): readonly [string, ...string[
 
 function printExpectation({ key, operator, value }: Expectation): string {
   return `${key.text}${operator}${value}`
-}
-
-/** Thousandths as a decimal number: 250 is 0.25. */
-function printThousandths(n: number): string {
-  const fraction = String(n % 1000)
-    .padStart(3, '0')
-    .replace(/0+$/, '')
-  const whole = String(Math.floor(n / 1000))
-  return fraction === '' ? whole : `${whole}.${fraction}`
-}
-
-/** Microseconds as milliseconds. */
-function printDuration(duration: Micros): string {
-  return printThousandths(duration)
 }
 
 /** `S1>S2,S3` */

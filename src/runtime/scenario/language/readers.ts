@@ -16,9 +16,8 @@ import {
   hasMore,
   mapped,
   offer,
-  settingOf,
   takeAs,
-  takeSettings,
+  takeSetting,
   unknownWord,
   type Reader,
   type Reading,
@@ -109,12 +108,10 @@ function serversKnown({ known }: Reading): readonly ServerId[] {
 export function takePattern(reading: Reading): Pattern | undefined {
   const types = takeAs(reading, readTypes)
   const link = hasMore(reading) && !isNth(reading) ? takeAs(reading, readLink) : null
-  const nths = isNth(reading) ? takeSettings(reading, nthReaders) : []
-  if (types === undefined || link === undefined || nths === undefined) return undefined
-  return { types, link, nth: nths[0] ?? null }
+  const nth = isNth(reading) ? takeSetting(reading, 'nth', wholeFrom(1)) : null
+  if (types === undefined || link === undefined || nth === undefined) return undefined
+  return { types, link, nth }
 }
-
-const nthReaders = new Map([settingOf('nth', wholeFrom(1), (_, nth) => nth)])
 
 function isNth({ line, taken }: Reading): boolean {
   return /^nth/i.test(line.words[taken]?.text ?? '')

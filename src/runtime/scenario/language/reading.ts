@@ -117,7 +117,7 @@ export function complete<T>(values: readonly (T | undefined)[]): readonly T[] | 
 }
 
 /** The reader of each `key=value` word, by key. */
-export type SettingReaders<T> = ReadonlyMap<string, Reader<T>>
+type SettingReaders<T> = ReadonlyMap<string, Reader<T>>
 
 /**
  * Reads the rest of the line as `key=value` words, each key at most once. `what` lists the keys for
@@ -136,13 +136,14 @@ export function takeSettings<T>(
   return complete(settings)
 }
 
-/** Turns a reader of values into a reader of settings with this key. */
-export function settingOf<K extends string, V, T>(
-  key: K,
-  read: Reader<V>,
-  make: (key: K, value: V) => T,
-): readonly [K, Reader<T>] {
-  return [key, mapped(read, (value) => make(key, value))]
+/** The same for a line with a single setting. Null if the line leaves it out. */
+export function takeSetting<T>(
+  reading: Reading,
+  key: string,
+  read: Reader<T>,
+): T | null | undefined {
+  const values = takeSettings(reading, new Map([[key, read]]))
+  return values && (values[0] ?? null)
 }
 
 function readSetting<T>(

@@ -10,10 +10,10 @@ import {
   type ServerFieldName,
 } from '../../../core/world/predicate/state-fields'
 import type { InFlight, ServerSlot, World } from '../../../core/world/world'
-import type { Expectation, OperationResult, StateKey, ValueKind } from '../language/expectation'
+import type { Expectation, StateKey, ValueKind } from '../language/expectation'
 import { mayBeMissing } from '../language/parse-expect'
 import { chosenBy } from '../language/pattern'
-import { outcomeOf, type ScenarioOperation } from './operations'
+import { outcomeText, storedText, type ScenarioOperation } from './operations'
 import { roleName } from '../../../core/explain/phrase'
 
 /** What expectations are compared with, besides the world. */
@@ -125,7 +125,7 @@ function observe(key: StateKey, observed: Observed): string | Missing {
     case 'op': {
       const operation = observed.operations.findLast(({ name }) => name === key.name)
       return operation
-        ? outcomeText(outcomeOf(operation))
+        ? outcomeText(operation)
         : { why: `there is no request ${key.name}`, equals: 'none' }
     }
   }
@@ -152,24 +152,6 @@ function isEqual(kind: ValueKind, wanted: string, seen: string): boolean {
     default:
       return wanted === seen
   }
-}
-
-function outcomeText(outcome: OperationResult): string {
-  switch (outcome.type) {
-    case 'value':
-      return `ok:${storedText(outcome.value)}`
-    case 'redirect':
-      return `redirect:${outcome.leader ?? '?'}`
-    case 'fail':
-      return `fail:${outcome.reason}`
-    case 'pending':
-      return 'pending'
-  }
-}
-
-/** Appends can spell `nil`, which must not pass for an absent value. */
-function storedText(value: string | null): string {
-  return value === 'nil' ? 'the text nil' : (value ?? 'nil')
 }
 
 /** Shows invisible characters, or two values that differ could look the same. */

@@ -1,7 +1,7 @@
-import type { Operation, Reply } from '../../../core/kv/operation'
+import type { Operation } from '../../../core/kv/operation'
 import type { ServerId } from '../../../core/raft/index'
 import type { ClientOutcome, ClientResponse } from '../../../core/server/messages'
-import type { FailureReason, OperationResult } from '../language/expectation'
+import type { FailureReason } from '../language/expectation'
 
 /** A request of the scenario, and its result. */
 export interface ScenarioOperation {
@@ -41,37 +41,36 @@ export function forgottenBy(
 }
 
 /** The value that `expect op.A=` compares with. */
-export function outcomeOf(operation: ScenarioOperation): OperationResult {
+export function outcomeText(operation: ScenarioOperation): string {
   const outcome = operation.answer?.outcome
   switch (outcome?.type) {
     case undefined:
-      return { type: 'pending' }
-    case 'done':
-      return outcomeOfReply(outcome.reply)
+      return 'pending'
+    case 'done': {
+      const { reply } = outcome
+      return reply.type === 'ok' ? `ok:${storedText(reply.value)}` : `fail:${failures[reply.type]}`
+    }
     case 'redirect':
-      return { type: 'redirect', leader: outcome.leaderId }
+      return `redirect:${outcome.leaderId ?? '?'}`
     case 'failed':
-      return { type: 'fail', reason: failures[outcome.because] }
+      return `fail:${failures[outcome.because]}`
     case 'overloaded':
     case 'malformed':
       throw new Error(`no scenario can be answered ${outcome.type}`)
   }
 }
 
-function outcomeOfReply(reply: Reply): OperationResult {
-  if (reply.type === 'ok') return { type: 'value', value: reply.value }
-  return { type: 'fail', reason: replyFailures[reply.type] }
+/** Appends can spell `nil`, which must not pass for an absent value. */
+export function storedText(value: string | null): string {
+  return value === 'nil' ? 'the text nil' : (value ?? 'nil')
 }
 
 const failures = {
   transferring: 'transferring',
   lostLeadership: 'lost-leadership',
-} as const satisfies Readonly<Record<string, FailureReason>>
-
-const replyFailures: Readonly<Record<Exclude<Reply['type'], 'ok'>, FailureReason>> = {
   mismatch: 'mismatch',
   notANumber: 'not-a-number',
   tooLong: 'too-long',
   forgotten: 'forgotten',
   expired: 'expired',
-}
+} satisfies Record<string, FailureReason>

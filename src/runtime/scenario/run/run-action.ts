@@ -1,9 +1,10 @@
 import { RequestError } from '../../../core/lib/request-error'
 import { heldIn, queueOf } from '../../cluster/paused'
 import { unreachable } from '../../../core/lib/assert'
-import type { Micros, ServerId } from '../../../core/raft/index'
+import type { Micros, ServerId, Timer } from '../../../core/raft/index'
 import type { DiskFault, SingleDiskFault } from '../../../core/server/disk-fault'
 import { nextEvents, whyNotDelivered } from '../../../core/world/next-events'
+import { serversOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
 import type { ActionStatement } from '../language/keywords'
@@ -74,7 +75,7 @@ export async function act(action: Action, cluster: PausedCluster): Promise<void>
     case 'heal': {
       const { type, links } = action
       if (links.length === 0) return ask({ type: 'heal', from: null, to: null })
-      for (const link of linksAmong(links, servers(cluster))) await ask({ type, ...link })
+      for (const link of linksAmong(links, serversOf(cluster.world()))) await ask({ type, ...link })
       return
     }
     case 'register':
@@ -94,8 +95,6 @@ export async function act(action: Action, cluster: PausedCluster): Promise<void>
       return unreachable(action)
   }
 }
-
-type Fired = Extract<Request, { readonly type: 'timeout' }>['timer']
 
 /** The request to the leader for a membership change. */
 export function membersRequest(statement: MembersStatement): Request {
@@ -124,7 +123,7 @@ export function membersRequest(statement: MembersStatement): Request {
 }
 
 /** Fires a server's timer. Does nothing if the server is down or its role has no such timer. */
-async function fire({ ask, world }: PausedCluster, server: ServerId, timer: Fired): Promise<void> {
+async function fire({ ask, world }: PausedCluster, server: ServerId, timer: Timer): Promise<void> {
   if (world().servers[server]?.server !== null) await ask({ type: 'timeout', server, timer })
 }
 
@@ -213,7 +212,3 @@ export function faultOf(
 
 /** The language's names of disk faults, and the core's. */
 const coreFaults = { losevote: 'loseVote', erase: 'erase', tear: 'tearLast' } as const
-
-function servers({ world }: PausedCluster): readonly ServerId[] {
-  return Object.values(world().servers).map(({ id }) => id)
-}

@@ -313,15 +313,9 @@ async function load(run: Run, image: World): Promise<void> {
 async function setOptions(run: Run, settings: readonly OptionSetting[]): Promise<void> {
   await leaveRecording(run)
   const before = run.options
-  run.options = withOptions(run.options, settings)
-  if (run.observer !== null) await applyOptions(run, before, run.options)
-}
-
-async function applyOptions(
-  run: Run,
-  before: ScenarioOptions,
-  after: ScenarioOptions,
-): Promise<void> {
+  const after = withOptions(before, settings)
+  run.options = after
+  if (run.observer === null) return
   const changed = changedFields(before.options, after.options)
   if (Object.keys(changed).length > 0) await ask(run, { type: 'setOptions', options: changed })
   const rules = changedFields(before.rules, after.rules)
