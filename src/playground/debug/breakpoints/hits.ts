@@ -39,8 +39,7 @@ const checks: { readonly [Type in BreakpointType]: Check<BreakpointOf<Type>> } =
   overwritten: overwriteHit,
   commit: commitHit,
   violation: () => null,
-  predicate: ({ text }, before, step) =>
-    beginsToHold(text, before, step.applied.world) ? `${text} becomes true` : null,
+  predicate: predicateHit,
 }
 
 /** The server whose role, term, log or commit index this event may have changed. */
@@ -58,7 +57,7 @@ function roleHit(
   const { world, decisions } = step.applied
   if (roleIn(before, moved) === wanted) return null
   const isNow = roleIn(world, moved) === wanted
-  if (!isNow && !decisions.some((decision) => roleTaken(decision) === wanted)) return null
+  if (!isNow && !decisions.some(({ type }) => type === decisionToBecome[wanted])) return null
   return `${moved} becomes ${roleName(wanted)}`
 }
 
@@ -70,19 +69,11 @@ function roleIn(world: World, id: ServerId): Role['type'] | null {
  * A step may pass through several roles: the only server of a cluster becomes candidate and leader
  * at once.
  */
-function roleTaken(decision: ServerDecision): Role['type'] | null {
-  switch (decision.type) {
-    case 'becamePreCandidate':
-      return 'preCandidate'
-    case 'becameCandidate':
-      return 'candidate'
-    case 'becameLeader':
-      return 'leader'
-    case 'becameFollower':
-      return 'follower'
-    default:
-      return null
-  }
+const decisionToBecome: Readonly<Record<Role['type'], ServerDecision['type']>> = {
+  preCandidate: 'becamePreCandidate',
+  candidate: 'becameCandidate',
+  leader: 'becameLeader',
+  follower: 'becameFollower',
 }
 
 function termHit(
@@ -167,32 +158,28 @@ interface Watched {
   holds: boolean
 }
 
-/** The predicates checked most recently, by text; the oldest first. */
-const watched = new Map<string, Watched>()
-const maxWatched = 64
+const watched = new WeakMap<Breakpoint, Watched>()
 
-/**
- * Whether a predicate becomes true with the step from one world to the next. Each text is parsed
- * once, and the result for the earlier world is reused.
- */
-function beginsToHold(text: string, before: World, after: World): boolean {
-  const watch = watched.get(text) ?? begin(text)
-  if (watch.predicate === null) return false
+/** The text of a breakpoint is parsed once, and the result for the earlier world is reused. */
+function predicateHit(
+  breakpoint: BreakpointOf<'predicate'>,
+  before: World,
+  step: RecordedStep,
+): string | null {
+  const after = step.applied.world
+  const watch = watched.get(breakpoint) ?? begin(breakpoint)
+  if (watch.predicate === null) return null
   const held =
     watch.world === before ? watch.holds : evaluatePredicate(watch.predicate, before).holds
   watch.holds = evaluatePredicate(watch.predicate, after).holds
   watch.world = after
-  return watch.holds && !held
+  return watch.holds && !held ? `${breakpoint.text} becomes true` : null
 }
 
-function begin(text: string): Watched {
-  const parsed = parsePredicate(text)
+function begin(breakpoint: BreakpointOf<'predicate'>): Watched {
+  const parsed = parsePredicate(breakpoint.text)
   const predicate = parsed.type === 'parsed' ? parsed.predicate : null
   const watch = { predicate, world: null, holds: false }
-  watched.set(text, watch)
-  for (const oldest of watched.keys()) {
-    if (watched.size <= maxWatched) break
-    watched.delete(oldest)
-  }
+  watched.set(breakpoint, watch)
   return watch
 }
