@@ -33,21 +33,18 @@ export interface Peers {
 /** The directions that this partition cuts. */
 export function cutsOf(shape: Shape, { servers, clients, leader, cuts }: Peers): readonly string[] {
   const peers: readonly Peer[] = [...servers, ...clients]
-  const isMeant = (target: Target) => (target === 'leader' ? leader : target)
   switch (shape.type) {
     case 'halves':
       return bothWays(shape.side, peers)
-    case 'alone': {
-      const server = isMeant(shape.server)
-      return server === null ? cuts : bothWays([server, ...shape.clients], peers)
-    }
-    case 'deaf': {
-      const server = isMeant(shape.server)
-      return server === null ? cuts : others(peers, [server]).map((from) => linkKey(from, server))
-    }
+    case 'alone':
+    case 'deaf':
     case 'mute': {
-      const server = isMeant(shape.server)
-      return server === null ? cuts : others(peers, [server]).map((to) => linkKey(server, to))
+      const server = shape.server === 'leader' ? leader : shape.server
+      if (server === null) return cuts
+      if (shape.type === 'alone') return bothWays([server, ...shape.clients], peers)
+      return others(peers, [server]).map((other) =>
+        shape.type === 'deaf' ? linkKey(other, server) : linkKey(server, other),
+      )
     }
     case 'oneWay':
       return [...new Set([...cuts, linkKey(shape.from, shape.to)])]
