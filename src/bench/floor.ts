@@ -1,7 +1,6 @@
-import type { FloorStart } from '../../workers/floor.worker'
+import type { FloorRequest, FloorStart } from '../../workers/floor.worker'
 import { databaseName, deleteDatabases } from '../runtime/adapters/disk/database-indexeddb'
 import { serverNames } from '../core/world/bounds'
-import type { FloorRequest } from './floor-server'
 import type { Subject } from './closed-loop'
 
 const cluster = 'bench-floor'
