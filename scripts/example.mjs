@@ -2,23 +2,21 @@
 import assert from 'node:assert/strict'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 
 import { launchOptions } from './chromium.mjs'
 import { checkGuides } from './guides.mjs'
-import { npm, root } from './install.mjs'
+import { npm, root, temporaryFolder } from './install.mjs'
 
 /**
  * Installs the package as a new user would, from `npm pack` in a fresh clone and from a git URL. Each goes into a copy of
  * the example, where the command line, the page and the kit must work. The guides' commands run in the first copy.
  */
 const { version, devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
-const scratch = mkdtempSync(join(tmpdir(), 'raft-example-'))
-process.once('exit', () => rmSync(scratch, { recursive: true, force: true, maxRetries: 5 }))
+const scratch = temporaryFolder()
 process.env['npm_config_prefer_offline'] = 'true'
 
 const clone = cloneWorkingTree()

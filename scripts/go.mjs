@@ -1,11 +1,9 @@
 // @ts-check
 import assert from 'node:assert/strict'
 import { execFileSync, spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-import { root } from './install.mjs'
+import { root, temporaryFolder } from './install.mjs'
 
 /**
  * Checks the recorder in examples/go, and gives two of its traces to the judge. Without Go it is skipped, except in CI.
@@ -18,7 +16,7 @@ export function checkGoRecorder() {
     const failed = process.env['CI'] ? 1 : 0
     return { passed: 0, failed, skipped: 1 - failed }
   }
-  const scratch = mkdtempSync(join(tmpdir(), 'raft-go-'))
+  const scratch = temporaryFolder()
   try {
     runGoChecks(scratch)
     judge(join(scratch, 'TestCommitAndRestart-1.jsonl'), 0)
@@ -28,8 +26,6 @@ export function checkGoRecorder() {
   } catch (error) {
     console.error(error instanceof Error ? error.message : error)
     return { passed: 0, failed: 1, skipped: 0 }
-  } finally {
-    rmSync(scratch, { recursive: true, force: true })
   }
 }
 

@@ -1,7 +1,9 @@
 // @ts-check
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { once } from 'node:events'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -28,18 +30,34 @@ export function install() {
 }
 
 /**
- * Runs the command of an installed package and waits for its end. It uses this process's input and output.
+ * Runs the command of an installed package, and waits for its end.
  *
  * @param {string} name the package
  * @param {string} file its command, as a path inside the package
  * @param {readonly string[]} args
- * @param {NodeJS.ProcessEnv} env
- * @returns {number} its exit code
+ * @param {import('node:child_process').StdioOptions} stdio
+ * @returns {Promise<number>} its exit code
  */
-export function run(name, file, args, env = process.env) {
+export async function run(name, file, args, stdio = 'inherit') {
   const path = join(root, 'node_modules', name, file)
-  const ended = spawnSync(process.execPath, [path, ...args], { cwd: root, stdio: 'inherit', env })
-  return ended.status ?? 1
+  const [code] = await once(spawn(process.execPath, [path, ...args], { cwd: root, stdio }), 'close')
+  return code ?? 1
+}
+
+/** A new folder, which is removed when the process ends. */
+export function temporaryFolder(parent = tmpdir()) {
+  const folder = mkdtempSync(join(parent, 'raft-'))
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }))
+  return folder
+}
+
+/**
+ * @param {string} sentence
+ * @returns {never}
+ */
+export function fail(sentence, exitCode = 1) {
+  console.error(sentence)
+  process.exit(exitCode)
 }
 
 /**
@@ -67,9 +85,8 @@ export function isSupportedNode(version) {
 /** Ends the process with one sentence if this Node can't build the project. */
 export function requireSupportedNode() {
   const { node } = process.versions
-  if (isSupportedNode(node)) return
-  console.error(`This is Node ${node}. Use Node 22.12 or newer, or Node 20 from 20.19 on.`)
-  process.exit(1)
+  if (!isSupportedNode(node))
+    fail(`This is Node ${node}. Use Node 22.12 or newer, or Node 20 from 20.19 on.`)
 }
 
 /**
@@ -85,7 +102,5 @@ export function npm(args, cwd = root) {
     started !== undefined && started.endsWith('.js')
       ? spawnSync(process.execPath, [started, ...args], options)
       : spawnSync(['npm', ...args.map((arg) => `"${arg}"`)].join(' '), { ...options, shell: true })
-  if (ended.status === 0) return
-  console.error(`npm ${args[0]} failed (its message is above).`)
-  process.exit(1)
+  if (ended.status !== 0) fail(`npm ${args[0]} failed (its message is above).`)
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { install, requireSupportedNode, root, run } from './install.mjs'
 import { createLicenses } from './licenses.mjs'
 import { scriptText } from './script-text.mjs'
+import { sideBuild } from './side-build.mjs'
 
 /**
  * Builds the npm package: the site, the kit for Playwright with its types, and the command line. Each program is one file,
@@ -25,18 +26,14 @@ await build({ root, logLevel: 'error' })
 rmSync(folder, { recursive: true, force: true })
 await bundle('playwright', 'kit/playwright/index.ts')
 await bundle('cli', 'kit/cli/main.ts')
-declare()
+await declare()
 
 /**
  * @param {string} name
  * @param {string} entry
  */
 async function bundle(name, entry) {
-  await build({
-    root,
-    configFile: false,
-    publicDir: false,
-    logLevel: 'error',
+  await sideBuild({
     plugins: [scriptText(() => [licenses.collect()]), licenses.collect(), licenses.emit()],
     ssr: { noExternal: true, external: ['@playwright/test'] },
     build: {
@@ -58,10 +55,10 @@ async function bundle(name, entry) {
 }
 
 /** Writes the kit's types. Node wants the endings of files, which the sources leave out. */
-function declare() {
+async function declare() {
   const types = join(folder, 'types')
   const options = ['--declaration', '--emitDeclarationOnly', '--outDir', types]
-  if (run('typescript', 'bin/tsc', ['-p', 'kit/tsconfig.package.json', ...options]) !== 0)
+  if ((await run('typescript', 'bin/tsc', ['-p', 'kit/tsconfig.package.json', ...options])) !== 0)
     throw new Error('The types of the kit could not be written.')
   mkdirSync(types, { recursive: true })
   for (const file of readdirSync(types, { recursive: true, encoding: 'utf8' })) {

@@ -1,7 +1,6 @@
 // @ts-check
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 
@@ -9,7 +8,7 @@ import { chromium } from 'playwright'
 import { preview } from 'vite'
 
 import { launchOptions } from './chromium.mjs'
-import { root } from './install.mjs'
+import { fail, root, temporaryFolder } from './install.mjs'
 
 /** Makes the pictures of the README and the guides from the built site, by using it as a visitor does. ImageMagick writes the files. */
 
@@ -25,7 +24,7 @@ const magick =
   fail('ImageMagick is not installed.')
 if (!existsSync(join(root, 'dist', 'index.html'))) fail('Run `npm run build` first.')
 
-const scratch = mkdtempSync(join(tmpdir(), 'raft-pictures-'))
+const scratch = temporaryFolder()
 const server = await preview({ root, preview: { host: '127.0.0.1', port: 0, open: false } })
 const browser = await chromium.launch(launchOptions())
 try {
@@ -38,7 +37,6 @@ try {
 } finally {
   await browser.close()
   await server.close()
-  rmSync(scratch, { recursive: true, force: true })
 }
 
 /**
@@ -124,13 +122,4 @@ function createCamera(page) {
     return shoot(frameMs.held)
   }
   return { frames, filmUntil }
-}
-
-/**
- * @param {string} sentence
- * @returns {never}
- */
-function fail(sentence) {
-  console.error(sentence)
-  process.exit(1)
 }

@@ -1,10 +1,11 @@
 // @ts-check
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
-import { install, root } from './install.mjs'
+import { fail, install, root, temporaryFolder } from './install.mjs'
 import { scriptText } from './script-text.mjs'
+import { sideBuild } from './side-build.mjs'
 
 /**
  * `node scripts/run-typescript.mjs scripts/X.ts …` runs a TypeScript program of this project in this process.
@@ -17,33 +18,24 @@ import { scriptText } from './script-text.mjs'
  */
 const [program, ...args] = process.argv.slice(2)
 
-if (program === undefined || !existsSync(join(root, program))) {
-  console.error('Which program? For example: node scripts/run-typescript.mjs scripts/bench/core.ts')
-  process.exitCode = 1
-} else {
-  install()
-  process.setSourceMapsEnabled(true)
-  const file = await bundle(program)
-  process.argv = [process.execPath, file, ...args]
-  await import(pathToFileURL(file).href)
-}
+if (program === undefined || !existsSync(join(root, program)))
+  fail('Which program? For example: node scripts/run-typescript.mjs scripts/bench/core.ts')
+install()
+process.setSourceMapsEnabled(true)
+const file = await bundle(program)
+process.argv = [process.execPath, file, ...args]
+await import(pathToFileURL(file).href)
 
 /**
  * @param {string} entry a path from the root of the project
  * @returns {Promise<string>} a file that is there until this process ends
  */
 async function bundle(entry) {
-  const { build } = await import('vite')
   const cache = join(root, 'node_modules', '.cache')
   mkdirSync(cache, { recursive: true })
-  const outDir = mkdtempSync(join(cache, 'program-'))
-  process.once('exit', () => rmSync(outDir, { recursive: true, force: true }))
+  const outDir = temporaryFolder(cache)
   const name = basename(entry, '.ts')
-  await build({
-    root,
-    configFile: false,
-    publicDir: false,
-    logLevel: 'error',
+  await sideBuild({
     plugins: [scriptText(), scriptsInPlace()],
     build: {
       ssr: entry,

@@ -1,10 +1,8 @@
 // @ts-check
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
-import { root } from './install.mjs'
+import { root, run } from './install.mjs'
 
 /**
  * The tools that check the project, each as a stage. Results are read from a runner's JSON report, so a runner that
@@ -26,7 +24,7 @@ const reports = join(root, 'node_modules', '.cache', 'tests')
 export function command(name, tool, file, args) {
   /** @param {Output} output */
   const execute = async (output) => {
-    const passed = (await run(tool, file, args, output)) === 0
+    const passed = (await run(tool, file, args, ['ignore', output, output])) === 0
     return { passed: passed ? 1 : 0, failed: passed ? 0 : 1, skipped: 0 }
   }
   return { name, execute }
@@ -43,12 +41,8 @@ export function vitest(projects, filters = []) {
     const report = freshReport(projects.join('-'))
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`]
     const chosen = projects.map((project) => `--project=${project}`)
-    const code = await run(
-      'vitest',
-      'vitest.mjs',
-      ['run', ...chosen, ...reporters, ...filters],
-      output,
-    )
+    const args = ['run', ...chosen, ...reporters, ...filters]
+    const code = await run('vitest', 'vitest.mjs', args, ['ignore', output, output])
     return count(code, report, (json) => {
       const scenarios = scenariosIn(json)
       if (scenarios !== '') console.log(`  Passed: ${scenarios}`)
@@ -72,7 +66,8 @@ export function playwright(name, args) {
   /** @param {Output} output */
   const execute = async (output) => {
     const report = freshReport('e2e')
-    const code = await run('@playwright/test', 'cli.js', ['test', '-c', 'e2e', ...args], output)
+    const words = ['test', '-c', 'e2e', ...args]
+    const code = await run('@playwright/test', 'cli.js', words, ['ignore', output, output])
     return count(code, report, ({ stats, suites }) => ({
       passed: stats.expected,
       failed: stats.unexpected + stats.flaky,
@@ -109,25 +104,6 @@ function playwrightFailures({ specs, suites = [] }) {
     if (!ok) failures.push(`${file} › ${title}: ${error?.message}`)
   }
   return failures
-}
-
-/**
- * Runs the command of an installed package.
- *
- * @param {string} tool the package
- * @param {string} file its command, as a path inside the package
- * @param {readonly string[]} args
- * @param {Output} output
- * @returns {Promise<number>} its exit code
- */
-async function run(tool, file, args, output) {
-  const path = join(root, 'node_modules', tool, file)
-  const child = spawn(process.execPath, [path, ...args], {
-    cwd: root,
-    stdio: ['ignore', output, output],
-  })
-  const [code] = await once(child, 'close')
-  return code ?? 1
 }
 
 /**
@@ -171,18 +147,9 @@ function scenariosIn({ testResults }) {
  * @returns {Count}
  */
 function count(code, report, read) {
-  const counted = readReport(report, read)
-  return code === 0 ? counted : { ...counted, failed: Math.max(1, counted.failed) }
-}
-
-/**
- * @param {string} report
- * @param {(json: any) => Count} read
- * @returns {Count}
- */
-function readReport(report, read) {
   try {
-    return read(JSON.parse(readFileSync(report, 'utf8')))
+    const counted = read(JSON.parse(readFileSync(report, 'utf8')))
+    return code === 0 ? counted : { ...counted, failed: Math.max(1, counted.failed) }
   } catch (error) {
     console.error(`There is no report to count: ${String(error)}`)
     return { passed: 0, failed: 1, skipped: 0 }

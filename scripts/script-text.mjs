@@ -1,5 +1,5 @@
 // @ts-check
-import { root } from './install.mjs'
+import { buildScript } from './side-build.mjs'
 
 /**
  * `import text from './a.ts?script'` gives the text of one classic script with that module and all that it imports.
@@ -15,18 +15,11 @@ export function scriptText(plugins = () => []) {
     load: {
       filter: { id: /\?script$/ },
       async handler(id) {
-        const { build } = await import('vite')
         const entry = id.slice(0, -'?script'.length)
-        const built = await build({
-          root,
-          configFile: false,
-          publicDir: false,
-          logLevel: 'error',
-          plugins: plugins(),
-          build: { write: false, target: 'es2022', lib: { entry, formats: ['iife'], name: 'a' } },
-        })
-        const [script] = [built].flat().flatMap((each) => ('output' in each ? each.output : []))
-        if (script?.type !== 'chunk') throw new Error(`${entry} was not built.`)
+        const script = await buildScript(
+          { target: 'es2022', lib: { entry, formats: ['iife'], name: 'a' } },
+          plugins(),
+        )
         for (const file of script.moduleIds) if (!file.startsWith('\0')) this.addWatchFile(file)
         return `export default ${JSON.stringify(script.code)}`
       },

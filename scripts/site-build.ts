@@ -1,20 +1,13 @@
 import { createHash } from 'node:crypto'
 import { on } from 'node:events'
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
 
-import { build, type CSSOptions, type HtmlTagDescriptor, type Plugin, type Rolldown } from 'vite'
+import type { CSSOptions, HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
+
+import { root, temporaryFolder } from './install.mjs'
+import { buildScript, sideBuild } from './side-build.mjs'
 
 /** The Vite plugins that complete the built site: its first frame, its security policy and its service worker. */
 export function sitePlugins(): Plugin[] {
@@ -28,8 +21,6 @@ export const css: CSSOptions = {
     cssModules: { pattern: '_[local]_[hash]', animation: true, grid: false, container: false },
   },
 }
-
-const root = fileURLToPath(new URL('..', import.meta.url))
 
 /**
  * Allows only what the site does: run the scripts that stand in the page and in the workshop's frame, use the page's
@@ -114,7 +105,7 @@ interface Drawing {
 async function drawPages(): Promise<Drawing> {
   const [program, script] = await Promise.all([
     buildPrerender(),
-    buildScript('src/ui/app/lesson-still/show-still.ts', 'es'),
+    earlyScript('src/ui/app/lesson-still/show-still.ts', 'es'),
   ])
   // Drawing makes many short-lived objects, so a larger young generation saves collections.
   const resourceLimits = { maxYoungGenerationSizeMb: 192 }
@@ -136,13 +127,8 @@ async function drawPages(): Promise<Drawing> {
 
 /** Returns the folder that has the bundle. */
 async function buildPrerender(): Promise<string> {
-  const outDir = mkdtempSync(join(tmpdir(), 'raft-prerender-'))
-  process.once('exit', () => rmSync(outDir, { recursive: true, force: true }))
-  await build({
-    root,
-    configFile: false,
-    publicDir: false,
-    logLevel: 'error',
+  const outDir = temporaryFolder()
+  await sideBuild({
     css,
     ssr: { noExternal: true },
     build: {
@@ -175,24 +161,14 @@ function versionOf(contents: readonly string[]): string {
   return createHash('sha256').update(contents.join()).digest('hex').slice(0, 12)
 }
 
-/** A source file with everything that it imports. */
-async function buildScript(file: string, format: 'iife' | 'es'): Promise<string> {
-  const entry = join(root, file)
-  const built = await build({
-    root,
-    configFile: false,
-    publicDir: false,
-    logLevel: 'error',
+/** A script that runs before the app has arrived, with everything that it imports. */
+async function earlyScript(file: string, format: 'iife' | 'es'): Promise<string> {
+  const script = await buildScript({
     // Old browsers must be able to read the first script, to say that they are too old.
-    build: {
-      write: false,
-      target: ['chrome64', 'firefox67', 'safari12'],
-      lib: { entry, formats: [format], name: 'start' },
-      rolldownOptions: { output: { minify: true } },
-    },
+    target: ['chrome64', 'firefox67', 'safari12'],
+    lib: { entry: join(root, file), formats: [format], name: 'start' },
+    rolldownOptions: { output: { minify: true } },
   })
-  const [script] = [built].flat().flatMap((each) => ('output' in each ? each.output : []))
-  if (script?.type !== 'chunk') throw new Error(`${file} was not built.`)
   return script.code.trim()
 }
 
@@ -209,7 +185,7 @@ const headOfSite: Plugin = {
     this.emitFile({
       type: 'asset',
       name: 'first-script.js',
-      source: await buildScript('src/start.ts', 'iife'),
+      source: await earlyScript('src/start.ts', 'iife'),
     })
   },
   transformIndexHtml: {

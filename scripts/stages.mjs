@@ -109,15 +109,7 @@ async function runStage({ name, execute }, output, results) {
  * @param {Results} results
  */
 function canRun({ name, needs = [] }, results) {
-  const missing = needs.find((needed) => hasFailed(needed, results))
+  const missing = needs.find((needed) => (results.get(needed)?.failed ?? 0) > 0)
   if (missing !== undefined) console.log(`\n— ${name}: not run, since this failed: ${missing}`)
   return missing === undefined
-}
-
-/**
- * @param {string} name
- * @param {Results} results
- */
-function hasFailed(name, results) {
-  return (results.get(name)?.failed ?? 0) > 0
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 
-import { root } from './install.mjs'
+import { fail, root } from './install.mjs'
 import { browsers } from './tour/browsers.mjs'
 import { startHost } from './tour/host.mjs'
 import { describePage, openLink, steps } from './tour/steps.mjs'
@@ -23,9 +23,9 @@ const { values, positionals: names } = parseArgs({
 const site = values.site ?? join(root, 'dist')
 const unknown = names.find((name) => !browsers.some((browser) => browser.name === name))
 if (unknown !== undefined)
-  refuse(`There is no browser ${unknown}: name chromium, firefox or webkit.`)
+  fail(`There is no browser ${unknown}: name chromium, firefox or webkit.`, 2)
 if (!existsSync(join(site, 'index.html')))
-  refuse(`No site is in ${site}: run \`npm run build\` first.`)
+  fail(`No site is in ${site}: run \`npm run build\` first.`, 2)
 
 const counts = { passed: 0, failed: 0, skipped: 0 }
 /** With the link from another browser. */
@@ -106,10 +106,4 @@ async function check(title, visit, step) {
 async function close({ tab, host }) {
   await withTimeout(tab.close(), 30).catch(() => null)
   host.close()
-}
-
-/** @param {string} problem */
-function refuse(problem) {
-  console.error(problem)
-  process.exit(2)
 }

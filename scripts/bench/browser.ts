@@ -1,7 +1,5 @@
-import { once } from 'node:events'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -13,6 +11,7 @@ import { build, preview } from 'vite'
 import type { RaftApi } from '../../src/playground/api/window-raft'
 import { ensureChromium, launchOptions } from '../chromium.mjs'
 import { root } from '../install.mjs'
+import { listen } from '../tour/host.mjs'
 
 declare global {
   interface Window {
@@ -54,9 +53,8 @@ export async function hostSite(): Promise<string> {
   for (const file of readdirSync(await builtSite(), { recursive: true, encoding: 'utf8' }))
     if (/\.(html|js|css|json)$/.test(file))
       writeFileSync(join(dist, `${file}.gz`), gzipSync(readFileSync(join(dist, file))))
-  const server = createServer(sirv(dist, { gzip: true, maxAge: 600 })).listen(0, '127.0.0.1')
-  await once(server.unref(), 'listening')
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+  const server = createServer(sirv(dist, { gzip: true, maxAge: 600 }))
+  return `http://127.0.0.1:${await listen(server.unref())}/`
 }
 
 /** Starts a browser that has never been anywhere. Its profile is on disk, or IndexedDB would stay in memory. */

@@ -7,7 +7,8 @@ import { json } from 'node:stream/consumers'
 import { type Edit, edited } from '../../src/workshop/exercise-rafts'
 import { correctRaft } from '../../src/workshop/stages'
 import { mistakes } from '../../src/workshop/testing/variations'
-import { runParts, temporaryFolder } from './runner'
+import { temporaryFolder } from '../install.mjs'
+import { runParts } from './runner'
 
 /**
  * `npm run bench:test -- [NAME…]` runs the packaged `test` on the example node with each typical mistake, or with those

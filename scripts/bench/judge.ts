@@ -16,6 +16,7 @@ import {
   recorders,
   verdictOf,
 } from '../../src/runtime/sim/testing/run-trace'
+import { temporaryFolder } from '../install.mjs'
 import {
   atLeast,
   atMost,
@@ -25,7 +26,6 @@ import {
   required,
   rounded,
   runParts,
-  temporaryFolder,
   type Result,
 } from './runner'
 

@@ -1,6 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { cpus, loadavg, tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { cpus, loadavg } from 'node:os'
 
 import { findingLine, type Measurement } from '../../src/bench/report'
 
@@ -100,11 +98,4 @@ export function timed<T>(work: () => T): readonly [result: T, seconds: number] {
 
 export function peakMegabytes(): number {
   return process.resourceUsage().maxRSS / 1024
-}
-
-/** A new folder, which is removed when the process ends. */
-export function temporaryFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'))
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
-  return folder
 }

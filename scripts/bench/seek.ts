@@ -1,14 +1,21 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 import { median, quantile } from '../../src/bench/closed-loop'
 import { inMs, table } from '../../src/bench/report'
+import { defaultClientOptions } from '../../src/core/client/client'
 import { createDice } from '../../src/core/lib/dice'
+import { allRules, defaultRaftOptions, serverId } from '../../src/core/raft/index'
+import { defaultLinks } from '../../src/core/server/links'
+import { clientId } from '../../src/core/server/messages'
 import { newWorld } from '../../src/core/world/new-world'
+import type { WorldRecord } from '../../src/core/world/record'
 import { BranchTree } from '../../src/playground/debug/branches/branch-tree'
-import type { SpillStore } from '../../src/runtime/adapters/spill-indexeddb'
-import { openLongRun } from './long-run'
-import { atMost, temporaryFolder, type Result } from './runner'
+import type { RecordedStep } from '../../src/runtime/cluster/cluster'
+import { createTape, type Spill } from '../../src/runtime/cluster/recorder/tape'
+import { createSimulation, headerOf } from '../../src/runtime/sim/simulation'
+import { temporaryFolder } from '../install.mjs'
+import { atMost, type Result } from './runner'
 
 const lengthsMin = [1, 10, 60]
 const seeks = 60
@@ -27,7 +34,7 @@ export async function* seek(): AsyncGenerator<Result> {
 
 async function* measureRun(name: string, perSecond: number): AsyncGenerator<Result> {
   const run = `bench-${perSecond}`
-  const { header, second, read } = openLongRun(run, perSecond, createFileChunks())
+  const { header, second, read } = openLongRun(run, perSecond)
   const tree = new BranchTree()
   tree.add({ id: run, name: run, header, first: newWorld(header), parent: null, read })
   const rows = [[name, 'events', 'checkpoints', 'seek: median', 'p95', 'heap']]
@@ -69,32 +76,69 @@ async function seekAround(tree: BranchTree, run: string): Promise<readonly numbe
   return times
 }
 
-/** Stores chunks of recordings as files, so that they don't count when memory is measured. */
-function createFileChunks(): SpillStore {
-  const folder = temporaryFolder()
-  const chunks: { readonly run: string; readonly first: number; readonly count: number }[] = []
-  const fileOf = (run: string, first: number) => join(folder, `${run}-${first}.json`)
+/** Simulates five servers at 1× with this many puts per second. */
+function openLongRun(run: string, perSecond: number) {
+  const client = clientId('C1.bench')
+  const options = {
+    seed: 1,
+    servers: ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId),
+    clients: perSecond === 0 ? [] : [client],
+    options: defaultRaftOptions,
+    rules: allRules,
+    links: defaultLinks,
+    clientOptions: defaultClientOptions,
+    diskMinMs: 1,
+    diskMaxMs: 5,
+    isJudged: false,
+  }
+  const tape = createTape(0, spillToFiles())
+  let heard: RecordedStep[] = []
+  const simulation = createSimulation({
+    ...options,
+    watch({ record, applied }) {
+      tape.push(record)
+      heard.push({ record, applied, event: applied.world.count })
+    },
+  })
+  let asked = 0
+
+  function put(): void {
+    const operation = { type: 'put', key: `key-${asked % 500}`, value: `value-${asked}` } as const
+    asked++
+    simulation.submit(client, operation, null, () => {})
+  }
 
   return {
-    write(run, first, records) {
-      writeFileSync(fileOf(run, first), JSON.stringify(records))
-      chunks.push({ run, first, count: records.length })
+    header: { ...headerOf(options), run },
+    /** Continues for one second of world time, and returns its events. */
+    second() {
+      heard = []
+      for (let i = 0; i < perSecond; i++) simulation.later((i * 1000) / perSecond, put)
+      simulation.run(1000)
+      tape.trim(tape.last())
+      return heard
     },
-    read(run, first, count) {
-      const wanted = chunks.filter(
-        (chunk) =>
-          chunk.run === run && chunk.first < first + count && first < chunk.first + chunk.count,
-      )
-      const found = wanted.flatMap((chunk) => {
-        const records: readonly unknown[] = JSON.parse(
-          readFileSync(fileOf(run, chunk.first), 'utf8'),
-        )
-        const from = Math.max(0, first - chunk.first)
-        return records.slice(from, first + count - chunk.first)
-      })
-      return Promise.resolve(found)
+    read: tape.read,
+  }
+}
+
+/** Stores older records as files, so that they don't count when memory is measured. */
+function spillToFiles(): Spill {
+  const folder = temporaryFolder()
+  const chunks: { readonly first: number; readonly count: number }[] = []
+  const fileOf = (first: number) => join(folder, `${first}.json`)
+  return {
+    write(first, records) {
+      writeFileSync(fileOf(first), JSON.stringify(records))
+      chunks.push({ first, count: records.length })
     },
-    earliest: (run) => chunks.find((chunk) => chunk.run === run)?.first ?? null,
-    close: () => rmSync(folder, { recursive: true, force: true }),
+    read: async (first, count) =>
+      chunks
+        .filter((chunk) => chunk.first < first + count && first < chunk.first + chunk.count)
+        .flatMap((chunk) => {
+          const records: WorldRecord[] = JSON.parse(readFileSync(fileOf(chunk.first), 'utf8'))
+          return records.slice(Math.max(0, first - chunk.first), first + count - chunk.first)
+        }),
+    earliest: () => chunks[0]?.first ?? null,
   }
 }

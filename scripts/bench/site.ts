@@ -42,6 +42,6 @@ async function commits(page: Page, address: string, servers: number): Promise<Re
 }
 
 async function size(): Promise<Result[]> {
-  const isSmall = run('..', 'scripts/size.mjs', [await builtSite()]) === 0
+  const isSmall = (await run('..', 'scripts/size.mjs', [await builtSite()])) === 0
   return [exactly('each page is within its budget', isSmall, true)]
 }

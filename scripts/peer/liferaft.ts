@@ -1,10 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 
 import type { Contestant, Replicated } from '../../src/bench/core-speed'
 import { assert } from '../../src/core/lib/assert'
+import { temporaryFolder } from '../install.mjs'
 import { MemoryLog } from './memory-log'
 import type { LifeRaft, Packet } from './peer'
 
@@ -12,6 +12,7 @@ import type { LifeRaft, Packet } from './peer'
 const requirePeer = createRequire(resolve('scripts/peer/package.json'))
 const Peer: typeof LifeRaft = requirePeer('@markwylde/liferaft')
 const LevelLog: object = requirePeer('@markwylde/liferaft/log.js')
+const databases = temporaryFolder()
 
 /** Timers never fire: the benchmark triggers elections and heartbeats itself. */
 const never = '1 hour'
@@ -24,16 +25,9 @@ const beatMs = 50
 /** The peer as it comes: its log is a LevelDB that it doesn't sync. */
 export const liferaft: Contestant = {
   name: 'liferaft 1.4',
-  open: async (names) => {
-    const folder = mkdtempSync(join(tmpdir(), 'liferaft-'))
-    const opened = await open(names, (name) => ({ Log: LevelLog, path: join(folder, name) }))
-    return {
-      ...opened,
-      async close() {
-        await opened.close()
-        rmSync(folder, { recursive: true, force: true })
-      },
-    }
+  open(names) {
+    const folder = mkdtempSync(join(databases, 'round-'))
+    return open(names, (name) => ({ Log: LevelLog, path: join(folder, name) }))
   },
   commandCount: 1000,
   rounds: 3,
@@ -64,7 +58,7 @@ async function open(
   let wanted = 0
   let onReached = () => {}
 
-  const mailboxes = rafts.map((to) => connect(to, rafts))
+  const disconnects = rafts.map((to) => connect(to, rafts))
   await new Promise<void>((resolve) => {
     leader.once('leader', resolve)
     void leader.promote()
@@ -113,43 +107,27 @@ async function open(
       assert(new Set(texts).size === 1, 'all have applied the same')
     },
     async close() {
-      await Promise.all(mailboxes.map((mailbox) => mailbox.close()))
+      await Promise.all(disconnects.map((disconnect) => disconnect()))
       for (const raft of rafts) raft.end()
     },
   }
 }
 
-/** Lets the others send packets to a server. */
-function connect(to: LifeRaft, rafts: readonly LifeRaft[]): Mailbox {
-  const mailbox = mailboxOf(to)
-  for (const from of rafts) {
-    if (from === to) continue
-    from.join(to.address, (packet, answer) => {
-      mailbox.deliver(packet, (reply) => answer(undefined, reply))
-    })
-  }
-  return mailbox
-}
-
-interface Mailbox {
-  /** Queues a packet for a server. */
-  readonly deliver: (packet: Packet, reply: (packet?: Packet) => void) => void
-  /** Resolves once the queue is empty. Later packets are dropped. */
-  readonly close: () => Promise<unknown>
-}
-
-/** Delivers packets one by one: the peer's handlers wait for its database, and fail if two of them overlap. */
-function mailboxOf(raft: LifeRaft): Mailbox {
-  const [onData] = raft.listeners('data')
+/**
+ * Lets the others send packets to a server, one by one: the peer's handlers wait for its database, and fail if two of
+ * them overlap. Returns a function that drops further packets, and resolves once the last one has been handled.
+ */
+function connect(to: LifeRaft, rafts: readonly LifeRaft[]): () => Promise<unknown> {
+  const [onData] = to.listeners('data')
   let isOpen = true
   let last: Promise<unknown> = Promise.resolve()
-  return {
-    deliver(packet, reply) {
-      last = last.then(() => (isOpen ? onData?.call(raft, packet, reply) : undefined))
-    },
-    close() {
-      isOpen = false
-      return last
-    },
+  for (const from of rafts.filter((each) => each !== to))
+    from.join(to.address, (packet, answer) => {
+      const reply = (response?: Packet) => answer(undefined, response)
+      last = last.then(() => (isOpen ? onData?.call(to, packet, reply) : undefined))
+    })
+  return () => {
+    isOpen = false
+    return last
   }
 }
