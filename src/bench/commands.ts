@@ -42,12 +42,11 @@ function putOf(client: string, serial: number, lowest: number): Asked {
     operation: { type: 'put', key, value: '' },
   }
   const value = 'v'.repeat(commandBytes - encodeCommand(bare).length)
-  return asked({ ...bare, operation: { type: 'put', key, value } })
-}
-
-function asked(command: Command): Asked {
-  const { client, serial } = command
-  return { client, serial, text: encodeCommand(command) }
+  return {
+    client,
+    serial,
+    text: encodeCommand({ ...bare, operation: { type: 'put', key, value } }),
+  }
 }
 
 /** Always two characters, so that the length stays the same for a million commands. */

@@ -1,6 +1,6 @@
 import { measureLoop, median, type Measured, type Subject } from './closed-loop'
 import { openFloor } from './floor'
-import { openRaftWithoutDelay } from './raft-subject'
+import { openRaft } from './raft-subject'
 import { inMs, table, type Report } from './report'
 
 /** Latency is measured with one command in flight, throughput with 64. */
@@ -64,7 +64,7 @@ async function measurePairs(
   servers: number,
 ): Promise<readonly { readonly floor: Round; readonly raft: Round }[]> {
   const floor = await openFloor(servers)
-  const cluster = await openRaftWithoutDelay(servers)
+  const cluster = await openRaft(servers)
   const pairs: { readonly floor: Round; readonly raft: Round }[] = []
   try {
     await measureLoop(cluster, { inFlight: many, warmUpMs: compilingMs, measuredMs: 0 })

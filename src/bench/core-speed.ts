@@ -83,7 +83,7 @@ async function measureAlternately(
 /** The commands per second of one run that starts with an empty log. */
 async function measureRound({ open, commandCount: count }: Contestant, size: number) {
   const servers = await open(names)
-  const batches = batchesAfter(0, count, size)
+  const batches = Array.from({ length: count / size }, (_, i) => putsAfter(i * size, size))
   const from = performance.now()
   for (const batch of batches) await servers.commit(batch)
   const seconds = (performance.now() - from) / 1000
@@ -92,20 +92,9 @@ async function measureRound({ open, commandCount: count }: Contestant, size: num
   return count / seconds
 }
 
-function batchesAfter(done: number, count: number, size: number): readonly (readonly Asked[])[] {
-  return Array.from({ length: count / size }, (_, i) => putsAfter(done + i * size, size))
-}
-
-function openCore(): Promise<Replicated> {
-  const pump = createPump(names, defaultRaftOptions)
-  return Promise.resolve({
-    commit(commands) {
-      pump.commit(commands)
-      return Promise.resolve()
-    },
-    judge: pump.judge,
-    close: () => Promise.resolve(),
-  })
+async function openCore(): Promise<Replicated> {
+  const { commit, judge } = createPump(names, defaultRaftOptions)
+  return { commit: async (commands) => commit(commands), judge, close: async () => {} }
 }
 
 function rate(perSecond: number): string {

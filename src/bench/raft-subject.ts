@@ -12,15 +12,15 @@ const cluster = 'bench-raft'
 
 const noDelay: LinkRule = { ...defaultLinkRule, delayMinMs: 0, delayMaxMs: 0 }
 
-export interface RaftSubject extends Subject {
+interface RaftSubject extends Subject {
   readonly raft: RaftApi
 }
 
 /**
  * Opens a new cluster at 1×, with all its parts: the recorder records, folds and checks, and the page folds
- * again. Resolves once a leader has answered.
+ * again. Its links have no delay, like those of the floor. Resolves once a leader has answered.
  */
-async function openRaft(servers: number): Promise<RaftSubject> {
+export async function openRaft(servers: number): Promise<RaftSubject> {
   const names = serverNames.slice(0, servers)
   await deleteDatabases(cluster, names)
   const live = openLiveCluster({
@@ -49,6 +49,8 @@ async function openRaft(servers: number): Promise<RaftSubject> {
 
   await raft.until(({ servers: all }) => all.every(({ isUp }) => isUp))
   await put('first', 'x')
+  await raft.link({ type: 'servers' }, noDelay)
+  await raft.link({ type: 'clients' }, noDelay)
   return {
     raft,
     put,
@@ -57,12 +59,4 @@ async function openRaft(servers: number): Promise<RaftSubject> {
       await deleteDatabases(cluster, names)
     },
   }
-}
-
-/** The same without link delays, which the floor doesn't have either. */
-export async function openRaftWithoutDelay(servers: number): Promise<RaftSubject> {
-  const subject = await openRaft(servers)
-  await subject.raft.link({ type: 'servers' }, noDelay)
-  await subject.raft.link({ type: 'clients' }, noDelay)
-  return subject
 }
