@@ -11,8 +11,6 @@ import { reportMutants } from './fuzzing/mutants'
 import { search, summaryOf } from './fuzzing/search'
 import { print, printJson } from './output'
 
-export { fuzzShare } from './fuzzing/search'
-
 interface FuzzOptions {
   readonly seeds?: string
   readonly fuzzer?: FuzzerName

@@ -6,8 +6,8 @@ import type { HistoryOperation } from '../../src/judge/linearizability/history'
 import { checkLinearizability } from '../../src/judge/linearizability/linearizability'
 import { emptyMap } from '../../src/core/lib/persistent-map'
 import { randomFrom, draw } from '../../src/core/lib/random'
-import { createLinKvNode, timingOf, type NodeMessage } from './lin-kv'
-import { linesOf } from './lines'
+import type { NodeMessage } from './harness/protocol'
+import { createLinKvNode, linesOf, timingOf } from './lin-kv'
 
 const names = ['n1', 'n2', 'n3']
 const flags = { electionTimeout: '150', heartbeatInterval: '50', requestTimeout: '60000' }

@@ -35,8 +35,8 @@ import { defaultLinks } from '../../src/core/server/links'
 import { clientId, type Peer } from '../../src/core/server/messages'
 import type { Envelope, Network } from '../../src/core/server/ports'
 import { wholeNumber, type Command } from './command'
+import { messageSchema, type Body, type NodeMessage } from './harness/protocol'
 import { parseExact } from './lin-kv-json'
-import { linesOf } from './lines'
 import { print, printError } from './output'
 
 /** Milliseconds. */
@@ -108,15 +108,19 @@ export function timingOf(flags: Flags): Timing {
   }
 }
 
-const messageSchema = v.object({
-  src: v.string(),
-  dest: v.string(),
-  body: v.record(v.string(), v.unknown()),
-})
-
-/** A message of Maelstrom's protocol. */
-export type NodeMessage = v.InferOutput<typeof messageSchema>
-type Body = NodeMessage['body']
+/** The lines of a text that comes in pieces. Unlike `readline`, this doesn't end a line at U+2028, which JSON allows in a string. */
+export async function* linesOf(pieces: AsyncIterable<string>): AsyncGenerator<string> {
+  let unfinished = ''
+  for await (const piece of pieces) {
+    const [first, ...others] = piece.split('\n')
+    unfinished += first
+    for (const line of others) {
+      yield unfinished
+      unfinished = line
+    }
+  }
+  if (unfinished !== '') yield unfinished
+}
 
 /**
  * One server and one client of this project's Raft, which talk to other nodes through Maelstrom's network. It takes and

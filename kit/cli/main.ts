@@ -1,6 +1,6 @@
 import { isMainThread } from 'node:worker_threads'
 
-import { fuzzShare } from './fuzz'
+import { fuzzShare } from './fuzzing/search'
 import { runProgram } from './program'
 
 // A reader such as `head` may close the pipe early. The work goes on, so that the exit code is true.

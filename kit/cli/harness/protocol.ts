@@ -12,9 +12,10 @@ type Output =
   | { readonly type: 'message'; readonly message: NodeMessage }
   | { readonly type: 'apply'; readonly fields: Body }
 
-type NodeMessage = v.InferOutput<typeof messageSchema>
+/** A message of Maelstrom's protocol. */
+export type NodeMessage = v.InferOutput<typeof messageSchema>
 
-const messageSchema = v.looseObject({
+export const messageSchema = v.looseObject({
   src: v.string(),
   dest: v.string(),
   body: v.record(v.string(), v.unknown()),
