@@ -1,4 +1,4 @@
-import type { ScheduleMove, Outcome, Progress, Schedule } from './reports'
+import type { ScheduleMove, Schedule } from './reports'
 
 /** 1 election, 2 replication, 3 commit, 4 persistence. Each stage includes those before it. */
 export type Stage = 1 | 2 | 3 | 4
@@ -35,9 +35,6 @@ function describeAction(move: ScheduleMove): string {
   const operation = move.operation === 'write' ? `write x=${move.id}` : 'read x'
   return `A client asks ${server} to ${operation}`
 }
-
-/** The engine's one entry, `runJob` in `run-job.ts`. It is synchronous, and needs neither the DOM nor Node. */
-export type RunJob = (start: Program, job: Job, report: (progress: Progress) => void) => Outcome
 
 /** The names that the learner's file can use. The last five replace globals that would make runs differ. */
 export const apiNames = [

@@ -131,8 +131,8 @@ const explanation = v.object({
 })
 
 /** Plain data. `verdictOf` in `verdict.ts` says what it means. */
-export type Outcome = v.InferOutput<typeof outcome>
-const outcome = v.variant('type', [
+export type Outcome = v.InferOutput<typeof outcomeSchema>
+export const outcomeSchema = v.variant('type', [
   v.object({ type: v.literal('passed'), coverage, notes: list(note, maxShown) }),
   v.object({
     type: v.literal('failed'),
@@ -155,5 +155,5 @@ const outcome = v.variant('type', [
 const report = v.pipe(
   v.string(),
   v.parseJson(),
-  v.union([v.object({ progress }), v.object({ outcome })]),
+  v.union([v.object({ progress }), v.object({ outcome: outcomeSchema })]),
 )

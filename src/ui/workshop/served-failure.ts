@@ -2,7 +2,7 @@ import * as v from 'valibot'
 
 import { RequestError } from '../../core/lib/request-error'
 import { readText } from '../../runtime/adapters/decode-text'
-import { readReport } from '../../workshop/reports'
+import { outcomeSchema } from '../../workshop/reports'
 import { fetchFile } from '../parts/files/fetch-file'
 import { checkedCode } from './code-transfer'
 import { draftKey } from './drafts'
@@ -12,7 +12,7 @@ import { drafts } from './tasks'
 const servedSchema = v.pipe(
   v.string(),
   v.parseJson(),
-  v.object({ code: v.string(), outcome: v.unknown() }),
+  v.object({ code: v.string(), outcome: outcomeSchema }),
 )
 
 /**
@@ -28,12 +28,9 @@ export async function loadServedFailure(
     .then(readText)
     .catch(() => null)
   const served = v.safeParse(servedSchema, text)
-  const report = served.success
-    ? readReport(JSON.stringify({ outcome: served.output.outcome }))
-    : null
-  const outcome = report !== null && 'outcome' in report ? report.outcome : null
-  if (!served.success || outcome?.type !== 'failed')
+  if (!served.success || served.output.outcome.type !== 'failed')
     throw new RequestError('This site has no failure at this address. Run simulate --open again.')
+  const { outcome } = served.output
   const code = checkedCode(served.output.code)
   const id = draftId ?? drafts.add(task, 'file', code)
   const key = draftKey(task, id)

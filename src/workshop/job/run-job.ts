@@ -1,6 +1,6 @@
 import { type Departure, departures } from '../checks/departures'
 import { limits } from '../limits'
-import type { RunJob } from '../protocol'
+import type { Job, Program } from '../protocol'
 import type { Note, Outcome, Progress } from '../reports'
 import type { Setting } from '../search/run'
 import { replay, type Result, runSeed } from '../search/schedule'
@@ -9,8 +9,12 @@ import { shrink } from '../search/shrink'
 import { addCoverage, emptyCoverage } from './coverage'
 import { explainDeparture, explainFailure } from './explain'
 
-/** Replays the last failure, and then searches the seeds until one fails. The outcome depends only on the code and the job. */
-export const runJob: RunJob = (program, { stage, seeds, replay: last, reportsMoves }, report) => {
+/**
+ * The engine's one entry. It replays the last failure, and then searches the seeds until one fails. The outcome depends
+ * only on the code and the job. It needs neither the DOM nor Node.
+ */
+export function runJob(program: Program, job: Job, report: (progress: Progress) => void): Outcome {
+  const { stage, seeds, replay: last, reportsMoves } = job
   let progress: Progress = { phase: 'searching', seed: seeds.from, isReplay: false, passed: 0 }
   const setting: Setting = {
     program,
