@@ -19,7 +19,7 @@ export function pendingCluster(opening: Promise<Cluster>): Cluster {
     },
     worldNow: () => opened?.worldNow() ?? world.at,
     request: async (request) => (await opening).request(request),
-    load: async (image) => (await opening).load(image),
+    load: async (...given) => (await opening).load(...given),
     backToOwn: async () => (await opening).backToOwn(),
     readRecords: async (...range) => (await opening).readRecords(...range),
     readDisk: async (server) => (await opening).readDisk(server),
