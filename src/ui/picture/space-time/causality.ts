@@ -1,4 +1,3 @@
-import type { MessageId } from '../../../core/server/messages'
 import type { WorldRecord } from '../../../core/world/record'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 
@@ -15,16 +14,16 @@ export interface Causality {
 }
 
 export function causalityOf(steps: readonly RecordedStep[]): Causality {
-  const known: Known = {
-    process: new Map(),
-    message: new Map(),
-    links: new Map(),
-    single: new Map(),
-  }
+  /** By the name of a server, client, message or setting: the latest event that changed it. */
+  const changedIn = new Map<Name, number>()
   const causes = new Map<number, readonly number[]>()
-  for (const step of steps) {
-    causes.set(step.event, directCauses(known, step))
-    note(known, step)
+  for (const { record, applied, event } of steps) {
+    const process = processOf(record)
+    const own: Name[] = process === null ? [] : [`process ${process}`]
+    const read = [...own, ...applied.taken.map(messageName), ...readFromPage(record)]
+    causes.set(event, [...new Set(read.flatMap((name) => changedIn.get(name) ?? []))])
+    for (const name of [...own, ...applied.sent.map(messageName), ...changedOnPage(record)])
+      changedIn.set(name, event)
   }
   return { causes }
 }
@@ -58,80 +57,57 @@ export function processOf(record: WorldRecord): string | null {
   return 'client' in record ? record.client : null
 }
 
-/** The latest events that can still be the cause of a later one, by what refers to them. */
-interface Known {
-  readonly process: Map<string, number>
-  /** The event that sent a message, or the last one that changed it on its way. */
-  readonly message: Map<MessageId, number>
-  readonly links: Map<number, number>
-  readonly single: Map<'links' | 'options' | 'newServer' | 'setDisk', number>
-}
+/** What one event changes and a later one reads. `links` are the current ones, and `links 3` is one version. */
+type Name =
+  `${'process' | 'message' | 'links'} ${string}` | 'links' | 'options' | 'newServer' | 'setDisk'
 
-function directCauses(known: Known, { record, applied }: RecordedStep): readonly number[] {
-  const process = processOf(record)
-  const found = [
-    process === null ? undefined : known.process.get(process),
-    ...applied.taken.map(({ id }) => known.message.get(id)),
-    ...toldBy(known, record),
-  ]
-  return [...new Set(found.filter((cause) => cause !== undefined))]
-}
+const messageName = ({ id }: { readonly id: string }): Name => `message ${id}`
 
-/**
- * Causes on the page: the settings that a step received, the earlier setting that a record replaces, or the
- * last change of the same message.
- */
-function toldBy(known: Known, record: WorldRecord): readonly (number | undefined)[] {
+/** The settings that a step received, the earlier setting that a record replaces, or the message that it changes. */
+function readFromPage(record: WorldRecord): readonly Name[] {
   switch (record.type) {
     case 'step':
     case 'clientStep':
-      return record.inputs.map((input) => {
-        if (input.type === 'links') return known.links.get(input.version)
-        if (input.type === 'configure') return known.single.get('options')
-        return input.type === 'servers' ? known.single.get('newServer') : undefined
+      return record.inputs.flatMap((input): Name | [] => {
+        if (input.type === 'links') return `links ${input.version}`
+        if (input.type === 'configure') return 'options'
+        return input.type === 'servers' ? 'newServer' : []
       })
     case 'boot':
-      return [known.links.get(record.links), known.single.get('options')]
+      return [`links ${record.links}`, 'options']
     case 'clientBoot':
-      return [known.links.get(record.links), known.single.get('newServer')]
+      return [`links ${record.links}`, 'newServer']
     case 'discard':
       // The sender's host applies the current cuts, even if the server has not taken a step since they changed.
-      return record.reason === 'cut' ? [known.single.get('links')] : []
+      return record.reason === 'cut' ? ['links'] : []
     case 'hold':
     case 'release':
     case 'duplicate':
-      return [known.message.get(record.message)]
+      return [`message ${record.message}`]
     case 'links':
     case 'options':
     case 'newServer':
     case 'setDisk':
-      return [known.single.get(record.type)]
+      return [record.type]
     default:
       return []
   }
 }
 
-function note(known: Known, { record, applied, event }: RecordedStep): void {
-  const process = processOf(record)
-  if (process !== null) known.process.set(process, event)
-  for (const { id } of applied.sent) known.message.set(id, event)
+function changedOnPage(record: WorldRecord): readonly Name[] {
   switch (record.type) {
     case 'links':
-      known.links.set(record.links.version, event)
-      known.single.set('links', event)
-      break
+      return ['links', `links ${record.links.version}`]
     case 'options':
     case 'newServer':
     case 'setDisk':
-      known.single.set(record.type, event)
-      break
+      return [record.type]
     case 'hold':
     case 'release':
-      known.message.set(record.message, event)
-      break
+      return [`message ${record.message}`]
     case 'duplicate':
-      known.message.set(record.copy, event)
-      break
+      return [`message ${record.copy}`]
     default:
+      return []
   }
 }

@@ -16,21 +16,17 @@ export function shivizLog(steps: readonly RecordedStep[]): string {
   const { causes } = causalityOf(steps)
   const clocks = new Map<number, Clock>()
   const rows = new Map<string, Clock>()
-  const events = steps
-    .map((step) => {
-      const { record, event } = step
-      const host = hostOf(step)
-      const known = (causes.get(event) ?? []).map((cause) => clocks.get(cause))
-      const isEvent = record.type !== 'hash'
-      const clock = merged([rows.get(host), ...known], isEvent ? host : null)
-      clocks.set(event, clock)
-      rows.set(host, clock)
-      return isEvent
-        ? `${host} ${JSON.stringify(Object.fromEntries(clock))}\n${textOf(step)}\n`
-        : ''
-    })
-    .join('')
-  return `${shivizParser}\n\n${events}`
+  let log = `${shivizParser}\n\n`
+  for (const step of steps) {
+    if (step.record.type === 'hash') continue
+    const host = hostOf(step)
+    const known = (causes.get(step.event) ?? []).map((cause) => clocks.get(cause))
+    const clock = merged([rows.get(host), ...known], host)
+    clocks.set(step.event, clock)
+    rows.set(host, clock)
+    log += `${host} ${JSON.stringify(Object.fromEntries(clock))}\n${textOf(step)}\n`
+  }
+  return log
 }
 
 /** The regular expression with which ShiViz reads the log, two lines for each event. */
@@ -39,12 +35,11 @@ const shivizParser = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`
 type Clock = ReadonlyMap<string, number>
 
 /** The maximum of all clocks, with the host's own count increased by one. */
-function merged(clocks: readonly (Clock | undefined)[], host: string | null): Clock {
+function merged(clocks: readonly (Clock | undefined)[], host: string): Clock {
   const all = new Map<string, number>()
   for (const clock of clocks)
     for (const [name, count] of clock ?? []) all.set(name, Math.max(count, all.get(name) ?? 0))
-  if (host !== null) all.set(host, (all.get(host) ?? 0) + 1)
-  return all
+  return all.set(host, (all.get(host) ?? 0) + 1)
 }
 
 function hostOf({ record }: RecordedStep): string {
