@@ -1,12 +1,11 @@
 import { useMemo, useState } from 'react'
 
 import { minGapEvents } from '../../../playground/story/timeline/quiet-lookup'
-import { addNotice } from '../../../playground/store/cluster-store'
 import { select } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useIsPhone } from '../../parts/use-media'
-import { problemText } from '../../parts/use-request'
+import { useRequest } from '../../parts/use-request'
 import { useSize } from '../../parts/use-size'
 import styles from './SpaceTime.module.css'
 import { SpaceTimeDiagram, type Picking } from './SpaceTimeDiagram'
@@ -88,7 +87,8 @@ const firstOptions: SpaceTimeOptions = { filter: 'withoutHeartbeats', expanded: 
 
 /** Selects what is clicked in the diagram. An event that stands for several is expanded by `expand`. */
 function usePicking(model: Model, space: SpaceView, expand: (event: number) => void): Picking {
-  const { cluster, clusterStore, viewStore } = useStores()
+  const { cluster, viewStore } = useStores()
+  const { run } = useRequest('notice')
   return {
     onEvent(event) {
       const point = model.points.find((each) => each.event === event)
@@ -102,9 +102,7 @@ function usePicking(model: Model, space: SpaceView, expand: (event: number) => v
     },
     onNothing: () => select(viewStore, null),
     onEdge: (way) => space.move(model, way * space.half),
-    onGo(event) {
-      cluster.goTo(event).catch((error: unknown) => addNotice(clusterStore, problemText(error)))
-    },
+    onGo: (event) => run(() => cluster.goTo(event)),
   }
 }
 

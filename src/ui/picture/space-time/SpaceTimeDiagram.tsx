@@ -60,15 +60,15 @@ export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: D
   }
 
   function onClick(event: MouseEvent<SVGSVGElement>) {
-    const hit = hitOf(event)
-    if (hit === null) picking.onNothing()
-    else if (hit.type === 'line') picking.onMessage(hit.id)
-    else picking.onEvent(hit.event)
+    const { point, line } = hitOf(event)
+    if (point !== undefined) picking.onEvent(point.event)
+    else if (line !== undefined) picking.onMessage(line.id)
+    else picking.onNothing()
   }
 
   function onDoubleClick(event: MouseEvent<SVGSVGElement>) {
-    const hit = hitOf(event)
-    if (hit?.type === 'point') picking.onGo(hit.event)
+    const { point } = hitOf(event)
+    if (point !== undefined) picking.onGo(point.event)
   }
 
   return (
@@ -142,18 +142,13 @@ function moveInList(event: KeyboardEvent<SVGGElement>, picking: Picking): void {
   event.stopPropagation()
 }
 
-/** What was clicked. An event takes precedence over a message. */
-type Hit =
-  | { readonly type: 'point'; readonly event: number }
-  | { readonly type: 'line'; readonly id: MessageId }
-
-/** Finds the nearest event or message within `reach` pixels, because both are too thin to hit exactly. */
-function hitAt(layout: Layout, x: number, y: number, reach: number): Hit | null {
+/** Finds the nearest event and message within `reach` pixels, because both are too thin to hit exactly. */
+function hitAt(layout: Layout, x: number, y: number, reach: number) {
   const at = layout.isDown ? { t: y, u: x } : { t: x, u: y }
-  const point = nearest(layout.points, ({ t, u }) => Math.hypot(t - at.t, u - at.u), reach)
-  if (point !== null) return { type: 'point', event: point.point.event }
-  const line = nearest(layout.lines, ({ from, to }) => distance(at, from, to), reach * 0.75)
-  return line === null ? null : { type: 'line', id: line.line.id }
+  return {
+    point: nearest(layout.points, ({ t, u }) => Math.hypot(t - at.t, u - at.u), reach)?.point,
+    line: nearest(layout.lines, ({ from, to }) => distance(at, from, to), reach * 0.75)?.line,
+  }
 }
 
 function nearest<T>(things: readonly T[], far: (thing: T) => number, reach: number): T | null {

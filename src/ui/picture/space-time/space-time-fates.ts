@@ -36,7 +36,7 @@ export interface Sending {
 
 /** All messages that were sent, received or lost in these steps, in the order of sending. */
 export function sendingsOf(steps: readonly RecordedStep[]): readonly Sending[] {
-  const book: Book = { sendings: new Map(), fates: new Map() }
+  const book: Book = new Map()
   let before: World | null = null
   for (const step of steps) {
     noteTaken(book, step, before)
@@ -47,26 +47,21 @@ export function sendingsOf(steps: readonly RecordedStep[]): readonly Sending[] {
   if (end === null) return []
   // Adds messages that have been held since before the first step, because no step mentions them.
   for (const [, flying] of entries(end.inFlight)) if (flying.isHeld) begin(book, flying, null)
-  return [...book.sendings.values()].map((sending) => {
-    return { ...sending, fate: book.fates.get(sending.id) ?? atTheEnd(sending, end) }
-  })
+  return [...book.values()].map((each) => ({ ...each, fate: each.fate ?? atTheEnd(each, end) }))
 }
 
-interface Book {
-  readonly sendings: Map<MessageId, Omit<Sending, 'fate'>>
-  readonly fates: Map<MessageId, Fate>
-}
+/** A message has no fate until a step shows it. */
+type Draft = Omit<Sending, 'fate'> & { fate?: Fate }
+type Book = Map<MessageId, Draft>
 
 function noteTaken(book: Book, { record, applied, event }: RecordedStep, before: World | null) {
   const slot = record.type === 'step' ? before?.servers[record.server] : undefined
   let term = slot?.server?.raft.currentTerm ?? 0
   for (const flying of applied.taken) {
-    begin(book, flying, null)
-    const fate: Fate =
+    begin(book, flying, null).fate =
       record.type === 'discard'
         ? { type: 'dropped', event, because: record.reason }
         : arrival(flying, event, term, applied.world)
-    book.fates.set(flying.id, fate)
     term = Math.max(term, heardIn(flying.message))
   }
 }
@@ -74,29 +69,28 @@ function noteTaken(book: Book, { record, applied, event }: RecordedStep, before:
 function noteSent(book: Book, { record, applied, event }: RecordedStep) {
   const beats = beatsOf(applied.taken)
   for (const flying of applied.sent) begin(book, flying, event, beats)
-  for (const flying of applied.lost) {
-    begin(book, flying, event, beats)
-    book.fates.set(flying.id, { type: 'dropped', event, because: 'lost' })
-  }
+  for (const flying of applied.lost)
+    begin(book, flying, event, beats).fate = { type: 'dropped', event, because: 'lost' }
   if (record.type !== 'duplicate') return
   const copy = get(applied.world.inFlight, record.copy)
   if (copy !== undefined) begin(book, copy, event, null)
 }
 
 /**
- * `beats` are the servers from which the sending step received only heartbeats. Null if no step sent the
- * message.
+ * Returns a message's entry, and adds it if it is new. `beats` are the servers from which the sending step received
+ * only heartbeats. Null if no step sent the message.
  */
 function begin(
-  { sendings }: Book,
+  book: Book,
   { id, message, from, to }: InFlight,
   event: number | null,
   beats: ReadonlySet<Peer> | null = null,
-) {
-  if (sendings.has(id)) return
+): Draft {
   const isByHand = event !== null && beats === null
   const isHeartbeat = isBeatOrAnswer(message, beats)
-  sendings.set(id, { id, message, from, to, event, isByHand, isHeartbeat })
+  const draft = book.get(id) ?? { id, message, from, to, event, isByHand, isHeartbeat }
+  book.set(id, draft)
+  return draft
 }
 
 /** Whether a received message was still relevant. `term` is the receiver's term at that time. */

@@ -77,7 +77,10 @@ function wantedTexts({ points }: Layout, lit: Lit | null): readonly Wanted[] {
       const { event } = at.point
       const { standing } = at
       const full = textOf(at.point, lit)
-      const text = standing === 'proof' || standing === 'forbidden' ? full : brief(full)
+      const text =
+        standing === 'proof' || standing === 'forbidden'
+          ? full
+          : ellipsize(full, longest, longest - 1)
       return { at, event, text, term: null, standing, weight: weightOf(at) }
     })
 }
@@ -88,10 +91,6 @@ function textOf({ label, events, event }: Point, lit: Lit | null): string {
   const isMessage = lit !== null && lit.message !== null
   if (isMessage && isOf(lit.first)) return 'sent'
   return label?.text ?? (isMessage && isOf(lit.last) ? 'arrives' : String(event))
-}
-
-function brief(text: string): string {
-  return ellipsize(text, longest, longest - 1)
 }
 
 /** The terms without a label of their own event that names them. */

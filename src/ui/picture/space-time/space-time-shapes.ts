@@ -128,21 +128,15 @@ export function conePaths(
 }
 
 function region(layout: Layout, ends: readonly (At | null)[], side: number): string {
-  const bands = ends.map((at) => {
-    if (at === null) return ''
-    const corners = [
-      { t: side, u: at.u - 12 },
-      { t: at.t, u: at.u - 12 },
-      { t: at.t, u: at.u + 12 },
-      { t: side, u: at.u + 12 },
-    ]
+  /** The area between the side and an edge. */
+  const area = (from: At, to: At) => {
+    const corners = [{ t: side, u: from.u }, from, to, { t: side, u: to.u }]
     return `M${corners.map((corner) => xy(layout, corner)).join('L')}Z`
-  })
+  }
+  const bands = ends.map((at) => (at ? area({ ...at, u: at.u - 12 }, { ...at, u: at.u + 12 }) : ''))
   const between = ends.map((at, i) => {
     const next = ends[i + 1]
-    if (at === null || next === undefined || next === null) return ''
-    const corners = [{ t: side, u: at.u }, at, next, { t: side, u: next.u }]
-    return `M${corners.map((corner) => xy(layout, corner)).join('L')}Z`
+    return at && next ? area(at, next) : ''
   })
   return [...bands, ...between].join('')
 }

@@ -3,7 +3,6 @@ import { isServer } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { currentTermOf } from '../../../core/world/queries'
-import type { World } from '../../../core/world/world'
 import { processOf } from './causality'
 import { sendingsOf, type Sending } from './space-time-fates'
 import { labelOf, type Label } from './space-time-words'
@@ -85,13 +84,20 @@ export interface SpaceTimeOptions {
 const pageLane = 'page'
 
 export function spaceTimeOf(steps: readonly RecordedStep[], options: SpaceTimeOptions): SpaceTime {
-  const sendings = sendingsOf(steps)
-  const shown = shownOf(steps, sendings, options.filter)
-  const lines = sendings.filter((each) => isShown(each, shown, options.filter)).map(lineOf)
+  const all = sendingsOf(steps).map(lineOf)
+  const showsAll = options.filter === 'all'
+  const talking = endsOf(all.filter(({ isHeartbeat }) => !isHeartbeat))
+  const isShown = (step: RecordedStep) =>
+    laneOf(step) !== null && (showsAll || talking.has(step.event) || isWorthAPoint(step))
+  const shown = new Set(steps.filter(isShown).map(({ event }) => event))
+  // Heartbeats are shown if their receipt mattered.
+  const lines = all.filter(
+    ({ isHeartbeat, received }) =>
+      showsAll || !isHeartbeat || (received !== null && shown.has(received)),
+  )
   for (const { sent } of lines) if (sent !== null) shown.add(sent)
-  const touched = new Set(lines.flatMap(({ sent, received }) => [sent, received]))
   const singles = steps.filter(({ event }) => shown.has(event)).map(pointOf)
-  const points = collapse(singles, touched, options.expanded)
+  const points = collapse(singles, endsOf(lines), options.expanded)
   const [first, last] = [steps[0]?.event ?? 0, steps.at(-1)?.event ?? 0]
   return { lanes: lanesOf(steps, points, lines), points, lines, first, last }
 }
@@ -102,24 +108,9 @@ function laneOf({ record }: RecordedStep): string | null {
   return processOf(record) ?? pageLane
 }
 
-/** The events that get a point: all that belong to a lane, or only those that matter. */
-function shownOf(
-  steps: readonly RecordedStep[],
-  sendings: readonly Sending[],
-  filter: SpaceTimeOptions['filter'],
-): Set<number> {
-  const talking = new Set<number | null>()
-  for (const { isHeartbeat, event, fate } of sendings) {
-    if (isHeartbeat) continue
-    talking.add(event)
-    if (fate.type === 'delivered' || fate.type === 'late') talking.add(fate.event)
-  }
-  return new Set(
-    steps
-      .filter((step) => laneOf(step) !== null)
-      .filter((step) => filter === 'all' || talking.has(step.event) || isWorthAPoint(step))
-      .map(({ event }) => event),
-  )
+/** The events in which these messages were sent or received. */
+function endsOf(lines: readonly MessageLine[]): ReadonlySet<number | null> {
+  return new Set(lines.flatMap(({ sent, received }) => [sent, received]))
 }
 
 function isWorthAPoint({ record, applied }: RecordedStep): boolean {
@@ -141,16 +132,6 @@ const quiet: ReadonlySet<string> = new Set([
 
 /** Records about passing time, which change nothing else. */
 const passing: ReadonlySet<string> = new Set(['clientBoot', 'speed', 'advance'])
-
-/** Heartbeats are shown if their receipt mattered. */
-function isShown(
-  { isHeartbeat, fate }: Sending,
-  shown: ReadonlySet<number>,
-  filter: SpaceTimeOptions['filter'],
-): boolean {
-  if (filter === 'all' || !isHeartbeat) return true
-  return (fate.type === 'delivered' || fate.type === 'late') && shown.has(fate.event)
-}
 
 function lineOf({ event, isByHand, ...sending }: Sending): MessageLine {
   const { from, to, fate } = sending
@@ -205,21 +186,14 @@ function lanesOf(
   const ends: readonly string[] = lines.flatMap(({ fromLane, toLane }) => [fromLane, toLane])
   const used = new Set([...ends, ...points.map(({ lane }) => lane)])
   const peers: readonly Peer[] = Object.values(last.servers).map(({ id }) => id)
-  const clients = Object.values(last.clients).map(({ id }) => id)
-  const strangers = [...used].filter((id) => !isIn(last, id) && id !== pageLane)
+  const clients = [...used].filter((id) => !(id in last.servers) && id !== pageLane)
   return [
-    ...[...clients.filter((id) => used.has(id)), ...strangers]
-      .toSorted(byName)
-      .map((id): Lane => ({ id, kind: 'client', stretches: [] })),
+    ...clients.toSorted(byName).map((id): Lane => ({ id, kind: 'client', stretches: [] })),
     ...peers
       .toSorted(byName)
       .map((id): Lane => ({ id, kind: 'server', stretches: stretchesOf(steps, id) })),
     ...(used.has(pageLane) ? [{ id: pageLane, kind: 'page', stretches: [] } as const] : []),
   ]
-}
-
-function isIn({ servers, clients }: World, id: string): boolean {
-  return id in servers || id in clients
 }
 
 const byName = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true })
