@@ -1,6 +1,5 @@
-import { Fragment, useState, type CSSProperties } from 'react'
+import { Fragment, type CSSProperties } from 'react'
 
-import type { Log } from '../../../core/raft/index'
 import { Icon } from '../../parts/Icon'
 import { EntryCell } from '../../picture/logs/EntryCell'
 import { Disc } from '../../picture/stage/server/ServerDisc'
@@ -18,13 +17,8 @@ interface CompareStatesProps {
 /** Each server's state in both branches: the logs entry by entry, and the fields that differ. */
 export function CompareStates({ compared, names }: CompareStatesProps) {
   const { states, ends } = compared
-  const [isOpen, setOpen] = useState(true)
   return (
-    <details
-      className={styles.states}
-      open={isOpen}
-      onToggle={(event) => setOpen(event.currentTarget.open)}
-    >
+    <details className={styles.states} open>
       <summary>
         <h2>Servers</h2> <span>{statesWords(states)}</span>
       </summary>
@@ -71,7 +65,7 @@ interface SideProps {
 
 function Side({ state, side, name }: SideProps) {
   const { server, fields, logs, values } = state
-  const [mine, other] = side === 'a' ? [logs.a, logs.b] : [logs.b, logs.a]
+  const log = logs[side]
   const field = (name: FieldPair['name']) => {
     const found = fields.find((each) => each.name === name)
     return { text: found?.[side] ?? '–', differs: found?.isSame === false }
@@ -85,7 +79,7 @@ function Side({ state, side, name }: SideProps) {
     { words: 'applied', ...field('lastApplied') },
   ]
   return (
-    <td data-side={side} data-name={name} data-log={mine === null ? undefined : termsOf(mine)}>
+    <td data-side={side} data-name={name} data-log={log === null ? undefined : termsOf(log)}>
       {view !== null && (
         <span className={styles.disc}>
           <Disc name={server} disc={discSize} view={view} term={view.term} />
@@ -102,16 +96,7 @@ function Side({ state, side, name }: SideProps) {
             </span>
           ))}
       </div>
-      {mine !== null && (
-        <CompareLog
-          server={server}
-          mine={mine}
-          other={other}
-          columns={columnsOf(state)}
-          committed={state.committed[side]}
-          known={view?.commitIndex ?? 0}
-        />
-      )}
+      <CompareLog state={state} side={side} />
       {values.length > 0 && (
         <p className={styles.values}>
           {values.slice(0, 6).map(({ key, ...found }, i) => (
@@ -138,20 +123,14 @@ export function Diamond() {
   )
 }
 
-interface CompareLogProps {
-  readonly server: string
-  readonly mine: Log
-  readonly other: Log | null
-  readonly columns: readonly number[]
-  /** The index of the last committed entry. */
-  readonly committed: number
-  /** The server's own commit index. As in all logs, only the entries up to it are solid. */
-  readonly known: number
-}
-
 /** One log in small, aligned with the one beside it. A diamond marks the entries that differ. */
-function CompareLog({ server, mine, other, columns, committed, known }: CompareLogProps) {
-  const cells = cellsOf(server, mine, other, columns, committed)
+function CompareLog({ state, side }: Omit<SideProps, 'name'>) {
+  const { server, logs, committed, views } = state
+  const [mine, other] = side === 'a' ? [logs.a, logs.b] : [logs.b, logs.a]
+  if (mine === null) return null
+  const cells = cellsOf(server, mine, other, columnsOf(state), committed[side])
+  // As in all logs, only the entries up to the server's own commit index are solid.
+  const known = views[side]?.commitIndex ?? 0
   const [first] = cells
   return (
     <ol className={styles.log} aria-label={`Log of ${server}`}>

@@ -66,11 +66,11 @@ export function stateDifferences(a: World, b: World): readonly ServerDifference[
   )
   return [...ids].map((server) => {
     const [one, other] = [a.servers[server] ?? null, b.servers[server] ?? null]
-    const fields = pairsOf(textsOf(one), textsOf(other))
+    const fields = pairsOf(one, other)
     const logs = { a: one && logOf(one), b: other && logOf(other) }
     const committed = { a: committedIn(a, logs.a), b: committedIn(b, logs.b) }
     const log = logDifference(logs.a, logs.b)
-    const values = valueDifferences(valuesOf(one), valuesOf(other))
+    const values = valueDifferences(one?.server?.store.values, other?.server?.store.values)
     const isSame = log === null && values.length === 0 && fields.every((field) => field.isSame)
     const views = { a: serverView(a, server), b: serverView(b, server) }
     return { server, views, fields, logs, committed, log, values, isSame }
@@ -81,16 +81,10 @@ function committedIn(world: World, log: Log | null): number {
   return log === null ? 0 : committedThrough(world, log)
 }
 
-type Texts = ReturnType<typeof textsOf>
-
-function pairsOf(one: Texts, other: Texts): readonly FieldPair[] {
+function pairsOf(one: ServerSlot | null, other: ServerSlot | null): readonly FieldPair[] {
+  const [a, b] = [textsOf(one), textsOf(other)]
   const names = ['role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const
-  return names.map((name) => ({
-    name,
-    a: one[name],
-    b: other[name],
-    isSame: one[name] === other[name],
-  }))
+  return names.map((name) => ({ name, a: a[name], b: b[name], isSame: a[name] === b[name] }))
 }
 
 const none = '–'
@@ -122,16 +116,12 @@ function logDifference(a: Log | null, b: Log | null): LogDifference | null {
   return null
 }
 
-function valuesOf(slot: ServerSlot | null): PersistentMap<string> | null {
-  return slot?.server?.store.values ?? null
-}
-
 /** Empty if a server is down, because it has no store then. */
 function valueDifferences(
-  a: PersistentMap<string> | null,
-  b: PersistentMap<string> | null,
+  a: PersistentMap<string> | undefined,
+  b: PersistentMap<string> | undefined,
 ): readonly ValueDifference[] {
-  if (a === null || b === null || a.digest === b.digest) return []
+  if (a === undefined || b === undefined || a.digest === b.digest) return []
   const keys = new Set([...entries(a), ...entries(b)].map(([key]) => key))
   const found: ValueDifference[] = []
   for (const key of [...keys].toSorted()) {

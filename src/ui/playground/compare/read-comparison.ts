@@ -1,5 +1,4 @@
 import { RequestError } from '../../../core/lib/request-error'
-import type { Micros } from '../../../core/raft/index'
 import { worldHash } from '../../../core/world/hash'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
@@ -153,16 +152,12 @@ async function readSlice(cluster: Debugger, id: string, read: Read, end: number)
 }
 
 function durationOf({ first, steps }: Read): number {
-  return timeOf(steps.at(-1), first) - first.at
-}
-
-function timeOf(step: RecordedStep | undefined, first: World): Micros {
-  return (step?.applied.world ?? first).at
+  return (steps.at(-1)?.applied.world ?? first).at - first.at
 }
 
 /** The part of a branch within a time. */
 function until({ first, steps: all }: Read, duration: number): Part {
-  const steps = all.filter((step) => timeOf(step, first) - first.at <= duration)
+  const steps = all.filter((step) => step.applied.world.at - first.at <= duration)
   return { steps, world: steps.at(-1)?.applied.world ?? first }
 }
 
