@@ -18,7 +18,6 @@ import { TracePresent } from './TracePresent'
 import { TraceTimeBar } from './TraceTimeBar'
 import { TraceViews, type ViewName } from './TraceViews'
 import { VerdictPanel, type MappingProps } from './VerdictPanel'
-import { openingOf } from './trace-opening'
 import { saveTraceView, savedTraceView } from './trace-source'
 import { useCursor } from './use-cursor'
 
@@ -87,6 +86,21 @@ export function TraceScreen({ run, first, ...mapping }: TraceScreenProps) {
       )}
     </>
   )
+}
+
+/**
+ * Where a trace opens: at its forbidden message, or else at a wrong answer, or else at the first line that can't be
+ * read or shows a lost entry, or else at its end. `history` is null while it is checked.
+ */
+function openingOf({ steps, verdict }: TraceRun, history: ExplainedHistory | null) {
+  const answerAt = history?.operations[history.contradiction.at(-1) ?? -1]?.response?.at
+  const forbidden = steps.find(({ mark }) => mark === 'forbidden')
+  const wrong = steps.find(({ event }) => event === answerAt)
+  const unreadable = steps.find(({ isUnreadable }) => isUnreadable)
+  const lost = steps.find(({ event }) => event === verdict.lostEntry?.line)
+  const stage: ViewName = forbidden === undefined && answerAt !== undefined ? 'history' : 'space'
+  const step = forbidden ?? wrong ?? unreadable ?? lost ?? steps.at(-1)
+  return { step, stage, wrongAt: wrong?.event }
 }
 
 const tabs = [

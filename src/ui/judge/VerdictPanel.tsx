@@ -11,10 +11,11 @@ import { assumptionAdvice, coverageLines } from '../../judge/traces/report'
 import { rules } from '../../judge/traces/rule-table'
 import type { Citation, Finding, Verdict } from '../../judge/traces/verdict'
 import { reasonOf } from '../../core/lib/reason-of'
+import { storageKeys } from '../../runtime/storage/keys'
+import { openStored } from '../../runtime/storage/stored'
 import { Icon } from '../parts/Icon'
 import { LineButton } from './LinePanel'
 import styles from './Trace.module.css'
-import { lastMapping, rememberMapping } from './trace-source'
 import type { CursorProps } from './use-cursor'
 
 export interface MappingProps {
@@ -172,6 +173,9 @@ function Reasons({ cursor, finding }: CursorProps & { readonly finding: Finding 
   )
 }
 
+/** The next trace of the same program needs the same mapping. It is only offered, since the program may be another one. */
+const storedMapping = openStored(storageKeys.traceMapping)
+
 function MappingForm({
   draft,
   isNeeded,
@@ -180,7 +184,7 @@ function MappingForm({
 }: MappingProps & { readonly draft: Verdict['draftMapping']; readonly isNeeded: boolean }) {
   const [text, setText] = useState(draft === null ? mapping : JSON.stringify(draft, null, 2))
   const [problem, setProblem] = useState('')
-  const [last] = useState(lastMapping)
+  const [last] = useState(() => storedMapping.read('mapping') ?? '')
   const form = useRef<HTMLDetailsElement>(null)
   useEffect(() => {
     if (isNeeded && form.current?.open) form.current.scrollIntoView({ block: 'nearest' })
@@ -192,7 +196,7 @@ function MappingForm({
       return setProblem(reasonOf(error))
     }
     setProblem('')
-    rememberMapping(wanted)
+    if (wanted.trim() !== '') storedMapping.write('mapping', wanted)
     onMapping(wanted)
   }
   return (

@@ -6,8 +6,6 @@ import {
   type KeptBranch,
 } from '../../runtime/adapters/branches-indexeddb'
 import { readText, readTextStart, withoutFence } from '../../runtime/adapters/decode-text'
-import { storageKeys } from '../../runtime/storage/keys'
-import { openStored } from '../../runtime/storage/stored'
 import { kindOfInput, sniffLength, type InputKind } from '../../judge/input-kind'
 import { pageLimits } from '../../judge/trace-run/read-trace'
 import sample from '../../judge/trace-run/sample.jsonl?raw'
@@ -104,15 +102,4 @@ export function savedTraceView(): TraceView {
 
 export function saveTraceView(change: Partial<TraceView>): void {
   saveInEntry({ trace: { ...savedTraceView(), ...change } })
-}
-
-const storedMapping = openStored(storageKeys.traceMapping)
-
-/** The next trace of the same program needs the same mapping. It is only offered, since the program may be another one. */
-export function lastMapping(): string {
-  return storedMapping.read('mapping') ?? ''
-}
-
-export function rememberMapping(text: string): void {
-  if (text.trim() !== '') storedMapping.write('mapping', text)
 }
