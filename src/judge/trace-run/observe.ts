@@ -54,28 +54,23 @@ export function observe(run: Observation, traced: ImportedEvent, knowledge: Know
   const last = run.steps.at(-1)
   const event = Math.max(traced.line, (last?.event ?? 0) + eventFraction)
   const servers = last?.servers ?? new Map<string, ObservedServer>()
-  const {
-    type = 'note',
-    node = null,
-    message = null,
-    note = '',
-    codeLine = null,
-  } = stepOf(run, traced, event)
   const isUnreadable =
     traced.ev === 'gap' || (traced.ev === 'send' && traced.sent.message.kind === 'unreadable')
   const step: DraftStep = {
     event,
-    type,
-    node,
-    message,
-    note,
-    codeLine,
+    type: 'note',
+    node: null,
+    message: null,
+    note: '',
+    codeLine: null,
     move: null,
     mark: null,
     isUnreadable,
     servers,
+    ...stepOf(run, traced, event),
   }
   addStep(run, step)
+  const { type, node } = step
   if (node === null || !run.servers.has(node)) return
   const before = servers.get(node) ?? unobserved
   const { state, saved } = knowledge.server(node)
@@ -118,20 +113,12 @@ function addStep({ steps, moves }: Observation, step: DraftStep): void {
 }
 
 function statedServer(state: ServerState | null, isDown: boolean): ObservedServer {
-  const {
-    role = null,
-    currentTerm = null,
-    commitIndex = null,
-    votedFor = null,
-    log,
-    matchIndex,
-  } = state ?? {}
   return {
-    role: isDown ? 'down' : role,
-    term: currentTerm,
-    commit: commitIndex,
-    log: log ? { through: log.last, stated: log } : null,
-    state: { votedFor, lastIndex: log?.last ?? 0, matchIndex: matchIndex ?? new Map() },
+    role: isDown ? 'down' : (state?.role ?? null),
+    term: state?.currentTerm ?? null,
+    commit: state?.commitIndex ?? null,
+    log: state?.log ? { through: state.log.last, stated: state.log } : null,
+    state: { votedFor: state?.votedFor ?? null },
   }
 }
 

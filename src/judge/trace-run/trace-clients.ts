@@ -20,60 +20,40 @@ export class TraceClients {
   /** Those of the first run that has any. */
   private notes: readonly string[] = []
   private readonly unreadParts = new UnreadParts()
-  private copies = new RequestCopies()
-  /** By a client and the `id` of its request, the `msg_id`. */
-  private readonly msgIds = new Map<string, unknown>()
-  private proxies = new Proxies()
   private readonly failed: (readonly HistoryOperation[])[] = []
   private readonly gaps: { text: string; from: number; to: number }[] = []
-  /** The line and the position of each answer in this run. */
-  private answers: { readonly line: number; readonly at: number }[] = []
   private readonly assumes = new Set<Assumption>()
   private hole: string | undefined
   private skippedRuns = 0
   private knowledge: Knowledge | null = null
-  /** A line or the beginning is missing. That may be a write, so the values that clients read can't be judged. */
-  private isIncomplete = false
   /** The receiver of the request that is being added. No message may have shown yet that it is a server. */
   private requestReceiver: string | null = null
-  /** The servers that the start line names. */
-  private listedMembers: readonly string[] = []
-  /** The names that have got a client's request: servers, or proxies in front of them. */
-  private readonly receivers = new Set<string>()
-  private readonly clients = new Set<string>()
-  /** The names that send or get every message of the run. */
-  private hubs: readonly string[] | null = null
-  /** The servers that pass a client's operation on to another server. */
-  private readonly forwarders = new Set<string>()
-  /** A request has its `type` in the body, where Maelstrom has it. */
-  private hasTypeInBody = false
-  private lastAnswerTime = -Infinity
-  private run = new MaelstromHistory((name) => this.isServer(name))
+  private run = newRun((name) => this.isServer(name))
 
   get isEmpty(): boolean {
-    return this.runs.length === 0 && this.clients.size === 0
+    return this.runs.length === 0 && this.run.clients.size === 0
   }
 
   /** Takes an event that the judge has just taken. `at` is its position in the history. */
   take(event: ImportedEvent, knowledge: Knowledge, at: number): void {
     if (event.ev === 'start') {
       this.endRun()
-      this.listedMembers = event.nodes
+      this.run.listedMembers = event.nodes
       // Initial entries beyond a placeholder may have written values that the trace doesn't show.
-      this.isIncomplete = (event.base ?? 0) > 1
+      this.run.isIncomplete = (event.base ?? 0) > 1
     }
     this.knowledge = knowledge
-    if (event.ev === 'gap') this.isIncomplete = true
-    if (event.ev === 'boot') this.run.boot(event.node, at)
+    if (event.ev === 'gap') this.run.isIncomplete = true
+    if (event.ev === 'boot') this.run.calls.boot(event.node, at)
     if (event.ev === 'recv') this.deliver(event.sent, at, event.line)
     if (event.ev !== 'send') return
-    this.copies.takeSend(event.sent, event.body, at)
+    this.run.copies.takeSend(event.sent, event.body, at)
     const { src, dest, message } = event.sent
-    this.hubs = (this.hubs ?? [src, dest]).filter((hub) => hub === src || hub === dest)
+    this.run.hubs = (this.run.hubs ?? [src, dest]).filter((hub) => hub === src || hub === dest)
     const hasClient = message.kind === 'other' && (this.isOutsider(src) || this.isOutsider(dest))
     if (message.kind === 'client' || hasClient) this.add(event, at)
     else if (message.kind === 'other' && 'key' in event.body) {
-      this.forwarders.add(src)
+      this.run.forwarders.add(src)
       this.unreadParts.takeServerRequest(event)
     } else this.unreadParts.takeRaftEvent(event.json)
   }
@@ -106,47 +86,47 @@ export class TraceClients {
     const body = this.bodyOf(event)
     this.requestReceiver = null
     const isRequest = !this.isServer(src) && body.in_reply_to === undefined
-    if (isRequest) this.msgIds.set(requestIdOf(src, event.json.id), body.msg_id)
+    if (isRequest) this.run.msgIds.set(requestIdOf(src, event.json.id), body.msg_id)
     if (isRequest) this.unreadParts.addReceiver(dest)
-    if (isRequest && !this.isServer(dest)) this.proxies.takeRequest(sent, body)
-    if (this.proxies.isForward(sent, body)) return
+    if (isRequest && !this.isServer(dest)) this.run.proxies.takeRequest(sent, body)
+    if (this.run.proxies.isForward(sent, body)) return
     if (isRequest) this.requestReceiver = dest
-    else this.lastAnswerTime = Math.max(this.lastAnswerTime, t ?? -Infinity)
-    const isNewClient = isRequest && 'key' in body && !this.clients.has(src)
+    else this.run.lastAnswerTime = Math.max(this.run.lastAnswerTime, t ?? -Infinity)
+    const isNewClient = isRequest && 'key' in body && !this.run.clients.has(src)
     if (isNewClient) {
-      this.clients.add(src)
-      if (t !== null && t < this.lastAnswerTime)
+      this.run.clients.add(src)
+      if (t !== null && t < this.run.lastAnswerTime)
         this.unread ??= `at line ${line} the time goes back, as if the logs of several clients were joined. Sort the lines by time.`
     }
     if (isRequest) this.unreadParts.takeRequest(body, event)
     else {
       this.unreadParts.takeAnswer(body, event)
-      this.answers.push({ line, at })
+      this.run.answers.push({ line, at })
     }
-    const copy = this.run.add({ src, dest, body }, at, line)
+    const copy = this.run.calls.add({ src, dest, body }, at, line)
     if (copy === null) return
-    this.hasTypeInBody ||= 'type' in event.body
-    this.receivers.add(dest)
-    this.copies.add(sent, copy)
+    this.run.hasTypeInBody ||= 'type' in event.body
+    this.run.receivers.add(dest)
+    this.run.copies.add(sent, copy)
   }
 
   /** The body as Maelstrom would have it. A recorder may write the type beside it, and name the request with `re`. */
   private bodyOf({ sent, body, json }: ImportedSend): JsonObject {
-    const named = json.re == null ? undefined : this.msgIds.get(requestIdOf(sent.dest, json.re))
+    const named = json.re == null ? undefined : this.run.msgIds.get(requestIdOf(sent.dest, json.re))
     return { type: sent.name, ...body, in_reply_to: body.in_reply_to ?? named }
   }
 
   private deliver(sent: Sent, at: number, line: number): void {
-    const repeated = this.copies.takeRecv(sent)
-    if (repeated !== null) this.run.duplicate(repeated, at, line)
+    const repeated = this.run.copies.takeRecv(sent)
+    if (repeated !== null) this.run.calls.duplicate(repeated, at, line)
   }
 
   /** A client may have a boot line too, which makes the judge take it for a server. */
   private isOutsider(name: string): boolean {
-    const { listedMembers, knowledge } = this
+    const { listedMembers } = this.run
     if (listedMembers.length === 0 || listedMembers.includes(name)) return false
-    if (this.receivers.has(name)) return false
-    return knowledge?.servers.get(name)?.highestSent == null
+    if (this.run.receivers.has(name)) return false
+    return this.knowledge?.servers.get(name)?.highestSent == null
   }
 
   private isServer(name: string): boolean {
@@ -159,13 +139,13 @@ export class TraceClients {
   /** Whether the run may be one server's own log, which lacks the clients of the others. */
   private isOneView(): boolean {
     const leaders = [...(this.knowledge?.leaders.values() ?? [])].map(({ node }) => node)
-    const others = [...leaders, ...this.forwarders]
-    return this.hubs?.some((hub) => others.some((other) => other !== hub)) ?? false
+    const others = [...leaders, ...this.run.forwarders]
+    return this.run.hubs?.some((hub) => others.some((other) => other !== hub)) ?? false
   }
 
   /** If no line is missing, an answer without a request is the server's mistake, and excuses nothing. */
   private missingRequest(): { readonly text: string; readonly from: number } | null {
-    const line = this.run.strayAnswerLine
+    const line = this.run.calls.strayAnswerLine
     if (line === undefined || this.knowledge?.vouches.includes('no-missing-lines')) return null
     return {
       text: `Line ${line} answers a request that no earlier line has. Record every request of every client.`,
@@ -176,22 +156,22 @@ export class TraceClients {
 
   private noteGap(): void {
     const sign = this.missingRequest() ?? this.knowledge?.lacksMessages
-    const first = this.answers.find(({ line }) => line >= (sign?.from ?? 0))
-    const last = this.answers.at(-1)
+    const first = this.run.answers.find(({ line }) => line >= (sign?.from ?? 0))
+    const last = this.run.answers.at(-1)
     if (sign && first && last) this.gaps.push({ text: sign.text, from: first.at, to: last.at })
   }
 
   private historyOfRun(): History {
-    this.run.narrowRefused((copy) => this.copies.earliestEffect(copy))
-    const history = this.run.history()
+    this.run.calls.narrowRefused((copy) => this.run.copies.earliestEffect(copy))
+    const history = this.run.calls.history()
     // Another protocol may well call its requests `read` and `write`.
     const isLinKv =
-      this.hasTypeInBody || history.operations.some(({ response }) => response !== null)
+      this.run.hasTypeInBody || history.operations.some(({ response }) => response !== null)
     if (!isLinKv) {
       this.unreadParts.skipRequest(history.operations[0]?.callLine)
       return { initial: history.initial, operations: [] }
     }
-    const line = this.proxies.unclearLine
+    const line = this.run.proxies.unclearLine
     if (line === undefined) return history
     const note = `In line ${line}, a proxy sends a write that it has already answered. That may be a late forward or its own call, so the answer is not checked. Give its own calls another src.`
     return { ...history, notes: [...(history.notes ?? []), note] }
@@ -199,16 +179,10 @@ export class TraceClients {
 
   /** Each run begins with an empty store, so later runs get keys of their own. */
   private endRun(): void {
-    const {
-      operations,
-      failed = [],
-      notes = [],
-      assumes = [],
-      unread,
-      unreadAnswer,
-    } = this.historyOfRun()
+    const history = this.historyOfRun()
+    const { operations, failed = [], notes = [], assumes = [], unread, unreadAnswer } = history
     const suffix = this.runs.length === 0 ? '' : ` of run ${this.runs.length + 1}`
-    const isWhole = !this.isIncomplete && this.knowledge?.late !== true && !this.isOneView()
+    const isWhole = !this.run.isIncomplete && this.knowledge?.late !== true && !this.isOneView()
     if (isWhole) this.unreadAnswer ??= unreadAnswer
     if (operations.length > 0 && isWhole) {
       this.unread ??= unread
@@ -222,19 +196,34 @@ export class TraceClients {
       if (this.knowledge?.isOrderInDoubt) this.assumes.add('lines-in-order')
       this.runs.push(withKeySuffix(operations, suffix))
     } else if (operations.length > 0) this.skippedRuns++
-    this.run = new MaelstromHistory((name) => this.isServer(name))
-    this.copies = new RequestCopies()
-    this.proxies = new Proxies()
-    this.hasTypeInBody = false
-    this.answers = []
-    this.msgIds.clear()
-    this.clients.clear()
-    this.receivers.clear()
-    this.forwarders.clear()
-    this.hubs = null
-    this.lastAnswerTime = -Infinity
+    this.run = newRun((name) => this.isServer(name))
   }
 }
+
+/** What is collected for one run, from its start line on. */
+const newRun = (isServer: (name: string) => boolean) => ({
+  calls: new MaelstromHistory(isServer),
+  copies: new RequestCopies(),
+  proxies: new Proxies(),
+  /** By a client and the `id` of its request, the `msg_id`. */
+  msgIds: new Map<string, unknown>(),
+  /** The line and the position of each answer. */
+  answers: [] as { readonly line: number; readonly at: number }[],
+  /** A line or the beginning is missing. That may be a write, so the values that clients read can't be judged. */
+  isIncomplete: false,
+  /** The servers that the start line names. */
+  listedMembers: [] as readonly string[],
+  /** The names that have got a client's request: servers, or proxies in front of them. */
+  receivers: new Set<string>(),
+  clients: new Set<string>(),
+  /** The names that send or get every message. */
+  hubs: null as readonly string[] | null,
+  /** The servers that pass a client's operation on to another server. */
+  forwarders: new Set<string>(),
+  /** A request has its `type` in the body, where Maelstrom has it. */
+  hasTypeInBody: false,
+  lastAnswerTime: -Infinity,
+})
 
 function withKeySuffix(
   operations: readonly HistoryOperation[],

@@ -106,11 +106,7 @@ export interface ObservedServer {
     | { readonly through: number; readonly stated: StatedLog }
     | null
   /** Null without `state` lines. With them, nothing is unknown, and a crashed server shows what it has saved. */
-  readonly state: {
-    readonly votedFor: string | null
-    readonly lastIndex: number
-    readonly matchIndex: ReadonlyMap<string, number>
-  } | null
+  readonly state: { readonly votedFor: string | null } | null
 }
 
 export const unobserved: ObservedServer = {
