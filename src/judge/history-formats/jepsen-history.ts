@@ -8,7 +8,7 @@ import { EdnReader, isCollection, printEdn } from './edn'
 import { faultsOf, type NemesisRow } from './nemesis'
 import { RowOrder } from './row-order'
 import { nameOf, refuse, type Row } from './rows'
-import { createUnreadFields, jepsenFields } from './unread-fields'
+import { jepsenFields, UnreadFields } from './unread-fields'
 
 /** One register; `[key value]` pairs; registers in `:key`; or Porcupine's store of texts, which begin empty. */
 type Workload = 'register' | 'pairs' | 'keys' | 'texts'
@@ -37,7 +37,7 @@ export function readJepsenHistory(
   const nemesis: NemesisRow[] = []
   const calls = new Map<string, Call>()
   const order = new RowOrder()
-  const unread = createUnreadFields()
+  const unread = new UnreadFields()
   let workload: Workload | null = null
   let count = 0
   let failures = 0

@@ -27,71 +27,67 @@ const maxNames = 20
 const maxKeyCandidates = 4
 
 /** Watches the fields of a Jepsen history that are not read, in case they could change its verdict. */
-export interface UnreadFields {
-  /** Takes each row of a client, with its operation if it is a call. */
-  add(row: Row, call: HistoryOperation | null): void
-  /** Names the fields in `notes`. Throws if the history is illegal only because one of them is not read as the key. */
-  end(history: History, notes: string[], timeField: string): void
-  /** Adds an assumption if a call or a success has an unread field that is about more than where or when it ran. */
-  qualify(history: History): History
-}
-
-export function createUnreadFields(): UnreadFields {
-  const names = new Set<string>()
+export class UnreadFields {
+  private readonly names = new Set<string>()
+  private readonly namesInCalls = new Set<string>()
   /** The values of the fields that every call has had so far, by their paths. */
-  let columns: Map<string, Map<HistoryOperation, string>> | undefined
-  let firstLine = 0
-  const namesInCalls = new Set<string>()
-  return {
-    qualify(history) {
-      const mayMatter = [...namesInCalls].some(mayExplainAnswer)
-      if (!mayMatter) return history
-      return { ...history, assumes: [...(history.assumes ?? []), 'unread-is-harmless'] }
-    },
-    add(row, call) {
-      const { fields, line } = row
-      const unknown = Object.keys(fields).filter((name) => !readFields.has(name))
-      if (unknown.some((name) => !names.has(name) || !('value' in fields)))
-        refuseNearMiss(fields, jepsenFields, line)
-      for (const name of unknown) if (names.size < maxNames) names.add(name)
-      const isOk = nameOf(fields.type) === 'ok'
-      if (isOk) checkAnswer(row, unknown)
-      if (isOk || call !== null)
-        for (const name of unknown)
-          if (names.has(name) && !isEmpty(fields[name])) namesInCalls.add(name)
-      if (call === null || columns?.size === 0) return
-      const leaves = new Map(unknown.flatMap((name) => leavesOf(name, fields[name])))
-      firstLine ||= line
-      columns ??= new Map(
-        [...leaves.keys()]
-          .filter(mayBeKey)
-          .slice(0, maxKeyCandidates)
-          .map((path) => [path, new Map()]),
-      )
-      for (const [path, column] of columns) {
-        const value = leaves.get(path)
-        if (value === undefined) columns.delete(path)
-        else column.set(call, value)
-      }
-    },
-    end(history, notes, timeField) {
-      names.delete(timeField)
-      if (names.size > 0)
-        notes.push(`Fields that were not read: ${[...names].map(brief).join(', ')}.`)
-      if (history.isRegister !== true || columns === undefined || columns.size === 0) return
-      if (checkLinearizability(history).type !== 'illegal') return
-      for (const [path, column] of columns) {
-        const operations = history.operations.map((each) => ({
-          ...each,
-          operation: { ...each.operation, key: column.get(each) ?? '' },
-        }))
-        if (checkLinearizability({ ...history, operations }).type === 'linearizable')
-          refuse(
-            firstLine,
-            `The field "${brief(path)}" is not read, and the verdict depends on it. If it is the key, call it "key". If not, remove it.`,
-          )
-      }
-    },
+  private columns: Map<string, Map<HistoryOperation, string>> | undefined
+  private firstLine = 0
+
+  /** Takes each row of a client, with its operation if it is a call. */
+  add(row: Row, call: HistoryOperation | null): void {
+    const { names, namesInCalls } = this
+    const { fields, line } = row
+    const unknown = Object.keys(fields).filter((name) => !readFields.has(name))
+    if (unknown.some((name) => !names.has(name) || !('value' in fields)))
+      refuseNearMiss(fields, jepsenFields, line)
+    for (const name of unknown) if (names.size < maxNames) names.add(name)
+    const isOk = nameOf(fields.type) === 'ok'
+    if (isOk) checkAnswer(row, unknown)
+    if (isOk || call !== null)
+      for (const name of unknown)
+        if (names.has(name) && !isEmpty(fields[name])) namesInCalls.add(name)
+    if (call === null || this.columns?.size === 0) return
+    const leaves = new Map(unknown.flatMap((name) => leavesOf(name, fields[name])))
+    this.firstLine ||= line
+    this.columns ??= new Map(
+      [...leaves.keys()]
+        .filter(mayBeKey)
+        .slice(0, maxKeyCandidates)
+        .map((path) => [path, new Map()]),
+    )
+    for (const [path, column] of this.columns) {
+      const value = leaves.get(path)
+      if (value === undefined) this.columns.delete(path)
+      else column.set(call, value)
+    }
+  }
+
+  /** Names the fields in `notes`. Throws if the history is illegal only because one of them is not read as the key. */
+  end(history: History, notes: string[], timeField: string): void {
+    const { names, columns, firstLine } = this
+    names.delete(timeField)
+    if (names.size > 0)
+      notes.push(`Fields that were not read: ${[...names].map(brief).join(', ')}.`)
+    if (history.isRegister !== true || columns === undefined || columns.size === 0) return
+    if (checkLinearizability(history).type !== 'illegal') return
+    for (const [path, column] of columns) {
+      const operations = history.operations.map((each) => ({
+        ...each,
+        operation: { ...each.operation, key: column.get(each) ?? '' },
+      }))
+      if (checkLinearizability({ ...history, operations }).type === 'linearizable')
+        refuse(
+          firstLine,
+          `The field "${brief(path)}" is not read, and the verdict depends on it. If it is the key, call it "key". If not, remove it.`,
+        )
+    }
+  }
+
+  /** Adds an assumption if a call or a success has an unread field that is about more than where or when it ran. */
+  qualify(history: History): History {
+    if (![...this.namesInCalls].some(mayExplainAnswer)) return history
+    return { ...history, assumes: [...(history.assumes ?? []), 'unread-is-harmless'] }
   }
 }
 

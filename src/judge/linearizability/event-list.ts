@@ -18,21 +18,22 @@ export interface EventList<T> {
   unlift(item: T): void
 }
 
-interface Link<T> {
-  after: HistoryEvent<T> | null
+/** The head of a linked list, or one of its members. */
+export interface Link<Member> {
+  after: Member | null
 }
 
-interface HistoryEvent<T> extends Link<T> {
+interface HistoryEvent<T> extends Link<HistoryEvent<T>> {
   readonly item: T
   readonly at: number
   /** Null if this event is the response. */
   readonly response: HistoryEvent<T> | null
-  before: Link<T>
+  before: Link<HistoryEvent<T>>
 }
 
 /** At equal positions, invocations come before responses, so that the operations overlap. */
 export function createEventList<T extends Span>(items: readonly T[]): EventList<T> {
-  const head: Link<T> = { after: null }
+  const head: Link<HistoryEvent<T>> = { after: null }
   const invocations = new Map<T, HistoryEvent<T>>()
   const responses = items.map((item): HistoryEvent<T> => {
     const response = { item, at: item.answeredAt, response: null, before: head, after: null }
@@ -69,12 +70,15 @@ export function createEventList<T extends Span>(items: readonly T[]): EventList<
   }
 }
 
-function unlink<T>({ before, after }: HistoryEvent<T>): void {
+type Linked<Member> = Link<Member> & { before: Link<Member> }
+
+/** Takes a member out of its list. It keeps its neighbours, so that `relink` can put it back. */
+export function unlink<Member extends Linked<Member>>({ before, after }: Member): void {
   before.after = after
   if (after !== null) after.before = before
 }
 
-function relink<T>(event: HistoryEvent<T>): void {
-  event.before.after = event
-  if (event.after !== null) event.after.before = event
+export function relink<Member extends Linked<Member>>(member: Member): void {
+  member.before.after = member
+  if (member.after !== null) member.after.before = member
 }

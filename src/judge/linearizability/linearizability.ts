@@ -19,13 +19,9 @@ function defaultSteps({ operations }: History): number {
  * Whether every operation can be explained as if it had happened at one instant between its invocation and
  * its response, on a single store (Herlihy & Wing 1990). It needs only the history: no clock, no server.
  */
-export function checkLinearizability(
-  history: History,
-  steps?: number,
-  onProgress?: (shareOfSteps: number) => void,
-): Verdict {
+export function checkLinearizability(history: History, steps?: number): Verdict {
   const keys: string[] = []
-  for (const { result, search } of checkKeys(history, steps, onProgress)) {
+  for (const { result, search } of checkKeys(history, steps)) {
     if (result === 'illegal') return { type: result, key: search.key, longest: search.longest() }
     if (result === 'open') keys.push(search.key)
   }

@@ -1,3 +1,4 @@
+import { type Link, relink, unlink } from './event-list'
 import type { HistoryOperation } from './history'
 import { type Call, isBlind, type KeyModel, type KeyState } from './kv-model'
 
@@ -9,11 +10,7 @@ export interface WriteGroup extends Call {
   /** How many of them are ordered. */
   used: number
   /** Its neighbours among the groups that have members left. */
-  before: Link
-  after: WriteGroup | null
-}
-
-interface Link {
+  before: Link<WriteGroup>
   after: WriteGroup | null
 }
 
@@ -28,7 +25,10 @@ export function groupUnanswered(
 ): (state: KeyState, at: number, next: readonly Call[]) => readonly WriteGroup[] {
   const groups = new Map<string, WriteGroup>()
   /** A list for each value that a compare-and-set expects, and one (undefined) for all other writes. */
-  const lists = new Map<KeyState | undefined, { readonly head: Link; last: Link }>()
+  const lists = new Map<
+    KeyState | undefined,
+    { readonly head: Link<WriteGroup>; last: Link<WriteGroup> }
+  >()
   const unanswered = operations.filter(({ response }) => response === null)
   if (unanswered.length === 0) return () => []
   /** Puts that can only be of use to an answer that needs their value. They are in no list. */
@@ -47,7 +47,7 @@ export function groupUnanswered(
       continue
     }
     const expected = operation.type === 'cas' ? operation.expected : undefined
-    const head: Link = { after: null }
+    const head: Link<WriteGroup> = { after: null }
     const isByValue =
       isRegister && operation.type === 'put' && !expectedBySwaps.has(operation.value)
     const sharedList = isByValue ? undefined : lists.get(expected)
@@ -101,16 +101,11 @@ function isInvoked(operation: HistoryOperation | undefined, at: number): boolean
 /** Uses the group's next member. A group without members left is taken out of its list. */
 export function takeMember(group: WriteGroup): void {
   group.used++
-  if (group.used < group.members.length) return
-  group.before.after = group.after
-  if (group.after !== null) group.after.before = group.before
+  if (group.used >= group.members.length) unlink(group)
 }
 
 /** Undoes the last `takeMember`. */
 export function returnMember(group: WriteGroup): void {
-  const wasUsedUp = group.used === group.members.length
+  if (group.used === group.members.length) relink(group)
   group.used--
-  if (!wasUsedUp) return
-  group.before.after = group
-  if (group.after !== null) group.after.before = group
 }

@@ -9,7 +9,7 @@ import {
   leavesOf,
   valueAt,
 } from './fields'
-import { hasReplyName, mappedType, type Mapping } from './mapping'
+import { hasReplyName, mappedType, type Mapping, meaningOf } from './mapping'
 import { type Field, fieldsOfKey, kindOfName, type NameKind } from './spellings'
 import type { JsonObject, Message, TraceEntry } from '../trace'
 import type { FieldState, Reading } from './imported-event'
@@ -52,7 +52,7 @@ export function readMessage(
   const context = { root: body, request, mapping, noEntry }
   const outer = { name, body, inner: body, hasTwoTerms: false }
   let best = readView(outer, context)
-  const { family } = kindOfName(mappedType(name, mapping) ?? name)
+  const { family } = kindOfName(meaningOf(name, mapping))
   if (family === 'ignore' || best.message.kind === 'PreVote' || flawsOf(best) === 0) return best
   for (const view of innerViews(outer, request !== null && 'term' in request, mapping)) {
     const reading = readView(view, context)
@@ -89,7 +89,7 @@ function flawsOf({ message, states, missing }: Reading): number {
 function readView(view: View, context: Context): Reading {
   const { name, body, inner, hasTwoTerms } = view
   const { root, request, mapping, noEntry } = context
-  const named = kindOfName(mappedType(name, mapping) ?? name)
+  const named = kindOfName(meaningOf(name, mapping))
   const repeated: Field[] = []
   const fields = fieldsOf(body, mapping, root, repeated)
   const omitsZero = named.isEtcd || mapping.omitsZero

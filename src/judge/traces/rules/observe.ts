@@ -37,13 +37,9 @@ export function observe(run: Knowledge, event: TraceEvent): void {
     case 'boot':
       return boot(run, run.server(event.node), event.line)
     case 'apply':
-      if (run.server(event.node).status === 'down') skipReport(run, event)
-      else checkApply(run, event)
-      return
     case 'state':
-      if (run.server(event.node).status === 'down') skipReport(run, event)
-      else observeState(run, event)
-      return
+      if (run.server(event.node).status === 'down') return skipReport(run, event)
+      return event.ev === 'apply' ? checkApply(run, event) : observeState(run, event)
     case 'finding':
       return run.report.accuse(event.rule, event.text, [])
     case 'gap':
