@@ -9,6 +9,7 @@ import historyStyles from '../picture/history/History.module.css'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
 import paneStyles from '../parts/Panes.module.css'
 import { Tabs } from '../parts/Tabs'
+import { TermColours } from '../parts/TermColours'
 import { useMedia } from '../parts/use-media'
 import { useIsPresenting } from '../playground/present/use-full-screen'
 import { LinePanel } from './LinePanel'
@@ -18,6 +19,7 @@ import { TracePresent } from './TracePresent'
 import { TraceTimeBar } from './TraceTimeBar'
 import { TraceViews, type ViewName } from './TraceViews'
 import { VerdictPanel, type MappingProps } from './VerdictPanel'
+import { termsInTrace } from './trace-logs'
 import { saveTraceView, savedTraceView } from './trace-source'
 import { useCursor } from './use-cursor'
 
@@ -62,7 +64,7 @@ export function TraceScreen({ run, first, ...mapping }: TraceScreenProps) {
     line: <LinePanel cursor={cursor} />,
   }
   return (
-    <>
+    <TermColours terms={termsInTrace(cursor)}>
       {isWide && (
         <aside className={styles.left} aria-label="Verdict">
           {panels.verdict}
@@ -84,7 +86,7 @@ export function TraceScreen({ run, first, ...mapping }: TraceScreenProps) {
       ) : (
         <TraceTimeBar cursor={cursor} />
       )}
-    </>
+    </TermColours>
   )
 }
 

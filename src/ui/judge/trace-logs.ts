@@ -33,6 +33,20 @@ export function traceLogs({ run, step, scale }: Cursor, prevLogIndex: number | n
   }
 }
 
+/** The last entries of a log that may be in view. */
+const lastEntries = 32
+
+/** The terms of a step's servers, and then those at the ends of their logs. */
+export function termsInTrace({ step }: Cursor): readonly number[] {
+  const servers = [...step.servers.values()]
+  const ofLogs = servers.flatMap((server) =>
+    Array.from({ length: lastEntries }, (_, i) => (server.log?.through ?? 0) - i).flatMap(
+      (index) => observedEntry(server, index)?.term ?? [],
+    ),
+  )
+  return [...servers.flatMap(({ term }) => term ?? []), ...ofLogs]
+}
+
 function rowOf(id: string, name: string, server: ObservedServer, scale: Scale): RowModel {
   const { role, term, log, commit } = server
   // Only `state` lines tell where a log ends.

@@ -447,6 +447,15 @@ describe('a file', () => {
     await seesLine(11)
   })
 
+  it('with terms 1 and 9 gives each a colour of its own', async () => {
+    const trace = new TraceBuilder()
+    trace.elect('a', 'b', 9)
+    trace.accept(trace.append('a', 'b', 9, [0, 0], [1, 9]))
+    await openTrace(trace.text())
+    const tints = () => attributesOf('td[data-server=a] > [data-tint]', 'data-tint').slice(0, 2)
+    await becomes(tints, ['1', '2'])
+  })
+
   it('with a billion entries before its message shows those of the message', async () => {
     const trace = new TraceBuilder()
     trace.elect('a', 'b', 1)

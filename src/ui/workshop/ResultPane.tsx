@@ -6,6 +6,8 @@ import { defaultSeeds } from '../../workshop/protocol'
 import { Icon } from '../parts/Icon'
 import traceStyles from '../judge/Trace.module.css'
 import { TraceLogs } from '../judge/TraceLogs'
+import { termsInTrace } from '../judge/trace-logs'
+import { TermColours } from '../parts/TermColours'
 import { useIsPresenting } from '../playground/present/use-full-screen'
 import { TracePresent } from '../judge/TracePresent'
 import { TraceTimeBar } from '../judge/TraceTimeBar'
@@ -199,16 +201,21 @@ function FailedRun({ cursor, lines, hasLogs }: FailedRunProps) {
   const [view, setView] = useState<ViewName>('ring')
   const views = <TraceViews cursor={cursor} view={view} onChoose={setView} />
   const logs = hasLogs && <TraceLogs cursor={cursor} />
-  if (useIsPresenting())
-    return <TracePresent {...{ cursor, views, logs }} finding={cursor.failure.text} />
+  const isPresenting = useIsPresenting()
   return (
-    <>
-      <div className={styles.failure} data-view={view}>
-        <div className={`${traceStyles.main} ${styles.picture}`}>{views}</div>
-        <MoveList cursor={cursor} lines={lines} />
-        {logs}
-      </div>
-      <TraceTimeBar cursor={cursor} />
-    </>
+    <TermColours terms={termsInTrace(cursor)}>
+      {isPresenting ? (
+        <TracePresent {...{ cursor, views, logs }} finding={cursor.failure.text} />
+      ) : (
+        <>
+          <div className={styles.failure} data-view={view}>
+            <div className={`${traceStyles.main} ${styles.picture}`}>{views}</div>
+            <MoveList cursor={cursor} lines={lines} />
+            {logs}
+          </div>
+          <TraceTimeBar cursor={cursor} />
+        </>
+      )}
+    </TermColours>
   )
 }

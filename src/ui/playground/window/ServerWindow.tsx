@@ -14,7 +14,8 @@ import { isDown, serverActions } from '../../actions/server-actions'
 import { usePerform } from '../../actions/use-perform'
 import { Problem } from '../../parts/Section'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
-import { drawnRole, roleWord, tintOf } from '../../parts/server/server-view'
+import { drawnRole, roleWord } from '../../parts/server/server-view'
+import { useTintOf } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { WorldColours } from '../../parts/TermColours'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -76,6 +77,7 @@ function keepTitle(store: ClusterStore, id: ServerId): () => void {
 }
 
 function Head({ slot }: Pick<SlotProps, 'slot'>) {
+  const tintOf = useTintOf()
   const term = currentTermOf(slot)
   return (
     <header className={styles.head}>

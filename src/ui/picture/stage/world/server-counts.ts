@@ -43,9 +43,9 @@ export function isRetrySkipped({ count }: World, id: ServerId, { subject }: Step
   )
 }
 
-/** Whether the votes of an election that is over are still shown. */
-export function showsVotes({ parts }: PictureSpec, { subject }: Step): boolean {
-  return parts.has('tally') || subject?.type === 'election'
+/** Whether the votes of a term are still shown when its election is over. */
+export function showsVotes({ parts }: PictureSpec, { subject }: Step, term: number): boolean {
+  return subject?.type === 'election' ? subject.term === term : parts.has('tally')
 }
 
 function votesAt(world: World, slot: ServerSlot, spec: PictureSpec, step: Step): Count | null {
@@ -53,8 +53,8 @@ function votesAt(world: World, slot: ServerSlot, spec: PictureSpec, step: Step):
   if (raft === undefined) return null
   const isLeader = raft.role.type === 'leader'
   const { subject } = step
-  const isOtherTerm = subject?.type === 'election' && subject.term !== raft.currentTerm
-  if (isLeader && (!showsVotes(spec, step) || isOtherTerm || spec.parts.has('lease'))) return null
+  if (isLeader && (!showsVotes(spec, step, raft.currentTerm) || spec.parts.has('lease')))
+    return null
   // A later vote may still be lost, and a step's sentence names the votes at the moment of the win.
   const isWin = isLeader && (spec.isBoard === true || subject !== undefined)
   const voters = isWin ? {} : world.servers

@@ -60,7 +60,7 @@ export function slideNotes(world: World, id: ServerId, spec: PictureSpec, step: 
   const isVoter = parts.has('roles') && view.tally === ''
   return [
     view.status === 'down' && !parts.has('terms') ? '' : view.note,
-    lease || (isVoter ? voteText(world, id, showsVotes(spec, step)) : ''),
+    lease || (isVoter ? voteText(world, id, showsVotes(spec, step, view.term)) : ''),
     parts.has('members') ? halvesText(world, id) : '',
   ].filter(Boolean)
 }

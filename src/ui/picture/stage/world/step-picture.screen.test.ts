@@ -3,6 +3,9 @@ import { describe, expect, it } from 'vitest'
 
 import { logIndex } from '../../../../core/raft/index'
 import { s1 } from '../../../../core/server/testing/servers'
+import { lessonOf } from '../../../../playground/sharing/lesson/run-lesson'
+import { scenarioLink } from '../../../../playground/sharing/scenario-link'
+import { linkedRun } from '../../../../playground/testing/linked-run'
 import { shownStoryOf } from '../../../actions/playback/use-story'
 import { openApp } from '../../../app/testing/open-app'
 import { attributesOf, becomes, one, seesTexts, textsOf } from '../../../app/testing/read-page'
@@ -57,6 +60,15 @@ ready
 joint S1 S1 S2 S3 S4 S5`)
     await becomes(seats, '1/2 1/3')
   })
+})
+
+it('a lesson that was made from a run has the seats of its election', async () => {
+  const { text } = await lessonOf(await linkedRun('partition-demo'), () => {}, true)
+  await openApp(`${scenarioLink(text)}&step=12`)
+  await becomes(seats, '1/3')
+  expect(textsOf(flights).filter(Boolean)).toEqual(['vote?', 'vote?', 'vote?', 'vote?'])
+  // S2's vote is of term 1.
+  expect(textsOf('[data-label=S2]')).toEqual(['follower'])
 })
 
 it('the leader’s count says that an entry of an old term must wait', async () => {

@@ -13,7 +13,7 @@ import { isCampaign } from '../../../parts/server/vote-text'
 import { useStores } from '../../../parts/stores'
 import type { DiscModel, LabelModel, RingModel, RingStore } from '../../layout/ring-model'
 import { StepContext, type Step } from '../../layout/stage-context'
-import { countsAt, isRetrySkipped, showsVotes } from './server-counts'
+import { countsAt, isRetrySkipped } from './server-counts'
 import { isNewVoter, labelWord, otherStandingText, slideNotes, spokenOnSlide } from './slide-labels'
 import { createTraffic } from './world-flights'
 import { linkState, worldRing } from './world-ring'
@@ -114,7 +114,7 @@ function labelOf(
   const retry = isRetrySkipped(world, id, step) ? 'a retry: not executed again' : null
   // Outside a lesson, votes matter only during an election.
   const notes =
-    isOnSlide || isCampaign(world) || showsVotes(spec, step)
+    isOnSlide || isCampaign(world) || step.subject?.type === 'election'
       ? slideNotes(world, id, spec, step)
       : [serverView(world, id)?.note ?? '']
   const otherStanding = hasRoom ? otherStandingText(world, id, spec.parts) : ''
