@@ -75,7 +75,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     setBreakpoints: stopper.setBreakpoints,
     foresee: async (asked) =>
       (await import('./moves/foresee')).foresee(context.shownWorld(), asked),
-    load: (image) => cluster.load(image),
+    load: (...given) => cluster.load(...given),
     backToOwn: () => backToOwn(parts),
     readRecords: cluster.readRecords,
     worldNow: () => timeOf(context.state().moment) ?? cluster.worldNow(),

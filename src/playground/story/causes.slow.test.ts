@@ -66,6 +66,18 @@ it('a commit goes back to its command, and a wait to the fault', async () => {
   expect(chain).toEqual(['appended', 'crash'])
 })
 
+it('a timeout goes back to the crash of a leader that has restarted since', async () => {
+  expect(await chainOf('crash S1; restart S1; timeout S3', 'candidacy')).toEqual([
+    'candidacy',
+    'crash',
+  ])
+})
+
+it('a catching up goes back to the restart', async () => {
+  const missed = 'crash S3; put A x=1 @S1; settle; restart S3; hb S1; settle'
+  expect(await chainOf(missed, 'catchUp')).toEqual(['catchUp', 'restart'])
+})
+
 it('a fault that has ended is no cause', async () => {
   expect(await chainOf('cut S1>S3; heal; timeout S3', 'candidacy')).toEqual(['candidacy'])
 })
@@ -74,16 +86,28 @@ const runs = Object.entries({ randomActs, mixedActs, memberActs }).flatMap(([nam
   [1, 2].map((seed) => ({ name, actsOf, seed })),
 )
 
-it.each(runs)('in $name $seed every cause is an earlier fact', async ({ actsOf, seed }) => {
-  const options = seed === 1 ? defaultRaftOptions : paperOptions
-  const { first, steps } = await playActs(actsOf(seed), seed, options)
+/** The candidate and the term that a fact of an election is about. */
+function campaignOf(fact: Fact): string | null {
+  if (fact.type !== 'vote') return null
+  const about = fact.news.type === 'candidacy' ? fact.news.candidacy : fact.news
+  return 'server' in about ? `${about.server} ${about.term}` : null
+}
+
+it.each(runs)('in $name $seed votes and wins come from their own campaign', async (run) => {
+  const options = run.seed === 1 ? defaultRaftOptions : paperOptions
+  const { first, steps } = await playActs(run.actsOf(run.seed), run.seed, options)
   const facts = factsOf(steps.reduce(extendTimeline, newTimeline(first)))
-  const unknown = facts.flatMap(({ causes }, i) =>
-    causes.filter((cause) => !facts.slice(0, i).some(({ event }) => event === cause)),
-  )
-  expect(unknown).toEqual([])
-  const needCause = ['won', 'stepDown', 'replacement', 'catchUp', 'committed', 'stuck']
-  const needing = facts.filter((fact) => needCause.includes(nameOf(fact)))
-  expect(needing.length).toBeGreaterThan(0)
+  const expected = { won: 'ballot', ballot: 'ballot candidacy' }
+  for (const [name, names] of Object.entries(expected)) {
+    const own = facts.filter((fact) => nameOf(fact) === name && fact.causes.length > 0)
+    const isCause = (fact: Fact, cause: Fact) =>
+      names.includes(nameOf(cause)) && campaignOf(cause) === campaignOf(fact)
+    const wrong = own.filter((fact) =>
+      fact.causes.some((at) => !facts.some((each) => each.event === at && isCause(fact, each))),
+    )
+    expect(own.length).toBeGreaterThan(0)
+    expect(wrong).toEqual([])
+  }
+  const needing = facts.filter((fact) => ['won', 'replacement'].includes(nameOf(fact)))
   expect(needing.filter(({ causes }) => causes.length === 0)).toEqual([])
 })

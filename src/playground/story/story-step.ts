@@ -43,7 +43,7 @@ export type Subject = { readonly from: number } & (
       readonly type: 'entry'
       readonly leader: ServerId
       readonly index: number
-      /** The event at which the leader has found a retry of it in its client's session. */
+      /** The step's moment, if it tells of a retry that the leader has not executed again. */
       readonly retryAt?: number | undefined
     }
   | { readonly type: 'read'; readonly leader: ServerId | null }

@@ -142,7 +142,8 @@ function subjectOf(episode: Episode): Subject | undefined {
     case 'command': {
       const { entry, server: leader, mode, forwardedTo, asked, from: sent } = episode.command
       const { repeat } = episode.command
-      const retryAt = repeat === 'remembered' || repeat === 'only' ? episode.event : undefined
+      const isRetry = repeat === 'only' || (repeat === 'remembered' && episode.stage === 'repeated')
+      const retryAt = isRetry ? episode.event : undefined
       if (entry !== null && leader !== null)
         return { type: 'entry', leader, index: entry.index, from: sent, retryAt }
       return mode === null

@@ -40,11 +40,12 @@ export async function nextStep(
   travel.backToPresent()
   // The user has looked back while time went on.
   if (context.isRunning()) return
-  const { count: end } = context.shownWorld()
+  const [end, live] = [context.shownWorld().count, context.live()]
   await runOn(context, isDetailed)
   const { moment, stop } = context.state()
-  if (!isDetailed || moment !== null || stop !== null) return
-  // A substep is known only once its step has come further, so running on may have passed some.
+  if (!isDetailed || moment !== null || stop !== null || live !== context.live()) return
+  // A substep is known only once its step has come further, so running on may have passed some. As at any past moment,
+  // an act there begins a branch.
   const [first, ...later] = shownStory(context, true).filter(({ event }) => event > end)
   if (first !== undefined && later.length > 0) await travel.goTo(first.event)
 }

@@ -2,11 +2,11 @@ import { votersOf, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, isCut, ruleOf } from '../../../core/server/links'
 import { configurationIn } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import type { Command, Detail, ElectionNews, Happening } from './fact'
+import type { Candidacy, Command, ElectionNews, Fact, Happening, Resignation } from './fact'
 
 /**
- * For each topic, the event of its latest fact. `role S1` is a candidacy, a win or a step-down of S1, `status S1` its
- * crash, freeze or return, and `link S1>S2` the cut or the repair of that link.
+ * For each topic, the event of its latest fact. `status S1` is the crash, freeze or return of S1, and `link S1>S2` the
+ * cut or the repair of that link. The topics of an election begin with its term.
  */
 export type Latest = Readonly<Partial<Record<string, number>>>
 
@@ -18,63 +18,103 @@ interface Past {
 }
 
 /** The event of a fact, or its topic. */
-type Cause = number | string | null
+type Cause = number | string | undefined
+type HappeningOf<Type extends Happening['type']> = Extract<Happening, { readonly type: Type }>
+
+/** The topics of an election are forgotten this many terms later. */
+const keptTerms = 4
 
 /** The events of the facts that have caused one which is no act. It has none if they are from before the story. */
 export function causesOf(happening: Happening, past: Past): readonly number[] {
-  const events = directCauses(happening, past).flatMap((cause) =>
-    typeof cause === 'string' ? (past.latest[cause] ?? []) : (cause ?? []),
+  const events = directCauses(happening, past).flatMap(
+    (cause) => (typeof cause === 'string' ? past.latest[cause] : cause) ?? [],
   )
   return [...new Set(events)].toSorted((a, b) => a - b)
 }
 
-/** The topics of which a fact is the latest news. */
-export function topicsOf(happening: Happening): readonly string[] {
-  switch (happening.type) {
+/** Makes a fact the latest of its topics. Returns `latest` itself if it has none. */
+export function withLatest(latest: Latest, fact: Fact): Latest {
+  const topics = topicsOf(fact)
+  if (topics.length === 0) return latest
+  const term = fact.type === 'vote' && fact.news.type === 'candidacy' ? fact.news.candidacy.term : 0
+  const isOld = (topic: string) => Number.parseInt(topic) < term - keptTerms
+  const kept = Object.entries(latest).filter(([topic]) => !isOld(topic))
+  return Object.fromEntries([...kept, ...topics.map((topic) => [topic, fact.event])])
+}
+
+function topicsOf(fact: Fact): readonly string[] {
+  switch (fact.type) {
     case 'crash':
-    case 'restart':
-      return happening.servers.map((id) => `status ${id}`)
+    case 'restart': {
+      const ended = fact.type === 'crash' && fact.leader !== null ? [`deposed ${fact.leader}`] : []
+      return [...fact.servers.map((id) => `status ${id}`), ...ended]
+    }
     case 'record':
-      return happening.record.type === 'clock' ? [] : [`status ${happening.record.server}`]
+      return fact.record.type === 'clock' ? [] : [`status ${fact.record.server}`]
     case 'links': {
-      const [before, after] = [happening.before.cuts, happening.after.cuts]
+      const [before, after] = [fact.before.cuts, fact.after.cuts]
       const changed = [...before, ...after].filter(
         (link) => before.includes(link) !== after.includes(link),
       )
       return changed.length === 0 ? ['link rules'] : changed.map((link) => `link ${link}`)
     }
+    case 'byHand':
+      return fact.action === 'discard' ? [`drop ${fact.message.to}`] : []
     case 'stepDown':
-      return [`role ${happening.server}`]
+      return [`deposed ${fact.server}`]
     case 'stuck':
-      return happening.servers.map((id) => `role ${id}`)
+      return fact.servers.map((id) => `stuck ${id}`)
     case 'handOver':
-      return [`handover ${happening.server}`]
+      return [`handover ${fact.server}`]
     case 'members':
-      return happening.stage === 'appended' ? ['members'] : []
+      return fact.stage === 'appended' ? ['members'] : []
     case 'vote':
-      return topicsOfVote(happening.news)
+      return topicsOfVote(fact.news)
     default:
       return []
   }
 }
 
 function topicsOfVote(news: ElectionNews): readonly string[] {
-  if (news.type === 'candidacy') return [`role ${news.candidacy.server}`]
-  if (news.type === 'timeoutNow') return [`role ${news.to}`]
-  if (news.type === 'won') return [`role ${news.server}`]
-  return news.type === 'ballot' && news.ballot.type === 'granted' ? [`vote ${news.voter}`] : []
+  switch (news.type) {
+    case 'candidacy': {
+      const { candidacy } = news
+      return [
+        candidacyTopic(candidacy),
+        ...(candidacy.isPreVote ? [] : [`${candidacy.term} begun`]),
+      ]
+    }
+    case 'timeoutNow':
+      return [`${news.term} takeover by ${news.to}`]
+    case 'won':
+      return [`win ${news.server}`]
+    case 'ballot':
+      if (['counted', 'requestLost', 'voteLost'].includes(news.ballot.type)) return []
+      return [`answer ${news.voter}`, answerTopic(news, news.voter)]
+    default:
+      return []
+  }
+}
+
+type Campaign = Pick<Candidacy, 'server' | 'term' | 'isPreVote'>
+
+function candidacyTopic({ server, term, isPreVote }: Campaign): string {
+  return `${term} ${isPreVote ? 'pre-vote' : 'vote'} for ${server}`
+}
+
+function answerTopic(campaign: Campaign, voter: ServerId): string {
+  return `${candidacyTopic(campaign)} by ${voter}`
 }
 
 function directCauses(happening: Happening, past: Past): readonly Cause[] {
-  const { world } = past
+  const { world, latest } = past
   switch (happening.type) {
     case 'vote':
       return causesOfVote(happening.news, world)
     case 'stuck':
       return happening.servers.flatMap((id) => faultsAround(world, id))
     case 'stepDown':
-      if (happening.because === 'quorumLost') return faultsAround(world, happening.server)
-      return happening.because === 'removed' ? ['members'] : candidatesOf(world, happening.term)
+      return causesOfStepDown(happening, past)
     case 'handOverGivenUp':
       return [`handover ${happening.server}`, ...faultsOn(world, happening.server, happening.to)]
     case 'command':
@@ -84,13 +124,16 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
     case 'members':
       return ['members']
     case 'commitWaits':
-      return [`role ${happening.server}`]
+      return [`win ${happening.server}`]
     case 'catchUp':
-      return [`role ${happening.leader}`]
+      // What has last kept a server behind, or has ended that.
+      return happening.servers.map((id) =>
+        latestOf(latest, [`status ${id}`, `link ${happening.leader}>${id}`, `drop ${id}`]),
+      )
     case 'snapshot':
-      return happening.sender === null ? [] : [`role ${happening.sender}`]
+      return happening.sender === null ? [] : [`win ${happening.sender}`]
     case 'replacement':
-      return happening.servers.flatMap((id) => leaderKnownTo(world, id))
+      return happening.servers.map((id) => winKnownTo(world, id))
     default:
       return []
   }
@@ -99,62 +142,74 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
 function causesOfVote(news: ElectionNews, world: World): readonly Cause[] {
   switch (news.type) {
     case 'candidacy': {
-      const { server } = news.candidacy
-      if (!news.isTimeout) return [`role ${server}`]
-      const { lastLeader } = news
+      const { candidacy, isTimeout, lastLeader } = news
+      const { server, term } = candidacy
+      if (!isTimeout)
+        return [candidacyTopic({ server, term, isPreVote: true }), `${term} takeover by ${server}`]
       if (lastLeader === null) return []
-      const role = world.servers[lastLeader]?.server?.raft.role.type
-      const hasSteppedDown = role === 'follower' && lastLeader !== server
-      const faults = faultsOn(world, lastLeader, server)
-      return faults.length === 0 && hasSteppedDown ? [`role ${lastLeader}`] : faults
+      const stillLeads = world.servers[lastLeader]?.server?.raft.role.type === 'leader'
+      return stillLeads ? faultsOn(world, lastLeader, server) : [`deposed ${lastLeader}`]
     }
-    case 'ballot':
-      return [news.ballot.type === 'counted' ? `vote ${news.voter}` : `role ${news.server}`]
+    case 'ballot': {
+      const isAnswered = news.ballot.type === 'counted' || news.ballot.type === 'voteLost'
+      return [isAnswered ? answerTopic(news, news.voter) : candidacyTopic(news)]
+    }
     case 'timeoutNow':
       return [`handover ${news.from}`]
     case 'won': {
+      const campaign = { server: news.server, term: news.term, isPreVote: false }
       const voters = news.electors.filter((id) => id !== news.server)
-      return voters.length === 0 ? [`role ${news.server}`] : voters.map((id) => `vote ${id}`)
+      if (voters.length === 0) return [candidacyTopic(campaign)]
+      return voters.map((id) => answerTopic(campaign, id))
     }
     default:
       return []
   }
 }
 
-/** The stage before the one that a command has reached at this event, and the faults that make it wait. */
+function causesOfStepDown(resignation: Resignation, { world, latest }: Past): readonly Cause[] {
+  const { server, term, because, sender } = resignation
+  if (because === 'quorumLost') return faultsAround(world, server)
+  if (because === 'removed') return ['members']
+  // A server that cannot win raises its term without further facts.
+  const stuck = latest[`stuck ${sender}`] ?? 0
+  return [latest[`${term} begun`] ?? (stuck > (latest[`win ${server}`] ?? 0) ? stuck : undefined)]
+}
+
+/** The stage before the one that a command has reached at this event, or the faults that make it wait. */
 function causesOfStage(command: Command, world: World): readonly Cause[] {
   const { from, appendedAt, committedAt, obstacle, forwardedTo, asked } = command
-  const before = [from, appendedAt, committedAt].findLast((at) => at !== null && at < world.count)
+  const before = [from, appendedAt ?? Infinity, committedAt ?? Infinity].findLast(
+    (at) => at < world.count,
+  )
   const server = command.server ?? asked
-  if (obstacle === null || server === null) return [before ?? null]
-  if (obstacle === 'ownTerm') return [before ?? null, `role ${forwardedTo ?? server}`]
+  if (obstacle === null || server === null) return [before]
+  if (obstacle === 'ownTerm') return [before, `win ${forwardedTo ?? server}`]
   if (obstacle === 'noMajority') return faultsAround(world, forwardedTo ?? server)
   return faultsOn(world, server, forwardedTo ?? server)
 }
 
 function causesOfDetail(
-  fact: { readonly subject: string; readonly server: ServerId; readonly detail: Detail },
+  { subject, server, detail }: HappeningOf<'detail'>,
   { world, commands }: Past,
 ): readonly Cause[] {
-  const { subject, server, detail } = fact
   const command = commands.find(({ id }) => id === subject)
   if (command !== undefined) return [command.appendedAt ?? command.from]
   if (detail.type === 'changeCopied') return ['members']
-  if (detail.type === 'answerSent') return candidatesOf(world, detail.term)
-  return 'follower' in detail || detail.type === 'requestsSent'
-    ? [`role ${server}`]
-    : leaderKnownTo(world, server)
+  if (detail.type === 'answerSent') return [`answer ${server}`]
+  if (detail.type === 'requestsSent')
+    return [candidacyTopic({ server, term: detail.term, isPreVote: false })]
+  return ['follower' in detail ? `win ${server}` : winKnownTo(world, server)]
 }
 
-function candidatesOf({ servers }: World, term: number): readonly string[] {
-  return Object.values(servers).flatMap(({ id, server }) =>
-    server?.raft.currentTerm === term && server.raft.votedFor === id ? `role ${id}` : [],
-  )
+function latestOf(latest: Latest, topics: readonly string[]): Cause {
+  return Math.max(0, ...topics.map((topic) => latest[topic] ?? 0)) || undefined
 }
 
-function leaderKnownTo({ servers }: World, id: ServerId): readonly string[] {
+/** The win of the leader that a server follows. */
+function winKnownTo({ servers }: World, id: ServerId): Cause {
   const role = servers[id]?.server?.raft.role
-  return role?.type === 'follower' && role.leaderId !== null ? [`role ${role.leaderId}`] : []
+  return role?.type === 'follower' && role.leaderId !== null ? `win ${role.leaderId}` : undefined
 }
 
 /** The faults in force between a server and any voter. */

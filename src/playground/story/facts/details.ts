@@ -1,4 +1,4 @@
-import { logIndex, termAt, type RaftNode, type ServerId } from '../../../core/raft/index'
+import { lastIndex, logIndex, termAt, type RaftNode, type ServerId } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
@@ -79,10 +79,12 @@ export function afterSending(observer: Observer, server: ServerId, { sent, lost 
 
 /** A leader sends a follower entries that will replace some of its own. */
 function afterEntries(observer: Observer, message: MessageOf<'AppendEntries'>): void {
-  const { from, to: follower, prevLogIndex, prevLogTerm, entries } = message
+  const { from, to: follower, term: leadersTerm, prevLogIndex, prevLogTerm, entries } = message
   const { servers, links } = observer.world
-  const log = servers[follower]?.server?.raft.log
-  if (entries.length === 0 || log === undefined || isCut(links, from, follower)) return
+  const raft = servers[follower]?.server?.raft
+  if (raft === undefined || prevLogIndex >= lastIndex(raft.log)) return
+  if (leadersTerm < raft.currentTerm || isCut(links, from, follower)) return
+  const { log } = raft
   const first = entries.findIndex(
     ({ term }, i) => (termAt(log, logIndex(prevLogIndex + 1 + i)) ?? term) !== term,
   )
@@ -93,8 +95,9 @@ function afterEntries(observer: Observer, message: MessageOf<'AppendEntries'>): 
 
 function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>): void {
   const { from, to, serial, outcome } = message
+  if (outcome.type !== 'redirect' || outcome.leaderId === null) return
   const command = observer.known.commands.find(({ id }) => id === `${to} ${serial}`)
-  if (outcome.type === 'redirect' && outcome.leaderId !== null && command?.server === null)
+  if (command?.server === null)
     noteDetail(observer, command.id, from, { type: 'redirected', leaderId: outcome.leaderId })
 }
 

@@ -6,7 +6,7 @@ import {
 } from '../../../core/raft/index'
 import { defaultLinks, type LinkRules } from '../../../core/server/links'
 import type { World } from '../../../core/world/world'
-import { causesOf, topicsOf, type Latest } from './causes'
+import { causesOf, withLatest, type Latest } from './causes'
 import type {
   Command,
   Counts,
@@ -146,9 +146,8 @@ export function noteAct(observer: Observer, happening: Happening): void {
 
 function append(observer: Observer, fact: Fact): void {
   observer.facts.push(fact)
-  const news = topicsOf(fact).map((topic) => [topic, fact.event] as const)
-  if (news.length > 0)
-    remember(observer, { latest: { ...observer.known.latest, ...Object.fromEntries(news) } })
+  const latest = withLatest(observer.known.latest, fact)
+  if (latest !== observer.known.latest) remember(observer, { latest })
 }
 
 export function noteCounts(observer: Observer, counts: Counts): void {

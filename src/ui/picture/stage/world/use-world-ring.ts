@@ -111,7 +111,7 @@ function labelOf(
   const hasRoom = !isOnSlide || width >= narrowSlide
   const role = labelWord(world, id, spec.parts, isOnSlide)
   const isPlain = role === '' || role === 'follower'
-  const retry = isRetrySkipped(world, id, step) ? 'a retry: not executed again' : null
+  const retry = isRetrySkipped(world, id, step) ? 'a retry: not executed again' : ''
   // Outside a lesson, votes matter only during an election.
   const notes =
     isOnSlide || isCampaign(world) || step.subject?.type === 'election'
@@ -120,9 +120,9 @@ function labelOf(
   const otherStanding = hasRoom ? otherStandingText(world, id, spec.parts) : ''
   const place = windowsStore.getState().servers.includes(id) ? 'own window' : ''
   return {
-    word: retry ?? (isPlain && hasRoom && spec.parts.has('roles') ? (change ?? role) : role),
+    word: isPlain && hasRoom && spec.parts.has('roles') ? (change ?? role) : role,
     counts: countsAt(world, id, spec, step),
-    lines: [...notes, otherStanding, place].filter(Boolean),
+    lines: [retry, ...notes, otherStanding, place].filter(Boolean),
   }
 }
 
