@@ -79,7 +79,7 @@ function openWords(command: Command): Words {
       return to === null
         ? {
             title: `${full} waits for a session`,
-            sentence: `${full} waits for a session.`,
+            sentence: `${full} waits. Its client first needs a session, which a leader opens.`,
           }
         : { title: goes, sentence: `${route}.` }
     case 'noLeader':

@@ -213,7 +213,9 @@ describe('in detail', () => {
   it('the message of a deposed leader is no part of a repair', async () => {
     const two = 'part S1|S2,S3,S4,S5; put A x=1 @S1; timeout S3; settle'
     const behind = 'part S1|S5|S2,S3,S4; put B y=2 @S3; settle; heal; hb S1; hb S3'
-    const text = sentences(inDetail(await storyAfter(`${two}; ${behind}; settle`))).join(' ')
+    const text = sentences(
+      inDetail(await storyAfter(`${two}; ${behind}; deliver AE S3>S5; deliver AER S5>S3; settle`)),
+    ).join(' ')
     expect(text).toContain('S5 catches up')
     expect(text).not.toContain('S1 sends its entries')
   })

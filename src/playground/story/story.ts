@@ -1,5 +1,5 @@
 import { count } from '../../core/explain/words'
-import type { ViolationCause } from './facts/fact'
+import type { Fact, ViolationCause } from './facts/fact'
 import type { Episode, Episodes } from './plot/episodes'
 import { foldPlot } from './timeline/fold-plot'
 import type { Violation } from './timeline/mark'
@@ -31,7 +31,7 @@ import {
 } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
 import type { StepWords, StoryStep, Subject } from './story-step'
-import { substepsOf } from './substep-words'
+import { isUnderWay, substepsOf, substepsSoFar } from './substep-words'
 import { violationWords } from './violation-words'
 
 /** A violation with a cause leaves out its reasons beyond this length. */
@@ -42,6 +42,8 @@ const longestJoined = 130
 interface Told {
   readonly violations: Timeline['violations']
   readonly causes: readonly ViolationCause[]
+  /** Null unless the last step is under way. */
+  readonly loose: readonly Fact[] | null
   readonly steps: readonly StoryStep[]
 }
 
@@ -53,13 +55,16 @@ export function storyOf({
   plot,
   violations,
 }: Pick<Timeline, 'plot' | 'violations'>): readonly StoryStep[] {
-  const { episodes, known } = foldPlot(plot)
+  const { episodes, known, loose: allLoose } = foldPlot(plot)
+  const last = episodes.at(-1)
+  const loose = last !== undefined && isUnderWay(last) ? allLoose : null
   const { causes } = known
   const cached = stories.get(episodes)
-  if (cached?.violations === violations && cached.causes === causes) return cached.steps
+  if (cached?.violations === violations && cached.causes === causes && cached.loose === loose)
+    return cached.steps
   const all = withHeals(episodes, violationSteps(violations, episodes, causes))
   const moments = [...new Set(all.map(({ event }) => event))].toSorted((a, b) => a - b)
-  const steps = moments.map((event, i) => {
+  const told = moments.map((event, i) => {
     const step = joined(all.filter((each) => each.event === event))
     // Steps overlap in time, but each event is played for one of them only.
     const earliest = (moments[i - 1] ?? -1) + 1
@@ -68,8 +73,21 @@ export function storyOf({
     const marks = step.kind === 'replacement' && { changesFrom: step.from }
     return { ...step, ...marks, from: earliest }
   })
-  stories.set(episodes, { violations, causes, steps })
+  const steps = last && loose ? withStepUnderWay(told, last, loose) : told
+  stories.set(episodes, { violations, causes, loose, steps })
   return steps
+}
+
+/** Gives the last step the substeps that it has so far, so that Next tells them while they happen. */
+function withStepUnderWay(
+  steps: readonly StoryStep[],
+  episode: Episode,
+  loose: readonly Fact[],
+): readonly StoryStep[] {
+  const [last, previous] = [steps.at(-1), steps.at(-2)?.event ?? 0]
+  if (last?.key !== episode.key) return steps
+  const substeps = substepsSoFar(episode, loose).filter(({ event }) => event > previous)
+  return substeps.length === 0 ? steps : steps.with(-1, { ...last, substeps, isUnderWay: true })
 }
 
 const detailedStories = new WeakMap<readonly StoryStep[], readonly StoryStep[]>()
@@ -86,8 +104,9 @@ export function inDetail(story: readonly StoryStep[]): readonly StoryStep[] {
 /** The substeps of a step since the previous step's moment, up to its own. Without any, the step itself. */
 export function openedStep(step: StoryStep, previous: number): readonly StoryStep[] {
   const own = step.substeps?.filter(({ event }) => event > previous) ?? []
-  const all = own.at(-1)?.event === step.event ? own : [...own, step]
-  if (all.length === 1) return [step]
+  const { isUnderWay = false } = step
+  const all = isUnderWay || own.at(-1)?.event === step.event ? own : [...own, step]
+  if (all.length === 1 && !isUnderWay) return [step]
   const { key, kind, subject } = step
   return all.map(({ event, title, sentence }, i) => {
     const from = (all[i - 1]?.event ?? Math.min(step.from, event) - 1) + 1

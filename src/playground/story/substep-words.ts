@@ -4,6 +4,8 @@ import { oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
 import type { Episode, EpisodeOf } from './plot/episodes'
+import { factsAbout } from './plot/plot'
+import { failedVoteOf } from './plot/tell-elections'
 import { doing } from './reach-words'
 import type { Substep } from './story-step'
 
@@ -26,6 +28,22 @@ export function substepsOf(episode: Episode): readonly Substep[] {
     addRead(episode, add)
   } else addRepair(episode, add)
   return [...byEvent.values()].toSorted((a, b) => a.event - b.event)
+}
+
+/** The substeps of an episode that is under way, also those that have come since it has last grown. */
+export function substepsSoFar(episode: Episode, loose: readonly Fact[]): readonly Substep[] {
+  const trail = [...episode.trail, ...factsAbout(episode, loose)]
+  return substepsOf({ ...episode, trail, event: Infinity })
+}
+
+/** Whether an election or a command goes its usual way, and has not ended. */
+export function isUnderWay(episode: Episode): boolean {
+  if (episode.type === 'command') {
+    const { obstacle, committedAt, result, repeat } = episode.command
+    return [obstacle, committedAt, result, repeat].every((each) => each === null)
+  }
+  if (episode.type !== 'election' || episode.end !== null || episode.deposed !== null) return false
+  return episode.shown.at(-1)?.isPreVote === false && failedVoteOf(episode).length === 0
 }
 
 function detailsIn<Type extends Detail['type']>(trail: readonly Fact[], type: Type) {
@@ -176,7 +194,7 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const late = followersOf(command).filter((id) => !followersOf(committed.command).includes(id))
   const copiesSince = late.length === 0 ? '' : ` ${doing(late, 'has', 'have')} it now too.`
   const replied = result === null ? '' : ' The client has its reply.'
-  const told = `The next messages have told followers that ${name} is committed.${copiesSince}${replied}`
+  const told = `The next messages tell the followers that ${name} is committed.${copiesSince}${replied}`
   add(episode, 'The followers learn of the commit', told)
 }
 
@@ -264,7 +282,7 @@ function addRepair({ trail }: Episode, add: Add): void {
   const other = `to ${conflict?.detail.follower}, which has another one at index ${conflict?.detail.index}`
   add(conflict, entries, `${entries} ${other}.`)
   const back = detailsIn(trail, 'backtracked').at(-1)
-  const begins = `For ${back?.detail.follower}, it now begins at index ${back?.detail.nextIndex}.`
+  const begins = `It now sends ${back?.detail.follower} the entries from index ${back?.detail.nextIndex} on.`
   add(back, `${back?.server} goes back`, `${back?.server} goes back in its log. ${begins}`)
   const [sent] = detailsIn(trail, 'snapshotSent')
   const lacks = `${sent?.server} no longer has the entries that it would send to ${sent?.detail.follower}`

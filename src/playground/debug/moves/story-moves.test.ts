@@ -70,18 +70,18 @@ describe('after the last step', () => {
     await debug.move('nextSubstep')
     expect(debug.state().moment).toBeNull()
     expect(story().at(-1)?.sentence).toMatch(/^y=2 is in the logs of 2 of 3 servers/u)
+    expect(inDetail(story()).at(-1)?.title).toBe('The followers store it')
   })
 
-  it('stops in detail when the voters answer, although that is known only at the win', async () => {
+  it('runs on in detail through the substeps of an election, and never goes back', async () => {
     await debug.request({ type: 'crash', server: s1, fault: null })
-    const visited = new Set<number>()
+    const titles: (string | undefined)[] = []
     for (let presses = 0; presses < 3; presses++) {
       await debug.move('nextSubstep')
-      visited.add(shown())
+      expect(debug.state().moment).toBeNull()
+      titles.push(inDetail(story()).at(-1)?.title)
     }
-    expect(visited).toContain(
-      inDetail(story()).findLast(({ title }) => title === 'The voters answer')?.event,
-    )
+    expect(titles).toEqual(['S2 asks for votes', 'The voters answer', 'S2 has a majority'])
   })
 
   it('stops in detail when the followers learn of a commit', async () => {

@@ -39,15 +39,7 @@ export async function nextStep(
   if (context.state().shown !== context.live()) return
   travel.backToPresent()
   // The user has looked back while time went on.
-  if (context.isRunning()) return
-  const [end, live] = [context.shownWorld().count, context.live()]
-  await runOn(context, isDetailed)
-  const { moment, stop } = context.state()
-  if (!isDetailed || moment !== null || stop !== null || live !== context.live()) return
-  // A substep is known only once its step has come further, so running on may have passed some. As at any past moment,
-  // an act there begins a branch.
-  const [first, ...later] = shownStory(context, true).filter(({ event }) => event > end)
-  if (first !== undefined && later.length > 0) await travel.goTo(first.event)
+  if (!context.isRunning()) await runOn(context, isDetailed)
 }
 
 /** Goes to the step before the one that is told, and from the first step to the start. */
@@ -120,8 +112,7 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
   // A step that only grows, such as an election with one more vote, is not new until it says something else.
   const hasStep = () => {
     const last = shownStory(context, isDetailed).at(-1)
-    const words = isDetailed ? 'sentence' : 'title'
-    return last?.key !== told?.key || last?.[words] !== told?.[words]
+    return last?.key !== told?.key || last?.title !== told?.title
   }
   const isWithinLimits = () => {
     const world = context.shownWorld()

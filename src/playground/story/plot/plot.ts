@@ -38,10 +38,14 @@ function withFact(plot: Plot, fact: Fact): Plot {
   const last = episodes.at(-1)
   if (last?.event !== fact.event || plot.episodes.includes(last))
     return { ...plot, episodes, loose: all }
-  const own = all.filter((each) => subjectsOf(each).some((one) => subjectsOf(last).includes(one)))
+  const own = factsAbout(last, all)
   const trail = [...last.trail, ...own].slice(-maxTrail)
   const loose = all.filter((each) => !own.includes(each))
   return { ...plot, episodes: episodes.with(-1, { ...last, trail }), loose }
+}
+
+export function factsAbout(episode: Episode, facts: readonly Fact[]): readonly Fact[] {
+  return facts.filter((fact) => subjectsOf(fact).some((one) => subjectsOf(episode).includes(one)))
 }
 
 /** Whether a fact that changes no step may make a substep. A detail that is repeated, as in a retry, is kept once. */
