@@ -42,7 +42,11 @@ export function Notices() {
     .filter((notice) => !isOver(notice))
     .slice(-shown)
   return (
-    <div className={styles.notices} data-presenting={route.isPresenting}>
+    <section
+      className={styles.notices}
+      data-presenting={route.isPresenting}
+      aria-label={newest.length > 0 ? 'Notices' : undefined}
+    >
       {!isLesson && !showsOtherServers && <Alarm />}
       {hasCluster && (
         <Region name="The offer" isSmall>
@@ -62,7 +66,7 @@ export function Notices() {
           </button>
         </div>
       ))}
-    </div>
+    </section>
   )
 }
 

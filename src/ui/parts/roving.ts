@@ -1,7 +1,8 @@
-import type { KeyboardEvent } from 'react'
-
 /** Lets the up and down keys move the focus within a list that is one tab stop. */
-export function rove(event: KeyboardEvent, list: HTMLElement | null): void {
+export function rove(
+  event: Pick<KeyboardEvent, 'key' | 'preventDefault'>,
+  list: HTMLElement | null,
+): void {
   const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
   if (step === 0 || list === null) return
   const buttons = [...list.querySelectorAll('button')]

@@ -43,9 +43,12 @@ export function Panels({ className }: { readonly className: string | undefined }
   const Part = front === 'story' || front === 'selection' ? null : parts[front]
   const tabs = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    const options = { block: 'nearest', inline: 'nearest' } as const
-    if (front !== 'story') tabs.current?.querySelector(`#tab-${front}`)?.scrollIntoView(options)
-    else tabs.current?.querySelector('[role=tablist]')?.scrollTo({ left: 0 })
+    const list = tabs.current?.querySelector('[role=tablist]')
+    // A tap on a server must not scroll the logs under the ring.
+    if (front === 'story' || front === 'selection')
+      list?.scrollTo({ left: front === 'story' ? 0 : list.scrollWidth })
+    else
+      list?.querySelector(`#tab-${front}`)?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [front])
   function choose(tab: Tab['id']): void {
     if (tab === 'selection') viewStore.setState({ selectionBehind: null })

@@ -18,7 +18,7 @@ export async function showRun(
   const compared = beside === null ? null : { a: branch, b: beside }
   // Compare needs a second branch, which this run doesn't have.
   const stage = run.stage === 'compare' && compared === null ? 'ring' : run.stage
-  viewStore.setState({ selection: run.selection, stage })
+  viewStore.setState({ selection: run.selection, selectionWithoutMenu: run.selection, stage })
   if (compared !== null) {
     viewStore.setState({
       compared: run.beside?.isFirst ? swapped(compared) : compared,

@@ -52,7 +52,7 @@ function Steps({ end }: { readonly end: ReactNode }) {
   // In detail, a step is the current one from its first substep on.
   const shown = useStoryInGrain()
   const event = shown.steps[shown.current]?.event ?? -1
-  const current = event < 0 ? -1 : steps.findIndex((step) => step.event >= event)
+  const current = event < 0 ? -1 : steps.findIndex((step) => step.event >= event || step.isUnderWay)
   const isDetailed = useIsDetailed()
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
   const earliest = useFrameStore(useStores().debugStore, (state) => shownBranch(state).earliest)

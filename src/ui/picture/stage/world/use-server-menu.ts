@@ -2,6 +2,7 @@ import { useEffect, type RefObject } from 'react'
 
 import type { ClusterState } from '../../../../playground/store/cluster-store'
 import type { ViewStore } from '../../../../playground/store/selection-store'
+import { rove } from '../../../parts/roving'
 import { useStores } from '../../../parts/stores'
 
 /** Closes the menu on the stage. Its server or link stays selected. */
@@ -22,7 +23,9 @@ export function useServerMenu(menu: RefObject<HTMLElement | null>, server: strin
       if (target.closest('[data-server]') === null) closeMenu(viewStore)
     }
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.key === 'Tab' && menu.current !== null) tabThrough(menu.current, server, event)
+      if (menu.current === null) return
+      if (event.key === 'Tab') tabThrough(menu.current, server, event)
+      else rove(event, menu.current)
     }
     document.addEventListener('pointerdown', onPointerDown)
     document.addEventListener('keydown', onKeyDown)
