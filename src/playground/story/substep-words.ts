@@ -92,7 +92,10 @@ function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const requests = sent('requestsSent').filter(isEarly)
   const asks = doing(serversOf(requests), 'asks', 'ask')
   const request = requests.findLast(({ event }) => event > (candidates.at(-1)?.event ?? 0))
-  add(request, `${asks} for votes`, `${asks} the other servers for their votes.`)
+  // Next makes a timeout and its requests happen at once, so while they are the latest news, they are told together.
+  const isLatest = election.end === null && sent('answerSent').length === 0
+  const reason = isLatest ? `${cause} ${begins} ` : ''
+  add(request, `${asks} for votes`, `${reason}${asks} the other servers for their votes.`)
 
   const answer = sent('answerSent').at(-1)
   const ballots = news

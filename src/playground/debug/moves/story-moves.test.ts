@@ -75,12 +75,14 @@ describe('after the last step', () => {
 
   it('runs on in detail through the substeps of an election, and never goes back', async () => {
     await debug.request({ type: 'crash', server: s1, fault: null })
-    const titles: (string | undefined)[] = []
+    const told = []
     for (let presses = 0; presses < 3; presses++) {
       await debug.move('nextSubstep')
       expect(debug.state().moment).toBeNull()
-      titles.push(inDetail(story()).at(-1)?.title)
+      told.push(inDetail(story()).at(-1))
     }
+    const titles = told.map((each) => each?.title)
+    expect(told[0]?.sentence).toMatch(/^S2 times out\. It begins term 2/u)
     expect(titles).toEqual(['S2 asks for votes', 'The voters answer', 'S2 has a majority'])
   })
 
