@@ -1,6 +1,5 @@
 import type { Disc, Point } from './lane'
 import {
-  isAcross,
   isStray,
   needsTie,
   placeIfRoomy,
@@ -64,12 +63,8 @@ export function arrangeNotes(layer: HTMLElement, ground: Ground, last: Arrangeme
   const measured = elements.map((element) => measure(element, last))
   const wishes = measured.filter(({ isOut }) => !isOut)
   const boxes = (omitted < omissions.length ? placeIfRoomy : placeNotes)(wishes, ground)
-  // A note's place beside its server is worth the small lines, but never a chip or a card.
-  const hasStray = wishes.some((wish, i) => {
-    const box = boxes?.[i] ?? null
-    const isParted = !wish.isMenu && isAcross(box, wish, ground.linePoints)
-    return isParted || isStray(box, wish, ground.discs)
-  })
+  // A label's place is worth the small lines, but never a chip or a card.
+  const hasStray = wishes.some((wish, i) => isStray(boxes?.[i] ?? null, wish, ground.discs))
   if (boxes === null || (hasStray && omitted === 0))
     return arrangeNotes(layer, ground, { ...emptyArrangement, omitted: omitted + 1 })
   const notes = measured.map((note) => ({ ...note, box: boxes[wishes.indexOf(note)] ?? null }))

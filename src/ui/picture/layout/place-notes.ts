@@ -213,7 +213,8 @@ function coveringCost(
   if (wish.isLabel === true && gapTo(box, anchor) > 2.4 * anchor.radius) cost += costs.apart
   const middle = { x: size.width / 2, y: size.height / 2 }
   if (keepsMiddleFree && !isMenu && gapTo(box, middle) < anchor.radius / 2) cost += costs.middle
-  if (isAcross(box, wish, linePoints)) cost += wish.isLabel === true ? costs.stray : costs.across
+  if (anchor.radius > 0 && sideOf(box, linePoints) !== sideOf(anchor, linePoints))
+    cost += wish.isLabel === true ? costs.stray : costs.across
   if (outline?.some((disc) => gapTo(box, disc) < disc.radius)) cost += costs.line
   const toEdge = Math.min(box.x, size.width - box.x) - box.width / 2
   if (size.height >= lowStage) cost += Math.max(0, edgeRoom - toEdge) * costs.edgePerPx
@@ -258,10 +259,8 @@ function isBehind(box: Box, disc: Disc, anchor: Disc): boolean {
   return distance(nearestOn({ x, y }, anchor, disc), disc) < disc.radius
 }
 
-/** Whether a line runs between a note and its server. */
-export function isAcross(box: Box | null, { anchor }: NoteWish, line: readonly Point[]): boolean {
-  if (box === null || anchor.radius === 0) return false
-  return Math.sign(offsetFrom(line, box)) !== Math.sign(offsetFrom(line, anchor))
+function sideOf(point: Point, line: readonly Point[]): number {
+  return Math.sign(offsetFrom(line, point))
 }
 
 /** The distance from the edge of a box to a point; 0 inside. */
