@@ -149,7 +149,8 @@ function commitWords({ command, stage }: EpisodeOf<'command'>, copies: Copies): 
   const title = reply?.type === 'expired' ? `${full} is committed, but not executed` : done
   const committed = commitText(command, copies)
   // An inherited entry needs the room for its own reason.
-  const again = command.isMoved && !command.isInherited ? `The client has sent ${name} again. ` : ''
+  const again =
+    command.isMoved && command.inherited === null ? `The client has sent ${name} again. ` : ''
   return {
     title,
     sentence: `${again}${committed}${repeated}${afterCommitText(operation, result, waiting)}`,
@@ -165,14 +166,16 @@ function giveUpWords(command: Command): Words {
 
 /** Why an entry is committed. A server "stores" only what is on its disk. */
 function commitText(command: Command, copies: Copies): string {
-  const { operation, server, tooFew, isInherited, isWritten } = command
+  const { operation, server, tooFew, inherited, isWritten } = command
   const name = commandName(operation)
   if (copies.inDoubt.length > 0)
     return `${server} commits ${name}. ${doing(copies.inDoubt, 'has a damaged disk', 'have damaged disks')}, so the number of copies is not known.`
   if (tooFew !== null)
     return `${server} commits ${name} with confirmed copies on the disks of ${reachText(tooFew)}, although that is no majority.`
   const logs = `${name} is in the logs of ${reachText(copies)}`
-  if (isInherited)
+  if (inherited === 'byCounting')
+    return `${logs}. ${server} commits it, although it is from an earlier term. The rule against that is off.`
+  if (inherited === 'withLater')
     return `${logs}. It is from an earlier term, so ${server} commits it only together with a newer entry.`
   if (!isWritten) return `${logs}. A majority has it on disk, so it is committed.`
   const stores = `${server} stores ${name} on ${reachText(copies)}`

@@ -114,6 +114,16 @@ describe('an entry of an earlier term', () => {
     )
   })
 
+  it('is not told as correctly committed if the rule is off', async () => {
+    expect(
+      await told(`${inherited}; hb S2; settle`, 'noop=false commitOnlyOwnTerm=false'),
+    ).toContainEqual(
+      expect.stringMatching(
+        /S2 commits it, although it is from an earlier term\. The rule against that is off\./u,
+      ),
+    )
+  })
+
   it('makes a read wait, although the client first asked a crashed server', async () => {
     const { story } = await runOf([put('1'), crashLeader, read], 1, {
       ...paperOptions,

@@ -177,7 +177,7 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const copy = isAlone ? '' : ', and begins to copy it to the followers'
   add(appended, appends, `${appends} to its own log${copy}.${loss}`)
   // A commit that does not follow from a majority of copies has its reason in its step.
-  if (command.isCommitWeak || command.tooFew !== null || command.isInherited) return
+  if (command.isCommitWeak || command.tooFew !== null || command.inherited !== null) return
 
   const stored = detailsIn(trail, 'copyStored').filter(
     ({ event }) => event > (appended?.event ?? 0) && event < episode.event,

@@ -154,7 +154,7 @@ const unsent = {
   isReplaced: false,
   isMoved: false,
   isCommitWeak: false,
-  isInherited: false,
+  inherited: null,
   waiting: null,
   forwardedTo: null,
   readBy: {},

@@ -143,9 +143,14 @@ function afterExecution(
     committedAt: world.count,
     reply,
     repeat: isRetry ? 'only' : null,
-    isInherited: entry.term < raft.currentTerm && raft.rules.commitOnlyOwnTerm,
+    inherited: entry.term < raft.currentTerm ? howInherited(raft) : null,
     waiting: waiting?.operation ?? null,
   })
+}
+
+function howInherited({ rules, log, commitIndex, currentTerm }: RaftNode): Command['inherited'] {
+  if (rules.commitOnlyOwnTerm) return 'withLater'
+  return (termAt(log, commitIndex) ?? currentTerm) < currentTerm ? 'byCounting' : null
 }
 
 function isStuckInLog({ entry, obstacle, result, isReplaced }: Command): boolean {

@@ -357,8 +357,8 @@ export interface Command {
   readonly isMoved: boolean
   /** Whether a rule is off, so that the commit does not wait for the disks of a majority. */
   readonly isCommitWeak: boolean
-  /** Whether the entry is of an earlier term, and so was committed only by a later entry (§5.4.2). */
-  readonly isInherited: boolean
+  /** How an entry of an earlier term was committed: with a later entry, or without the rule of §5.4.2, by counting its copies. */
+  readonly inherited: 'withLater' | 'byCounting' | null
   /** Another write that waited at the commit. */
   readonly waiting: Operation | null
   /** For a read: the committed value of its key when it was sent, and the last entry that had been applied. */
