@@ -1,4 +1,5 @@
 import type { Audit, Cluster, RecordedStep } from '../../runtime/cluster/cluster'
+import type { RuleName } from '../../core/raft/rule-table'
 import type { RunHeader, WorldRecord } from '../../core/world/record'
 import type { Recorded } from '../../core/world/replay'
 import type { Request } from '../../core/world/request'
@@ -78,9 +79,17 @@ interface Work {
   readonly of: number | null
 }
 
+/** A decision that a switched-off rule would have prevented, or without a rule, a crash that has damaged a disk. */
+export interface Mistake {
+  readonly event: number
+  readonly rule: RuleName | null
+}
+
 /** The result of replaying a run without one of its inputs. */
 export interface ReplayReport {
   readonly without: string
+  /** Whether the event was a mistake, and was repeated without it. */
+  readonly isMended?: true
   readonly replayed: number
   /** One sentence for each thing that could not be repeated. */
   readonly skipped: readonly string[]
@@ -202,12 +211,14 @@ export interface Debugger extends Cluster {
   forkAsOwn(): Promise<void>
   /** Moves forward event by event until the breakpoint is hit or `stopRunning` is called. */
   runUntil(breakpoint: Breakpoint): Promise<void>
+  /** Goes back to the latest earlier event that hits the breakpoint. Rejects if there is none. */
+  runBackUntil(breakpoint: Breakpoint): Promise<void>
   stopRunning(): void
   /**
    * Forks before an event, and repeats everything that was done after it. What is no longer
-   * possible is skipped and listed in the state's `report`.
+   * possible is skipped and listed in the state's `report`. If the event is a `mistake`, only that is left out of it.
    */
-  replayWithout(event: number): Promise<void>
+  replayWithout(event: number, mistake?: Mistake): Promise<void>
   /** The events of a branch from `from` to `to`, both included, as far as they are kept. */
   events(from: number, to: number, branch?: string): Promise<readonly RecordedStep[]>
   /**

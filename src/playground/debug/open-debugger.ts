@@ -47,7 +47,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     forkAsOwn: async () => (await loadMoves()).forkAsOwn(),
     settled: async () => (await loadMoves()).settled(),
     fork: async () => (await loadMoves()).fork(),
-    replayWithout: async (event) => (await loadMoves()).replayWithout(event),
+    replayWithout: async (...given) => (await loadMoves()).replayWithout(...given),
     state: context.state,
     watch: context.watch,
     subscribe: (listener) => subscribe(parts, listener),
@@ -56,6 +56,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     pauseAt: async (event) => (await loadMoves()).pauseAt(event),
     resume: async () => (await loadMoves()).resume(),
     runUntil: (breakpoint) => runUntil(parts, breakpoint),
+    runBackUntil: async (breakpoint) => (await loadMoves()).runBackUntil(breakpoint),
     stopRunning: context.abort,
     events: (from, to, branch = context.state().shown) => tree.events(branch, from, to),
     recording: async (until, branch = context.state().shown, most = Infinity) =>

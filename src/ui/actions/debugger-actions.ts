@@ -33,6 +33,12 @@ export const breakpointActions = {
     run: ({ cluster }, { breakpoint, runs }) =>
       runs === 'this' ? cluster.stopRunning() : cluster.runUntil(breakpoint),
   },
+  runBack: {
+    label: 'Run back until',
+    searchLabel: ({ breakpoint }) => `Run back until ${breakpointText(breakpoint)}`,
+    whyNot: ({ runs }) => (runs === null ? null : 'The debugger is busy.'),
+    run: ({ cluster }, { breakpoint }) => cluster.runBackUntil(breakpoint),
+  },
 } satisfies Readonly<Record<string, Action<BreakpointSubject>>>
 
 export interface HitSubject {

@@ -3,6 +3,7 @@ import { peerName } from '../../core/explain/words'
 import { RequestError } from '../../core/lib/request-error'
 import type { InFlight } from '../../core/world/world'
 import { findArrival, findSend } from '../../playground/debug/moves/find-message'
+import type { Mistake } from '../../playground/debug/debugger'
 import { shownBranch } from '../../playground/store/debug-store'
 import { select } from '../../playground/store/selection-store'
 import type { Stores } from '../parts/stores'
@@ -35,14 +36,28 @@ export const eventActions = {
   replayWithout: {
     label: 'Replay without this event',
     whyNot: ({ isRequested }) => (isRequested ? null : 'You did not cause this event.'),
-    run: async ({ cluster, viewStore }, { event }) => {
-      await cluster.replayWithout(event)
-      // The list of branches shows the result. The event doesn't exist in the new branch.
-      showPanel(viewStore, 'branches')
-      viewStore.setState({ selection: null })
-    },
+    run: (page, { event }) => replayWithout(page, event),
   },
 } satisfies Readonly<Record<string, Action<EventSubject>>>
+
+/** What the user can do with the mistake at the end of a chain of causes. */
+export const mistakeActions = {
+  replayMended: {
+    label: ({ rule }) => (rule === null ? 'Replay with the disk whole' : 'Replay with the rule on'),
+    run: (page, mistake) => replayWithout(page, mistake.event, mistake),
+  },
+} satisfies Readonly<Record<string, Action<Mistake>>>
+
+async function replayWithout(
+  { cluster, viewStore }: Stores,
+  event: number,
+  mistake?: Mistake,
+): Promise<void> {
+  await cluster.replayWithout(event, mistake)
+  // The list of branches shows the result. The event doesn't exist in the new branch.
+  showPanel(viewStore, 'branches')
+  viewStore.setState({ selection: null })
+}
 
 export interface EventMessageSubject {
   readonly event: number

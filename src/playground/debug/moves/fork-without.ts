@@ -3,6 +3,7 @@ import { inSlices } from '../../../runtime/recording/in-slices'
 import { nextName } from '../branches/branch-names'
 import type { ClusterRuns } from '../branches/cluster-runs'
 import { addFork } from '../branches/open-branches'
+import type { Mistake } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { eventOfDisks } from './act-in-past'
 import type { Travel } from './go-to'
@@ -19,6 +20,7 @@ export async function forkWithout(
   runs: ClusterRuns,
   travel: Travel,
   event: number,
+  mistake?: Mistake,
 ): Promise<void> {
   const { tree } = context
   await travel.ensurePaused()
@@ -30,7 +32,7 @@ export async function forkWithout(
     throw new RequestError('The servers are still starting there. Choose a later event.')
   await context.work('Replaying', async (onProgress) => {
     const { records, report } = await inSlices(
-      replayWithout({ left, later, before, isStopped: context.isAborted }),
+      replayWithout({ left, later, before, mistake, isStopped: context.isAborted }),
       (done) => onProgress(done, later.length),
     )
     const parent = { branch: shown, event: before.count }

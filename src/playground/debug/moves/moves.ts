@@ -23,6 +23,7 @@ export interface Moves
       | 'forkAsOwn'
       | 'replayWithout'
       | 'runUntil'
+      | 'runBackUntil'
       | 'settled'
       | 'pauseAt'
       | 'resume'
@@ -87,8 +88,10 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
         runs.isNextOwn = true
         await fork(context, travel, true).finally(() => (runs.isNextOwn = false))
       }),
-    replayWithout: (event) =>
-      run(async () => (await import('./fork-without')).forkWithout(context, runs, travel, event)),
+    replayWithout: (...given) =>
+      run(async () =>
+        (await import('./fork-without')).forkWithout(context, runs, travel, ...given),
+      ),
     async requestInPast(request) {
       const { answer } = await run(async () => {
         await rewindIfAtPause(context, runs, request)
@@ -100,5 +103,7 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     resume: () => run(() => resume(context, travel)),
     settled: () => queue.run(async () => {}),
     runUntil: (breakpoint) => run(() => runUntil(context, travel, breakpoint)),
+    runBackUntil: (breakpoint) =>
+      run(async () => (await import('./run-back')).runBackUntil(context, travel, breakpoint)),
   }
 }

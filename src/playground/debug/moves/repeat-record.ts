@@ -190,7 +190,15 @@ function repeatStep(
   const isFull = isSame(was?.diskSetting, slot.diskSetting)
     ? record.inputs[0]?.type === 'storeFailed'
     : slot.diskSetting?.isFull === true
-  return [stepOf(slot, at, inputs, isFull)]
+  return [stepOf(slot, at, [...newRules(again, slot), ...inputs], isFull)]
+}
+
+/** A server takes over a rule that only this run has switched with its next step, so that its steps keep their numbers. */
+function newRules({ step, world }: Repetition, { server }: ServerSlot): readonly RecordedInput[] {
+  if (server === null || step.before.rules === world.rules) return []
+  const { options, rules: own } = server.raft
+  const rules = { ...own, ...changedFields(step.before.rules, world.rules) }
+  return isSame(rules, own) ? [] : [{ type: 'configure', options, rules }]
 }
 
 /** An election timer that was started less than the shortest timeout ago can't have run out. */

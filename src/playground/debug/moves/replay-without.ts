@@ -10,7 +10,7 @@ import type { ReplayedStep } from '../../../core/world/replay'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
 import { requestsIn } from '../../../runtime/scenario/from-run/requests-in'
-import type { ReplayReport } from '../debugger'
+import type { Mistake, ReplayReport } from '../debugger'
 import { clientStepOf, deliver, repeatRecord, stepOf, type Repetition } from './repeat-record'
 import { requestWords } from './request-words'
 
@@ -21,6 +21,8 @@ export interface ReplayOrders {
   readonly later: readonly RecordedStep[]
   /** The world before `left`. */
   readonly before: World
+  /** With it, the event is not left out but mended: its rule is on from there, or its crash leaves the disk whole. */
+  readonly mistake?: Mistake | undefined
   readonly isStopped: () => boolean
 }
 
@@ -37,7 +39,7 @@ export interface Replayed {
  * are done.
  */
 export function* replayWithout(orders: ReplayOrders): Generator<number, Replayed> {
-  const { left, later, before, isStopped } = orders
+  const { left, later, before, mistake, isStopped } = orders
   const records: WorldRecord[] = []
   const skipped: string[] = []
   let world = before
@@ -65,7 +67,8 @@ export function* replayWithout(orders: ReplayOrders): Generator<number, Replayed
       replayed++
     for (;;) {
       const again = { step, world, at, skip }
-      const next = aftermath(world, step, at) ?? surplusArrival(again, left.applied.taken)
+      const next =
+        aftermath(world, step, at) ?? surplusArrival(again, mistake ? [] : left.applied.taken)
       if (next === null) break
       add(next)
     }
@@ -74,8 +77,17 @@ export function* replayWithout(orders: ReplayOrders): Generator<number, Replayed
   const first = { ...left, before }
   const isChosen =
     choicesIn(first).length > 0 || ['advance', 'newServer'].includes(left.record.type)
-  if (!isChosen) skipped.push('This event can’t be left out: it follows from earlier ones.')
-  repeat(first, isChosen ? leaveOut : repeatRecord)
+  if (mistake === undefined) {
+    if (!isChosen) skipped.push('This event can’t be left out: it follows from earlier ones.')
+    repeat(first, isChosen ? leaveOut : repeatRecord)
+  } else if (mistake.rule !== null) {
+    const { options, rules, at } = before
+    add({ type: 'options', options, rules: { ...rules, [mistake.rule]: true }, at })
+    repeat(first, repeatRecord)
+  } else {
+    const record = left.record.type === 'crash' ? { ...left.record, fault: null } : left.record
+    repeat({ ...first, record }, repeatRecord)
+  }
   let previous = left
   for (const [done, step] of later.entries()) {
     if (isStopped()) {
@@ -87,7 +99,11 @@ export function* replayWithout(orders: ReplayOrders): Generator<number, Replayed
     yield done + 1
   }
   const without = describeStep(left) || `Event ${left.event}.`
-  return { records, world, report: { without, replayed, skipped } }
+  return {
+    records,
+    world,
+    report: { without, replayed, skipped, ...(mistake && { isMended: true }) },
+  }
 }
 
 /** The end of a write, or the crash after a failed one, for which the first run has no record. */

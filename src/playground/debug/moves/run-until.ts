@@ -68,7 +68,7 @@ export async function resume(context: DebuggerContext, travel: Travel): Promise<
 }
 
 /** An invalid predicate never becomes true. */
-function whyNever(breakpoint: Breakpoint): string | null {
+export function whyNever(breakpoint: Breakpoint): string | null {
   if (breakpoint.type !== 'predicate') return null
   const parsed = parsePredicate(breakpoint.text)
   return parsed.type === 'wrong' ? parsed.sentence : null

@@ -1,8 +1,8 @@
-import { append, emptyList, slice, type List } from '../../../core/lib/persistent-list'
+import { append, at, emptyList, slice, type List } from '../../../core/lib/persistent-list'
 import type { Fact } from '../facts/fact'
 import { observe, observeJump, observeStart } from '../facts/observe'
 import { emptyPlot, extendPlot, type Plot } from '../plot/plot'
-import { between, lastOf } from './event-list'
+import { between, countThrough, lastOf } from './event-list'
 import type { LazyPlot, PlotVersion } from './lazy-plot'
 
 const maxVersions = 4096
@@ -22,9 +22,26 @@ export function foldPlot(lazy: LazyPlot): Plot {
 
 /** The facts of an event. In a very long run, some of the older ones are no longer kept. */
 export function factsAt(lazy: LazyPlot, event: number): readonly Fact[] {
+  return between(versionsOf(lazy), event, event).flatMap(({ plot }) => plot.facts)
+}
+
+/** The latest fact up to an event that passes a test. */
+export function lastFact(
+  lazy: LazyPlot,
+  until: number,
+  test: (fact: Fact) => boolean,
+): Fact | undefined {
+  const versions = versionsOf(lazy)
+  for (let i = countThrough(versions, until) - 1; i >= 0; i--) {
+    const fact = at(versions, i)?.plot.facts.findLast(test)
+    if (fact !== undefined) return fact
+  }
+  return undefined
+}
+
+function versionsOf(lazy: LazyPlot): List<PlotVersion> {
   foldPlot(lazy)
-  if (lazy.state.type !== 'folded') return []
-  return between(lazy.state.versions, event, event).flatMap(({ plot }) => plot.facts)
+  return lazy.state.type === 'folded' ? lazy.state.versions : emptyList()
 }
 
 function versionsAfter(versions: List<PlotVersion>, { event, state }: LazyPlot): List<PlotVersion> {

@@ -46,7 +46,11 @@ describe('what can be done, by name', () => {
       expected: ['Previous step', 'Previous event'],
       why: 'by a part of a word',
     },
-    { text: 'until', expected: ['Run until a term exceeds 4'], why: 'breakpoints are run to' },
+    {
+      text: 'until',
+      expected: ['Run until a term exceeds 4', 'Run back until a term exceeds 4'],
+      why: 'breakpoints are run to',
+    },
     { text: 'branch here', expected: [], why: 'the present needs no branch' },
     { text: 'nothing like that', expected: [], why: 'and nothing else' },
   ])('$text: $why', ({ text, expected }) => {

@@ -1,6 +1,7 @@
 import { count } from '../../../core/explain/words'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { asInLiveBranch, shownBranch } from '../../../playground/store/debug-store'
+import { lookAtEvent } from '../../../playground/store/selection-store'
 import { Icon } from '../../parts/Icon'
 import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
@@ -80,7 +81,7 @@ export function BrokenRules() {
 }
 
 function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
-  const { cluster, clusterStore, debugStore } = useStores()
+  const { cluster, clusterStore, debugStore, viewStore } = useStores()
   const { run } = useRequest('notice')
   const { violations, until } = useFrameStore(debugStore, (state) => ({
     violations: shownBranch(state).violations,
@@ -103,7 +104,7 @@ function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
     const alarm = found && asInLiveBranch(debugStore.getState(), found)
     const isSaid = clusterStore.getState().notices.some((notice) => notice.text === detail)
     if (alarm?.event !== event && !isSaid) addNotice(clusterStore, detail)
-    if (event !== null) run(() => cluster.goTo(event))
+    if (event !== null) run(() => cluster.goTo(event).then(() => lookAtEvent(viewStore, event)))
   }
 
   return (

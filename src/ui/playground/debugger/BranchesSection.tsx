@@ -215,7 +215,9 @@ function ReplayReportSection() {
   const { without, replayed, skipped } = report
   return (
     <Section title="Replay" note={`${replayed} done, ${skipped.length} skipped`}>
-      <p className="kicker">The event to leave out:</p>
+      <p className="kicker">
+        {report.isMended ? 'The mistake to undo:' : 'The event to leave out:'}
+      </p>
       <p className={styles.without}>{without}</p>
       {skipped.length > 0 && (
         <>

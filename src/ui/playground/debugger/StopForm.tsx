@@ -27,10 +27,11 @@ interface StopFormProps {
   readonly isBusy: boolean
   readonly onAdd: (breakpoint: Breakpoint) => void
   readonly onRun: (breakpoint: Breakpoint) => void
+  readonly onRunBack: (breakpoint: Breakpoint) => void
 }
 
-/** The form for a new breakpoint. The user adds it to the list, or runs until it is hit once. */
-export function StopForm({ isRunning, isBusy, onAdd, onRun }: StopFormProps) {
+/** The form for a new breakpoint. The user adds it to the list, or runs on or back until it is hit once. */
+export function StopForm({ isRunning, isBusy, onAdd, onRun, onRunBack }: StopFormProps) {
   const [draft, setDraft] = useState(firstDraft)
   const [problem, setProblem] = useState<string | null>(null)
   const form = useRef<HTMLFormElement>(null)
@@ -76,6 +77,14 @@ export function StopForm({ isRunning, isBusy, onAdd, onRun }: StopFormProps) {
       <div className={`${controls.row} ${styles.ends}`}>
         <button type="submit" className={controls.small}>
           Add breakpoint
+        </button>
+        <button
+          type="button"
+          className={controls.small}
+          disabled={isBusy}
+          onClick={() => withMade(onRunBack)}
+        >
+          {breakpointActions.runBack.label}
         </button>
         <button
           type="button"

@@ -16,12 +16,14 @@ import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { Icon } from '../../parts/Icon'
 import panel from '../../parts/Panel.module.css'
+import { Region, lazy } from '../../parts/Region'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { StopForm } from './StopForm'
 import styles from './StopWhen.module.css'
 import { switched, withBreakpoint } from './stop-draft'
+
+const StopForm = lazy(async () => (await import('./StopForm')).StopForm)
 
 /** The breakpoints: a list, a form for new ones, and buttons that run until one is hit. */
 export function StopWhen() {
@@ -77,7 +79,15 @@ export function StopWhen() {
       <StopProgress hasOwnStop={until.running === null} />
       <Problem text={until.problem} />
       {isAdding && (
-        <StopForm isRunning={isRunning} isBusy={isBusy} onRun={until.toggle} onAdd={add} />
+        <Region name="The form">
+          <StopForm
+            isRunning={isRunning}
+            isBusy={isBusy}
+            onRun={until.toggle}
+            onRunBack={until.runBack}
+            onAdd={add}
+          />
+        </Region>
       )}
     </section>
   )
@@ -166,12 +176,15 @@ export interface RunUntil {
   readonly running: string | null
   readonly problem: string | null
   readonly toggle: (breakpoint: Breakpoint) => void
+  readonly runBack: (breakpoint: Breakpoint) => void
 }
 
 /** Runs the cluster until a breakpoint is hit or the user stops it. */
 function useRunUntil(): RunUntil {
   const { perform, problem } = usePerform()
   const [running, setRunning] = useState<string | null>(null)
+  const runBack = (breakpoint: Breakpoint) =>
+    perform(offerOf(breakpointActions.runBack, { breakpoint, runs: null }))
   function toggle(breakpoint: Breakpoint): void {
     const code = breakpointCode(breakpoint)
     const runs = running === code ? 'this' : null
@@ -187,5 +200,5 @@ function useRunUntil(): RunUntil {
     }
     perform({ ...offer, run })
   }
-  return { running, problem, toggle }
+  return { running, problem, runBack, toggle }
 }

@@ -7,6 +7,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { usePolled } from '../../parts/use-polled'
 import { lastRequestOf } from '../../picture/commands/client-requests'
 import { answerText, requestText } from '../../picture/commands/client-texts'
+import { CauseChain } from './CauseChain'
 import { panelRestMs } from './use-steady-world'
 
 const most = 12
@@ -32,6 +33,7 @@ export function ClientPanel({ id }: { readonly id: string }) {
           ? 'It knows no leader, so it asks one server after another.'
           : `It believes that ${client.leaderHint} is the leader, and asks it first.`}
       </p>
+      <CauseChain selection={{ type: 'client', client: id }} />
       <Section title="Session">
         <Fields
           of={[
@@ -82,6 +84,7 @@ function ScenarioClient({ id }: { readonly id: string }) {
           ['answer', answer],
         ]}
       />
+      <CauseChain selection={{ type: 'client', client: id }} />
     </>
   )
 }

@@ -21,6 +21,9 @@ import { usePerform } from '../../actions/use-perform'
 import { entryWords } from '../../picture/logs/world/entry-words'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields, PanelHead, TermChip } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { CauseChain } from './CauseChain'
+import { whyNotCounted } from './follower-fate'
 import { useSteadyWorld } from './use-steady-world'
 
 /** One log entry: its command and client, which servers have it, and whether it can still be lost. */
@@ -32,11 +35,14 @@ export function EntryPanel({
   readonly index: LogIndex
 }) {
   const { perform } = usePerform('notice')
+  const { clusterStore } = useStores()
   const world = useSteadyWorld()
   const slot = world?.servers[server]
   if (world === null || slot === undefined) return <PanelHead title={`Index ${index}`} />
   const entry = entryAt(logOf(slot), index)
   const words = entryWords(world, server, index)
+  const whyNot = (id: ServerId, { term }: Entry) =>
+    whyNotCounted(world, clusterStore.getState(), id, { index, term })
   const offers = offersOf(entryActions, { world, slot, index, showFate })
   return (
     <>
@@ -63,12 +69,17 @@ export function EntryPanel({
                 {serversOf(world).map((id) => (
                   <tr key={id}>
                     <th scope="row">{id}</th>
-                    <td>{placeAt(world, id, index, entry)}</td>
+                    <td>
+                      {[placeAt(world, id, index, entry), whyNot(id, entry)]
+                        .filter(Boolean)
+                        .join('; ')}
+                    </td>
                   </tr>
                 ))}
               </tbody>
             </table>
           </Section>
+          <CauseChain selection={{ type: 'entry', server, index }} />
         </>
       )}
     </>

@@ -18,6 +18,7 @@ import { PanelHead, Problem, Section, TermChip } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { MessageBody } from '../../picture/message-card/MessageBody'
+import { CauseChain } from './CauseChain'
 import styles from './EventPanel.module.css'
 import { Reason, WhySection } from './WhySection'
 import { useEvent, type SeenEvent } from './use-event'
@@ -69,6 +70,7 @@ function Told({ seen }: { readonly seen: SeenEvent }) {
         <span>at {ms(applied.world.at)} ms</span>
         {id !== null && term !== undefined && <TermChip term={term}>{id} in </TermChip>}
       </PanelHead>
+      <CauseChain selection={{ type: 'event', event }} />
       <EventActions seen={seen} />
       <Reason boxes={boxes} />
       <Sentences seen={seen} />

@@ -22,6 +22,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { usePolled } from '../../parts/use-polled'
 import { DiskFaults } from '../sandbox/DiskFaults'
+import { CauseChain } from './CauseChain'
 import { DiskSection } from './DiskSection'
 import { HealthSection } from './HealthSection'
 import { MoreActions, ServerActions } from './ServerActions'
@@ -57,6 +58,7 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
         <Fields of={durableFields(slot)} />
       </Section>
       <MemorySections id={id} />
+      <CauseChain selection={{ type: 'server', server: id }} />
       <MoreActions subject={{ world, slot }} perform={perform} send={send} />
       <ConfigurationSection world={world} slot={slot} />
       {server !== null && <ValuesSection values={server.store.values} />}

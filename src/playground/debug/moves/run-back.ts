@@ -1,0 +1,41 @@
+import { RequestError } from '../../../core/lib/request-error'
+import type { Breakpoint } from '../../../runtime/recording/breakpoint'
+import { hitBy } from '../breakpoints/hits'
+import type { DebuggerContext } from '../debugger-context'
+import type { Travel } from './go-to'
+import { whyNever } from './run-until'
+
+/** The number of events that are read at a time. */
+const slice = 1000
+
+/** Searches the events before the shown one, the latest first, and goes to the first that hits a breakpoint. */
+export async function runBackUntil(
+  context: DebuggerContext,
+  travel: Travel,
+  breakpoint: Breakpoint,
+): Promise<void> {
+  const why = whyNever(breakpoint)
+  if (why !== null) throw new RequestError(why)
+  await travel.ensurePaused()
+  const { tree } = context
+  const { id, earliest } = tree.branch(context.state().shown)
+  const shown = context.shownWorld().count
+  await context.work('Running back', async (report) => {
+    for (let last = shown - 1; last > earliest; last -= slice) {
+      if (context.isAborted()) return
+      const before = await tree.worldAt(id, Math.max(earliest, last - slice))
+      const steps = await tree.events(id, before.count + 1, last)
+      const hits = steps.flatMap((step, i) => {
+        const sentence = hitBy(breakpoint, steps[i - 1]?.applied.world ?? before, step)
+        return sentence === null ? [] : { event: step.event, sentence, breakpoint }
+      })
+      const stop = hits.at(-1)
+      if (stop !== undefined) {
+        await travel.goTo(stop.event, id)
+        return context.change({ stop })
+      }
+      report(shown - before.count, shown - earliest)
+    }
+    throw new RequestError('No earlier event hits this breakpoint.')
+  })
+}

@@ -1,0 +1,92 @@
+import { sentencesOf, sentenceText } from '../../../core/explain/sentences'
+import { ruleWords } from '../../../core/raft/rule-table'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { World } from '../../../core/world/world'
+import { inSlices } from '../../../runtime/recording/in-slices'
+import { factsAt } from '../../story/timeline/fold-plot'
+import type { Timeline } from '../../story/timeline/timeline-data'
+import type { Branch, Debugger, Mistake } from '../debugger'
+import { findMistake, withRule, type Symptom } from './mistake'
+
+/** One recorded decision on the way from an effect back to its cause. */
+export interface Link {
+  readonly event: number
+  readonly sentence: string
+  /** Set for the mistake, with a sentence on what makes it one. */
+  readonly mistake?: Mistake & { readonly note: string }
+}
+
+type Source = Pick<Debugger, 'events' | 'worldAt'>
+
+const maxLinks = 6
+/** The mistake is searched in this many events before its symptom. */
+const searchedEvents = 20_000
+
+/**
+ * Why an event of a branch has happened: itself, and then its causes, back to an act of the user or a fault. If it has a
+ * symptom, the chain ends at the mistake that this depends on, if there is one.
+ */
+export async function chainOf(
+  cluster: Source,
+  { id, timeline, earliest }: Branch,
+  event: number,
+  symptom: Symptom | null,
+): Promise<readonly Link[]> {
+  const stepAt = async (at: number) => (await cluster.events(at, at, id))[0]
+  const start = Math.max(earliest, event - searchedEvents)
+  let mistake: Mistake | null = null
+  if (symptom !== null) {
+    const [first, steps] = [
+      await cluster.worldAt(start, id),
+      await cluster.events(start + 1, event, id),
+    ]
+    mistake = await inSlices(findMistake({ first, steps, symptom }))
+  }
+  const later = causesFrom(timeline, event).filter((at) => at > (mistake?.event ?? earliest))
+  // A long chain keeps its end, which is the cause.
+  const all = mistake === null ? later : [...later, mistake.event]
+  const events = all.length > maxLinks ? all.toSpliced(maxLinks - 1, all.length - maxLinks) : all
+  const links: Link[] = []
+  for (const at of events) {
+    const step = await stepAt(at)
+    if (step === undefined) break
+    if (at === mistake?.event) links.push(linkOf(mistake, await cluster.worldAt(at - 1, id), step))
+    else links.push({ event: at, sentence: textsOf(step).join(' ') })
+  }
+  return links
+}
+
+/** An event, the latest cause of its main fact, and so on. */
+function causesFrom({ plot }: Timeline, event: number): readonly number[] {
+  const events: number[] = []
+  for (let at: number | undefined = event; at !== undefined;) {
+    const effect: number = at
+    events.push(effect)
+    const facts = factsAt(plot, effect)
+    if (facts.some(({ isAct }) => isAct) && effect !== event) break
+    const caused = facts.filter(({ causes }) => causes.some((cause) => cause < effect))
+    const main = caused.findLast(({ type }) => type !== 'detail') ?? caused.at(-1)
+    at = main?.causes.findLast((cause) => cause < effect)
+  }
+  return events
+}
+
+/** Of an event's sentences, the mistake has those that its rule would change. */
+function linkOf(mistake: Mistake, before: World, step: RecordedStep): Link {
+  const { event, rule } = mistake
+  const other = rule === null ? null : withRule(rule, before, step)
+  const [told, otherwise] = [textsOf(step), other === null ? [] : textsOf(other)]
+  const prevented = told.filter((text) => !otherwise.includes(text))
+  const instead = otherwise.filter((text) => !told.includes(text))
+  const why =
+    rule === null
+      ? 'Raft needs a disk to keep what it has confirmed.'
+      : `This rule is off: “${ruleWords[rule].text}” (${ruleWords[rule].section}).`
+  const note = instead.length === 0 ? why : `${why} With it, ${instead.join(' ')}`
+  const sentence = (prevented.length > 0 ? prevented : told).join(' ')
+  return { event, sentence, mistake: { ...mistake, note } }
+}
+
+function textsOf(step: RecordedStep): readonly string[] {
+  return sentencesOf(step).map((sentence) => sentenceText({ ...sentence, section: null }))
+}

@@ -1,0 +1,43 @@
+import { termAt } from '../../../core/raft/index'
+import { logOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import type { Selection } from '../../../runtime/recording/shared-run'
+import type { Fact } from '../../story/facts/fact'
+import { lastFact } from '../../story/timeline/fold-plot'
+import type { Timeline } from '../../story/timeline/timeline-data'
+
+/** The event at which something that is selected became what it is in a world. Null if the story has no fact about it. */
+export function effectOf(
+  selection: Selection,
+  { plot }: Timeline,
+  world: World | null,
+): number | null {
+  if (selection.type === 'event') return selection.event
+  if (world === null) return null
+  return lastFact(plot, world.count, (fact) => isAbout(fact, selection, world))?.event ?? null
+}
+
+function isAbout(fact: Fact, selection: Selection, { servers }: World): boolean {
+  switch (selection.type) {
+    case 'server': {
+      const raft = servers[selection.server]?.server?.raft
+      if (fact.type !== 'vote' || fact.news.type !== 'won') return false
+      const isOwn = fact.news.server === selection.server && fact.news.term === raft?.currentTerm
+      return isOwn && raft.role.type === 'leader'
+    }
+    case 'entry': {
+      const slot = servers[selection.server]
+      if (fact.type !== 'command' || !['appended', 'committed'].includes(fact.stage)) return false
+      const { entry } = fact.command
+      return (
+        entry?.index === selection.index &&
+        !!slot &&
+        termAt(logOf(slot), entry.index) === entry.term
+      )
+    }
+    case 'client':
+      return fact.type === 'command' && fact.command.id.startsWith(`${selection.client} `)
+    default:
+      return false
+  }
+}

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest'
+
+import { logIndex, serverId } from '../../../core/raft/index'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
+import { openApp } from '../../app/testing/open-app'
+import { all, becomes, one, textsOf } from '../../app/testing/read-page'
+
+const links = '[aria-label=Causes] > li'
+const elected = 'cluster S1 S2 S3 S4 S5\nready\ntimeout S1\nsettle\n'
+
+it('one click on the verdict leads to the mistake, and a replay with its rule is safe', async () => {
+  const { user, cluster } = await openApp('#/sandbox', {
+    scenario: ruleScenarios('commitOnlyOwnTerm').off,
+  })
+  await user.click(await one('[data-testid=verdict-invariants] button'))
+  const mistake = await one(`${links}[data-mistake=true]`)
+  expect(mistake.textContent).toMatch(/^The mistake: S1 commits index 2/u)
+  expect(all(links)).toHaveLength(5)
+
+  const [goThere, replay] = mistake.querySelectorAll('button')
+  await user.click(goThere ?? expect.unreachable())
+  await becomes(() => mistake.getAttribute('aria-current'), 'step')
+  await user.click(replay ?? expect.unreachable())
+  await becomes(() => cluster.state().report?.isMended, true)
+  expect(shownBranch(cluster.state()).parent?.event).toBeGreaterThan(0)
+  expect(shownBranch(cluster.state()).violations).toEqual([])
+})
+
+it('an entry that is not committed says for each follower why', async () => {
+  const scenario = `${elected}crash S5
+put A x=1 @S1
+drop AE S1>S4
+deliver AE S1>S2,S3
+drop AER S3>S1
+`
+  const { viewStore } = await openApp('#/sandbox', { scenario })
+  viewStore.setState({ selection: { type: 'entry', server: serverId('S1'), index: logIndex(1) } })
+  await becomes(
+    () => textsOf('[aria-label=Panels] table td'),
+    [
+      'stored',
+      'stored; S1 does not know that yet',
+      'stored; its reply was lost',
+      'missing: its log ends at 0; a copy was sent, and lost',
+      'missing: its log ends at 0; it is down',
+    ],
+  )
+})
+
+it('Run back until goes to the latest earlier hit, and says if there is none', async () => {
+  const scenario = `${elected}crash S1\ntimeout S2\nsettle\nhb S2\nsettle`
+  const { cluster } = await openApp('#/sandbox', { scenario })
+  const breakpoint = { type: 'predicate', text: 'leaders == 1' } as const
+  const leaderAtStop = async () => {
+    await cluster.runBackUntil(breakpoint)
+    const servers = Object.values(cluster.state().moment?.world.servers ?? {})
+    return servers.find(({ server }) => server?.raft.role.type === 'leader')?.id
+  }
+  expect([await leaderAtStop(), await leaderAtStop()]).toEqual(['S2', 'S1'])
+  await expect(cluster.runBackUntil(breakpoint)).rejects.toThrow('No earlier event')
+})
