@@ -12,7 +12,7 @@ test.describe('a new visitor', () => {
     await expect(page).toHaveURL(/#\/learn$/)
     await view.pageLink('Sandbox').click()
     await expect(page).toHaveURL(/#\/sandbox$/)
-    await view.showPanel('Next events')
+    await view.showPanel('Debug')
     await scenario.show()
     await expect(page).toHaveURL(/#\/debug\/scenario$/)
     // A dialog that was closed leaves no step behind.

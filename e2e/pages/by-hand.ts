@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
 import type { RaftPage } from './raft-page'
+import { openDebuggerTab } from './tabs'
 
 /** The panel in which the user, while time is paused, chooses what happens next. */
 export class ByHand {
@@ -19,7 +20,7 @@ export class ByHand {
   }
 
   async open(): Promise<void> {
-    await this.page.getByRole('tab', { name: 'Next events' }).click()
+    await openDebuggerTab(this.page, 'Next events')
   }
 
   row(words: string | RegExp): Locator {
@@ -50,7 +51,7 @@ export class ByHand {
   }
 
   async stopWhenLeader(server: string): Promise<void> {
-    await this.page.getByRole('tab', { name: 'Breakpoints' }).click()
+    await openDebuggerTab(this.page, 'Breakpoints')
     await this.stopWhen.getByRole('button', { name: 'Add…' }).click()
     await this.stopWhen
       .getByLabel('When', { exact: true })

@@ -2,6 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 
 import type { Whereabouts } from '../../src/playground/api/debug-by-name'
 import { serverId, type Timer } from '../../src/core/raft/index'
+import { openDebuggerTab } from './tabs'
 
 /** Selects messages by type, sender and receivers. A field that is missing matches everything. */
 export interface MessageFilter {
@@ -115,7 +116,7 @@ export class Debug {
   }
 
   async openBranches(): Promise<void> {
-    await this.page.getByRole('tab', { name: 'Branches' }).click()
+    await openDebuggerTab(this.page, 'Branches')
   }
 
   branch(name: string): Locator {

@@ -1,5 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
+import { openDebuggerTab } from './tabs'
+
 /** The scenario editor of the debugger, and the results of its runs. */
 export class Scenario {
   readonly text: Locator
@@ -30,7 +32,7 @@ export class Scenario {
   }
 
   async show(): Promise<void> {
-    await this.page.getByRole('tab', { name: 'Scenario' }).click()
+    await openDebuggerTab(this.page, 'Scenario')
     await this.text.waitFor()
   }
 

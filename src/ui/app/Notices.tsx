@@ -79,8 +79,10 @@ function Alarm() {
   }))
   const first = useFrameStore(debugStore, (state) => found && asInLiveBranch(state, found))
   const sentence = alarmSentence(first, divergence)
+  // The time bar's sentence shows what an event has broken.
+  const isOnlySpoken = divergence === null && (first?.event ?? 0) > 0
   return (
-    <div role="alert" className={styles.alarm} data-empty={sentence === ''}>
+    <div role="alert" className={isOnlySpoken ? 'vh' : styles.alarm} data-empty={sentence === ''}>
       {sentence}
     </div>
   )

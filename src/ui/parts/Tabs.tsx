@@ -39,7 +39,11 @@ export function Tabs<T extends string>({
           aria-selected={id === chosen}
           aria-controls={`${name}-panel`}
           tabIndex={id === chosen ? 0 : -1}
-          onClick={() => onChoose(id)}
+          onClick={({ detail, currentTarget }) => {
+            // After a click with a pointer, the arrow keys step through the run as before.
+            if (detail > 0) currentTarget.blur()
+            onChoose(id)
+          }}
         >
           {words}
         </button>

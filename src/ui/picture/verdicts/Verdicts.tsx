@@ -1,6 +1,6 @@
 import { count } from '../../../core/explain/words'
 import { addNotice } from '../../../playground/store/cluster-store'
-import { asInLiveBranch, shownBranch } from '../../../playground/store/debug-store'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { lookAtEvent } from '../../../playground/store/selection-store'
 import { Icon } from '../../parts/Icon'
 import { usePicture } from '../../parts/picture-context'
@@ -99,12 +99,10 @@ function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
   })
 
   function explain(): void {
-    // The alarm already names the first broken invariant of the running servers.
-    const [found] = clusterStore.getState().audit?.violations ?? []
-    const alarm = found && asInLiveBranch(debugStore.getState(), found)
-    const isSaid = clusterStore.getState().notices.some((notice) => notice.text === detail)
-    if (alarm?.event !== event && !isSaid) addNotice(clusterStore, detail)
     if (event !== null) run(() => cluster.goTo(event).then(() => lookAtEvent(viewStore, event)))
+    // An event's panel says what it has broken. What was wrong from the start has no event.
+    const isSaid = clusterStore.getState().notices.some((notice) => notice.text === detail)
+    if ((event ?? 0) === 0 && !isSaid) addNotice(clusterStore, detail)
   }
 
   return (

@@ -39,12 +39,10 @@ describe('the verdicts in the header', () => {
     const app = await openPicture(`${staleRead}heal\nhb S1\nsettle`, header)
     await app.press('a read was wrong')
     await becomes(() => app.debugStore.getState().moment === null, false)
-    const { notices } = app.clusterStore.getState()
-    expect(notices.map(({ text }) => text)).toMatchInlineSnapshot(`
-      [
-        "B read x as 1 after A was told that x=2 is done. It was a local read, which may be stale.",
-      ]
-    `)
+    expect(attributesOf(safety, 'title')).toEqual([
+      'B read x as 1 after A was told that x=2 is done. It was a local read, which may be stale.',
+    ])
+    await becomes(() => app.viewStore.getState().selection, { type: 'event', event: 16 })
     expect(app.debugStore.getState().moment?.event).toMatchInlineSnapshot(`16`)
     await seesTexts(safety, ['a read was wrong'])
     await app.cluster.goTo(15)

@@ -219,17 +219,6 @@ function ReplayReportSection() {
         {report.isMended ? 'The mistake to undo:' : 'The event to leave out:'}
       </p>
       <p className={styles.without}>{without}</p>
-      {skipped.length > 0 && (
-        <>
-          <p className="kicker">No longer possible:</p>
-          <ol className={styles.skipped}>
-            {skipped.map((sentence, i) => (
-              // The same sentence may occur twice.
-              <li key={`${i} ${sentence}`}>{sentence}</li>
-            ))}
-          </ol>
-        </>
-      )}
     </Section>
   )
 }

@@ -23,6 +23,7 @@ import { isQuiet } from '../../picture/layout/detail'
 import { MessageShape } from '../../picture/links/MessageShape'
 import styles from './NextSection.module.css'
 import { eventWords, untilWords } from './next-words'
+import { ShownState } from './ShownState'
 import { useForeseen } from './use-foreseen'
 
 /** Rows shown at first, and added by each press of the button. Nine servers and a client have up to about 80. */
@@ -39,6 +40,7 @@ export function NextSection() {
       <h2 id="next-title" className="vh">
         Next events
       </h2>
+      {world !== null && <ShownState world={world} />}
       {world !== null && (
         <span className={`kicker ${styles.unit}`} aria-hidden="true">
           ms

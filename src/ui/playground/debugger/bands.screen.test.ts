@@ -100,8 +100,6 @@ describe('the panel of branches', () => {
     app.debugStore.setState({
       report: { without: 'S1 crashes.', replayed: 4, skipped: ['Restart S1.'] },
     })
-    await sees(
-      'Replay 4 done, 1 skipped The event to leave out: S1 crashes. No longer possible: Restart S1.',
-    )
+    await sees('Replay 4 done, 1 skipped The event to leave out: S1 crashes.')
   })
 })

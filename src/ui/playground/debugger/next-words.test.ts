@@ -45,8 +45,8 @@ describe('an event that can come next', () => {
     const { ask, words } = setUp()
     await ask(campaign, { type: 'crash', server: s2, fault: null })
     expect(words().toSorted()).toEqual([
-      'RequestVote, S1 to S2',
-      'RequestVote, S1 to S3',
+      'RequestVote, S1 to S2, term 1',
+      'RequestVote, S1 to S3, term 1',
       'S1 times out',
       'S2 has crashed: no timer, no inbox',
       'S3 times out',

@@ -9,11 +9,14 @@ import type { NextEvent } from '../../../core/world/next-events'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 
-/** An event that can happen next, in a few words: "heartbeat, S1 to S2". */
+/** An event that can happen next, in a few words: "heartbeat, S1 to S2, term 3". */
 export function eventWords(choice: NextEvent, world: World): string {
   const { kind, peer, flying, timer, blocked } = choice
-  if (flying !== null)
-    return `${saidBy(flying.message)}, ${peerName(flying.from)} to ${peerName(flying.to)}`
+  if (flying !== null) {
+    const { message, from, to } = flying
+    const term = 'term' in message ? `, term ${message.term}` : ''
+    return `${saidBy(message)}, ${peerName(from)} to ${peerName(to)}${term}`
+  }
   if (timer !== null) return `${peer} ${timers[timer]}`
   switch (kind) {
     case 'write':

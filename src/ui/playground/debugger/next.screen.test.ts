@@ -71,7 +71,9 @@ describe('what can happen next', () => {
     press('RequestVote, S1 to S2')
     await waitFor(() => expect(actions()).toContain('Hold'))
     press('Hold')
-    await waitFor(() => expect(names()).toContain('RequestVote, S1 to S2, That message is held.'))
+    await waitFor(() =>
+      expect(names()).toContain('RequestVote, S1 to S2, term 1, That message is held.'),
+    )
     expect(actions()).toEqual(['Deliver', 'Drop', 'Release', 'Duplicate'])
     const [deliver] = all('ol .btn')
     expect(deliver).toMatchObject({ disabled: true })
@@ -132,8 +134,8 @@ describe('what a row asks of the cluster', () => {
     await stores.cluster.request({ type: 'crash', server: s1, fault: null })
     await stores.press(/^S1 has crashed/u)
     await seesTexts('ol > li', [
-      'vote? RequestVote, S1 to S2 step +13',
-      'vote? RequestVote, S1 to S3 +13',
+      'vote? RequestVote, S1 to S2, term 1 step +13',
+      'vote? RequestVote, S1 to S3, term 1 +13',
       'S2 times out +204',
       'S3 times out +297',
       'S1 has crashed: no timer, no inbox Restart S1 has crashed: no timer, no inbox.',

@@ -1,3 +1,5 @@
+import { useState } from 'react'
+
 import { capital, grouped } from '../../../core/explain/words'
 import { chainOf, type Link } from '../../../playground/debug/why/chain'
 import { effectOf } from '../../../playground/debug/why/effect'
@@ -22,11 +24,12 @@ const restMs = 250
 /** Why an event has happened, a server leads, an entry is in its log, or a client's command is where it is. */
 export function CauseChain({ selection }: { readonly selection: Selection }) {
   const { cluster, clusterStore, debugStore } = useStores()
-  const event = useFrameStore(
+  const effect = useFrameStore(
     debugStore,
     (state) => effectOf(selection, shownBranch(state).timeline, clusterStore.getState().world),
     restMs,
   )
+  const [event, setEvent] = useState(effect)
   const violation = useFrameStore(debugStore, (state) =>
     shownBranch(state).violations.find((each) => each.event === event),
   )
@@ -35,6 +38,9 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
   const links = useReadInBranch(event === null ? null : `${event} ${symptom !== null}`, () =>
     chainOf(cluster, shownBranch(cluster.state()), event ?? 0, symptom),
   )
+  // A click on a cause selects its event, and the chain stays.
+  const isInChain = selection.type === 'event' && links?.some((link) => link.event === effect)
+  if (effect !== event && isInChain !== true) setEvent(effect)
   if (symptom === null && (links == null || links.length < 2)) return null
   return (
     <Section title="Causes" note="the latest first">

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { logIndex, serverId } from '../../../core/raft/index'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
-import { openApp } from '../../app/testing/open-app'
+import { openApp, sees } from '../../app/testing/open-app'
 import { all, becomes, one, textsOf } from '../../app/testing/read-page'
 
 const links = '[aria-label=Causes] > li'
@@ -21,6 +21,7 @@ it('one click on the verdict leads to the mistake, and a replay with its rule is
   const [goThere, replay] = mistake.querySelectorAll('button')
   await user.click(goThere ?? expect.unreachable())
   await becomes(() => mistake.getAttribute('aria-current'), 'step')
+  await sees('Shown now')
   await user.click(replay ?? expect.unreachable())
   await becomes(() => cluster.state().report?.isMended, true)
   expect(shownBranch(cluster.state()).parent?.event).toBeGreaterThan(0)

@@ -1,9 +1,6 @@
-import { useEffect, useRef, type ComponentType } from 'react'
+import { useEffect, useRef } from 'react'
 
 import { peerName } from '../../../core/explain/words'
-import { get } from '../../../core/lib/persistent-map'
-import type { MessageId } from '../../../core/server/messages'
-import type { World } from '../../../core/world/world'
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { panelOf } from '../../../playground/store/navigate'
@@ -11,36 +8,30 @@ import type { Selection } from '../../../playground/store/selection-store'
 import type { DebugTab } from '../../../route'
 import type { StageView } from '../../../runtime/recording/shared-run'
 import { showPanel } from '../../actions/page-actions'
-import { Region, lazy } from '../../parts/Region'
+import { Region } from '../../parts/Region'
 import { Tabs } from '../../parts/Tabs'
 import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { cardStore } from '../../picture/message-card/card-store'
-import { SelectionPanel } from '../inspector/Inspector'
 import { LinkTitle } from '../sharing/LinkTitle'
 import { StoryList } from '../story/StoryList'
+import { useHasDebugColumn } from './DebugColumn'
+import { debuggerTabs, Panel, Selected, usePanelSelection } from './panel-parts'
 import styles from './Panels.module.css'
 
-const parts: Readonly<Record<Exclude<DebugTab, 'story'>, ComponentType>> = {
-  next: lazy(async () => (await import('../debugger/NextSection')).NextSection),
-  breakpoints: lazy(async () => (await import('../debugger/StopWhen')).StopWhen),
-  branches: lazy(async () => (await import('../debugger/BranchesSection')).BranchesSection),
-  scenario: lazy(async () => (await import('../scenarios/ScenarioPanel')).ScenarioPanel),
-  commands: lazy(async () => (await import('../sandbox/CommandsPanel')).CommandsPanel),
-  chaos: lazy(async () => (await import('../chaos/ChaosPanel')).ChaosPanel),
-}
-
-/** The story, and beside it one more panel: the selection, or the one whose tab the user chose. */
+/** The story, and beside it one more panel, unless that has a column: the selection, or the one whose tab the user chose. */
 export function Panels({ className }: { readonly className: string | undefined }) {
   const { cluster, viewStore } = useStores()
   const panel = useFrameStore(viewStore, ({ route }) => panelOf(route))
   const hasChaos = useFrameStore(chaosStoreOf(cluster), ({ report }) => report !== null)
-  const selection = usePanelSelection()
+  const hasColumn = useHasDebugColumn()
+  const selected = usePanelSelection()
+  const selection = hasColumn ? null : selected
   const behind = useFrameStore(viewStore, (state) => state.selectionBehind)
   const inFront = selection === behind ? null : selection
-  const front = inFront === null ? panel : 'selection'
-  const Part = front === 'story' || front === 'selection' ? null : parts[front]
+  const chosen = hasColumn && panel !== 'story' ? 'next' : panel
+  const front = inFront === null ? chosen : 'selection'
+  const beside = hasColumn ? 'story' : front
   const tabs = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const list = tabs.current?.querySelector('[role=tablist]')
@@ -52,7 +43,7 @@ export function Panels({ className }: { readonly className: string | undefined }
   }, [front])
   function choose(tab: Tab['id']): void {
     if (tab === 'selection') viewStore.setState({ selectionBehind: null })
-    else showPanel(viewStore, tab)
+    else showPanel(viewStore, hasColumn && tab === chosen ? 'story' : tab)
     // On a phone, only the tabs are in view at first.
     tabs.current?.parentElement?.scrollIntoView({ block: 'nearest' })
   }
@@ -64,7 +55,7 @@ export function Panels({ className }: { readonly className: string | undefined }
           name="tab"
           label="Panels"
           className={styles.tabs}
-          tabs={tabsOf(panel, selection, hasChaos)}
+          tabs={tabsOf(hasColumn ? 'story' : panel, selection, hasChaos)}
           chosen={front}
           onChoose={choose}
         />
@@ -75,8 +66,8 @@ export function Panels({ className }: { readonly className: string | undefined }
         role="tabpanel"
         aria-labelledby={`tab-${front}`}
         className={styles.body}
-        data-tab={front}
-        data-beside={front !== 'story'}
+        data-tab={beside}
+        data-beside={beside !== 'story'}
       >
         <div className={styles.story}>
           <LinkTitle className={styles.linkTitle} />
@@ -85,47 +76,10 @@ export function Panels({ className }: { readonly className: string | undefined }
           </Region>
         </div>
         {inFront !== null && <Selected selection={inFront} />}
-        {Part !== null && (
-          <div key={front} className={styles.beside}>
-            <Region name="This panel">
-              <Part />
-            </Region>
-          </div>
-        )}
+        {beside !== 'story' && beside !== 'selection' && <Panel name={beside} />}
       </div>
     </aside>
   )
-}
-
-function Selected({ selection }: { readonly selection: Selection }) {
-  const box = useRef<HTMLElement>(null)
-  // A new selection begins at the top, with its name and its buttons.
-  useEffect(() => {
-    box.current?.scrollTo(0, 0)
-  }, [selection])
-  return (
-    <section
-      ref={box}
-      className={styles.beside}
-      aria-label="Inspector"
-      data-selection={selection.type}
-    >
-      <SelectionPanel selection={selection} />
-    </section>
-  )
-}
-
-/** The selection, unless its card on the stage shows it already. */
-function usePanelSelection(): Selection | null {
-  const { clusterStore, viewStore } = useStores()
-  const selection = useFrameStore(viewStore, (state) => state.selection)
-  const view = useFrameStore(viewStore, (state) => state.stage)
-  const card = useFrameStore(cardStore, (state) => state.id)
-  const hasPanel = useFrameStore(
-    clusterStore,
-    ({ world }) => world !== null && !hasOwnCard(selection, { world, view, card }),
-  )
-  return hasPanel ? selection : null
 }
 
 const viewWords: Readonly<Record<StageView, string>> = {
@@ -161,15 +115,11 @@ interface Tab {
   readonly words: string
 }
 
-/** The tabs above the panels. Those of the commands, of chaos and of the selection come when they are needed. */
+/** The tabs above the panels. At first there are two, and the others come when they are needed. */
 function tabsOf(panel: DebugTab, selection: Selection | null, hasChaos: boolean): Tab[] {
-  const tabs: Tab[] = [
-    { id: 'story', words: 'Story' },
-    { id: 'next', words: 'Next events' },
-    { id: 'breakpoints', words: 'Breakpoints' },
-    { id: 'branches', words: 'Branches' },
-    { id: 'scenario', words: 'Scenario' },
-  ]
+  const tabs: Tab[] = [{ id: 'story', words: 'Story' }]
+  if (debuggerTabs.some(({ id }) => id === panel)) tabs.push(...debuggerTabs)
+  else tabs.push({ id: 'next', words: 'Debug' })
   if (panel === 'commands') tabs.push({ id: 'commands', words: 'Commands' })
   if (panel === 'chaos' || hasChaos) tabs.push({ id: 'chaos', words: 'Chaos' })
   if (selection !== null) tabs.push({ id: 'selection', words: nameOf(selection) })
@@ -191,17 +141,4 @@ function nameOf(selection: Selection): string {
     case 'event':
       return 'Event'
   }
-}
-
-interface Picture {
-  readonly world: World
-  readonly view: StageView
-  /** The message whose card is open. */
-  readonly card: MessageId | null
-}
-
-/** Whether the selection is a message that has its card on the ring, or will have it in the next frame. */
-function hasOwnCard(selection: Selection | null, { world, view, card }: Picture): boolean {
-  if (selection?.type !== 'message' || view !== 'ring') return false
-  return selection.id === card || get(world.inFlight, selection.id) !== undefined
 }

@@ -16,6 +16,7 @@ import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
 import { Tools } from '../sandbox/Tools'
 import { LinkTitle } from '../sharing/LinkTitle'
 import { Transport } from '../transport/Transport'
+import { DebugColumn, useHasDebugColumn } from './DebugColumn'
 import { Panels } from './Panels'
 import styles from './Screen.module.css'
 import { StopPresenting } from './StopPresenting'
@@ -28,7 +29,7 @@ const CompareView = lazy(async () => (await import('../compare/CompareView')).Co
 const ChaosSummary = lazy(async () => (await import('../chaos/ChaosReport')).ChaosSummary)
 
 /**
- * The sandbox: the stage with its tools, the logs with the panels, and the time bar. Present is the same screen
+ * The sandbox: the stage with its tools, the logs with the panels, the debugger's column, and the time bar. Present is the same screen
  * without the panels. The style sheet arranges the parts for each size of window.
  */
 export function Screen() {
@@ -44,6 +45,7 @@ function Parts() {
   const view = useFrameStore(viewStore, (state) => state.stage)
   const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
   const panel = useFrameStore(viewStore, ({ route }) => panelOf(route))
+  const hasColumn = useHasDebugColumn()
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world).length)
   const variables: CSSProperties & Record<'--servers', number> = { '--servers': servers }
   const main = useRef<HTMLElement>(null)
@@ -65,6 +67,7 @@ function Parts() {
         className={styles.main}
         style={variables}
         data-view={view}
+        data-column={hasColumn}
         data-front={isPresenting ? 'none' : panel}
       >
         <h1 className="vh">Raft playground</h1>
@@ -92,6 +95,7 @@ function Parts() {
         )}
         <div className={styles.dock} data-dock />
         {isPresenting ? <PresentCorner /> : <Panels className={styles.panels} />}
+        {hasColumn && <DebugColumn className={styles.column} />}
       </main>
     </div>
   )

@@ -11,6 +11,7 @@ import { DialogContext } from '../../parts/Dialog'
 import { LogGrid } from '../../picture/logs/world/LogGrid'
 import { useSteadyWorld } from '../inspector/use-steady-world'
 import { Tools } from '../sandbox/Tools'
+import { DebugColumn } from './DebugColumn'
 import { Panels } from './Panels'
 
 const scenario = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput A x=1 @S1\nsettle\nheartbeat S1\nsettle'
@@ -47,7 +48,7 @@ const cases: readonly Case[] = [
   { name: 'the story', Part: panels, text: 'S1 wins' },
   {
     name: 'the breakpoints',
-    Part: panels,
+    Part: () => createElement(DebugColumn, { className: undefined }),
     text: 'Time pauses when',
     address: '#/debug/breakpoints',
   },

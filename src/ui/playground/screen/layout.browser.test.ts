@@ -158,10 +158,10 @@ describe('the layout of the screen', () => {
     async (stage) => {
       const { viewStore } = await open('sandbox', 1280, 720)
       viewStore.setState({ stage })
-      await patiently(() => expect(all(`[data-view=${stage}] [role=tablist]`)).toHaveLength(1))
+      await page.getByRole('tab', { name: 'Debug' }).click()
+      await patiently(() => expect(all(`[data-view=${stage}] [role=tablist]`)).toHaveLength(2))
       await document.fonts.ready
-      const [tabs] = all('[aria-label=Panels] [role=tablist]')
-      expect(tabs?.scrollWidth).toBe(tabs?.clientWidth)
+      for (const tabs of all('[role=tablist]')) expect(tabs.scrollWidth).toBe(tabs.clientWidth)
     },
   )
 

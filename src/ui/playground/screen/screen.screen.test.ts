@@ -41,26 +41,43 @@ describe('the screen', () => {
     await openApp('#/sandbox', { scenario, only, size: { width, height } })
     await becomes(parts, 'ring tools logs story')
     expect(textsOf(frontTab)).toEqual(['Story'])
+    expect(textsOf('[role=tab]')).toEqual(['Story', 'Debug'])
   })
 
   it.each([
-    ['#/debug', 'Next events'],
-    ['#/debug/breakpoints', 'Breakpoints'],
-    ['#/debug/branches', 'Branches'],
-    ['#/debug/scenario', 'Scenario'],
-    ['#/debug/commands', 'Commands'],
-    ['#/debug/chaos', 'Chaos'],
-  ])('opens %s with %s in front, and the story beside it', async (address, tab) => {
+    ['#/debug', ['Debug', 'Next events']],
+    ['#/debug/breakpoints', ['Debug', 'Breakpoints']],
+    ['#/debug/branches', ['Debug', 'Branches']],
+    ['#/debug/scenario', ['Scenario']],
+    ['#/debug/commands', ['Commands']],
+    ['#/debug/chaos', ['Chaos']],
+  ])('opens %s with %s in front, and the story beside it', async (address, tabs) => {
     const app = await openApp(address, { scenario, only })
-    await seesTexts(frontTab, [tab])
+    await seesTexts(frontTab, tabs)
     await becomes(() => parts().startsWith('ring tools logs story'), true)
     await app.press('Story')
     await becomes(parts, 'ring tools logs story')
     expect(location.hash).toBe('#/sandbox')
   })
 
-  it('puts a selection beside the story, and keeps it while another panel is in front', async () => {
-    const app = await openApp('#/debug', { scenario, only })
+  it('has the next events and the selection in one column, which Debug opens and closes', async () => {
+    const app = await openApp('#/sandbox', { scenario, only })
+    const debug = await one('#tab-next')
+    await app.user.click(debug)
+    select(app.viewStore, { type: 'server', server: s1 })
+    await becomes(parts, 'ring tools logs story selection next')
+    const { world } = app.clusterStore.getState()
+    await seesTexts('[data-testid=shown-state]', [
+      `Event ${world?.count} commitIndex S1 0 S2 0 S3 0`,
+    ])
+    // A tab with the focus would take the arrow keys.
+    expect(document.activeElement).toBe(document.body)
+    await app.user.click(debug)
+    await seesTexts('[aria-label=Debugger]', [])
+  })
+
+  it('keeps a selection while another panel is in front, in a narrow window', async () => {
+    const app = await openApp('#/debug', { scenario, only, size: { width: 900, height: 760 } })
     await becomes(parts, 'ring tools logs story next')
     select(app.viewStore, { type: 'server', server: s1 })
     await becomes(parts, 'ring tools logs story selection')

@@ -1,0 +1,88 @@
+import { useEffect, useRef, type ComponentType } from 'react'
+
+import { get } from '../../../core/lib/persistent-map'
+import type { MessageId } from '../../../core/server/messages'
+import type { World } from '../../../core/world/world'
+import type { Selection } from '../../../playground/store/selection-store'
+import type { DebugTab } from '../../../route'
+import type { StageView } from '../../../runtime/recording/shared-run'
+import { Region, lazy } from '../../parts/Region'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { cardStore } from '../../picture/message-card/card-store'
+import { SelectionPanel } from '../inspector/Inspector'
+import styles from './Panels.module.css'
+
+type PanelName = Exclude<DebugTab, 'story'>
+
+const parts: Readonly<Record<PanelName, ComponentType>> = {
+  next: lazy(async () => (await import('../debugger/NextSection')).NextSection),
+  breakpoints: lazy(async () => (await import('../debugger/StopWhen')).StopWhen),
+  branches: lazy(async () => (await import('../debugger/BranchesSection')).BranchesSection),
+  scenario: lazy(async () => (await import('../scenarios/ScenarioPanel')).ScenarioPanel),
+  commands: lazy(async () => (await import('../sandbox/CommandsPanel')).CommandsPanel),
+  chaos: lazy(async () => (await import('../chaos/ChaosPanel')).ChaosPanel),
+}
+
+/** The tabs behind *Debug*. */
+export const debuggerTabs = [
+  { id: 'next', words: 'Next events' },
+  { id: 'breakpoints', words: 'Breakpoints' },
+  { id: 'branches', words: 'Branches' },
+  { id: 'scenario', words: 'Scenario' },
+] as const
+
+export function Panel({ name }: { readonly name: PanelName }) {
+  const Part = parts[name]
+  return (
+    <div key={name} className={styles.beside}>
+      <Region name="This panel">
+        <Part />
+      </Region>
+    </div>
+  )
+}
+
+export function Selected({ selection }: { readonly selection: Selection }) {
+  const box = useRef<HTMLElement>(null)
+  // A new selection begins at the top, with its name and its buttons.
+  useEffect(() => {
+    box.current?.scrollTo(0, 0)
+  }, [selection])
+  return (
+    <section
+      ref={box}
+      className={styles.beside}
+      aria-label="Inspector"
+      data-selection={selection.type}
+    >
+      <SelectionPanel selection={selection} />
+    </section>
+  )
+}
+
+/** The selection, unless its card on the stage shows it already. */
+export function usePanelSelection(): Selection | null {
+  const { clusterStore, viewStore } = useStores()
+  const selection = useFrameStore(viewStore, (state) => state.selection)
+  const view = useFrameStore(viewStore, (state) => state.stage)
+  const card = useFrameStore(cardStore, (state) => state.id)
+  const hasPanel = useFrameStore(
+    clusterStore,
+    ({ world }) => world !== null && !hasOwnCard(selection, { world, view, card }),
+  )
+  return hasPanel ? selection : null
+}
+
+interface Picture {
+  readonly world: World
+  readonly view: StageView
+  /** The message whose card is open. */
+  readonly card: MessageId | null
+}
+
+/** Whether the selection is a message that has its card on the ring, or will have it in the next frame. */
+function hasOwnCard(selection: Selection | null, { world, view, card }: Picture): boolean {
+  if (selection?.type !== 'message' || view !== 'ring') return false
+  return selection.id === card || get(world.inFlight, selection.id) !== undefined
+}
