@@ -1,3 +1,4 @@
+import { shownName } from '../../../core/invariants/shown-name'
 import { RequestError } from '../../../core/lib/request-error'
 import type { Breakpoint } from '../../../runtime/recording/breakpoint'
 import { hitBy } from '../breakpoints/hits'
@@ -18,15 +19,22 @@ export async function runBackUntil(
   if (why !== null) throw new RequestError(why)
   await travel.ensurePaused()
   const { tree } = context
-  const { id, earliest } = tree.branch(context.state().shown)
+  const { id, earliest, violations } = tree.branch(context.state().shown)
   const shown = context.shownWorld().count
+  function brokenAt(event: number): string | null {
+    const violation = violations.find((each) => each.event === event)
+    return violation === undefined ? null : `${shownName(violation)} is violated`
+  }
   await context.work('Running back', async (report) => {
     for (let last = shown - 1; last > earliest; last -= slice) {
       if (context.isAborted()) return
       const before = await tree.worldAt(id, Math.max(earliest, last - slice))
       const steps = await tree.events(id, before.count + 1, last)
       const hits = steps.flatMap((step, i) => {
-        const sentence = hitBy(breakpoint, steps[i - 1]?.applied.world ?? before, step)
+        const sentence =
+          breakpoint.type === 'violation'
+            ? brokenAt(step.event)
+            : hitBy(breakpoint, steps[i - 1]?.applied.world ?? before, step)
         return sentence === null ? [] : { event: step.event, sentence, breakpoint }
       })
       const stop = hits.at(-1)

@@ -14,6 +14,8 @@ export function effectOf(
 ): number | null {
   if (selection.type === 'event') return selection.event
   if (world === null) return null
+  const isServer = selection.type === 'server'
+  if (isServer && world.servers[selection.server]?.server?.raft.role.type !== 'leader') return null
   return lastFact(plot, world.count, (fact) => isAbout(fact, selection, world))?.event ?? null
 }
 
@@ -22,8 +24,7 @@ function isAbout(fact: Fact, selection: Selection, { servers }: World): boolean 
     case 'server': {
       const raft = servers[selection.server]?.server?.raft
       if (fact.type !== 'vote' || fact.news.type !== 'won') return false
-      const isOwn = fact.news.server === selection.server && fact.news.term === raft?.currentTerm
-      return isOwn && raft.role.type === 'leader'
+      return fact.news.server === selection.server && fact.news.term === raft?.currentTerm
     }
     case 'entry': {
       const slot = servers[selection.server]

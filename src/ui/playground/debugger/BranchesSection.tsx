@@ -219,6 +219,8 @@ function ReplayReportSection() {
         {report.isMended ? 'The mistake to undo:' : 'The event to leave out:'}
       </p>
       <p className={styles.without}>{without}</p>
+      {skipped.length > 0 && <p className="kicker">First skipped: {skipped[0]}</p>}
+      {skipped.length > 1 && <p className="kicker">Last: {skipped.at(-1)}</p>}
     </Section>
   )
 }

@@ -98,8 +98,10 @@ describe('the panel of branches', () => {
   it('reports what a replay had to skip', async () => {
     const app = await open()
     app.debugStore.setState({
-      report: { without: 'S1 crashes.', replayed: 4, skipped: ['Restart S1.'] },
+      report: { without: 'S1 crashes.', replayed: 4, skipped: ['Restart S1.', 'Cut.', 'Stopped.'] },
     })
-    await sees('Replay 4 done, 1 skipped The event to leave out: S1 crashes.')
+    await sees(
+      'Replay 4 done, 3 skipped The event to leave out: S1 crashes. First skipped: Restart S1. Last: Stopped.',
+    )
   })
 })

@@ -1,9 +1,12 @@
 import { useState } from 'react'
 
+import { withoutRunIds } from '../../../core/explain/phrase'
 import { capital, grouped } from '../../../core/explain/words'
+import { shownName } from '../../../core/invariants/shown-name'
 import { chainOf, type Link } from '../../../playground/debug/why/chain'
 import { effectOf } from '../../../playground/debug/why/effect'
 import type { Symptom } from '../../../playground/debug/why/mistake'
+import type { Branch } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
 import type { Selection } from '../../../playground/store/selection-store'
 import { offerOf } from '../../actions/action'
@@ -21,15 +24,28 @@ import { useReadInBranch } from './use-event'
 /** How often the chain may change while time runs, in milliseconds. */
 const restMs = 250
 
+/** A chain whose causes the user visits. It stays while one of them is shown, although its effect is yet to come. */
+interface Visit {
+  readonly branch: Branch['id']
+  readonly effect: number | null
+  readonly links: readonly Link[]
+}
+
 /** Why an event has happened, a server leads, an entry is in its log, or a client's command is where it is. */
 export function CauseChain({ selection }: { readonly selection: Selection }) {
   const { cluster, clusterStore, debugStore } = useStores()
-  const effect = useFrameStore(
+  const [visit, setVisit] = useState<Visit | null>(null)
+  const event = useFrameStore(
     debugStore,
-    (state) => effectOf(selection, shownBranch(state).timeline, clusterStore.getState().world),
+    (state) => {
+      const { id, timeline } = shownBranch(state)
+      const { world } = clusterStore.getState()
+      const at = selection.type === 'event' ? selection.event : world?.count
+      const isVisiting = visit?.branch === id && visit.links.some((link) => link.event === at)
+      return isVisiting ? visit.effect : effectOf(selection, timeline, world)
+    },
     restMs,
   )
-  const [event, setEvent] = useState(effect)
   const violation = useFrameStore(debugStore, (state) =>
     shownBranch(state).violations.find((each) => each.event === event),
   )
@@ -38,18 +54,25 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
   const links = useReadInBranch(event === null ? null : `${event} ${symptom !== null}`, () =>
     chainOf(cluster, shownBranch(cluster.state()), event ?? 0, symptom),
   )
-  // A click on a cause selects its event, and the chain stays.
-  const isInChain = selection.type === 'event' && links?.some((link) => link.event === effect)
-  if (effect !== event && isInChain !== true) setEvent(effect)
   if (symptom === null && (links == null || links.length < 2)) return null
   return (
     <Section title="Causes" note="the latest first">
-      {symptom !== null && <p className={styles.symptom}>{violation?.detail ?? wrong?.sentence}</p>}
+      {symptom !== null && (
+        <p className={styles.symptom}>
+          {violation
+            ? `${shownName(violation)}: ${withoutRunIds(violation.detail)}`
+            : wrong?.sentence}
+        </p>
+      )}
       {links === undefined && <p>Looking for the mistake…</p>}
       {links != null && (
         <ol className={styles.chain} aria-label="Causes">
           {links.map((link) => (
-            <ChainLink key={link.event} link={link} />
+            <ChainLink
+              key={link.event}
+              link={link}
+              onVisit={() => setVisit({ branch: cluster.state().shown, effect: event, links })}
+            />
           ))}
         </ol>
       )}
@@ -57,14 +80,23 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
   )
 }
 
-function ChainLink({ link: { event, sentence, mistake } }: { readonly link: Link }) {
+interface ChainLinkProps {
+  readonly link: Link
+  readonly onVisit: () => void
+}
+
+function ChainLink({ link: { event, sentence, mistake }, onVisit }: ChainLinkProps) {
   const { cluster, debugStore } = useStores()
   const { run } = useRequest('notice')
   const { perform, problem } = usePerform()
   const isShown = useFrameStore(debugStore, ({ moment }) => moment?.event === event)
+  function goThere(): void {
+    onVisit()
+    run(() => cluster.goTo(event))
+  }
   return (
     <li data-mistake={mistake !== undefined} aria-current={isShown ? 'step' : undefined}>
-      <button type="button" onClick={() => run(() => cluster.goTo(event))}>
+      <button type="button" onClick={goThere}>
         {mistake !== undefined && <b>The mistake: </b>}
         {capital(sentence)}
         <small>

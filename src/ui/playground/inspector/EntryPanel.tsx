@@ -22,9 +22,10 @@ import { entryWords } from '../../picture/logs/world/entry-words'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields, PanelHead, TermChip } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
 import { CauseChain } from './CauseChain'
 import { whyNotCounted } from './follower-fate'
-import { useSteadyWorld } from './use-steady-world'
+import { panelRestMs, useSteadyWorld } from './use-steady-world'
 
 /** One log entry: its command and client, which servers have it, and whether it can still be lost. */
 export function EntryPanel({
@@ -37,12 +38,13 @@ export function EntryPanel({
   const { perform } = usePerform('notice')
   const { clusterStore } = useStores()
   const world = useSteadyWorld()
+  const lost = useFrameStore(clusterStore, (state) => state.lost, panelRestMs)
   const slot = world?.servers[server]
   if (world === null || slot === undefined) return <PanelHead title={`Index ${index}`} />
   const entry = entryAt(logOf(slot), index)
   const words = entryWords(world, server, index)
   const whyNot = (id: ServerId, { term }: Entry) =>
-    whyNotCounted(world, clusterStore.getState(), id, { index, term })
+    whyNotCounted(world, { lost, recent: clusterStore.getState().recent }, id, { index, term })
   const offers = offersOf(entryActions, { world, slot, index, showFate })
   return (
     <>
@@ -79,9 +81,9 @@ export function EntryPanel({
               </tbody>
             </table>
           </Section>
-          <CauseChain selection={{ type: 'entry', server, index }} />
         </>
       )}
+      <CauseChain selection={{ type: 'entry', server, index }} />
     </>
   )
 }

@@ -28,6 +28,21 @@ it('one click on the verdict leads to the mistake, and a replay with its rule is
   expect(shownBranch(cluster.state()).violations).toEqual([])
 })
 
+it('a leader’s causes stay while they are visited, although it does not lead yet', async () => {
+  const { user, viewStore } = await openApp('#/sandbox', { scenario: elected })
+  viewStore.setState({ selection: { type: 'server', server: serverId('S1') } })
+  await user.click(await one(`${links}:last-child button`))
+  await sees('candidate', await one('[aria-label=Inspector]'))
+  await becomes(() => all(`${links}:last-child[aria-current]`).length, 1)
+})
+
+it('Run back until finds a broken safety rule', async () => {
+  const scenario = `${ruleScenarios('commitOnlyOwnTerm').off}\ncrash S2`
+  const { cluster } = await openApp('#/sandbox', { scenario })
+  await cluster.runBackUntil({ type: 'violation' })
+  expect(cluster.state().stop?.sentence).toBe('Leader Completeness is violated')
+})
+
 it('an entry that is not committed says for each follower why', async () => {
   const scenario = `${elected}crash S5
 put A x=1 @S1

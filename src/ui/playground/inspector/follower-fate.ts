@@ -37,12 +37,21 @@ export function whyNotCounted(
     )
     return isReplyLost ? 'its reply was lost' : `${raft.id} does not know that yet`
   }
-  const answer = recent
-    .filter(({ record }) => record.type === 'step' && record.server === id)
-    .flatMap(({ applied }) => applied.decisions)
-    .findLast(({ type }) => ['appendRefused', 'appended', 'heartbeatAccepted'].includes(type))
-  if (answer?.type === 'appendRefused' && answer.from === raft.id)
-    return `it has refused ${raft.id}’s last message`
+  const answer = recent.findLast(
+    ({ record, applied }) =>
+      record.type === 'step' && record.server === id && applied.decisions.some(isAnswer),
+  )
+  const decision = answer?.applied.decisions.findLast(isAnswer)
+  const isLostSince = lost.some(
+    ({ event, flight }) =>
+      event > (answer?.event ?? 0) && flight.to === id && flight.from === raft.id,
+  )
+  if (decision?.type === 'appendRefused' && decision.from === raft.id && !isLostSince)
+    return `it has refused entries of ${raft.id}`
   const isCopyLost = losses.some((each) => each.to === id && carries(each, raft.id, index))
   return isCopyLost ? 'a copy was sent, and lost' : null
+}
+
+function isAnswer({ type }: { readonly type: string }): boolean {
+  return ['appendRefused', 'appended', 'heartbeatAccepted'].includes(type)
 }

@@ -50,12 +50,7 @@ export function Selected({ selection }: { readonly selection: Selection }) {
     box.current?.scrollTo(0, 0)
   }, [selection])
   return (
-    <section
-      ref={box}
-      className={styles.beside}
-      aria-label="Inspector"
-      data-selection={selection.type}
-    >
+    <section ref={box} className={styles.beside} aria-label="Inspector">
       <SelectionPanel selection={selection} />
     </section>
   )
