@@ -110,8 +110,9 @@ test('a reload shows the fork of a linked run, and Back leads to the link', asyn
   await raft.disks.untilKept('mine')
   await raft.reloadToBranch()
   await expect(view.server('S2')).toHaveAttribute('data-role', 'down')
-  await raft.page.goBack()
-  await raft.page.goBack()
-  await expect(raft.page).toHaveURL(/#\/run\?/)
+  for (const place of [/#\/debug$/, /#\/sandbox$/, /#\/run\?/]) {
+    await raft.page.goBack()
+    await expect(raft.page).toHaveURL(place)
+  }
   await expect(view.server('S2')).not.toHaveAttribute('data-role', 'down')
 })
