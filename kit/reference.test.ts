@@ -20,10 +20,11 @@ const kitParts = [
     'kit/playwright/cluster.ts',
     'interface Messages {',
   ],
+  ['`cluster`: your own page', 'kit/playwright/routes.ts', 'interface Routes {'],
   ['Load options', 'kit/playwright/load.ts', 'interface LoadOptions {'],
   ['A load', 'kit/playwright/load.ts', 'class Load {'],
   ['A fault', 'kit/playwright/faults.ts', 'interface Fault '],
-  ['`expect(cluster)`', 'kit/playwright/matchers.ts', 'base.extend({'],
+  ['`expect(cluster)`', 'kit/playwright/matchers.ts', 'const matchers = {'],
 ] as const
 
 const raftParts = [

@@ -8,15 +8,15 @@ import type { RequestResult } from '../../src/runtime/cluster/cluster'
 import type { ChaosResult } from '../../src/playground/chaos/report'
 import type { ChaosOptions } from '../../src/playground/chaos/settings'
 import { operationTypes } from '../../src/core/kv/operation'
-import { ellipsize } from '../../src/core/lib/printable'
 import type { RaftMessage } from '../../src/core/raft/index'
 import { fieldsOfRequest } from '../../src/core/world/request-fields'
 import type { Asked } from '../../src/core/world/request-schemas'
 import { chaos } from './chaos'
-import { faultsOf, type Faults } from './faults'
+import { faultsOf, type Fault, type Faults } from './faults'
 import { call, until } from './in-page'
 import type { Load, LoadOptions } from './load'
 import { checkOptions } from './names'
+import { routesOf, type Routes } from './routes'
 import {
   serverFinderIn,
   oneServer,
@@ -25,6 +25,7 @@ import {
   type Servers,
   type Who,
 } from './servers'
+import { callersOf, takeStep, titleOf, type TestStep } from './steps'
 import { untilReady, type Watched } from './watched'
 
 /** Messages in flight by type, such as `RequestVote`, or by id. All that match are meant. Time has to be paused. */
@@ -64,6 +65,7 @@ export interface Cluster
     Omit<Actions<void>, keyof Faults | keyof Messages | ListAction>,
     Faults,
     Messages,
+    Routes,
     ServerFinder {
   /** Starts crashed servers again from their disks. */
   restart(who: Servers): Promise<void>
@@ -104,31 +106,81 @@ export interface Cluster
   story(events?: number): Promise<readonly string[]>
 }
 
-const watchedByCluster = new WeakMap<Cluster, Watched>()
+/** What is behind a test's cluster. The kit itself calls `plain`, whose calls are no steps of the test. */
+interface Parts {
+  readonly watched: Watched
+  readonly plain: Cluster
+}
 
-export function watchedOf(cluster: Cluster): Watched {
-  const found = watchedByCluster.get(cluster)
+const partsByCluster = new WeakMap<Cluster, Parts>()
+
+export function partsOf(cluster: Cluster): Parts {
+  const found = partsByCluster.get(cluster)
   if (found === undefined) throw new Error('This is no cluster of raft-playground.')
   return found
 }
 
-/** The cluster of the page that is watched now. */
+export function watchedOf(cluster: Cluster): Watched {
+  return partsOf(cluster).watched
+}
+
+/** The cluster of the page that is watched now. Each call is a step of the test. */
 export function clusterIn(watched: Watched): Cluster {
-  const { page, timeoutMs } = watched
+  const plain = plainClusterIn(watched)
+  const cluster = { ...asSteps(watched, plain, ''), ask: asSteps(watched, plain.ask, 'ask.') }
+  for (const each of [cluster, plain]) partsByCluster.set(each, { watched, plain })
+  return cluster
+}
+
+function asSteps<Owner extends object>(watched: Watched, owner: Owner, prefix: string): Owner {
+  const members = Object.entries(owner).map(([name, member]) => {
+    async function called(...values: readonly unknown[]) {
+      const title = titleOf(prefix + name, values)
+      const named = { type: 'call', title, callers: callersOf(called) } as const
+      const answer: unknown = await step(watched, named, () => member(...values))
+      return 'undo' in Object(answer) ? withUndoStep(watched, answer as Fault, named) : answer
+    }
+    return [name, typeof member === 'function' ? called : member]
+  })
+  return Object.fromEntries(members)
+}
+
+type Named = Pick<TestStep, 'type' | 'title' | 'callers'>
+
+/** A disposal has no line of its own, so it gets that of the fault. */
+function withUndoStep(watched: Watched, fault: Fault, { title, callers }: Named): Fault {
+  const { page } = watched
+  let isOver = false
+  const end = async (how: Omit<Named, 'title'>) => {
+    if (isOver || page.isClosed()) return
+    isOver = true
+    await step(watched, { ...how, title: `undo: ${title}` }, () => fault.undo())
+  }
+  const undo = (): Promise<void> => end({ type: 'call', callers: callersOf(undo) })
+  return { ...fault, undo, [Symbol.asyncDispose]: () => end({ type: 'disposal', callers }) }
+}
+
+function step<Answer>(watched: Watched, named: Named, act: () => Promise<Answer>): Promise<Answer> {
+  const [location] = named.callers
+  return test.step(named.title, () => takeStep(watched, named, act), location && { location })
+}
+
+function plainClusterIn(watched: Watched): Cluster {
+  const { page } = watched
+  const { timeoutMs } = watched.pace
   const find = serverFinderIn(page, timeoutMs)
   const cluster = {
     page,
     ...requestsOf(watched, find),
     ...faultsOf(page, find),
+    ...routesOf(watched),
     ...find,
     until: (predicate: (state: RaftState, argument: unknown) => boolean, argument?: unknown) =>
       until(page, predicate, argument, timeoutMs),
     elect: (who: Who): Promise<void> => elect(cluster, who),
-    stepUntil: (condition: string) =>
-      step(`step until ${condition}`, () => call(page, 'stepUntil', [condition, { timeoutMs }])),
+    stepUntil: (condition: string) => call(page, 'stepUntil', [condition, { timeoutMs }]),
     load: (options: LoadOptions = {}) => watched.startLoad(options),
-    chaos: (options: ChaosOptions = {}) =>
-      step(`chaos ${asWord(options)}`, () => chaos(watched, options)),
+    chaos: (options: ChaosOptions = {}) => chaos(watched, options),
     async reload() {
       await page.reload()
       await untilReady(page)
@@ -147,11 +199,10 @@ export function clusterIn(watched: Watched): Cluster {
         return window.raft.told(Math.max(1, event - most + 1), event)
       }, events),
   } as unknown as Cluster
-  watchedByCluster.set(cluster, watched)
   return cluster
 }
 
-/** The requests of `window.raft` as steps of the test, with roles in place of servers. */
+/** The requests of `window.raft`, with roles in place of servers. */
 function requestsOf(watched: Watched, find: ServerFinder) {
   const { page } = watched
   const resolve = async (name: string, values: readonly unknown[]) => {
@@ -162,7 +213,7 @@ function requestsOf(watched: Watched, find: ServerFinder) {
   const act = async <Answer>(name: string, values: readonly unknown[]) => {
     const given = await resolve(name, values)
     if (name === 'newCluster') await watched.beforeLeaving(true)
-    return step(`${name} ${given.map(asWord).join(' ')}`, () => call<Answer>(page, name, given))
+    return call<Answer>(page, name, given)
   }
   return {
     ...byName(actionNames, async (name, values) => void (await act(name, values))),
@@ -172,10 +223,7 @@ function requestsOf(watched: Watched, find: ServerFinder) {
     ...byName(operationTypes, async (name, values) => (await act<Done>(name, values)).reply.value),
     ...byName(messageVerbs, async (verb, [type, given = {}]) => {
       checkOptions(given as Ends, ['from', 'to'])
-      const ends = await resolveRoles(find, given as Ends)
-      await step(`${verb} ${asWord(type)} ${Object.entries(ends).flat().join(' ')}`, () =>
-        handle(page, verb, type, ends),
-      )
+      await handle(page, verb, type, await resolveRoles(find, given as Ends))
     }),
     ask: byName(operationTypes, async (name, values) =>
       call(page, `ask.${name}`, await resolve(name, values)),
@@ -183,7 +231,7 @@ function requestsOf(watched: Watched, find: ServerFinder) {
     async request(request: Asked) {
       const given = await resolveRoles(find, request)
       if (given.type === 'newCluster') await watched.beforeLeaving(true)
-      return step(asWord(given), () => call(page, 'request', [given]))
+      return call(page, 'request', [given])
     },
   }
 }
@@ -211,10 +259,6 @@ async function elect(cluster: Cluster, who: Who): Promise<void> {
   }
 }
 
-function step<Answer>(title: string, act: () => Promise<Answer>): Promise<Answer> {
-  return test.step(title.trim(), act, { box: true })
-}
-
 function byName(
   names: readonly string[],
   act: (name: string, values: readonly unknown[]) => Promise<unknown>,
@@ -222,13 +266,6 @@ function byName(
   return Object.fromEntries(
     names.map((name) => [name, (...values: readonly unknown[]) => act(name, values)]),
   )
-}
-
-/** A value in the title of a step. */
-function asWord(value: unknown): string {
-  if (value === undefined) return ''
-  const text = typeof value === 'string' ? value : JSON.stringify(value)
-  return ellipsize(text, 40)
 }
 
 /** Does something to all messages in flight that match, in the order in which they were sent. */

@@ -1,4 +1,4 @@
-import { test, type Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 
 import type { ServerState } from '../../src/playground/api/snapshot'
 import type { Actions } from '../../src/playground/api/requests-by-name'
@@ -47,7 +47,14 @@ export interface Faults {
 type Pair = readonly [from: string, to: string]
 
 export function faultsOf(page: Page, find: ServerFinder): Faults {
-  return { ...serverFaults(page, find), ...linkFaults(page, find), without: withoutRule(page) }
+  return {
+    ...serverFaults(page, find),
+    ...linkFaults(page, find),
+    async without(rule) {
+      await call(page, 'setRule', [rule, false])
+      return faultOf([], () => call(page, 'setRule', [rule, true]))
+    },
+  }
 }
 
 function serverFaults(page: Page, find: ServerFinder) {
@@ -56,31 +63,26 @@ function serverFaults(page: Page, find: ServerFinder) {
   /** `end` gets the servers as they are then: the test may have ended the fault itself. */
   const on = async (
     who: Servers,
-    words: string,
     begin: (servers: readonly string[]) => Promise<unknown>,
     end: (now: readonly ServerState[]) => Promise<unknown>,
   ): Promise<Fault> => {
     const servers = await find.servers(who)
-    return fault(page, `${words} ${servers.join(' ')}`, servers, {
-      begin: () => begin(servers),
-      async end() {
-        const { servers: now } = await find.state()
-        await end(now.filter(({ id }) => servers.includes(id)))
-      },
+    await begin(servers)
+    return faultOf(servers, async () => {
+      const { servers: now } = await find.state()
+      await end(now.filter(({ id }) => servers.includes(id)))
     })
   }
   return {
     crash: (who, damage) =>
       on(
         who,
-        'crash',
         (servers) => each('crash', servers, damage),
         (now) => each('restart', namesOf(now, isDown)),
       ),
     freeze: (who) =>
       on(
         who,
-        'freeze',
         (servers) => each('freeze', servers),
         (now) => each('thaw', namesOf(now, isFrozen)),
       ),
@@ -89,7 +91,6 @@ function serverFaults(page: Page, find: ServerFinder) {
       const { isFull = false, delayMs = 0 } = faults
       return on(
         who,
-        isFull ? 'full disk:' : 'slow disk:',
         (servers) => each('disk', servers, delayMs, isFull),
         async (now) => {
           if (!isFull) return each('disk', namesOf(now, isRunning), 0, false)
@@ -102,7 +103,6 @@ function serverFaults(page: Page, find: ServerFinder) {
     clock: (who, rate) =>
       on(
         who,
-        `clock at ${rate}×:`,
         (servers) => each('skewClock', servers, rate),
         (now) => each('skewClock', namesOf(now, isRunning), 1),
       ),
@@ -113,71 +113,53 @@ function linkFaults(page: Page, find: ServerFinder) {
   /** The end of a link may also be a client. */
   const peers = async (servers: readonly Servers[]) =>
     (await resolveRoles(find, { servers: servers.flat() })).servers
-  const cutAll = async (title: string, servers: readonly string[], pairs: readonly Pair[]) => {
-    if (pairs.length === 0) throw new Error(`“${title}” cuts no link.`)
+  const cutAll = async (servers: readonly string[], pairs: readonly Pair[]) => {
+    if (pairs.length === 0) throw new Error('This fault cuts no link.')
     const { links } = await find.state()
     // Cuts that were there before stay.
     const own = pairs.filter(([from, to]) => !links.cuts.includes(`${from}>${to}`))
-    const all = (name: 'cut' | 'heal') => () =>
+    const all = (name: 'cut' | 'heal') =>
       page.evaluate(
         ([verb, ends]) => Promise.all(ends.map(([from, to]) => window.raft[verb](from, to))),
         [name, own] as const,
       )
-    return fault(page, title, servers, { begin: all('cut'), end: all('heal') })
+    await all('cut')
+    return faultOf(servers, () => all('heal'))
   }
   return {
     async isolate(...who) {
       const servers = await peers(who)
       const others = (await find.servers('all')).filter((id) => !servers.includes(id))
-      return cutAll(`isolate ${servers.join(' ')}`, servers, between([servers, others]))
+      return cutAll(servers, between([servers, others]))
     },
     async partition(...given) {
       const { groups } = await resolveRoles(find, { groups: given })
-      const words = groups.map((group) => group.join(' ')).join(' | ')
       const named = groups.flat()
       // A single group is cut off from the rest, as by `raft.partition`.
       const rest = groups.length === 1 ? await find.servers('all') : []
       const sides = [...groups, rest.filter((id) => !named.includes(id))]
-      return cutAll(`partition ${words}`, named, between(sides))
+      return cutAll(named, between(sides))
     },
     async cut(from, to) {
       const [one, other] = await Promise.all([peers([from]), peers([to])])
       const pairs = one.flatMap((a) => other.map((b): Pair => [a, b])).filter(([a, b]) => a !== b)
-      return cutAll(`cut ${one.join(' ')} → ${other.join(' ')}`, one, pairs)
+      return cutAll(one, pairs)
     },
     async network(faults) {
       const { links } = await find.state()
-      const set = (changed: Partial<LinkRule>) => async () => {
+      const set = async (changed: Partial<LinkRule>) => {
         for (const which of ['servers', 'clients'] as const)
           await call(page, 'link', [{ type: which }, { ...links[which], ...changed }])
       }
-      const words = Object.entries(faults).map(([name, value]) => `${name} ${value}`)
-      return fault(page, `network: ${words.join(', ')}`, [], { begin: set(faults), end: set({}) })
+      await set(faults)
+      return faultOf([], () => set({}))
     },
   } satisfies Partial<Faults>
 }
 
-function withoutRule(page: Page): Faults['without'] {
-  return (rule) =>
-    fault(page, `without the rule ${rule}`, [], {
-      begin: () => call(page, 'setRule', [rule, false]),
-      end: () => call(page, 'setRule', [rule, true]),
-    })
-}
-
-async function fault(
-  page: Page,
-  title: string,
-  servers: readonly string[],
-  { begin, end }: { readonly begin: () => Promise<unknown>; readonly end: () => Promise<unknown> },
-): Promise<Fault> {
-  await test.step(title, begin, { box: true })
-  let isOver = false
-  const undo = async () => {
-    if (isOver || page.isClosed()) return
-    isOver = true
-    await test.step(`undo: ${title}`, end, { box: true })
-  }
+/** A fault that `end` ends. The cluster's steps see to it that `end` runs only once. */
+export function faultOf(servers: readonly string[], end: () => Promise<unknown>): Fault {
+  const undo = async () => void (await end())
   return { server: servers[0] ?? '', servers, undo, [Symbol.asyncDispose]: undo }
 }
 

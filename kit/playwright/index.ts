@@ -15,12 +15,13 @@ import {
 import { isAddress } from '../../src/route'
 import { decodeText } from '../../src/runtime/adapters/decode-text'
 import type { RaftOptions } from '../../src/core/raft/index'
-import { clusterIn, watchedOf, type Cluster } from './cluster'
+import { clusterIn, partsOf, type Cluster } from './cluster'
 import { call } from './in-page'
-import { finalCheck } from './final-check'
+import { BrokenRule, finalCheck } from './final-check'
 import { keepRun } from './keep-run'
 import { checkName, checkOptions } from './names'
-import { Watched, untilReady } from './watched'
+import { callersOf, withCallers } from './steps'
+import { Watched, untilReady, type Pace } from './watched'
 import { serveSite } from '../site'
 
 export { expect } from './matchers'
@@ -28,6 +29,7 @@ export { NotCommitted } from './in-page'
 export type { Cluster, Ends, Messages, MessageType } from './cluster'
 export type { Fault, Faults } from './faults'
 export type { Load, LoadOptions } from './load'
+export type { Routes } from './routes'
 export type { LeaderWanted, Servers, Who } from './servers'
 export type { ChaosResult } from '../../src/playground/chaos/report'
 export type { ChaosOptions } from '../../src/playground/chaos/settings'
@@ -44,14 +46,14 @@ export interface ClusterOptions {
   readonly run?: string
   /** Begins with time paused, and seeds all random choices with this number. */
   readonly seed?: number
-  /** World time per real time, from 0.01 to 1; 0 starts with time paused. 1 by default. */
+  /** World time per real time, from 0.01 to 1; 0 starts with time paused. 1 by default, and 0.2 with `patient`. */
   readonly speed?: number
   /** Options of Raft, as in `window.raft.setOptions`. By default, servers whose time runs have pre-vote and
    * check quorum, as in production. */
   readonly options?: Partial<{ readonly [Name in keyof RaftOptions]: unknown }>
-  /** For busy machines: waits for a state take up to a minute, and the test may take five. */
+  /** For busy machines: time runs at a fifth of the speed, so that late messages cause no elections. Waits for a state take up to a minute, and the test may take five. */
   readonly patient?: boolean
-  /** When the run is written to the test's output folder and attached to the report: as a file, a link, sentences and a picture of its history. `on-failure` by default. */
+  /** When the run is written to the test's output folder and attached to the report: as a file, a link, its story and a picture of its history. `on-failure` by default. */
   readonly keepRun?: 'on-failure' | 'always' | 'never'
 }
 
@@ -99,20 +101,22 @@ export function defineClusterFixture(options: ClusterOptions = {}): ClusterFixtu
     openCluster: async ({ raft, raftSite, context }, provide, testInfo) => {
       // Depending on it keeps the pages open until they are checked.
       void context
-      checkName('value of keepRun', raft.keepRun ?? 'never', ['on-failure', 'always', 'never'])
       if (raft.patient === true) testInfo.setTimeout(Math.max(testInfo.timeout, 300_000))
-      const timeoutMs = raft.patient === true ? 60_000 : 10_000
+      const pace = raft.patient === true ? paces.patient : paces.usual
       const opened: Watched[] = []
-      await provide(async (page, wanted) => {
-        checkOptions<Another & ClusterOptions>(wanted, optionNames)
-        const watched = await watch(
-          opened,
-          wanted.name ?? 'main',
-          new Watched(page, raftSite, timeoutMs),
-        )
-        const cluster = clusterIn(watched)
-        await begin(cluster, raftSite, wanted, dirname(testInfo.file))
-        return cluster
+      await provide(async function open(page, wanted) {
+        // The stack of a fixture has no line of the test.
+        const callers = [...callersOf(open), testInfo]
+        try {
+          checkName('value of keepRun', raft.keepRun ?? 'never', ['on-failure', 'always', 'never'])
+          checkOptions<Another & ClusterOptions>(wanted, optionNames)
+          const fresh = new Watched(page, raftSite, pace)
+          const cluster = clusterIn(await watch(opened, wanted.name ?? 'main', fresh))
+          await begin(partsOf(cluster).plain, raftSite, wanted, dirname(testInfo.file))
+          return cluster
+        } catch (error) {
+          throw withCallers(error as Error, callers)
+        }
       })
       await finish(opened, raft.keepRun ?? 'on-failure', testInfo)
     },
@@ -132,6 +136,11 @@ export function defineClusterFixture(options: ClusterOptions = {}): ClusterFixtu
 }
 
 export const test = base.extend<ClusterFixtures, SiteFixture>(defineClusterFixture())
+
+const paces = {
+  usual: { timeoutMs: 10_000, speed: 1 },
+  patient: { timeoutMs: 60_000, speed: 0.2 },
+} satisfies Record<string, Pace>
 
 const optionNames = [
   'servers',
@@ -166,15 +175,21 @@ async function finish(
   when: NonNullable<ClusterOptions['keepRun']>,
   testInfo: TestInfo,
 ): Promise<void> {
-  let first: Error | null = null
+  const isFailed = testInfo.errors.length > 0
+  const problems: Error[] = []
   for (const [i, watched] of opened.entries()) {
-    const isFailed = testInfo.errors.length > 0
-    const problem = isFailed ? null : await finalCheck(watched)
-    first ??= problem
+    const problem = await finalCheck(watched, isFailed)
+    if (problem !== null) problems.push(problem)
     const isKept = when === 'on-failure' ? isFailed || problem !== null : when === 'always'
     if (isKept) await keepRun(watched, testInfo, i === 0 ? '' : `cluster-${i + 1}`)
   }
-  if (first !== null) throw first
+  const broken = problems.find((problem) => problem instanceof BrokenRule)
+  const first = broken ?? problems[0]
+  if (first === undefined) return
+  const { stack = '' } = withCallers(first, broken?.callers ?? [testInfo])
+  // A broken rule is the cause of the test's own error, but Playwright lists a thrown error last.
+  if (isFailed && first === broken) testInfo.errors.unshift({ message: String(first), stack })
+  else throw first
 }
 
 async function begin(
@@ -184,13 +199,16 @@ async function begin(
   folder: string,
 ): Promise<void> {
   const { page } = cluster
-  const { name = 'main', servers = 5, seed, run, speed = 1, options = {} } = wanted
+  const { ledger, pace } = partsOf(cluster).watched
+  const { name = 'main', servers = 5, seed, run, speed = pace.speed, options = {} } = wanted
   const isPaused = seed !== undefined || run !== undefined || speed === 0
   const address = new URLSearchParams({ cluster: name, greeting: 'off', speed: String(speed) })
   if (isPaused) address.set('speed', '0')
   await page.goto(`${site}?${address.toString()}`)
   await untilReady(page)
-  await watchedOf(cluster).ledger.update('findings')
+  await ledger.update('findings')
+  // This is the speed of a later `play`. Time stays paused.
+  if (isPaused && pace === paces.patient) await cluster.setSpeed(speed || pace.speed)
   if (run !== undefined) await cluster.open(textOf(run, folder))
   else if (seed !== undefined) await cluster.open(emptyFrom(seed, servers))
   else if (servers !== 5) {

@@ -19,11 +19,16 @@ async function keep(folder: string) {
   const branch = { recording: opened.run, base: 0, findings: [], isVerified: true }
   const sessions = [{ own: 'a', previous: null, branches: new Map([['a', branch]]) }]
   const outputPath = (...parts: string[]) => join(output, ...parts)
-  const testInfo = { attachments: [], annotations: [], outputPath } as unknown as TestInfo
+  const testInfo = {
+    errors: [],
+    attachments: [],
+    annotations: [],
+    outputPath,
+  } as unknown as TestInfo
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   onTestFinished(() => write.mockRestore())
   await keepRun(
-    { ledger: { sessions, update: async () => {} } } as unknown as Watched,
+    { ledger: { sessions, update: async () => {} }, steps: [] } as unknown as Watched,
     testInfo,
     folder,
   )

@@ -1,25 +1,25 @@
 import { mkdir, writeFile } from 'node:fs/promises'
-import { dirname, relative } from 'node:path'
+import { basename, dirname, relative } from 'node:path'
 
 import type { TestInfo } from '@playwright/test'
 
 import { encodeRunFile } from '../../src/runtime/recording/run-file'
-import type { SharedRun } from '../../src/runtime/recording/shared-run'
+import { finish, type SharedRun } from '../../src/runtime/recording/shared-run'
+import { verifyRun } from '../../src/runtime/recording/verify-run'
+import { storyOfRun } from '../../src/playground/sharing/lesson/run-lesson'
 import { shareAsLink } from '../../src/playground/sharing/share-run'
-import { sentenceText, sentencesOf } from '../../src/core/explain/sentences'
-import { worldHash } from '../../src/core/world/hash'
-import { newWorld } from '../../src/core/world/new-world'
-import { replay, type Recorded } from '../../src/core/world/replay'
-import { historyPicture } from './verdicts'
+import type { StoryStep } from '../../src/playground/story/story-step'
+import { momentOfError, type TestStep } from './steps'
+import { firstViolation, historyPicture } from './verdicts'
 import type { Watched } from './watched'
 
 /**
- * Writes a run into `folder` of the test's output and attaches it to the report: as a file, as a page with a link to its
- * end, and in sentences. Prints the command that opens it. The run is the first branch in which something broke, or else
- * the one that ran last.
+ * Writes a run into `folder` of the test's output and attaches it to the report: as a file, as a page with a link, and
+ * as a story. Prints the command that opens it. The run opens at the first violation, or else where the test failed, or
+ * else at its end.
  */
 export async function keepRun(
-  { ledger }: Watched,
+  { ledger, steps }: Watched,
   testInfo: TestInfo,
   folder: string,
 ): Promise<void> {
@@ -36,15 +36,23 @@ export async function keepRun(
     process.stderr.write(`${description}\n`)
   }
   await ledger.update('recordings').catch((error: Error) => annotate(error.message))
-  const branches = ledger.sessions.flatMap((session) => [...session.branches.values()])
+  const branches = new Map(ledger.sessions.flatMap((session) => [...session.branches]))
+  const [error] = testInfo.errors
+  const failure = error === undefined ? null : momentOfError(steps, error)
+  const copies = [...branches.values()]
+  const diverged = copies.find(({ findings }) => findings.length > 0)
+  const place = firstViolation(ledger.sessions) ?? (diverged === undefined ? failure : null)
   const branch =
-    branches.find(({ findings }) => findings.length > 0) ??
-    branches.findLast(({ isVerified }) => isVerified)
+    (place && branches.get(place.branch)) ??
+    diverged ??
+    copies.findLast(({ isVerified }) => isVerified)
   if (branch === undefined) return
   if (typeof branch.recording === 'string')
     return annotate(`The run is not kept: ${branch.recording}`)
-  const { run, story } = tell(branch.recording)
-  await attach('what-happened.txt', 'text/plain', story.join('\n'))
+  const { story, last } = finish(storyOfRun(branch.recording))
+  const moment = Math.min(place?.event ?? Infinity, last.count)
+  const { run } = finish(verifyRun({ ...branch.recording, ...plainView, moment, hash: NaN }))
+  await attach('what-happened.txt', 'text/plain', tell(run, story, steps))
   const file = await attach('run.raftrun.json', 'application/json', encodeRunFile(run))
   annotate(`To see the run: npx raft-playground open ${shellWord(relative(userFolder, file))}`)
   const picture = historyPicture(ledger.sessions, branch)
@@ -61,29 +69,40 @@ function shellWord(path: string): string {
   return /^[\w./\\-]+$/.test(path) ? path : `"${path}"`
 }
 
-const storyEvents = 200
+const plainView = {
+  name: null,
+  beside: null,
+  selection: null,
+  stage: 'ring',
+  breakpoints: [],
+} as const
 
-function tell(recording: Recorded): {
-  readonly run: SharedRun
-  readonly story: readonly string[]
-} {
-  const { header, records } = recording
-  const story: string[] = []
-  let world = newWorld(header)
-  const firstTold = world.count + records.length - storyEvents + 1
-  for (const step of replay(recording)) {
-    world = step.applied.world
-    const sentences = step.event < firstTold ? [] : sentencesOf({ ...step, isTranscript: true })
-    if (sentences.length > 0) story.push(`${step.event} ${sentences.map(sentenceText).join(' ')}`)
+/** The run's story, one line for each step with its event. The test's steps in this run stand between them. */
+function tell(
+  { header, moment }: SharedRun,
+  story: readonly StoryStep[],
+  steps: readonly TestStep[],
+): string {
+  const lines = story.map(({ event, title, sentence }) => ({
+    place: event,
+    text: `${event} ${sentence.startsWith(title) ? '' : `${title}: `}${sentence}`,
+  }))
+  let place = 0
+  for (const { title, callers, before, after } of steps) {
+    if (before?.run !== header.run) continue
+    const [at] = callers
+    const source = at === undefined ? 'routed page' : `${basename(at.file)}:${at.line}`
+    // A step that leads to further events stands between its first moment and the next.
+    const own = before.event + (after?.event === before.event ? 0 : 0.5)
+    // A fork goes back to earlier events, but the steps keep their order.
+    place = Math.max(place, own)
+    lines.push({ place, text: `> ${source}  ${title}` })
   }
-  const view = {
-    name: null,
-    beside: null,
-    selection: null,
-    stage: 'ring',
-    breakpoints: [],
-  } as const
-  return { run: { ...recording, ...view, moment: world.count, hash: worldHash(world) }, story }
+  lines.push({ place: moment, text: `=== The saved run opens here, at event ${moment}. ===` })
+  return lines
+    .toSorted((a, b) => a.place - b.place)
+    .map(({ text }) => `${text}\n`)
+    .join('')
 }
 
 function pageWith(hash: string): string {

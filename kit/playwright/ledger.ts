@@ -30,6 +30,8 @@ export interface RunProblem {
   /** Null for a recording that differs from the servers. */
   readonly invariant: string | null
   readonly sentence: string
+  /** The event that broke the invariant. */
+  readonly event?: number
 }
 
 /** What the page reports about its live branch, whenever that changes. */
@@ -54,7 +56,8 @@ export class Ledger {
   /** The session whose recordings were read for the last time, because it was about to end. */
   private sealed: Session | null = null
 
-  private readonly site: string
+  /** The address of the playground. */
+  readonly site: string
 
   constructor(site: string) {
     this.site = site
@@ -138,13 +141,13 @@ export function addFindings(
   { findings }: BranchCopy,
   { divergence, violations }: Pick<Audit, 'divergence' | 'violations'>,
 ): void {
-  const add = (invariant: string | null, sentence: string) => {
-    if (!findings.some((each) => each.invariant === invariant))
-      findings.push({ invariant, sentence })
+  const add = (found: RunProblem) => {
+    if (!findings.some(({ invariant }) => invariant === found.invariant)) findings.push(found)
   }
-  if (divergence !== null) add(null, `The recording differs from the servers: ${divergence}`)
-  for (const { invariant, detail } of violations)
-    add(invariant, `${invariant} is broken: ${detail}`)
+  if (divergence !== null)
+    add({ invariant: null, sentence: `The recording differs from the servers: ${divergence}` })
+  for (const { invariant, detail, event } of violations)
+    add({ invariant, sentence: `${invariant} is broken: ${detail}`, event })
 }
 
 async function readRecording(page: Page, branch: string): Promise<Recorded | string> {

@@ -4,10 +4,11 @@ import { expect as base, type ExpectMatcherState, type MatcherReturnType } from 
 
 import type { RaftState, ServerState } from '../../src/playground/api/snapshot'
 import type { Invariant } from '../../src/core/invariants/checker'
-import { watchedOf, type Cluster } from './cluster'
+import { partsOf, watchedOf, type Cluster } from './cluster'
 import { NotCommitted, until } from './in-page'
 import { checkName, checkOptions } from './names'
 import { hasLeader, oneServer, type LeaderWanted, type Servers, type Who } from './servers'
+import { callersOf, takeStep, titleOf } from './steps'
 import { findingsOf, linearizabilityOf, type Verdict } from './verdicts'
 
 interface Waiting {
@@ -15,8 +16,7 @@ interface Waiting {
   readonly timeout?: number
 }
 
-/** The matchers wait for a state, like those of Playwright. With `not`, they wait until it is gone. */
-export const expect = base.extend({
+const matchers = {
   /**
    * A majority of the voters follows one leader: any, this one, or `{ server, not, after }`, where `after` is a term. While
    * time is paused, it only has to lead.
@@ -120,7 +120,25 @@ export const expect = base.extend({
   async toBeLinearizable(cluster: Cluster) {
     return resultOf(this, 'toBeLinearizable', await judgeHistory(cluster), 'holds')
   },
-})
+} satisfies Matchers
+
+/** The matchers wait for a state, like those of Playwright. With `not`, they wait until it is gone. */
+export const expect = base.extend(matchersAsSteps(matchers))
+
+type Matchers = Parameters<typeof base.extend>[0]
+
+function matchersAsSteps<All extends Matchers>(all: All): All {
+  const entries = Object.entries(all).map(([name, matcher]) => {
+    function called(this: ExpectMatcherState, cluster: Cluster, ...values: readonly unknown[]) {
+      const { watched, plain } = partsOf(cluster)
+      const title = titleOf(`expect ${this.isNot ? 'not.' : ''}${name}`, values)
+      const named = { type: 'call', title, callers: callersOf(called) } as const
+      return takeStep(watched, named, () => matcher.call(this, plain, ...values))
+    }
+    return [name, called]
+  })
+  return Object.fromEntries(entries)
+}
 
 const pollMs = 100
 
@@ -213,7 +231,7 @@ function resultOf(
 
 function timeoutOf({ timeout }: ExpectMatcherState, cluster: Cluster, options: Waiting): number {
   checkOptions(options, ['timeout'])
-  return options.timeout ?? Math.max(timeout, watchedOf(cluster).timeoutMs)
+  return options.timeout ?? Math.max(timeout, watchedOf(cluster).pace.timeoutMs)
 }
 
 function waiter(matcher: ExpectMatcherState, cluster: Cluster, options: Waiting) {

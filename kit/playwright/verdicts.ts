@@ -7,6 +7,7 @@ import {
 } from '../../src/judge/linearizability/history'
 import { checkLinearizability } from '../../src/judge/linearizability/linearizability'
 import { describeVerdict } from '../../src/judge/linearizability/linearizability-words'
+import type { Point } from '../../src/playground/debug/debugger'
 import { historyOfRun } from '../../src/playground/sharing/run-history'
 import { emptyMap } from '../../src/core/lib/persistent-map'
 import { historySvg, runHistorySvg } from '../../src/ui/picture/history/history-svg'
@@ -24,6 +25,15 @@ export function findingsOf(sessions: readonly Session[]): readonly RunProblem[] 
   const branches = sessions.flatMap((session) => [...session.branches.values()])
   for (const branch of branches) recheck(branch)
   return branches.flatMap(({ findings }) => findings)
+}
+
+/** The place of the first broken invariant among the findings so far; null if there is none. */
+export function firstViolation(sessions: readonly Session[]): Point | null {
+  for (const [branch, { findings }] of sessions.flatMap(({ branches }) => [...branches])) {
+    const events = findings.flatMap(({ event }) => event ?? [])
+    if (events.length > 0) return { branch, event: Math.min(...events) }
+  }
+  return null
 }
 
 /** How many records of a branch were checked here. */

@@ -1,0 +1,179 @@
+import { readFileSync } from 'node:fs'
+
+import type { TestInfo } from '@playwright/test'
+
+import { expect, test as base, type Cluster } from '../kit/playwright/index'
+import { replay } from '../src/core/world/replay'
+import { openRunText } from '../src/playground/sharing/share-run'
+
+/* What a failed test tells its author. Every test here fails on purpose, which the list reporter marks with a cross. */
+
+type Report = Awaited<ReturnType<typeof reportOf>>
+type Check = (report: Report) => void
+
+/** Automatic fixtures end last, so this one sees what the kit has made of the failure. */
+const test = base.extend<{ expectReport: (check: Check) => void }>({
+  expectReport: [
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern: it depends on no fixture.
+    async ({}, provide, testInfo) => {
+      const checks: Check[] = []
+      await provide((check) => checks.push(check))
+      expect(checks).toHaveLength(1)
+      checks[0]?.(await reportOf(testInfo))
+      // Only now, so that a wrong report is no expected failure.
+      testInfo.fail()
+    },
+    { auto: true },
+  ],
+})
+
+async function reportOf({ errors, attachments }: TestInfo) {
+  const attached = (name: string) =>
+    readFileSync(attachments.find((each) => each.name === name)?.path ?? '', 'utf8')
+  const opened = await openRunText(attached('run.raftrun.json'))
+  if (opened.type === 'refused') throw new Error(opened.refusal)
+  expect(opened.complaints).toEqual([])
+  const { run } = opened
+  const world = [...replay(run)].find(({ event }) => event === run.moment)?.applied.world
+  const servers = Object.values(world?.servers ?? {})
+  return {
+    messages: errors.map(({ message }) => message),
+    /** The source of the line that each error points to. */
+    lines: errors.map(({ stack = '' }) => {
+      const [, file = '', line] = /^ {4}at (?:.*\()?(.+):(\d+):\d+/m.exec(stack) ?? []
+      return file === '' ? '' : readFileSync(file, 'utf8').split('\n')[Number(line) - 1]?.trim()
+    }),
+    story: attached('what-happened.txt'),
+    moment: run.moment,
+    down: servers.filter(({ server }) => server === null).map(({ id }) => id),
+  }
+}
+
+const elected = 'cluster S1 S2 S3\ntimeout S1\nsettle\n'
+
+async function voteTwice(cluster: Cluster): Promise<void> {
+  await cluster.without('oneVotePerTerm')
+  await cluster.timeout('S1')
+  await cluster.timeout('S2')
+  await cluster.deliver('RequestVote', { to: 'S3' })
+  await cluster.deliver('RequestVoteResponse')
+}
+
+test.use({ raft: { patient: true, servers: 3, seed: 1 } })
+
+test('a broken rule comes before a failed assertion', async ({ cluster, expectReport }) => {
+  expectReport(({ messages, lines, story, moment, down }) => {
+    expect(messages[0]).toMatch(/^Error: Terms and Votes is broken.*\nElection Safety is broken/)
+    expect(lines).toEqual([
+      "await cluster.deliver('RequestVote', { to: 'S3' })",
+      "expect(await cluster.servers('all')).toEqual([])",
+    ])
+    expect(story).toMatch(new RegExp(`${moment} .*Terms and Votes is broken.*\n.*run opens here`))
+    expect(down).toEqual([])
+  })
+  await voteTwice(cluster)
+  await cluster.crash('S3')
+  expect(await cluster.servers('all')).toEqual([])
+})
+
+test('a broken rule in another cluster comes first', async ({ cluster, another, expectReport }) => {
+  expectReport(({ messages, lines }) => {
+    expect(messages[0]).toContain('Terms and Votes is broken')
+    expect(lines[0]).toContain("cluster.deliver('RequestVote'")
+  })
+  await cluster.open('cluster S1\ntimeout S1')
+  await cluster.load({ commands: 3 })
+  await cluster.page.evaluate(() => window.raft.backToOwn())
+  await voteTwice(await another({ servers: 3, seed: 1 }))
+})
+
+test('the run opens at a failed matcher, before the undo', async ({ cluster, expectReport }) => {
+  expectReport(({ lines, story, down }) => {
+    expect(lines).toEqual(["await expect(cluster).toHold('x', '1', { timeout: 0 })"])
+    expect(down).toEqual(['S2'])
+    expect(story).toMatch(
+      /spec\.ts:\d+ +crash S2\n.*S2 crashes.*\n.*expect toHold x 1.*\n.*run opens here.*\n.*undo: crash S2\n/,
+    )
+  })
+  await cluster.open(elected)
+  const crashed = await cluster.crash('S2')
+  try {
+    await expect(cluster).toHold('x', '1', { timeout: 0 })
+  } finally {
+    await crashed.undo()
+  }
+})
+
+test('the run opens at any other assertion too', async ({ cluster, expectReport }) => {
+  expectReport(({ down }) => expect(down).toEqual(['S2', 'S3']))
+  {
+    await using _ = await cluster.crash('S1')
+  }
+  await using one = await cluster.crash('S2')
+  await using other = await cluster.crash('S3')
+  expect(one.server).toBe(other.server)
+})
+
+test('a command that is awaited later has its own line', async ({ cluster, expectReport }) => {
+  expectReport(({ messages, lines }) => {
+    expect(messages[0]).toMatch(/^NotCommitted: put x has no answer/)
+    expect(lines).toEqual(["const put = cluster.put('x', '1')"])
+  })
+  const put = cluster.put('x', '1')
+  await Promise.allSettled([put])
+  await put
+})
+
+test('a misused matcher has its line', async ({ cluster, expectReport }) => {
+  expectReport(({ lines }) => expect(lines).toEqual(["await expect(cluster).toHaveLeader('S9')"]))
+  await expect(cluster).toHaveLeader('S9')
+})
+
+test('a failed final check has the line of the test', async ({ cluster, expectReport }) => {
+  expectReport(({ messages, lines }) => {
+    expect(messages[0]).toContain('A load cannot be checked')
+    expect(lines[0]).toContain("test('a failed final check")
+  })
+  await cluster.open('cluster S1\ntimeout S1')
+  await cluster.load({ commands: 3 })
+  await cluster.page.evaluate(() => window.raft.backToOwn())
+})
+
+test.describe('while time runs', () => {
+  test.use({ raft: { patient: true, servers: 3 } })
+
+  test('a broken rule comes before “Time is paused”', async ({ cluster, expectReport }) => {
+    expectReport(({ messages, story }) => {
+      expect(messages[0]).toContain(' is broken: ')
+      expect(messages[1]).toContain('Time is paused')
+      expect(story).toMatch(/put x 2\n.*undo: without majorityCommits/)
+      expect(story).toMatch(/isolate leader[^]* broken.*\n(>.*\n)*.*run opens here/)
+    })
+    await cluster.put('x', '0')
+    await cluster.setOptions({ checkQuorum: false })
+    const alone = await cluster.isolate('leader')
+    await using _ = await cluster.without('majorityCommits')
+    await cluster.put('x', '1', alone.server).catch(() => {})
+    await cluster.until(({ mode }) => mode === 'review')
+    await cluster.put('x', '2')
+  })
+
+  test('the story has the routed requests', async ({ cluster, context, expectReport }) => {
+    expectReport(({ story }) => {
+      expect(story).toMatch(
+        /PUT \S+kv\/x fails before[^]*x=1[^]*PUT \S+kv\/x .*201.* reply is lost/,
+      )
+    })
+    const app = await context.newPage()
+    await cluster.route(app, '**/api/v1/**')
+    await cluster.failNextRequests(1)
+    await cluster.loseNextReply()
+    const put = () => fetch('https://store.test/api/v1/kv/x', { method: 'PUT', body: '1' })
+    const fails = () =>
+      app.evaluate(put).then(
+        () => false,
+        () => true,
+      )
+    expect([await fails(), await fails()]).toEqual([true, false])
+  })
+})
