@@ -69,6 +69,9 @@ test('a broken rule comes before a failed assertion', async ({ cluster, expectRe
       "expect(await cluster.servers('all')).toEqual([])",
     ])
     expect(story).toMatch(new RegExp(`${moment} .*Terms and Votes is broken.*\n.*run opens here`))
+    expect(story).toMatch(
+      /^Why Terms and Votes is broken.*\n\d+ The mistake: S3 votes .*rule is off/,
+    )
     expect(down).toEqual([])
   })
   await voteTwice(cluster)
@@ -140,7 +143,7 @@ test('a failed final check has the line of the test', async ({ cluster, expectRe
 })
 
 test.describe('while time runs', () => {
-  test.use({ raft: { patient: true, servers: 3 } })
+  test.use({ raft: { patient: true, speed: 0.2, servers: 3 } })
 
   test('a broken rule comes before “Time is paused”', async ({ cluster, expectReport }) => {
     expectReport(({ messages, story }) => {

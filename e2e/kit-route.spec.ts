@@ -14,7 +14,7 @@ const test = base.extend<{ app: Page }>({
   },
 })
 
-test.use({ raft: { patient: true, servers: 3 } })
+test.use({ raft: { patient: true, speed: 0.2, servers: 3 } })
 
 const api = 'https://store.test/api/v1/'
 const put = (body: string, headers = {}) => ({ method: 'PUT', body, headers })

@@ -5,7 +5,7 @@ import { expectFinalFailure, falsifyHashes, reloadFromInside } from './pages/kit
  * Every matcher and every final check of the kit, in a situation in which it must fail. Tests of final checks are
  * expected failures, which the list reporter marks with a cross.
  */
-test.use({ raft: { patient: true, servers: 3, speed: 1 } })
+test.use({ raft: { patient: true, servers: 3 } })
 
 /** For states that cannot change any more. */
 const now = { timeout: 0 }
@@ -126,7 +126,7 @@ test('toCommit fails, with and without not', async ({ cluster }) => {
 })
 
 test.describe('with one server', () => {
-  test.use({ raft: { patient: true, servers: 1, speed: 1 } })
+  test.use({ raft: { patient: true, servers: 1 } })
 
   test('not.toCommit fails if only the answer is lost', async ({ cluster }) => {
     await cluster.put('leader', 'follower', 'leader')

@@ -5,8 +5,7 @@ import { runRecorded } from './pages/recorded'
  * Fault tests as the kit's users write them: a few lines each. At the end of every test, the kit checks the
  * recording, all invariants, and what was acknowledged.
  */
-// At the speed of `patient`, the loads and the clients that give up would take five times as long.
-test.use({ raft: { patient: true, speed: 1 } })
+test.use({ raft: { patient: true } })
 
 test('a leader crashes, and another takes over', async ({ cluster }) => {
   await using crashed = await cluster.crash('leader')
@@ -214,19 +213,6 @@ test('a recorded test begins with the values from before a reload', async ({ ano
   const replay = await another({ speed: 0 })
   await runRecorded(await cluster.asTest(), replay, expect)
   await expect(replay).toHold('n', '42')
-})
-
-test.describe('patient', () => {
-  test.use({ raft: { patient: true, servers: 3 } })
-
-  test('slows time down, unless the test names a speed', async ({ cluster, another }) => {
-    await cluster.reload()
-    const [paused, fast] = [await another({ seed: 1 }), await another({ speed: 1 })]
-    expect((await paused.state()).speed).toBe(0)
-    await paused.play()
-    const states = await Promise.all([cluster, paused, fast].map((each) => each.state()))
-    expect(states.map(({ speed }) => speed)).toEqual([0.2, 0.2, 1])
-  })
 })
 
 test.describe('with time paused', () => {

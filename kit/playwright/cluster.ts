@@ -166,8 +166,7 @@ function step<Answer>(watched: Watched, named: Named, act: () => Promise<Answer>
 }
 
 function plainClusterIn(watched: Watched): Cluster {
-  const { page } = watched
-  const { timeoutMs } = watched.pace
+  const { page, timeoutMs } = watched
   const find = serverFinderIn(page, timeoutMs)
   const cluster = {
     page,

@@ -21,7 +21,7 @@ import { BrokenRule, finalCheck } from './final-check'
 import { keepRun } from './keep-run'
 import { checkName, checkOptions } from './names'
 import { callersOf, withCallers } from './steps'
-import { Watched, untilReady, type Pace } from './watched'
+import { Watched, untilReady } from './watched'
 import { serveSite } from '../site'
 
 export { expect } from './matchers'
@@ -46,12 +46,12 @@ export interface ClusterOptions {
   readonly run?: string
   /** Begins with time paused, and seeds all random choices with this number. */
   readonly seed?: number
-  /** World time per real time, from 0.01 to 1; 0 starts with time paused. 1 by default, and 0.2 with `patient`. */
+  /** World time per real time, from 0.01 to 1; 0 starts with time paused. 1 by default. */
   readonly speed?: number
   /** Options of Raft, as in `window.raft.setOptions`. By default, servers whose time runs have pre-vote and
    * check quorum, as in production. */
   readonly options?: Partial<{ readonly [Name in keyof RaftOptions]: unknown }>
-  /** For busy machines: time runs at a fifth of the speed, so that late messages cause no elections. Waits for a state take up to a minute, and the test may take five. */
+  /** For busy machines: waits for a state take up to a minute, and the test may take five. If late messages cause elections, add `speed: 0.2`. */
   readonly patient?: boolean
   /** When the run is written to the test's output folder and attached to the report: as a file, a link, its story and a picture of its history. `on-failure` by default. */
   readonly keepRun?: 'on-failure' | 'always' | 'never'
@@ -102,7 +102,7 @@ export function defineClusterFixture(options: ClusterOptions = {}): ClusterFixtu
       // Depending on it keeps the pages open until they are checked.
       void context
       if (raft.patient === true) testInfo.setTimeout(Math.max(testInfo.timeout, 300_000))
-      const pace = raft.patient === true ? paces.patient : paces.usual
+      const timeoutMs = raft.patient === true ? 60_000 : 10_000
       const opened: Watched[] = []
       await provide(async function open(page, wanted) {
         // The stack of a fixture has no line of the test.
@@ -110,7 +110,7 @@ export function defineClusterFixture(options: ClusterOptions = {}): ClusterFixtu
         try {
           checkName('value of keepRun', raft.keepRun ?? 'never', ['on-failure', 'always', 'never'])
           checkOptions<Another & ClusterOptions>(wanted, optionNames)
-          const fresh = new Watched(page, raftSite, pace)
+          const fresh = new Watched(page, raftSite, timeoutMs)
           const cluster = clusterIn(await watch(opened, wanted.name ?? 'main', fresh))
           await begin(partsOf(cluster).plain, raftSite, wanted, dirname(testInfo.file))
           return cluster
@@ -136,11 +136,6 @@ export function defineClusterFixture(options: ClusterOptions = {}): ClusterFixtu
 }
 
 export const test = base.extend<ClusterFixtures, SiteFixture>(defineClusterFixture())
-
-const paces = {
-  usual: { timeoutMs: 10_000, speed: 1 },
-  patient: { timeoutMs: 60_000, speed: 0.2 },
-} satisfies Record<string, Pace>
 
 const optionNames = [
   'servers',
@@ -199,16 +194,14 @@ async function begin(
   folder: string,
 ): Promise<void> {
   const { page } = cluster
-  const { ledger, pace } = partsOf(cluster).watched
-  const { name = 'main', servers = 5, seed, run, speed = pace.speed, options = {} } = wanted
+  const { ledger } = partsOf(cluster).watched
+  const { name = 'main', servers = 5, seed, run, speed = 1, options = {} } = wanted
   const isPaused = seed !== undefined || run !== undefined || speed === 0
   const address = new URLSearchParams({ cluster: name, greeting: 'off', speed: String(speed) })
   if (isPaused) address.set('speed', '0')
   await page.goto(`${site}?${address.toString()}`)
   await untilReady(page)
   await ledger.update('findings')
-  // This is the speed of a later `play`. Time stays paused.
-  if (isPaused && pace === paces.patient) await cluster.setSpeed(speed || pace.speed)
   if (run !== undefined) await cluster.open(textOf(run, folder))
   else if (seed !== undefined) await cluster.open(emptyFrom(seed, servers))
   else if (servers !== 5) {

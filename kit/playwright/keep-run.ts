@@ -9,6 +9,7 @@ import { verifyRun } from '../../src/runtime/recording/verify-run'
 import { storyOfRun } from '../../src/playground/sharing/lesson/run-lesson'
 import { shareAsLink } from '../../src/playground/sharing/share-run'
 import type { StoryStep } from '../../src/playground/story/story-step'
+import { tellCauses } from './causes'
 import { momentOfError, type TestStep } from './steps'
 import { firstViolation, historyPicture } from './verdicts'
 import type { Watched } from './watched'
@@ -49,10 +50,12 @@ export async function keepRun(
   if (branch === undefined) return
   if (typeof branch.recording === 'string')
     return annotate(`The run is not kept: ${branch.recording}`)
-  const { story, last } = finish(storyOfRun(branch.recording))
+  const { timeline, story, last } = finish(storyOfRun(branch.recording))
   const moment = Math.min(place?.event ?? Infinity, last.count)
   const { run } = finish(verifyRun({ ...branch.recording, ...plainView, moment, hash: NaN }))
-  await attach('what-happened.txt', 'text/plain', tell(run, story, steps))
+  const broken = branch.findings.find(({ event }) => event === moment)
+  const causes = broken === undefined ? '' : await tellCauses(run, timeline, broken)
+  await attach('what-happened.txt', 'text/plain', causes + tell(run, story, steps))
   const file = await attach('run.raftrun.json', 'application/json', encodeRunFile(run))
   annotate(`To see the run: npx raft-playground open ${shellWord(relative(userFolder, file))}`)
   const picture = historyPicture(ledger.sessions, branch)

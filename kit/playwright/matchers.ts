@@ -231,7 +231,7 @@ function resultOf(
 
 function timeoutOf({ timeout }: ExpectMatcherState, cluster: Cluster, options: Waiting): number {
   checkOptions(options, ['timeout'])
-  return options.timeout ?? Math.max(timeout, watchedOf(cluster).pace.timeoutMs)
+  return options.timeout ?? Math.max(timeout, watchedOf(cluster).timeoutMs)
 }
 
 function waiter(matcher: ExpectMatcherState, cluster: Cluster, options: Waiting) {

@@ -6,12 +6,6 @@ import { Ledger } from './ledger'
 import { Load, type LoadOptions } from './load'
 import type { TestStep } from './steps'
 
-/** How long the kit waits for a state, and how fast time runs unless the test says otherwise. */
-export interface Pace {
-  readonly timeoutMs: number
-  readonly speed: number
-}
-
 /** A fault that waits for routed requests. */
 export interface RequestFault {
   readonly type: 'loseNextReply' | 'failNextRequests'
@@ -25,7 +19,7 @@ export interface RequestFault {
 /** One cluster of a test, through all the pages that run it: what the fixture checks at the end. */
 export class Watched {
   readonly ledger: Ledger
-  readonly pace: Pace
+  readonly timeoutMs: number
   /** The page that ran the cluster last. */
   page: Page
   /** Whether the test expected an invariant to break. Others may then break, too. */
@@ -41,10 +35,10 @@ export class Watched {
   private loadCount = 0
   private loadAddress = ''
 
-  constructor(page: Page, site: string, pace: Pace) {
+  constructor(page: Page, site: string, timeoutMs: number) {
     this.ledger = new Ledger(site)
     this.page = page
-    this.pace = pace
+    this.timeoutMs = timeoutMs
   }
 
   /** Playwright has no event before a page goes away, so the methods that make it go are wrapped. */
@@ -98,14 +92,14 @@ export class Watched {
       for (const isOwn of [false, true]) {
         const group = loads.filter(({ branch }) => (branch === null) === isOwn)
         if (group.length === 0) continue
-        await resume(this.page, isOwn, this.pace.speed)
+        await resume(this.page, isOwn)
         const live = await liveBranch(this.page)
         if (group.some(({ branch }) => branch !== live))
           throw new Error(
             'A load cannot be checked, because the test left the branch that it ran in.',
           )
         await Promise.all(group.map(({ load }) => load.stop()))
-        const servers = await heal(this.page, this.pace.timeoutMs)
+        const servers = await heal(this.page, this.timeoutMs)
         for (const { load } of group) await load.expectExactlyOnce(servers)
       }
     } catch (error) {
@@ -157,17 +151,14 @@ function liveBranch(page: Page): Promise<string | null> {
 }
 
 /** Shows the present, and lets time run. */
-function resume(page: Page, isOwn: boolean, speed: number): Promise<void> {
-  return page.evaluate(
-    async (wanted) => {
-      const { raft } = window
-      await (wanted.isOwn ? raft.backToOwn() : raft.backToPresent())
-      if (raft.state().speed > 0) return
-      await raft.setSpeed(wanted.speed)
-      await raft.play()
-    },
-    { isOwn, speed },
-  )
+function resume(page: Page, isOwn: boolean): Promise<void> {
+  return page.evaluate(async (toOwn) => {
+    const { raft } = window
+    await (toOwn ? raft.backToOwn() : raft.backToPresent())
+    if (raft.state().speed > 0) return
+    await raft.setSpeed(1)
+    await raft.play()
+  }, isOwn)
 }
 
 /** Ends cuts, loss, crashes and freezes, waits until every member has everything, and returns the members. */

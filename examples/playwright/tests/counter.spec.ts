@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 
 import { expect, test, type Cluster } from 'raft-playground/playwright'
 
-test.use({ raft: { servers: 3, patient: true } })
+test.use({ raft: { servers: 3, patient: true, speed: 0.2 } })
 
 /** Opens the counter with the cluster as its store, clicks once, and loses the write's reply. Returns the count. */
 async function clickOnce(cluster: Cluster, address: string) {

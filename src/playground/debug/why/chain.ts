@@ -20,7 +20,7 @@ type Source = Pick<Debugger, 'events' | 'worldAt'>
 
 const maxLinks = 6
 /** The mistake is searched in this many events before its symptom. */
-const searchedEvents = 20_000
+export const searchedEvents = 20_000
 
 /**
  * Why an event of a branch has happened: itself, and then its causes, back to an act of the user or a fault. If it has a
@@ -28,7 +28,7 @@ const searchedEvents = 20_000
  */
 export async function chainOf(
   cluster: Source,
-  { id, timeline, earliest }: Branch,
+  { id, timeline, earliest }: Pick<Branch, 'id' | 'timeline' | 'earliest'>,
   event: number,
   symptom: Symptom | null,
 ): Promise<readonly Link[]> {

@@ -16,6 +16,7 @@ import { inDetail, storyOf } from '../../story/story'
 import type { StoryStep } from '../../story/story-step'
 import { foldPlot } from '../../story/timeline/fold-plot'
 import { extendTimeline, newTimeline, withViolation } from '../../story/timeline/timeline'
+import type { Timeline } from '../../story/timeline/timeline-data'
 import { headLines, openingLine, sayLine, stepLines } from './lesson-lines'
 
 /** The text of a lesson that was made from a run. */
@@ -74,7 +75,10 @@ export async function lessonOf(
 /** Folds a run in slices. Returns its story, with the invariants that it breaks, and its last world. */
 export function* storyOfRun(
   run: Recorded,
-): Generator<Progress, { readonly story: readonly StoryStep[]; readonly last: World }> {
+): Generator<
+  Progress,
+  { readonly timeline: Timeline; readonly story: readonly StoryStep[]; readonly last: World }
+> {
   const fold = createCheckedFold(newWorld(run.header), { stood: run.stood })
   let timeline = newTimeline(fold.world())
   for (const [i, record] of run.records.entries()) {
@@ -85,7 +89,7 @@ export function* storyOfRun(
   }
   for (const violation of fold.violations())
     timeline = withViolation(timeline, violation.event, shownName(violation), violation.detail)
-  return { story: storyOf(timeline), last: fold.world() }
+  return { timeline, story: storyOf(timeline), last: fold.world() }
 }
 
 /** The events of a run after `start`, up to `end`. */
