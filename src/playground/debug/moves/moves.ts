@@ -83,11 +83,7 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
       return done
     },
     fork: () => run(() => fork(context, travel)),
-    forkAsOwn: () =>
-      run(async () => {
-        runs.isNextOwn = true
-        await fork(context, travel, true).finally(() => (runs.isNextOwn = false))
-      }),
+    forkAsOwn: () => run(() => forkAsOwn(context, runs, travel)),
     replayWithout: (...given) =>
       run(async () =>
         (await import('./fork-without')).forkWithout(context, runs, travel, ...given),
@@ -106,4 +102,13 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     runBackUntil: (breakpoint) =>
       run(async () => (await import('./run-back')).runBackUntil(context, travel, breakpoint)),
   }
+}
+
+async function forkAsOwn(
+  context: DebuggerContext,
+  runs: ClusterRuns,
+  travel: Travel,
+): Promise<void> {
+  runs.isNextOwn = true
+  await fork(context, travel, true).finally(() => (runs.isNextOwn = false))
 }
