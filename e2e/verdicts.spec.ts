@@ -24,7 +24,7 @@ test('values from before a reload are judged, and a stale read turns the header 
   await raft.page.evaluate((server) => window.raft.get('x', server, 'local'), alone)
   await verdict.expect('a read was wrong')
   await verdict.showError()
-  await expect(raft.page.getByRole('region', { name: 'Inspector' })).toContainText(
+  await expect(verdict.explanation).toContainText(
     'C1 read x as old after C1 was told that x=new is done.',
   )
   await raft.until(({ mode }) => mode === 'review')

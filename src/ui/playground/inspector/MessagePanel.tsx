@@ -53,7 +53,8 @@ export function MessagePanel({ id }: { readonly id: MessageId }) {
   }
   const { message, from, to, sentAt, due } = known
   const term = termOf(message)
-  const fate = arrival == null ? 'received or lost' : 'gone'
+  const ended = arrival == null ? 'received or lost' : 'gone'
+  const fate = now < sentAt ? 'not sent yet' : ended
   const way = due > sentAt ? Math.max(0, Math.min(1, (now - sentAt) / (due - sentAt))) : 1
   return (
     <>
@@ -66,7 +67,7 @@ export function MessagePanel({ id }: { readonly id: MessageId }) {
       <MessageActions id={id} />
       <Section title="Progress" note={isGone ? fate : progressText(known, now)}>
         <div className={panel.bar} aria-hidden="true">
-          <i style={{ width: `${isGone ? 100 : way * 100}%` }} />
+          <i style={{ width: `${isGone && now >= sentAt ? 100 : way * 100}%` }} />
         </div>
       </Section>
       {!hasCard && (

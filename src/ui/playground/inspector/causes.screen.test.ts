@@ -64,6 +64,13 @@ drop AER S3>S1
   )
 })
 
+it('an entry names the cut link at which its copy was lost', async () => {
+  const scenario = `${elected}part S1|S2,S3,S4,S5\nput A x=1 @S1\nsettle`
+  const { viewStore } = await openApp('#/sandbox', { scenario })
+  viewStore.setState({ selection: { type: 'entry', server: serverId('S1'), index: logIndex(1) } })
+  await sees('S2 missing: its log ends at 0; a copy was lost at a cut link')
+})
+
 it('Run back until goes to the latest earlier hit, and says if there is none', async () => {
   const scenario = `${elected}crash S1\ntimeout S2\nsettle\nhb S2\nsettle`
   const { cluster } = await openApp('#/sandbox', { scenario })

@@ -48,8 +48,10 @@ export function whyNotCounted(
   )
   if (decision?.type === 'appendRefused' && decision.from === raft.id && !isLostSince)
     return `it has refused entries of ${raft.id}`
-  const isCopyLost = losses.some((each) => each.to === id && carries(each, raft.id, index))
-  return isCopyLost ? 'a copy was sent, and lost' : null
+  const copy = losses.findLast((each) => each.to === id && carries(each, raft.id, index))
+  if (copy === undefined) return null
+  const isCutOff = lost.some((each) => each.flight.message === copy && each.isCutOff)
+  return isCutOff ? 'a copy was lost at a cut link' : 'a copy was sent, and lost'
 }
 
 function isAnswer({ type }: { readonly type: string }): boolean {

@@ -324,6 +324,16 @@ describe('a message', () => {
     expect(bar?.style.width).toMatch(/^73\.3/)
   })
 
+  it('is not sent yet at an earlier moment', async () => {
+    const { cluster, world, viewStore } = await inspect(campaign, messageTo('S2'))
+    const before = world().count
+    await cluster.request({ type: 'step' })
+    viewStore.setState({ selection: messageTo('S1')(world()) })
+    await sees('RequestVoteResponse')
+    await cluster.goTo(before)
+    await sees('Progress not sent yet')
+  })
+
   it('is held, released and delivered, and then shows its arrival', async () => {
     const { press, world, viewStore } = await inspect(campaign, messageTo('S2'))
     await press('Hold')
