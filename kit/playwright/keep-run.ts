@@ -4,7 +4,7 @@ import { basename, dirname, relative } from 'node:path'
 import type { TestInfo } from '@playwright/test'
 
 import { encodeRunFile } from '../../src/runtime/recording/run-file'
-import { finish, type SharedRun } from '../../src/runtime/recording/shared-run'
+import { defaultView, finish, type SharedRun } from '../../src/runtime/recording/shared-run'
 import { verifyRun } from '../../src/runtime/recording/verify-run'
 import { storyOfRun } from '../../src/playground/sharing/lesson/run-lesson'
 import { shareAsLink } from '../../src/playground/sharing/share-run'
@@ -52,7 +52,9 @@ export async function keepRun(
     return annotate(`The run is not kept: ${branch.recording}`)
   const { timeline, story, last } = finish(storyOfRun(branch.recording))
   const moment = Math.min(place?.event ?? Infinity, last.count)
-  const { run } = finish(verifyRun({ ...branch.recording, ...plainView, moment, hash: NaN }))
+  const { run } = finish(
+    verifyRun({ ...branch.recording, ...defaultView, name: null, beside: null, moment, hash: NaN }),
+  )
   const broken = branch.findings.find(({ event }) => event === moment)
   const causes = broken === undefined ? '' : await tellCauses(run, timeline, broken)
   await attach('what-happened.txt', 'text/plain', causes + tell(run, story, steps))
@@ -71,14 +73,6 @@ const userFolder = process.env['INIT_CWD'] ?? process.cwd()
 function shellWord(path: string): string {
   return /^[\w./\\-]+$/.test(path) ? path : `"${path}"`
 }
-
-const plainView = {
-  name: null,
-  beside: null,
-  selection: null,
-  stage: 'ring',
-  breakpoints: [],
-} as const
 
 /** The run's story, one line for each step with its event. The test's steps in this run stand between them. */
 function tell(

@@ -3,6 +3,7 @@ import { dirname } from 'node:path'
 
 import { createCheckedFold } from '../../../src/core/invariants/checked-fold'
 import { encodeRunFile } from '../../../src/runtime/recording/run-file'
+import { defaultView } from '../../../src/runtime/recording/shared-run'
 import { ellipsize } from '../../../src/core/lib/printable'
 import type { Rules } from '../../../src/core/raft/index'
 import { scenarioOf } from '../../../src/runtime/scenario/from-run/run-from'
@@ -44,7 +45,7 @@ export async function saveFailure(
   const command = `raft-playground fuzz --fuzzer ${failed.fuzzer} --seeds ${failed.seed}${rules && ` --rule ${rules}`}`
   const summary = ellipsize(detail, 500)
   const failure = `This run failed in the fuzzer. ${what}: ${summary} To repeat it in version ${header.build}: ${command}`
-  const view = { name: what, failure, selection: null, stage: 'ring', breakpoints: [] } as const
+  const view = { name: what, failure, ...defaultView }
   const end = { moment: records.length, hash: worldHash(fold.world()) }
   writeFileSync(
     runFile,

@@ -8,7 +8,7 @@ import type { ChaosOptions } from '../chaos/settings'
 import type { Debugger } from '../debug/debugger'
 import { marksBetween } from '../story/timeline/milestones'
 import type { TimelineMark } from '../story/timeline/mark'
-import type { SharedRun } from '../../runtime/recording/shared-run'
+import { defaultView, type SharedRun } from '../../runtime/recording/shared-run'
 import { brief, unknownName } from '../../core/lib/near-word'
 import { chaosStoreOf } from '../store/chaos-store'
 import { worldHash } from '../../core/world/hash'
@@ -159,10 +159,9 @@ function openers(cluster: Debugger): Pick<RunsByName, 'open' | 'scenario'> {
 /** The run that is shown, up to this moment. */
 async function runShown(cluster: Debugger, world: World): Promise<SharedRun> {
   const recorded = await cluster.recording(world.count, cluster.state().shown)
-  const view = { selection: null, stage: 'ring', breakpoints: [] } as const
   return {
     ...recorded,
-    ...view,
+    ...defaultView,
     name: null,
     beside: null,
     moment: world.count,

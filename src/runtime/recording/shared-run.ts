@@ -112,3 +112,6 @@ export type Selection =
   | { readonly type: 'client'; readonly client: string }
   /** One record of the run that is shown, by its number. */
   | { readonly type: 'event'; readonly event: number }
+
+/** The view of a run in which nobody has chosen anything. */
+export const defaultView = { selection: null, stage: 'ring', breakpoints: [] } as const

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 
-import { count } from '../../../core/explain/words'
+import { count, grouped } from '../../../core/explain/words'
 import { fromMs } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import { nextEvents, type NextEvent } from '../../../core/world/next-events'
@@ -23,7 +23,6 @@ import { isQuiet } from '../../picture/layout/detail'
 import { MessageShape } from '../../picture/links/MessageShape'
 import styles from './NextSection.module.css'
 import { eventWords, untilWords } from './next-words'
-import { ShownState } from './ShownState'
 import { useForeseen } from './use-foreseen'
 
 /** Rows shown at first, and added by each press of the button. Nine servers and a client have up to about 80. */
@@ -56,6 +55,21 @@ export function NextSection() {
       )}
       <Problem text={problem} />
     </section>
+  )
+}
+
+/** The number of the shown event, and each server's commitIndex after it. */
+function ShownState({ world }: { readonly world: World }) {
+  return (
+    <div className={styles.state} data-testid="shown-state">
+      <b>Event {grouped(world.count)}</b> <span>commitIndex</span>
+      {Object.values(world.servers).map(({ id, server }) => (
+        <span key={id}>
+          {` ${id} `}
+          <b>{server?.raft.commitIndex ?? '–'}</b>
+        </span>
+      ))}
+    </div>
   )
 }
 
