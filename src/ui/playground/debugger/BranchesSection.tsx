@@ -216,7 +216,7 @@ function ReplayReportSection() {
   return (
     <Section title="Replay" note={`${replayed} done, ${skipped.length} skipped`}>
       <p className="kicker">
-        {report.isMended ? 'The mistake to undo:' : 'The event to leave out:'}
+        {report.isMended ? 'Replayed without this mistake:' : 'The event to leave out:'}
       </p>
       <p className={styles.without}>{without}</p>
       {skipped.length > 0 && <p className="kicker">First skipped: {skipped[0]}</p>}

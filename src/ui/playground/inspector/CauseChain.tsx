@@ -24,7 +24,7 @@ import { useReadInBranch } from './use-event'
 /** How often the chain may change while time runs, in milliseconds. */
 const restMs = 250
 
-/** A chain whose causes the user visits. It stays while one of them is shown, although its effect is yet to come. */
+/** The chain in which the user has clicked. It stays on the screen while one of its events is shown. */
 interface Visit {
   readonly branch: Branch['id']
   readonly effect: number | null
