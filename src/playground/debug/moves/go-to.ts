@@ -7,6 +7,8 @@ export interface Travel {
   /** `now` is a world time between this event and the next. */
   goTo(event: number, branch?: string, now?: number): Promise<void>
   backToPresent(): void
+  /** Keeps the present in view as a moment, whatever the servers do next. */
+  hold(): Promise<void>
   /** From here on, world time is paused in the view. */
   ensurePaused(): Promise<void>
 }
@@ -58,6 +60,12 @@ export function createTravel(context: DebuggerContext): Travel {
   return {
     goTo,
     backToPresent,
+    async hold() {
+      const branch = context.live()
+      const found = await lookUp(Infinity, branch)
+      context.change({ pausedAt: found.event })
+      context.show({ branch, ...found, isEnd: true })
+    },
     async ensurePaused() {
       if (context.state().moment === null && context.isRunning())
         await cluster.request({ type: 'pause' })

@@ -14,7 +14,7 @@ import { nextStep, previousStep, type Playing } from './story-moves'
  */
 export interface Moves
   extends
-    Travel,
+    Omit<Travel, 'hold'>,
     Pick<
       Debugger,
       | 'move'

@@ -47,8 +47,9 @@ export async function stepWhile(
   onStep: () => void,
 ): Promise<void> {
   const live = context.live()
+  const view = context.state().moment?.event
   let began = performance.now()
-  while (shouldContinue(context, live) && goesOn()) {
+  while (shouldContinue(context, live, view) && goesOn()) {
     await context.cluster.request({ type: 'step' })
     onStep()
     if (performance.now() - began < sliceMs) continue
@@ -75,12 +76,12 @@ export function whyNever(breakpoint: Breakpoint): string | null {
 }
 
 /**
- * Whether to go on: the breakpoint was not hit, and the user has not resumed time, looked at the
- * past or begun a new run.
+ * Whether to go on: the breakpoint was not hit, and the user has not resumed time, left the
+ * event in `view`, which is none for the present, or begun a new run.
  */
-function shouldContinue(context: DebuggerContext, live: string): boolean {
+function shouldContinue(context: DebuggerContext, live: string, view: number | undefined): boolean {
   const { stop, moment } = context.state()
-  const isElsewhere = moment !== null || context.isRunning() || context.live() !== live
+  const isElsewhere = moment?.event !== view || context.isRunning() || context.live() !== live
   return !context.isAborted() && stop === null && !isElsewhere
 }
 

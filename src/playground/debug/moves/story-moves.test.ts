@@ -86,6 +86,38 @@ describe('after the last step', () => {
     expect(titles).toEqual(['S2 asks for votes', 'The voters answer', 'S2 has a majority'])
   })
 
+  describe('in a repair, whose substeps are known only with its step,', () => {
+    const shownTitle = () => inDetail(story()).findLast(({ event }) => event <= shown())?.title
+
+    beforeEach(async () => {
+      const put = { type: 'put', key: 'y', value: '2', server: s1, mode: null } as const
+      await debug.request({ type: 'crash', server: s2, fault: null })
+      await debug.request({ ...put, as: { client: 'A', serial: 1 } })
+      await steps(20)
+      await debug.request({ type: 'restart', server: s2 })
+    })
+
+    it('shows each of them in order', async () => {
+      const titles = []
+      for (let presses = 0; presses < 3; presses++) {
+        await debug.move('nextSubstep')
+        titles.push(shownTitle())
+      }
+      expect(titles).toEqual(['S2 refuses', 'S1 goes back', 'S2 catches up'])
+      expect(debug.state().branches).toHaveLength(1)
+    })
+
+    it('takes a request at a substep in the same branch, and drops the rest', async () => {
+      await debug.move('nextSubstep')
+      await debug.request({ type: 'crash', server: s1, fault: null })
+      expect(debug.state()).toMatchObject({ moment: null, branches: [{}] })
+      expect(story().slice(-2)).toMatchObject([
+        { title: 'S2 restarts' },
+        { title: 'The leader S1 crashes' },
+      ])
+    })
+  })
+
   it('stops in detail when the followers learn of a commit', async () => {
     const put = { type: 'put', key: 'y', value: '2', server: null, mode: null, as: null } as const
     // The command is answered only as time goes on.

@@ -34,12 +34,43 @@ export async function nextStep(
 ): Promise<void> {
   const { count } = context.shownWorld()
   const step = shownStory(context, isDetailed).find(({ event }) => event > count)
-  if (step !== undefined)
-    return playing === null ? travel.goTo(step.event) : play(context, travel, step, playing)
+  if (step !== undefined) return goToStep(context, travel, step, playing)
   if (context.state().shown !== context.live()) return
   travel.backToPresent()
   // The user has looked back while time went on.
-  if (!context.isRunning()) await runOn(context, isDetailed)
+  if (context.isRunning()) return
+  await (isDetailed ? runOnToSubstep(context, travel, playing) : runOn(context, false))
+}
+
+/**
+ * Some substeps are known only with their step, such as those of a repair. So the view stays while the servers run on,
+ * and then goes to the first new one. A request there drops the events after it.
+ */
+async function runOnToSubstep(
+  context: DebuggerContext,
+  travel: Travel,
+  playing: Playing | null,
+): Promise<void> {
+  await travel.hold()
+  const { count } = context.shownWorld()
+  await runOn(context, true)
+  const { moment, stop } = context.state()
+  if (moment?.event !== count) return
+  const news = shownStory(context, true).filter(({ event }) => event > count)
+  // The latest substep of a step that is under way tells all that has happened with it.
+  const isUnderWay = shownStory(context, false).at(-1)?.isUnderWay === true
+  const [next, ...later] = isUnderWay ? news.slice(-1) : news
+  if (stop === null && next !== undefined) await goToStep(context, travel, next, playing)
+  if (playing?.cut !== 'leave' && (stop !== null || later.length === 0)) travel.backToPresent()
+}
+
+function goToStep(
+  context: DebuggerContext,
+  travel: Travel,
+  step: StoryStep,
+  playing: Playing | null,
+): Promise<void> {
+  return playing === null ? travel.goTo(step.event) : play(context, travel, step, playing)
 }
 
 /** Goes to the step before the one that is told, and from the first step to the start. */
@@ -108,6 +139,8 @@ async function timesOf(
 async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<void> {
   const start = context.shownWorld()
   const live = context.live()
+  const view = context.state().moment?.event
+  const present = () => context.tree.last(context.live())
   const told = shownStory(context, isDetailed).at(-1)
   // A step that only grows, such as an election with one more vote, is not new until it says something else.
   const hasStep = () => {
@@ -115,7 +148,7 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
     return last?.key !== told?.key || last?.title !== told?.title
   }
   const isWithinLimits = () => {
-    const world = context.shownWorld()
+    const world = present()
     const isLate = world.at - start.at > limits.timeouts * longestTimeout(start)
     return !isLate && world.count - start.count < limits.events && nextEvent(world) !== null
   }
@@ -124,14 +157,14 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
     await stepWhile(
       context,
       () => !hasStep() && isWithinLimits(),
-      () => report(context.shownWorld().count - start.count, null),
+      () => report(present().count - start.count, null),
     )
     const { moment, stop } = context.state()
-    if (moment !== null || stop !== null || live !== context.live()) return
+    if (moment?.event !== view || stop !== null || live !== context.live()) return
     // A step may have grown on the way and kept its title, as a write does that has to wait.
     const hasNews = hasStep() || shownStory(context, isDetailed).at(-1)?.sentence !== told?.sentence
     if (hasStep() || !isWithinLimits())
-      context.change({ ranOn: { event: context.shownWorld().count, hasStep: hasNews } })
+      context.change({ ranOn: { event: present().count, hasStep: hasNews } })
   })
 }
 

@@ -46,8 +46,10 @@ export function shownStoryOf(state: DebugState, isDetailed = false): ShownStory 
   const { timeline, length } = shownBranch(state)
   // The servers stop a few events after a breakpoint's hit, which is the present for the user.
   const pausedAt = state.shown === state.live ? state.pausedAt : null
-  const plot = pausedAt === null ? timeline.plot : plotUntil(timeline.plot, pausedAt)
-  const story = storyOf({ plot, violations: timeline.violations })
+  // Next runs on to a whole step, and then shows its substeps.
+  const until = pausedAt === null ? Infinity : Math.max(pausedAt, state.ranOn?.event ?? 0)
+  const plot = plotUntil(timeline.plot, until)
+  const story = storyOf({ ...timeline, plot })
   const steps = isDetailed ? inDetail(story) : story
   return { steps, current: stepAt(steps, state.moment?.event ?? length) }
 }
