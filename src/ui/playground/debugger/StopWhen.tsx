@@ -72,6 +72,7 @@ export function StopWhen() {
             runs={isRunning(breakpoint) ? 'this' : isBusy ? 'other' : null}
             onSwitch={(on) => change((all) => switched(all, id, on))}
             onRun={() => until.toggle(breakpoint)}
+            onRunBack={() => until.runBack(breakpoint)}
             onRemove={() => change((all) => all.filter((other) => other.id !== id))}
           />
         ))}
@@ -98,22 +99,30 @@ interface StopItemProps {
   readonly runs: BreakpointSubject['runs']
   readonly onSwitch: (isOn: boolean) => void
   readonly onRun: () => void
+  readonly onRunBack: () => void
   readonly onRemove: () => void
 }
 
 /** One breakpoint of the list. The one for broken safety rules can be switched off, but not removed. */
-function StopItem({ stop, runs, onSwitch, onRun, onRemove }: StopItemProps) {
+function StopItem({ stop, runs, onSwitch, onRun, onRunBack, onRemove }: StopItemProps) {
   const { breakpoint, isOn } = stop
   const words = breakpointText(breakpoint)
   const isCondition = breakpoint.type === 'predicate'
   const wrong = isCondition ? whyWrong(breakpoint.text) : null
   const run = offerOf(breakpointActions.runOrStop, { breakpoint, runs })
+  const runBack = offerOf(breakpointActions.runBack, { breakpoint, runs })
   return (
     <li>
       <label>
         <input type="checkbox" checked={isOn} onChange={({ target }) => onSwitch(target.checked)} />
         <span className={isCondition ? styles.condition : undefined}>{words}</span>
       </label>
+      <ActionButton
+        className={controls.act}
+        aria-label={runBack.searchLabel ?? undefined}
+        offer={{ ...runBack, label: 'Run back' }}
+        perform={onRunBack}
+      />
       <ActionButton
         className={controls.act}
         aria-label={run.searchLabel ?? undefined}
