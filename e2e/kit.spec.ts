@@ -190,6 +190,11 @@ test('what was done is written as a test', async ({ cluster, another }) => {
   await runRecorded(text, await another({ speed: 0.25 }), expect)
 })
 
+test('speed 0 starts paused with any number of servers', async ({ another }) => {
+  const cluster = await another({ speed: 0, servers: 3 })
+  expect(await cluster.state()).toMatchObject({ speed: 0, servers: { length: 3 } })
+})
+
 test('a recorded test repeats a cas mismatch and disk faults', async ({ another }) => {
   const cluster = await another({ servers: 3 })
   await cluster.put('x', '1')

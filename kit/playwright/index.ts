@@ -206,6 +206,8 @@ async function begin(
   else if (seed !== undefined) await cluster.open(emptyFrom(seed, servers))
   else if (servers !== 5) {
     await cluster.newCluster(servers)
+    // A new cluster's time runs.
+    if (isPaused) await call(page, 'pause', [])
     await untilReady(page)
   }
   // In the paper's Raft, each heartbeat that is late on a busy machine costs an election.
