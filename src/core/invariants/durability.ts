@@ -55,7 +55,7 @@ export function durability(first: World): Checker {
     const findViolation = (what: string, copy: Copy): Violation | null => {
       const disks = disksWith(folded.applied.world, copy)
       if (isOnQuorum(before, server, disks)) return null
-      return violation(`${id} ${what} ${copy.index}, which only ${named(disks)} on disk.`)
+      return violation(`${id} ${what} ${copy.index}, which ${named(disks)} on disk.`)
     }
     const broken =
       checkCommit(folded, server, findViolation) ??
@@ -71,7 +71,7 @@ function checkDeclared(first: World, server: Server): Violation | null {
   const disks = disksWith(first, copyAt(log, commitIndex))
   if (commitIndex === 0 || isOnQuorum(undefined, server, disks)) return null
   return violation(
-    `${server.id} begins with entry ${commitIndex} committed, which only ${named(disks)} on disk.`,
+    `${server.id} begins with entry ${commitIndex} committed, which ${named(disks)} on disk.`,
   )
 }
 
@@ -141,8 +141,8 @@ function isOnQuorum(before: Server | undefined, after: Server, disks: ReadonlySe
 }
 
 function named(disks: ReadonlySet<ServerId>): string {
-  const [one = 'nobody', ...more] = [...disks].sort()
-  return more.length === 0 ? `${one} has` : `${[one, ...more].join(', ')} have`
+  if (disks.size === 0) return 'nobody has'
+  return `only ${[...disks].sort().join(', ')} ${disks.size === 1 ? 'has' : 'have'}`
 }
 
 function violation(detail: string): Violation {
