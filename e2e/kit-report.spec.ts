@@ -4,7 +4,7 @@ import type { TestInfo } from '@playwright/test'
 
 import { expect, test as base, type Cluster } from '../kit/playwright/index'
 import { replay } from '../src/core/world/replay'
-import { openRunText } from '../src/playground/sharing/share-run'
+import { openLink, openRunText } from '../src/playground/sharing/share-run'
 
 /* What a failed test tells its author. Every test here fails on purpose, which the list reporter marks with a cross. */
 
@@ -36,7 +36,10 @@ async function reportOf({ errors, attachments }: TestInfo) {
   const { run } = opened
   const world = [...replay(run)].find(({ event }) => event === run.moment)?.applied.world
   const servers = Object.values(world?.servers ?? {})
+  const linked = await openLink(/href="[^#]*(#[^"]*)"/.exec(attached('run.html'))?.[1] ?? '')
+  expect(linked).toMatchObject({ complaints: [], run: { testSteps: run.testSteps } })
   return {
+    testSteps: run.testSteps?.map(({ text }) => text.replace(/^\S+ /, '')),
     messages: errors.map(({ message }) => message),
     /** The source of the line that each error points to. */
     lines: errors.map(({ stack = '' }) => {
@@ -91,8 +94,13 @@ test('a broken rule in another cluster comes first', async ({ cluster, another, 
 })
 
 test('the run opens at a failed matcher, before the undo', async ({ cluster, expectReport }) => {
-  expectReport(({ lines, story, down }) => {
+  expectReport(({ lines, story, down, testSteps }) => {
     expect(lines).toEqual(["await expect(cluster).toHold('x', '1', { timeout: 0 })"])
+    expect(testSteps?.slice(-3)).toEqual([
+      'crash S2',
+      'expect toHold x 1 { timeout: 0 }',
+      'undo: crash S2',
+    ])
     expect(down).toEqual(['S2'])
     expect(story).toMatch(
       /spec\.ts:\d+ +crash S2\n.*S2 crashes.*\n.*expect toHold x 1.*\n.*run opens here.*\n.*undo: crash S2\n/,

@@ -4,7 +4,12 @@ import { basename, dirname, relative } from 'node:path'
 import type { TestInfo } from '@playwright/test'
 
 import { encodeRunFile } from '../../src/runtime/recording/run-file'
-import { defaultView, finish, type SharedRun } from '../../src/runtime/recording/shared-run'
+import {
+  defaultView,
+  finish,
+  maxTestSteps,
+  type TestStepLine,
+} from '../../src/runtime/recording/shared-run'
 import { verifyRun } from '../../src/runtime/recording/verify-run'
 import { storyOfRun } from '../../src/playground/sharing/lesson/run-lesson'
 import { shareAsLink } from '../../src/playground/sharing/share-run'
@@ -52,12 +57,14 @@ export async function keepRun(
     return annotate(`The run is not kept: ${branch.recording}`)
   const { timeline, story, last } = finish(storyOfRun(branch.recording))
   const moment = Math.min(place?.event ?? Infinity, last.count)
-  const { run } = finish(
-    verifyRun({ ...branch.recording, ...defaultView, name: null, beside: null, moment, hash: NaN }),
-  )
+  const lines = linesOf(steps, branch.recording.header.run)
+  const first = Math.max(0, lines.filter(({ event }) => event < moment).length - maxTestSteps)
+  const testSteps = lines.slice(first, first + maxTestSteps)
+  const view = { ...defaultView, name: null, beside: null, testSteps }
+  const { run } = finish(verifyRun({ ...branch.recording, ...view, moment, hash: NaN }))
   const broken = branch.findings.find(({ event }) => event === moment)
   const causes = broken === undefined ? '' : await tellCauses(run, timeline, broken)
-  await attach('what-happened.txt', 'text/plain', causes + tell(run, story, steps))
+  await attach('what-happened.txt', 'text/plain', causes + tell(story, lines, moment))
   const file = await attach('run.raftrun.json', 'application/json', encodeRunFile(run))
   annotate(`To see the run: npx raft-playground open ${shellWord(relative(userFolder, file))}`)
   const picture = historyPicture(ledger.sessions, branch)
@@ -74,30 +81,30 @@ function shellWord(path: string): string {
   return /^[\w./\\-]+$/.test(path) ? path : `"${path}"`
 }
 
-/** The run's story, one line for each step with its event. The test's steps in this run stand between them. */
-function tell(
-  { header, moment }: SharedRun,
-  story: readonly StoryStep[],
-  steps: readonly TestStep[],
-): string {
-  const lines = story.map(({ event, title, sentence }) => ({
-    place: event,
-    text: `${event} ${sentence.startsWith(title) ? '' : `${title}: `}${sentence}`,
-  }))
-  let place = 0
-  for (const { title, callers, before, after } of steps) {
-    if (before?.run !== header.run) continue
-    const [at] = callers
+/** The test's steps in one run, each with its place in the source. */
+function linesOf(steps: readonly TestStep[], run: string): readonly TestStepLine[] {
+  let event = 0
+  return steps.flatMap(({ title, callers: [at], before }) => {
+    if (before?.run !== run) return []
     const source = at === undefined ? 'routed page' : `${basename(at.file)}:${at.line}`
-    // A step that leads to further events stands between its first moment and the next.
-    const own = before.event + (after?.event === before.event ? 0 : 0.5)
     // A fork goes back to earlier events, but the steps keep their order.
-    place = Math.max(place, own)
-    lines.push({ place, text: `> ${source}  ${title}` })
-  }
-  lines.push({ place: moment, text: `=== The saved run opens here, at event ${moment}. ===` })
+    event = Math.max(event, before.event)
+    return { event, text: `${source}  ${title}` }
+  })
+}
+
+/** The run's story, one line for each step with its event. The test's steps stand between them. */
+function tell(story: readonly StoryStep[], steps: readonly TestStepLine[], moment: number): string {
+  const lines = [
+    ...story.map(({ event, title, sentence }) => ({
+      event,
+      text: `${event} ${sentence.startsWith(title) ? '' : `${title}: `}${sentence}`,
+    })),
+    ...steps.map(({ event, text }) => ({ event, text: `> ${text}` })),
+    { event: moment, text: `=== The saved run opens here, at event ${moment}. ===` },
+  ]
   return lines
-    .toSorted((a, b) => a.place - b.place)
+    .toSorted((a, b) => a.event - b.event)
     .map(({ text }) => `${text}\n`)
     .join('')
 }

@@ -18,7 +18,14 @@ import {
 import { sizeText } from './size-text'
 import { openingMoment, isWithin, readHash, type Extents } from './opening-moment'
 import { readHeader } from './state-schemas'
-import { readBeside, readBreakpoints, readSelection, readStage, readPauses } from './view-schema'
+import {
+  readBeside,
+  readBreakpoints,
+  readSelection,
+  readStage,
+  readPauses,
+  readTestSteps,
+} from './view-schema'
 
 /**
  * The latest version of `.raftrun.json`: see docs/reference/run-format.md. Version 1 has a single branch, and is
@@ -64,6 +71,7 @@ function headOf(run: SharedRun): object {
     events,
     ...(name === null ? {} : { name }),
     failure: run.failure,
+    testSteps: run.testSteps,
     moment,
     hash: hashText(hash),
     selection,
@@ -184,6 +192,7 @@ const fields = [
   'events',
   'name',
   'failure',
+  'testSteps',
   'moment',
   'hash',
   'selection',
@@ -211,6 +220,7 @@ function viewOf(
   const failure = readName(head['failure'], 1000)
   return {
     ...(failure !== null && { failure }),
+    ...readTestSteps(head['testSteps']),
     ...openingMoment(extents, head['moment'], typeof hash === 'string' ? readHash(hash) : NaN),
     stood: readPauses(head['stood']),
     name: readName(head['name']),

@@ -1,4 +1,5 @@
 import { formatLink, linkQuery } from '../../route'
+import { parseJson } from '../../core/lib/json'
 import { hashText, worldHash } from '../../core/world/hash'
 import type { World } from '../../core/world/world'
 import type { SetBreakpoint } from './breakpoint'
@@ -15,7 +16,7 @@ import {
   type Selection,
 } from './shared-run'
 import { lastShown, openingMoment, isWithin, readHash } from './opening-moment'
-import { readStage, readBreakpoints, readSelection } from './view-schema'
+import { readStage, readBreakpoints, readSelection, readTestSteps } from './view-schema'
 
 /** Mail and chat programs keep links up to this many characters intact. */
 export const maxLinkLength = 2000
@@ -23,7 +24,7 @@ export const maxLinkLength = 2000
 export const maxLinkBytes = 1_000_000
 
 /** The parts of a link in the fragment of an address. */
-interface RunLink {
+interface RunLink extends Pick<SharedRun, 'testSteps'> {
   readonly version: number
   /** The run's bytes (see `readRun`), compressed (see `runtime/adapters/compress.ts`). */
   readonly data: string
@@ -41,7 +42,7 @@ type LinkView = Omit<SharedRun, 'header' | 'records'>
 
 /** The fragment that opens a run at a moment and view; `data` contains the records. */
 export function linkText(data: string, place: LinkView, format: number): string {
-  const { name, moment, hash, selection, stage, breakpoints } = place
+  const { name, moment, hash, selection, stage, breakpoints, testSteps } = place
   const fields = [
     `v=${format}`,
     `d=${data}`,
@@ -51,6 +52,7 @@ export function linkText(data: string, place: LinkView, format: number): string 
     ...(selection === null ? [] : [`sel=${escaped(selectionText(selection))}`]),
     ...(stage === 'ring' ? [] : [`view=${stage}`]),
     ...(breakpoints.length === 0 ? [] : [`bp=${escaped(breakpointsText(breakpoints))}`]),
+    ...(testSteps === undefined ? [] : [`test=${escaped(JSON.stringify(testSteps))}`]),
   ]
   return formatLink('run', fields.join('&'))
 }
@@ -87,6 +89,7 @@ export function parseLink(fragment: string): RunLink | null {
     selection,
     stage: readStage(fields.get('view')),
     breakpoints: breakpoints ?? [],
+    ...readTestSteps(parseJson(decoded(fields.get('test') ?? '') ?? '')),
     complaints,
   }
 }
@@ -96,7 +99,7 @@ export function openedLink(link: RunLink, found: ReadRun): Opened {
   if (found.type === 'unreadable') return refused(found.why === 'format' ? newerLink : damagedLink)
   const { recording, ending, besideEnding, lost } = found
   const { header, beside } = recording
-  const { selection, stage, breakpoints, name } = link
+  const { selection, stage, breakpoints, name, testSteps } = link
   const last = lastEventOf(recording)
   const extents = { first: firstEventOf(header), last, beside, lost }
   const isThere = isWithin(link.moment, extents.first, lastShown(extents))
@@ -114,7 +117,7 @@ export function openedLink(link: RunLink, found: ReadRun): Opened {
   else if (besideEnding === null && lost === null && found.hasBadChecksum)
     complaints.unshift('This link is damaged: its events may differ from the author’s.')
   const run = { ...recording, ...place, name, selection, stage, breakpoints }
-  return { type: 'opened', run, complaints }
+  return { type: 'opened', run: { ...run, ...(testSteps && { testSteps }) }, complaints }
 }
 
 export const damagedLink = 'This link is damaged or cut off: nothing of its run can be read.'

@@ -22,7 +22,17 @@ export interface SharedRun extends Recorded {
   readonly breakpoints: readonly SetBreakpoint[]
   /** In a fuzzer's file: what failed and how to repeat it. Records alone can't show a lack of progress. */
   readonly failure?: string
+  /** In the run of a Playwright test: what the test did, in order. */
+  readonly testSteps?: readonly TestStepLine[]
 }
+
+/** A line of a test, such as `counter.spec.ts:12  put x 1`, and the last event before it. */
+export interface TestStepLine {
+  readonly event: number
+  readonly text: string
+}
+
+export const maxTestSteps = 200
 
 /** A branch that is shared with a run. Both have the same events up to the parting. */
 export interface BesideBranch {

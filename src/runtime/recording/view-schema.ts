@@ -4,7 +4,14 @@ import type { SetBreakpoint } from './breakpoint'
 import { breakpointSchema } from './breakpoint-code'
 import { maxPauses } from './codec-header'
 import * as part from './schema-parts'
-import { readName, type BesideBranch, type StageView, type Selection } from './shared-run'
+import {
+  maxTestSteps,
+  readName,
+  type BesideBranch,
+  type SharedRun,
+  type StageView,
+  type Selection,
+} from './shared-run'
 import { readHash } from './opening-moment'
 
 const { client, count, messageId, peer, server, typed } = part
@@ -39,6 +46,17 @@ export function readBreakpoints(value: unknown): readonly SetBreakpoint[] | null
 
 export function readStage(value: unknown): StageView {
   return v.is(stage, value) ? value : 'ring'
+}
+
+const testSteps = v.pipe(
+  v.array(v.object({ event: count, text: v.string() })),
+  v.maxLength(maxTestSteps),
+)
+
+/** The field of a run with the steps of its test; no field if the value is invalid. */
+export function readTestSteps(value: unknown): Pick<SharedRun, 'testSteps'> {
+  if (!v.is(testSteps, value)) return {}
+  return { testSteps: value.map(({ event, text }) => ({ event, text: readName(text, 200) ?? '' })) }
 }
 
 const stood = v.pipe(v.array(count), v.maxLength(maxPauses))
