@@ -6,13 +6,14 @@ import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import type { Breakpoint, SetBreakpoint } from '../../runtime/recording/breakpoint'
 import type { SharedRun } from '../../runtime/recording/shared-run'
+import type { MistakeMark } from '../story/timeline/mark'
 import type { Timeline } from '../story/timeline/timeline-data'
 
 /**
  * One course of events: a run as it was recorded, or its continuation from a moment of another
  * branch.
  */
-export interface Branch {
+export interface Branch extends Pick<SharedRun, 'testSteps'> {
   /** The id of its run. */
   readonly id: string
   /** The name that users see: `main`, `fork 1`, `opened 1`. */
@@ -37,6 +38,8 @@ export interface Branch {
   readonly isCompared: boolean
   /** Whether a lesson has made all of it, and the user has done nothing in it. */
   readonly isWatched?: boolean
+  /** The branch that it repeats without an event or a mistake. That need not be its parent. */
+  readonly original?: string
   /** The ids that it had before it was rewound. */
   readonly formerIds?: readonly string[]
 }
@@ -83,6 +86,8 @@ interface Work {
 export interface Mistake {
   readonly event: number
   readonly rule: RuleName | null
+  /** The event with which a replay begins that mends it. */
+  readonly from: number
 }
 
 /** The result of replaying a run without one of its inputs. */
@@ -109,7 +114,7 @@ export interface DebugState {
   readonly moment: Moment | null
   readonly stop: Stop | null
   /**
-   * Threads stop a few events after a breakpoint's hit. This is the event of the live branch that counts as the
+   * Threads stop a few events after a breakpoint's hit, and Next may run past a substep. This is the event of the live branch that counts as the
    * present then; null at other times. A request there drops the later events instead of forking.
    */
   readonly pausedAt: number | null
@@ -216,7 +221,7 @@ export interface Debugger extends Cluster {
   stopRunning(): void
   /**
    * Forks before an event, and repeats everything that was done after it. What is no longer
-   * possible is skipped and listed in the state's `report`. If the event is a `mistake`, only that is left out of it.
+   * possible is skipped and listed in the state's `report`. With a `mistake`, nothing is left out, and that is mended.
    */
   replayWithout(event: number, mistake?: Mistake): Promise<void>
   /** The events of a branch from `from` to `to`, both included, as far as they are kept. */
@@ -240,6 +245,8 @@ export interface Debugger extends Cluster {
   worldAt(event: number, branch: string): Promise<World>
   /** The changes to disks in a branch and its past, oldest first. */
   diskChanges(branch: string): readonly DiskChange[]
+  /** Adds a mistake to the story and the timeline of a branch. */
+  markMistake(branch: string, mistake: MistakeMark): void
   /** Renames a branch. Rejects empty names and those of other branches. */
   rename(branch: string, name: string): void
   /** Runs what a lesson does to the cluster. A branch that begins meanwhile is only watched, until the user acts in it. */

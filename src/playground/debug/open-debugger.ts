@@ -68,6 +68,11 @@ export function openDebugger(cluster: Cluster): Debugger {
       return id
     },
     worldAt: (event, branch) => tree.worldAt(branch, event),
+    markMistake(branch, mistake) {
+      const { timeline } = tree.branch(branch)
+      tree.update(branch, { timeline: { ...timeline, mistakes: [...timeline.mistakes, mistake] } })
+      context.change({})
+    },
     rename(branch, name) {
       tree.update(branch, { name: givenName(tree, branch, name), isWatched: false })
       context.change({})

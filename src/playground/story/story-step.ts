@@ -29,6 +29,8 @@ export interface StoryStep {
   readonly sentence: string
   /** The event whose decision explains the step, if that is not `event`. */
   readonly whyEvent?: number
+  /** Whether a violation or a wrong answer depends on what happens at its moment. */
+  readonly isMistake?: boolean
   /** The votes of an election, for each of its latest terms. */
   readonly votes?: readonly TermVotes[]
   /** How it came about. Some may lie before the previous step's moment: `inDetail` leaves those out. */

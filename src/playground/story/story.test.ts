@@ -543,44 +543,13 @@ describe('the story of', () => {
     )
   })
 
-  const violationsAfter = async (lines: string) =>
-    sentences((await storyAfter(lines)).filter(({ kind }) => kind === 'violation'))
-  const byMinority = 'With a rule off, S1 committed without a majority in term 1.'
-
-  it('each violation after a commit on a minority names it, although the rule is on again', async () => {
-    const committed =
-      'part S1|S2,S3; opt majorityCommits=false; put A x=2 @S1; opt majorityCommits=true'
-    expect(
-      await violationsAfter(`${committed}; timeout S2; settle; put B x=3 @S2; settle`),
-    ).toEqual([
-      `Durability is broken. S1 committed entry 2, which only S1 has on disk. ${byMinority}`,
-      `Leader Completeness is broken. S2 led term 2 without what was committed up to entry 2 in term 1. ${byMinority}`,
-      `State Machine Safety is broken. S2 and S1 applied different entries at index 2. ${byMinority}`,
-    ])
-  })
-
-  it('a replaced leader that commits on a minority is the cause of all that breaks at once', async () => {
-    const replaced = 'part S1|S2,S3; timeout S2; settle; put B x=3 @S2; settle'
-    expect(await violationsAfter(`${replaced}; opt majorityCommits=false; put A x=2 @S1`)).toEqual([
-      expect.stringContaining(byMinority),
-    ])
-  })
-
-  it('a commit that has reached a majority since is not blamed for what a disk loses', async () => {
-    const committed = 'opt majorityCommits=false; crash S3; put A x=2 @S1; settle'
-    const lost = 'crash S1; crash S2 lose=1; restart S2; restart S3; timeout S3; settle'
-    expect((await violationsAfter(`${committed}; ${lost}`)).at(-1)).toBe(
-      'Leader Completeness is broken. S3 led term 2 without what was committed up to entry 2 in term 1.',
-    )
-  })
-
   it('a commit without a majority is told as that, although all servers get the entry later', async () => {
     const lines = `${led}; opt majorityCommits=false; put A x=2 @S1; settle; hb S1; settle`
     const { timeline } = await branchOfScenario(lines.replaceAll('; ', '\n'))
     expect(titles(storyOf(timeline)).at(-1)).toBe(
       'put x=2 goes to S1, and is committed; Durability is broken',
     )
-    expect(sentences(storyOf({ plot: timeline.plot, violations: [] })).at(-1)).toBe(
+    expect(sentences(storyOf({ ...timeline, violations: [] })).at(-1)).toBe(
       'S1 commits x=2 with confirmed copies on the disks of 1 of 3 servers, although that is no majority.',
     )
   })
@@ -664,7 +633,7 @@ describe('the story of', () => {
     const violations = names.map(
       (invariant) => ({ type: 'violation', event, invariant, detail }) as const,
     )
-    const [step] = storyOf({ plot: timeline.plot, violations })
+    const [step] = storyOf({ ...timeline, violations })
     expect(step?.title).toBe('S3 crashes; Exactly Once, Durability and Log Matching are broken')
     expect(step?.sentence).toContain('C1’s command 4 was executed at index 6 and at index 7.')
   })
@@ -680,7 +649,7 @@ describe('the story of', () => {
         { type: 'violation', event: 1, invariant: 'Leader Completeness', detail: 'First.' },
         { type: 'violation', event: 1, invariant: 'Durability', detail },
       ] as const
-      expect(sentences(storyOf({ plot: timeline.plot, violations }))).toEqual([
+      expect(sentences(storyOf({ ...timeline, violations }))).toEqual([
         `Leader Completeness and Durability are broken. ${reasons}`,
       ])
     },

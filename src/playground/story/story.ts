@@ -1,5 +1,5 @@
 import { count } from '../../core/explain/words'
-import type { Fact, ViolationCause } from './facts/fact'
+import type { Fact } from './facts/fact'
 import type { Episode, Episodes } from './plot/episodes'
 import { foldPlot } from './timeline/fold-plot'
 import type { Violation } from './timeline/mark'
@@ -30,18 +30,17 @@ import {
   restartWords,
 } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
+import { withMistake } from './mistake-steps'
 import type { StepWords, StoryStep, Subject } from './story-step'
 import { isUnderWay, substepsOf, substepsSoFar } from './substep-words'
 import { violationWords } from './violation-words'
 
-/** A violation with a cause leaves out its reasons beyond this length. */
-const longestWithCause = 160
 /** Two sentences of the same moment are both said up to this length. */
 const longestJoined = 130
 
 interface Told {
   readonly violations: Timeline['violations']
-  readonly causes: readonly ViolationCause[]
+  readonly mistakes: Timeline['mistakes']
   /** Null unless the last step is under way. */
   readonly loose: readonly Fact[] | null
   readonly steps: readonly StoryStep[]
@@ -54,15 +53,15 @@ const toldEpisodes = new WeakMap<Episode, StoryStep>()
 export function storyOf({
   plot,
   violations,
-}: Pick<Timeline, 'plot' | 'violations'>): readonly StoryStep[] {
-  const { episodes, known, loose: allLoose } = foldPlot(plot)
+  mistakes,
+}: Pick<Timeline, 'plot' | 'violations' | 'mistakes'>): readonly StoryStep[] {
+  const { episodes, loose: allLoose } = foldPlot(plot)
   const last = episodes.at(-1)
   const loose = last !== undefined && isUnderWay(last) ? allLoose : null
-  const { causes } = known
   const cached = stories.get(episodes)
-  if (cached?.violations === violations && cached.causes === causes && cached.loose === loose)
+  if (cached?.violations === violations && cached.mistakes === mistakes && cached.loose === loose)
     return cached.steps
-  const all = withHeals(episodes, violationSteps(violations, episodes, causes))
+  const all = withHeals(episodes, violationSteps(violations, episodes))
   const moments = [...new Set(all.map(({ event }) => event))].toSorted((a, b) => a - b)
   const told = moments.map((event, i) => {
     const step = joined(all.filter((each) => each.event === event))
@@ -73,8 +72,9 @@ export function storyOf({
     const marks = step.kind === 'replacement' && { changesFrom: step.from }
     return { ...step, ...marks, from: earliest }
   })
-  const steps = last && loose ? withStepUnderWay(told, last, loose) : told
-  stories.set(episodes, { violations, causes, loose, steps })
+  const marked = mistakes.reduce(withMistake, told)
+  const steps = last && loose ? withStepUnderWay(marked, last, loose) : marked
+  stories.set(episodes, { violations, mistakes, loose, steps })
   return steps
 }
 
@@ -110,7 +110,8 @@ export function openedStep(step: StoryStep, previous: number): readonly StorySte
   const { key, kind, subject } = step
   return all.map(({ event, title, sentence }, i) => {
     const from = (all[i - 1]?.event ?? Math.min(step.from, event) - 1) + 1
-    return { key: `${key}/${i}`, kind, subject, from, event, title, sentence }
+    const isMistake = step.isMistake === true && event === step.event
+    return { key: `${key}/${i}`, kind, subject, from, event, title, sentence, isMistake }
   })
 }
 
@@ -236,22 +237,12 @@ function wordsOf(episode: Episode): StepWords {
 function violationSteps(
   violations: readonly Violation[],
   episodes: readonly Episode[],
-  causes: readonly ViolationCause[],
 ): readonly StoryStep[] {
   return violations.flatMap((violation) => {
     const { event, invariant } = violation
     const together = violations.filter((each) => each.event === event)
     if (violation !== together[0]) return []
-    const cause = causes.find(
-      (each) =>
-        each.event === event && together.some((broken) => broken.invariant === each.invariant),
-    )
-    const words = violationWords(
-      together,
-      episodes,
-      cause,
-      cause === undefined ? longestJoined : longestWithCause,
-    )
+    const words = violationWords(together, episodes, longestJoined)
     const key = `violation ${event} ${invariant}`
     return [{ ...words, key, from: event, event }]
   })

@@ -1,6 +1,5 @@
 import { listed } from '../../core/explain/words'
 import { withoutRunIds } from '../../core/explain/phrase'
-import type { ViolationCause } from './facts/fact'
 import type { Episode } from './plot/episodes'
 import type { Violation } from './timeline/mark'
 import { commandName } from './command-words'
@@ -8,12 +7,11 @@ import type { StepWords } from './story-step'
 
 /**
  * Names all rules that are broken at one event. If their reasons make the sentence longer than `maxLength`, only the
- * first is given, which is also that of the alarm. A cause is always given, if need be without any reason.
+ * first is given, which is also that of the alarm.
  */
 export function violationWords(
   violations: readonly Violation[],
   episodes: readonly Episode[],
-  cause: ViolationCause | undefined,
   maxLength: number,
 ): StepWords {
   const names = violations.map(({ invariant }) => invariant)
@@ -21,13 +19,8 @@ export function violationWords(
   const reasons = violations.flatMap(({ invariant, detail }) =>
     detail === undefined ? [] : [withCommandName(withIndexWord(invariant, detail), episodes)],
   )
-  const why =
-    cause === undefined
-      ? []
-      : [`With a rule off, ${cause.server} committed without a majority in term ${cause.term}.`]
-  const withReasons = (most: number) => [`${title}.`, ...reasons.slice(0, most), ...why].join(' ')
-  const fitting = [reasons.length, 1].map(withReasons).find(({ length }) => length <= maxLength)
-  const sentence = fitting ?? withReasons(cause === undefined ? 1 : 0)
+  const whole = [`${title}.`, ...reasons].join(' ')
+  const sentence = whole.length <= maxLength ? whole : `${title}. ${reasons[0]}`
   return { kind: 'violation', title, sentence }
 }
 

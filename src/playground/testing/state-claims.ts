@@ -1,15 +1,7 @@
-import {
-  hasQuorum,
-  lastIndex,
-  serverId,
-  termAt,
-  votersOf,
-  type RaftNode,
-} from '../../core/raft/index'
+import { lastIndex, serverId, votersOf } from '../../core/raft/index'
 import { isLeftToRecovery } from '../../core/server/disk-fault'
 import { diskOf } from '../../core/world/disk-of'
 import { configurationIn, placedOf, standingOf, type Standing } from '../../core/world/queries'
-import type { RecordedStep } from '../../core/world/recorded-step'
 import type { World } from '../../core/world/world'
 import { about, decisionsOf, listOf, raftOf, type Claim, type Facts } from './claim'
 
@@ -66,16 +58,6 @@ export const stateClaims: readonly Claim[] = [
       const ends = decisionsOf({ past: past.slice(-1) }, 'transferGivenUp', id)
       return ends.some((each) => each.to === to) && isTimer === (time !== '')
     },
-  ],
-  [
-    /With a rule off, (S\d) committed without a majority in term (\d+)/u,
-    ({ past }, id, term) =>
-      past.some((step) => {
-        const { world } = step.applied
-        const raft = raftOf(world, id)
-        if (raft?.currentTerm !== Number(term) || raft.rules.majorityCommits) return false
-        return commitsOnMinority(step, raft)
-      }),
   ],
   [about('thaws'), ({ world }, id) => statusOf(world, id) === 'up'],
   [
@@ -153,29 +135,6 @@ function diskSettingOf({ past }: Facts, id: string): number | 'full' {
   )?.record
   if (last?.type !== 'disk') return 0
   return last.isFull ? 'full' : last.delayMs
-}
-
-/** Whether a step commits an entry that no majority has on disk. In joint consensus, each half needs its own. */
-function commitsOnMinority(
-  { applied: { world, decisions } }: RecordedStep,
-  raft: RaftNode,
-): boolean {
-  return decisions.some((decision, i) => {
-    if (decision.type !== 'committed') return false
-    const { toIndex } = decision
-    const change = decisions.slice(i).find((each) => each.type === 'configurationTaken')
-    const members = raft.configurations.findLast(({ index }) => index < (change?.index ?? Infinity))
-    const term = termAt(raft.log, toIndex) ?? raft.currentTerm
-    const holders = Object.values(world.servers).filter((slot) => {
-      if (slot.server === null && isLeftToRecovery(slot.fault)) return false
-      const { log } = diskOf(slot)
-      return toIndex < log.baseIndex || termAt(log, toIndex) === term
-    })
-    return (
-      members !== undefined &&
-      !hasQuorum(members.configuration, (id) => holders.some((slot) => slot.id === id))
-    )
-  })
 }
 
 /** Undefined unless the server leads. */

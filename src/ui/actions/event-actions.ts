@@ -44,7 +44,7 @@ export const eventActions = {
 export const mistakeActions = {
   replayMended: {
     label: ({ rule }) => (rule === null ? 'Replay with the disk whole' : 'Replay with the rule on'),
-    run: (page, mistake) => replayWithout(page, mistake.event, mistake),
+    run: (page, mistake) => replayWithout(page, mistake.from, mistake),
   },
 } satisfies Readonly<Record<string, Action<Mistake>>>
 

@@ -55,6 +55,7 @@ export function traceTimeline({ servers, steps }: TraceRun): Timeline {
     violations: steps
       .filter(({ mark }) => mark === 'forbidden')
       .map(({ event }) => ({ type: 'violation', event, invariant: 'a rule' })),
+    mistakes: [],
     plot: noPlot,
     samples: emptyList(),
     sampledEvery: 1,

@@ -32,12 +32,13 @@ export function treeOf<B extends Pick<Branch, 'id' | 'parent'>>(
   return below(null)
 }
 
-/** The branch to compare another one with: its parent, else a fork or a sibling of it, else any. */
+/** The branch to compare another one with: its original or its parent, else a fork or a sibling of it, else any. */
 export function nearestTo(branches: readonly Branch[], id: string): string | null {
   const branch = branches.find((each) => each.id === id)
   const others = branches.filter((each) => each.id !== id)
   const parent = branch?.parent?.branch
   const near =
+    others.find((each) => each.id === branch?.original) ??
     others.find((each) => each.id === parent) ??
     others.find((each) => each.parent?.branch === id) ??
     others[0]

@@ -28,6 +28,7 @@ export async function openRun(
   const known = { ...header, run: branch }
   const main = { ...run, id: branch, name: nameOf(run.name), header: known, parent: null }
   await add(tree, newWorld(known), main, (done) => report(done, whole))
+  if (run.testSteps !== undefined) tree.update(branch, { testSteps: run.testSteps })
   const compare = async (id: string, isShown: boolean) => {
     const [event, hash] = isShown ? [run.moment, run.hash] : [tree.branch(id).length, beside?.hash]
     if (hash !== undefined && !Number.isNaN(hash)) await tree.compareHash(id, event, hash)

@@ -37,6 +37,7 @@ export async function forkWithout(
     )
     const parent = { branch: shown, event: before.count }
     const branch = await addFork(tree, parent, nextName(tree, 'fork'), records)
+    tree.update(branch, { original: shown })
     await continueInBranch(context, runs, tree.last(branch))
     await travel.goTo(before.count, context.live())
     await goToHit(context, travel, onProgress)

@@ -98,7 +98,8 @@ export function* replayWithout(orders: ReplayOrders): Generator<number, Replayed
     previous = step
     yield done + 1
   }
-  const without = describeStep(left) || `Event ${left.event}.`
+  const told = later.find(({ event }) => event === mistake?.event) ?? left
+  const without = describeStep(told) || `Event ${told.event}.`
   return {
     records,
     world,

@@ -14,11 +14,13 @@ import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
+import { inDetail, storyOf } from '../../story/story'
 import { shownBranch } from '../../store/debug-store'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { chainOf } from './chain'
 import { effectOf } from './effect'
+import { markMistake } from './mark-mistake'
 
 async function ran(text: string): Promise<Debugger> {
   const parsed = parseScenario(text)
@@ -70,7 +72,7 @@ describe('Figure 8 without its rule', () => {
   it('is safe in a replay with the rule on', async () => {
     const cluster = await ran(ruleScenarios('commitOnlyOwnTerm').off)
     const mistake = (await chainOfSymptom(cluster)).at(-1)?.mistake ?? expect.unreachable()
-    await cluster.replayWithout(mistake.event, mistake)
+    await cluster.replayWithout(mistake.from, mistake)
     const { id, length, violations, divergence } = shownBranch(cluster.state())
     const { servers, rules: now } = await cluster.worldAt(length, id)
     expect({ violations, divergence }).toEqual({ violations: [], divergence: null })
@@ -107,4 +109,94 @@ it('the chain of a win ends at the crash before it, and has no mistake', async (
     expect.stringContaining('S1 crashes'),
   ])
   expect(links.some(({ mistake }) => mistake !== undefined)).toBe(false)
+})
+
+describe('a commit on a minority', () => {
+  const led = `cluster S1 S2 S3
+node S1 role=leader term=1 vote=S1 log=1:x~1 commit=1
+node S2 term=1 vote=S1 log=1:x~1 commit=1
+node S3 term=1 vote=S1 log=1:x~1 commit=1
+ready`
+  const byMinority = {
+    rule: 'majorityCommits',
+    decision: 'S1 commits index 2: stored on 1 of 3.',
+  }
+
+  async function mistakesAfter(lines: string) {
+    const cluster = await ran(`${led}; ${lines}`.replaceAll('; ', '\n'))
+    const mistakes = []
+    for (const violation of shownBranch(cluster.state()).violations) {
+      const links = await markMistake(cluster, violation.event, violation)
+      mistakes.push([violation.invariant, links.at(-1)?.mistake])
+    }
+    return Object.fromEntries(mistakes)
+  }
+
+  it('is the mistake of each violation after it, although the rule is on again', async () => {
+    const committed =
+      'part S1|S2,S3; opt majorityCommits=false; put A x=2 @S1; opt majorityCommits=true'
+    const later = 'timeout S2; settle; put B x=3 @S2; settle'
+    expect(await mistakesAfter(`${committed}; ${later}`)).toMatchObject({
+      Durability: byMinority,
+      'Leader Completeness': byMinority,
+      'State Machine Safety': byMinority,
+    })
+  })
+
+  it('by a replaced leader is the mistake of all that breaks at once', async () => {
+    const replaced = 'part S1|S2,S3; timeout S2; settle; put B x=3 @S2; settle'
+    const mistakes = await mistakesAfter(`${replaced}; opt majorityCommits=false; put A x=2 @S1`)
+    expect(Object.keys(mistakes).length).toBeGreaterThan(1)
+    for (const mistake of Object.values(mistakes)) expect(mistake).toMatchObject(byMinority)
+  })
+
+  it('that has reached a majority since is not blamed for what a disk loses', async () => {
+    const committed = 'opt majorityCommits=false; crash S3; put A x=2 @S1; settle'
+    const lost = 'crash S1; crash S2 lose=1; restart S2; restart S3; timeout S3; settle'
+    expect(await mistakesAfter(`${committed}; ${lost}`)).toMatchObject({
+      'Leader Completeness': { rule: null, decision: expect.stringContaining('S2 crashes') },
+    })
+  })
+})
+
+describe('the story marks a mistake', () => {
+  async function storyWithout(rule: (typeof rules)[number]) {
+    const cluster = await ran(ruleScenarios(rule).off)
+    const symptom = (await symptomIn(cluster, ruleWords[rule].protects)) ?? expect.unreachable()
+    const links = await markMistake(cluster, symptom.event, symptom)
+    const story = storyOf(shownBranch(cluster.state()).timeline)
+    return { cluster, story, event: links.at(-1)?.event }
+  }
+
+  it.each(rules)('once, at its event, without %s', async (rule) => {
+    const { story, event } = await storyWithout(rule)
+    for (const steps of [story, inDetail(story)]) {
+      const marked = steps.filter(({ isMistake }) => isMistake === true)
+      expect(marked).toMatchObject([{ event, sentence: expect.stringContaining('mistake') }])
+      expect(marked[0]?.sentence).toContain(ruleWords[rule].text)
+      const events = steps.map((step) => step.event)
+      expect(events).toEqual([...new Set(events)].toSorted((a, b) => a - b))
+    }
+  })
+
+  it('in the middle of an election, and keeps the substeps before it', async () => {
+    const { story } = await storyWithout('voteOnlyForUpToDateLog')
+    expect(
+      inDetail(story)
+        .map(({ title }) => title)
+        .slice(-4),
+    ).toEqual([
+      'S3 asks for votes',
+      'The mistake: S2 votes for S3 in term 2',
+      'The voters answer',
+      'S3 wins term 2 with 2 of 3 votes; Leader Completeness is broken',
+    ])
+  })
+
+  it('in a fork only if that has the symptom', async () => {
+    const { cluster, event = 0 } = await storyWithout('commitOnlyOwnTerm')
+    await cluster.goTo(event + 1)
+    await cluster.fork()
+    expect(shownBranch(cluster.state()).timeline.mistakes).toEqual([])
+  })
 })

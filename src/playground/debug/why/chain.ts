@@ -4,6 +4,7 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { inSlices } from '../../../runtime/recording/in-slices'
 import { factsAt } from '../../story/timeline/fold-plot'
+import type { MistakeMark } from '../../story/timeline/mark'
 import type { Timeline } from '../../story/timeline/timeline-data'
 import type { Branch, Debugger, Mistake } from '../debugger'
 import { findMistake, withRule, type Symptom } from './mistake'
@@ -12,8 +13,8 @@ import { findMistake, withRule, type Symptom } from './mistake'
 export interface Link {
   readonly event: number
   readonly sentence: string
-  /** Set for the mistake, with a sentence on what makes it one. */
-  readonly mistake?: Mistake & { readonly note: string }
+  /** Set for the mistake. Its note has the reason, and what the server does with the rule on. */
+  readonly mistake?: Mistake & Omit<MistakeMark, 'symptomAt'> & { readonly note: string }
 }
 
 type Source = Pick<Debugger, 'events' | 'worldAt'>
@@ -24,13 +25,15 @@ export const searchedEvents = 20_000
 
 /**
  * Why an event of a branch has happened: itself, and then its causes, back to an act of the user or a fault. If it has a
- * symptom, the chain ends at the mistake that this depends on, if there is one.
+ * symptom, the chain ends at the mistake that this depends on, if there is one. `onSlice` is called now and then, and
+ * may throw to end the search.
  */
 export async function chainOf(
   cluster: Source,
   { id, timeline, earliest }: Pick<Branch, 'id' | 'timeline' | 'earliest'>,
   event: number,
   symptom: Symptom | null,
+  onSlice?: () => void,
 ): Promise<readonly Link[]> {
   const stepAt = async (at: number) => (await cluster.events(at, at, id))[0]
   const start = Math.max(earliest, event - searchedEvents)
@@ -40,7 +43,7 @@ export async function chainOf(
       await cluster.worldAt(start, id),
       await cluster.events(start + 1, event, id),
     ]
-    mistake = await inSlices(findMistake({ first, steps, symptom }))
+    mistake = await inSlices(findMistake({ first, steps, symptom }), onSlice)
   }
   const later = causesFrom(timeline, event).filter((at) => at > (mistake?.event ?? earliest))
   // A long chain keeps its end, which is the cause.
@@ -78,13 +81,14 @@ function linkOf(mistake: Mistake, before: World, step: RecordedStep): Link {
   const [told, otherwise] = [textsOf(step), other === null ? [] : textsOf(other)]
   const prevented = told.filter((text) => !otherwise.includes(text))
   const instead = otherwise.filter((text) => !told.includes(text))
-  const why =
+  const reason =
     rule === null
       ? 'Raft needs a disk to keep what it has confirmed.'
       : `This rule is off: “${ruleWords[rule].text}” (${ruleWords[rule].section}).`
-  const note = instead.length === 0 ? why : `${why} With it, ${instead.join(' ')}`
-  const sentence = (prevented.length > 0 ? prevented : told).join(' ')
-  return { event, sentence, mistake: { ...mistake, note } }
+  const note = instead.length === 0 ? reason : `${reason} With it, ${instead.join(' ')}`
+  const sentences = prevented.length > 0 ? prevented : told
+  const [decision = ''] = sentences
+  return { event, sentence: sentences.join(' '), mistake: { ...mistake, decision, reason, note } }
 }
 
 function textsOf(step: RecordedStep): readonly string[] {

@@ -45,7 +45,7 @@ export function* findMistake(evidence: Evidence): Generator<number, Mistake | nu
     for (const [i, step] of steps.entries()) {
       // Some invariants break as soon as a rule is missing, before any server decides otherwise.
       const isSuspect = step === steps.at(-1) || isPreventedBy(rule, worlds[i] ?? first, step)
-      if (isSuspect) suspects.push({ event: step.event, rule })
+      if (isSuspect) suspects.push({ event: step.event, rule, from: switchOnAt(steps, i) })
       if (i % slice === 0) yield 0
     }
     const mistake = yield* latestInTime(evidence, suspects)
@@ -53,9 +53,22 @@ export function* findMistake(evidence: Evidence): Generator<number, Mistake | nu
   }
   for (const { record, event } of steps.toReversed()) {
     if (record.type !== 'crash' || record.fault === null) continue
-    if (yield* isCuredBy(evidence, { event, rule: null })) return { event, rule: null }
+    const mistake = { event, rule: null, from: event }
+    if (yield* isCuredBy(evidence, mistake)) return mistake
   }
   return null
+}
+
+/** The event in which a server must take over a rule to have it in `steps[place]`. The end of a write comes before all other inputs. */
+function switchOnAt(steps: readonly RecordedStep[], place: number): number {
+  const { record, event = 0 } = steps[place] ?? {}
+  if (record?.type !== 'step' || record.inputs[0]?.type !== 'stored') return event
+  for (let i = place - 1; i >= 0; i--) {
+    const earlier = steps[i]
+    if (earlier?.record.type === 'step' && earlier.record.server === record.server)
+      return earlier.event
+  }
+  return event
 }
 
 /** The same event with a rule switched on just before it. Null if the rule is on already. */
@@ -112,7 +125,7 @@ function* latestInTime(
 
 function* isCuredBy(evidence: Evidence, mistake: Mistake): Generator<number, boolean> {
   const { first, steps } = evidence
-  const earlier = steps.filter(({ event }) => event < mistake.event)
+  const earlier = steps.filter(({ event }) => event < mistake.from)
   const [left, ...later] = steps.slice(earlier.length)
   if (left === undefined) return false
   const before = earlier.at(-1)?.applied.world ?? first

@@ -2,7 +2,6 @@ import { digest } from '../../../core/lib/digest'
 import {
   currentConfiguration,
   entryAt,
-  hasQuorum,
   logIndex,
   termAt,
   votersOf,
@@ -94,11 +93,6 @@ export function tooFewCopiesOf(world: World, leader: RaftNode, entry: Position):
     (id) => isOnDisk(world, id, entry) && isConfirmed(id),
   )
   return copies.isQuorum ? null : copies
-}
-
-/** Whether the disks of a majority have an entry, whether or not the leader knows. */
-export function isOnMajority(world: World, raft: RaftNode, entry: Position): boolean {
-  return hasQuorum(currentConfiguration(raft), (id) => isOnDisk(world, id, entry))
 }
 
 /** Whether a rule is off, so that a commit does not wait for the disks of a majority. */

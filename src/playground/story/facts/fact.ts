@@ -234,20 +234,6 @@ export interface Crash {
 
 export type Settings = Pick<World, 'options' | 'rules'>
 
-/** What the leader of a term has committed, although no majority has the last entry on disk. */
-export interface MinorityCommit {
-  readonly server: ServerId
-  readonly term: number
-  readonly fromIndex: number
-  readonly last: Position
-}
-
-/** If this invariant is found broken at this event, a commit on a minority is the cause. */
-export interface ViolationCause extends Pick<MinorityCommit, 'server' | 'term'> {
-  readonly event: number
-  readonly invariant: string
-}
-
 /** Some of the voters of a configuration, and whether they are enough to decide. */
 export interface Reach {
   readonly voters: readonly ServerId[]

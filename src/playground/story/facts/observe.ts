@@ -25,7 +25,6 @@ import {
 } from './faults'
 import { countWrite } from './load'
 import { followMembers } from './members'
-import { followMinorityCommits } from './minority-commits'
 import { noteAct, noteCounts, nothingKnown, remember, type Observer } from './observer'
 import { latestLeader } from './reach'
 
@@ -111,13 +110,12 @@ export function observeJump(observer: Observer, skipped: number): void {
   const known = Math.max(0, ...Object.values(observer.known.committed))
   const { index } = world.committed
   rememberCommitted(observer, committedLog(world), known + 1, index)
-  // Meanwhile, a command, a change or a handover may have ended, and a commit may have reached a majority.
+  // Meanwhile, a command, a change or a handover may have ended.
   remember(observer, {
     commands: [],
     changes: [],
     successors: {},
     latest: {},
-    minorityCommits: [],
     isCounting: true,
     nextInLoad: null,
     lastExecuted: index,
@@ -148,7 +146,6 @@ function afterStep(observer: Observer, { server, inputs }: StepReport, applied: 
     if (observer.known.commands.length > 0) followCommands(observer, applied, raft, decision)
     followEntries(observer, applied, raft, decision)
     followMembers(observer, applied, raft, decision)
-    followMinorityCommits(observer, applied, raft, decision)
     followRepairs(observer, raft, decision)
   }
   afterSending(observer, server, applied)

@@ -14,10 +14,8 @@ import type {
   Fact,
   Happening,
   MembersChange,
-  MinorityCommit,
   Settings,
   Successors,
-  ViolationCause,
 } from './fact'
 
 /** Collects the facts of one event. It sees the servers, and never the steps of the story. */
@@ -63,8 +61,6 @@ export interface Known {
   readonly unseenTerm: number
   /** Whether no rule has been off so far. */
   readonly hasAllRules: boolean
-  readonly minorityCommits: readonly MinorityCommit[]
-  readonly causes: readonly ViolationCause[]
   /** The last crash of each server. */
   readonly crashes: Readonly<Partial<Record<ServerId, Crash>>>
   /** The servers whose disks are slow or full. */
@@ -117,8 +113,6 @@ export const nothingKnown: Known = {
   leader: null,
   successors: {},
   hasAllRules: true,
-  minorityCommits: [],
-  causes: [],
   crashes: {},
   faultyDisks: [],
   diskMode: 'auto',

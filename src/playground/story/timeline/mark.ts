@@ -48,6 +48,15 @@ export interface Violation {
   readonly detail?: string | undefined
 }
 
+/** The mistake that the violation or the wrong answer at `symptomAt` depends on. */
+export interface MistakeMark {
+  readonly event: number
+  readonly symptomAt: number
+  /** What was decided, and what makes that a mistake, as a sentence each. */
+  readonly decision: string
+  readonly reason: string
+}
+
 /** The marks by which users follow a run: changes of role, commits, violations. */
 export function isMilestone({ type }: TimelineMark): boolean {
   return type === 'role' || type === 'commit' || type === 'violation'

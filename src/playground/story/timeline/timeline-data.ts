@@ -1,6 +1,6 @@
 import type { List } from '../../../core/lib/persistent-list'
 import type { LazyPlot } from './lazy-plot'
-import type { Stretch, TimelineMark, Violation } from './mark'
+import type { MistakeMark, Stretch, TimelineMark, Violation } from './mark'
 
 /**
  * A summary of a run as a value: the states of each server over time, when links were cut, notable
@@ -26,6 +26,8 @@ export interface Timeline {
   readonly quiets: List<Quiet>
   /** In the order of their events. They are found long after them. */
   readonly violations: readonly Violation[]
+  /** Those that a search has found so far. */
+  readonly mistakes: readonly MistakeMark[]
   /** The facts that the story is told from. */
   readonly plot: LazyPlot
   /** The world time at regular intervals of events. */

@@ -31,6 +31,7 @@ export function newTimeline(world: World): Timeline {
     answered: emptyList(),
     quiets: emptyList(),
     violations: [],
+    mistakes: [],
     plot: plotFrom(world),
     samples: emptyList(),
     sampledEvery: 1,
@@ -101,6 +102,7 @@ export function timelineUntil(timeline: Timeline, last: EventTime): Timeline {
     answered: through(timeline.answered, event),
     quiets: through(timeline.quiets, event),
     violations: timeline.violations.filter((each) => each.event <= event),
+    mistakes: timeline.mistakes.filter(({ symptomAt }) => symptomAt <= event),
     plot: plotUntil(timeline.plot, event),
     samples: through(timeline.samples, event),
   }
@@ -134,7 +136,7 @@ export function eventTimeOf({ count, at: time }: World): EventTime {
  */
 function withLastEvent(before: Timeline, last: EventTime, plot: LazyPlot): Timeline {
   const { first, lanes, cuts, marks, commits, asked, answered } = before
-  const { quiets, violations, thinned } = before
+  const { quiets, violations, mistakes, thinned } = before
   let { samples, sampledEvery } = before
   const sampled = lastOf(samples)
   if (sampled === undefined || last.event >= sampled.event + sampledEvery) {
@@ -159,6 +161,7 @@ function withLastEvent(before: Timeline, last: EventTime, plot: LazyPlot): Timel
     answered,
     quiets,
     violations,
+    mistakes,
     plot,
     samples,
     sampledEvery,

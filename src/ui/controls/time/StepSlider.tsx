@@ -49,11 +49,12 @@ export function StepSlider({ player, label = 'Shown step', above, children }: St
         {...props}
       >
         {children?.(axis, width)}
-        {steps.slice(axis.first, axis.first + axis.count).map(({ key, kind }, i) => (
+        {steps.slice(axis.first, axis.first + axis.count).map(({ key, kind, isMistake }, i) => (
           <i
             key={key ?? axis.first + i}
             className={styles.dot}
             data-kind={kind}
+            data-mistake={isMistake}
             data-current={axis.first + i === current}
             style={{ left: left(axis.first + i) }}
           />

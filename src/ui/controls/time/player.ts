@@ -5,7 +5,7 @@ import type { StepKeys } from '../../actions/use-shortcuts'
 
 /** Whatever is watched step by step: a run, a lesson, a run of Figure 2 or a trace. Steps are counted from 0. */
 export interface Player extends StepKeys {
-  readonly steps: readonly Partial<Pick<StoryStep, 'key' | 'title' | 'kind'>>[]
+  readonly steps: readonly Partial<Pick<StoryStep, 'key' | 'title' | 'kind' | 'isMistake'>>[]
   /** The last step that has happened, or -1. */
   readonly current: number
   /** Also takes the two ends: -1, and the number of steps. */

@@ -32,6 +32,7 @@ const timeline: Timeline = {
     { type: 'note', event: 65, text: 'options or rules change' },
   ),
   commits: listOf(10, 50),
+  mistakes: [],
   asked: listOf(1, 2, 3, 30),
   answered: emptyList(),
   quiets: emptyList(),

@@ -5,6 +5,7 @@ import { capital, grouped } from '../../../core/explain/words'
 import { shownName } from '../../../core/invariants/shown-name'
 import { chainOf, type Link } from '../../../playground/debug/why/chain'
 import { effectOf } from '../../../playground/debug/why/effect'
+import { markMistake } from '../../../playground/debug/why/mark-mistake'
 import type { Symptom } from '../../../playground/debug/why/mistake'
 import type { Branch } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
@@ -52,13 +53,15 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
   const wrong = useWrongAnswers().find((each) => each.event === event)
   const symptom: Symptom | null = violation ?? wrong ?? null
   const links = useReadInBranch(event === null ? null : `${event} ${symptom !== null}`, () =>
-    chainOf(cluster, shownBranch(cluster.state()), event ?? 0, symptom),
+    symptom === null
+      ? chainOf(cluster, shownBranch(cluster.state()), event ?? 0, null)
+      : markMistake(cluster, event ?? 0, symptom),
   )
   if (symptom === null && (links == null || links.length < 2)) return null
   return (
     <Section title="Causes" note="the latest first">
       {symptom !== null && (
-        <p className={styles.symptom}>
+        <p ref={takeFocusFromHeader} className={styles.symptom} tabIndex={-1}>
           {violation
             ? `${shownName(violation)}: ${withoutRunIds(violation.detail)}`
             : wrong?.sentence}
@@ -78,6 +81,11 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
       )}
     </Section>
   )
+}
+
+/** The verdict in the header opens the chain, which is many presses of Tab away. */
+function takeFocusFromHeader(symptom: HTMLElement | null): void {
+  if (document.activeElement?.closest('header')) symptom?.focus({ preventScroll: true })
 }
 
 interface ChainLinkProps {

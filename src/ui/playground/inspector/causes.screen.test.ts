@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest'
 
 import { logIndex, serverId } from '../../../core/raft/index'
+import { plainHeader } from '../../../core/world/testing/header'
+import { nearestTo } from '../../../playground/debug/branches/branch-list'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { defaultView } from '../../../runtime/recording/shared-run'
 import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
 import { openApp, sees } from '../../app/testing/open-app'
 import { all, becomes, one, textsOf } from '../../app/testing/read-page'
@@ -17,6 +20,7 @@ it('one click on the verdict leads to the mistake, and a replay with its rule is
   const mistake = await one(`${links}[data-mistake=true]`)
   expect(mistake.textContent).toMatch(/^The mistake: S1 commits index 2/u)
   expect(all(links)).toHaveLength(5)
+  expect(document.activeElement?.textContent).toMatch(/^Leader Completeness: /u)
 
   const [goThere, replay] = mistake.querySelectorAll('button')
   await user.click(goThere ?? expect.unreachable())
@@ -26,6 +30,52 @@ it('one click on the verdict leads to the mistake, and a replay with its rule is
   await becomes(() => cluster.state().report?.isMended, true)
   expect(shownBranch(cluster.state()).parent?.event).toBeGreaterThan(0)
   expect(shownBranch(cluster.state()).violations).toEqual([])
+})
+
+it('the story and the timeline mark the mistake by themselves', async () => {
+  const { user } = await openApp('#/sandbox', { scenario: ruleScenarios('commitOnlyOwnTerm').off })
+  const row = await one('[aria-label=Story] > li[data-mistake=true] button')
+  expect(row.textContent).toBe('The mistake: S1 commits index 2')
+  await user.click(row)
+  await sees('The mistake: S1 commits index 2: stored on 3 of 5. This rule is off')
+})
+
+it('a replay is compared with the branch that it repeats, not with the one that it leaves', async () => {
+  const { cluster } = await openApp('#/sandbox', { scenario: `${elected}crash S5\ncrash S4` })
+  const { id, length } = shownBranch(cluster.state())
+  const events = await cluster.events(1, length, id)
+  const crash = events.find(({ record }) => record.type === 'crash')?.event ?? 0
+  await cluster.goTo(crash)
+  await cluster.request({ type: 'crash', server: serverId('S3'), fault: null })
+  const original = cluster.state().shown
+  await cluster.replayWithout(crash)
+  const { branches, shown } = cluster.state()
+  expect(shownBranch(cluster.state()).parent?.branch).toBe(id)
+  expect(nearestTo(branches, shown)).toBe(original)
+})
+
+it('the story of a test’s run has the test’s lines between its steps', async () => {
+  const { cluster } = await openApp('#/sandbox', {
+    scenario: `${elected}crash S5`,
+    header: plainHeader,
+  })
+  const { length } = shownBranch(cluster.state())
+  const recording = await cluster.recording(length)
+  const testSteps = [
+    { event: length - 1, text: 'a.spec.ts:3  crash <b>S5</b>' },
+    { event: length, text: 'a.spec.ts:4  expect toConverge' },
+  ]
+  const view = { ...defaultView, name: null, beside: null, moment: length, hash: NaN }
+  await cluster.open({ ...recording, ...view, testSteps })
+  await becomes(
+    () => textsOf('[aria-label=Story] > li'),
+    [
+      'S1 wins term 1 with 3 of 5 votes Votes',
+      'a.spec.ts:3 crash <b>S5</b>',
+      'S5 crashes Why',
+      'a.spec.ts:4 expect toConverge',
+    ],
+  )
 })
 
 it('a leader’s causes stay while they are visited, although it does not lead yet', async () => {

@@ -1,4 +1,4 @@
-import { memo, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
+import { Fragment, memo, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
 
 import { grouped } from '../../../core/explain/words'
 import { shownBranch } from '../../../playground/store/debug-store'
@@ -69,22 +69,38 @@ function Steps({ end }: { readonly end: ReactNode }) {
       ) : (
         <ol aria-label="Story" onKeyDown={(pressed) => rove(pressed, pressed.currentTarget)}>
           {steps.map((step, i) => (
-            <Row
-              key={step.key}
-              step={step}
-              place={i < current ? 'earlier' : i === current ? 'current' : 'later'}
-              isTabStop={i === Math.max(0, current)}
-            >
-              {isDetailed && i === current ? (
-                <Substeps substeps={openedStep(step, steps[i - 1]?.event ?? 0)} shown={event} />
-              ) : null}
-            </Row>
+            <Fragment key={step.key}>
+              <TestSteps from={steps[i - 1]?.event ?? 0} before={step.event} />
+              <Row
+                step={step}
+                place={i < current ? 'earlier' : i === current ? 'current' : 'later'}
+                isTabStop={i === Math.max(0, current)}
+              >
+                {isDetailed && i === current ? (
+                  <Substeps substeps={openedStep(step, steps[i - 1]?.event ?? 0)} shown={event} />
+                ) : null}
+              </Row>
+            </Fragment>
           ))}
+          <TestSteps from={steps.at(-1)?.event ?? 0} before={Infinity} />
         </ol>
       )}
       {end}
     </div>
   )
+}
+
+/** In the run of a test: the lines of the test that began between two steps. */
+function TestSteps({ from, before }: { readonly from: number; readonly before: number }) {
+  const all = useFrameStore(useStores().debugStore, (state) => shownBranch(state).testSteps)
+  return all
+    ?.filter(({ event }) => event >= from && event < before)
+    .map(({ text }, i) => (
+      // oxlint-disable-next-line no-array-index-key -- A test may repeat a line, and the list never changes.
+      <li key={i} className={styles.testStep}>
+        {text}
+      </li>
+    ))
 }
 
 interface RowProps {
@@ -110,6 +126,7 @@ const Row = memo(function Row({ step, place, isTabStop, children }: RowProps) {
       aria-current={place === 'current' ? 'step' : undefined}
       data-later={place === 'later'}
       data-kind={kind}
+      data-mistake={step.isMistake}
     >
       <button
         type="button"

@@ -13,6 +13,7 @@ import { StoryLine } from '../../controls/time/StoryLine'
 import { useFollowTime } from '../../controls/time/use-follow-time'
 import { useReplay } from '../../controls/time/use-replay'
 import { Region, lazy } from '../../parts/Region'
+import { useFirstMistake } from './use-first-mistake'
 
 const RuleBand = lazy(async () => (await import('../debugger/RuleBand')).RuleBand)
 const StopBand = lazy(async () => (await import('../debugger/StopBand')).StopBand)
@@ -61,5 +62,6 @@ function ShownSentence() {
 function Followers() {
   useReplay(usePlayback())
   useFollowTime()
+  useFirstMistake()
   return null
 }

@@ -1,0 +1,40 @@
+import type { Debugger } from '../debugger'
+import { shownBranch } from '../../store/debug-store'
+import { chainOf, type Link } from './chain'
+import type { Symptom } from './mistake'
+
+type Chain = Promise<readonly Link[]>
+
+/** For each debugger, the chains of symptoms by branch and event, because a search can take seconds. */
+const chainCaches = new WeakMap<Debugger, Map<string, Chain>>()
+
+/**
+ * The chain of a symptom in the shown branch. Its mistake is marked in that branch's story. Rejects if the user goes to
+ * another branch before the search has ended.
+ */
+export function markMistake(cluster: Debugger, event: number, symptom: Symptom): Chain {
+  const chains = chainCaches.get(cluster) ?? new Map<string, Chain>()
+  chainCaches.set(cluster, chains)
+  const branch = shownBranch(cluster.state())
+  const key = `${branch.id} ${event}`
+
+  function stopIfLeft(): void {
+    if (cluster.state().shown !== branch.id) throw new Error('Another branch is shown.')
+  }
+
+  async function search(): Chain {
+    try {
+      const links = await chainOf(cluster, branch, event, symptom, stopIfLeft)
+      const mistake = links.at(-1)?.mistake
+      if (mistake !== undefined) cluster.markMistake(branch.id, { ...mistake, symptomAt: event })
+      return links
+    } catch (error) {
+      chains.delete(key)
+      throw error
+    }
+  }
+
+  const chain = chains.get(key) ?? search()
+  chains.set(key, chain)
+  return chain
+}
