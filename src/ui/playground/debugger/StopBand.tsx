@@ -21,7 +21,8 @@ export function StopBand() {
   const { isReplaying } = usePlayback()
   const { perform } = usePerform('notice')
   const late = lateText(behind, unread)
-  if (stop === null)
+  // The sentence tells a violation, and the header leads back to it.
+  if (stop === null || stop.breakpoint.type === 'violation')
     return late === null ? null : (
       <div className={styles.stop} role="group" aria-label="Breakpoints">
         <p>{late}</p>

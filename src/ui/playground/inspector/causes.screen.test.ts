@@ -91,6 +91,8 @@ it('Run back until finds a broken safety rule', async () => {
   const { cluster } = await openApp('#/sandbox', { scenario })
   await cluster.runBackUntil({ type: 'violation' })
   expect(cluster.state().stop?.sentence).toBe('Leader Completeness is violated')
+  await becomes(() => textsOf('[data-testid=sentence]')[0]?.includes('is broken'), true)
+  expect(all('[aria-label="Paused at breakpoint"]')).toEqual([])
 })
 
 it('an entry that is not committed says for each follower why', async () => {
