@@ -59,7 +59,9 @@ export async function keepRun(
   const moment = Math.min(place?.event ?? Infinity, last.count)
   const lines = linesOf(steps, branch.recording.header.run)
   const first = Math.max(0, lines.filter(({ event }) => event < moment).length - maxTestSteps)
-  const testSteps = lines.slice(first, first + maxTestSteps)
+  const testSteps = lines
+    .slice(first, first + maxTestSteps)
+    .map(({ event, text }) => ({ event: Math.floor(event), text }))
   const view = { ...defaultView, name: null, beside: null, testSteps }
   const { run } = finish(verifyRun({ ...branch.recording, ...view, moment, hash: NaN }))
   const broken = branch.findings.find(({ event }) => event === moment)
@@ -81,14 +83,15 @@ function shellWord(path: string): string {
   return /^[\w./\\-]+$/.test(path) ? path : `"${path}"`
 }
 
-/** The test's steps in one run, each with its place in the source. */
+/** The test's steps in one run, each with its place in the source. One that leads to further events is half an event later. */
 function linesOf(steps: readonly TestStep[], run: string): readonly TestStepLine[] {
   let event = 0
-  return steps.flatMap(({ title, callers: [at], before }) => {
+  return steps.flatMap(({ title, callers: [at], before, after }) => {
     if (before?.run !== run) return []
     const source = at === undefined ? 'routed page' : `${basename(at.file)}:${at.line}`
+    const own = before.event + (after?.event === before.event ? 0 : 0.5)
     // A fork goes back to earlier events, but the steps keep their order.
-    event = Math.max(event, before.event)
+    event = Math.max(event, own)
     return { event, text: `${source}  ${title}` }
   })
 }
