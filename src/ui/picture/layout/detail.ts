@@ -95,26 +95,19 @@ export function chooseFlights(flights: readonly InFlight[], most = maxBodies): r
   return inOrder.filter((flight) => kept.has(flight))
 }
 
+/** Elections matter most, then entries, snapshots and refusals, then clients. */
 function weight(message: Message): number {
-  switch (message.type) {
-    case 'PreVote':
-    case 'PreVoteResponse':
-    case 'RequestVote':
-    case 'RequestVoteResponse':
-    case 'TimeoutNow':
-      return 0
-    case 'InstallSnapshot':
-    case 'InstallSnapshotResponse':
-      return 1
-    case 'AppendEntries':
-      return message.entries.length > 0 ? 1 : 4
-    case 'AppendEntriesResponse':
-      return message.success ? 4 : 1
-    case 'ReadIndex':
-    case 'ReadIndexResponse':
-    case 'ClientRequest':
-    case 'ClientRead':
-    case 'ClientResponse':
-      return 2
-  }
+  const { type } = message
+  if (type === 'AppendEntries') return message.entries.length > 0 ? 1 : 4
+  if (type === 'AppendEntriesResponse') return message.success ? 4 : 1
+  if (type === 'InstallSnapshot' || type === 'InstallSnapshotResponse') return 1
+  return isOfElection(message) || type === 'TimeoutNow' ? 0 : 2
+}
+
+const electionTypes = ['RequestVote', 'RequestVoteResponse', 'PreVote', 'PreVoteResponse'] as const
+
+export function isOfElection(
+  message: Message,
+): message is Extract<Message, { type: (typeof electionTypes)[number] }> {
+  return electionTypes.some((type) => type === message.type)
 }

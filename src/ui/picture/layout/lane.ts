@@ -26,11 +26,10 @@ const bends = [0, 20, -20, 40, -40, 70, -70, 110, -110, 150, -150, 200, -200]
 
 /** The line of a link between the centres of two discs. It is bent around other discs if necessary. */
 export function linkLine(from: Point, to: Point, others: readonly Disc[]): Lane {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
-  const normal = { x: -(to.y - from.y) / length, y: (to.x - from.x) / length }
+  const along = towards(from, to)
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
   for (const offset of bends) {
-    const bend = { x: middle.x + normal.x * offset, y: middle.y + normal.y * offset }
+    const bend = { x: middle.x - along.y * offset, y: middle.y + along.x * offset }
     const line = { from, to, bend }
     if (others.every((disc) => isClear(line, disc))) return line
   }
@@ -38,10 +37,8 @@ export function linkLine(from: Point, to: Point, others: readonly Disc[]): Lane 
 }
 
 function isClear(line: Lane, disc: Disc): boolean {
-  for (let i = 1; i < 32; i++) {
-    const { x, y } = pointAt(line, i / 32)
-    if (Math.hypot(x - disc.x, y - disc.y) < disc.radius + 9) return false
-  }
+  for (let i = 1; i < 32; i++)
+    if (distance(pointAt(line, i / 32), disc) < disc.radius + 9) return false
   return true
 }
 
@@ -84,7 +81,12 @@ export function headingOf({ from, to }: Lane): number {
 }
 
 export function pathOf({ from, bend, to }: Lane): string {
-  return `M${round(from.x)} ${round(from.y)}Q${round(bend.x)} ${round(bend.y)} ${round(to.x)} ${round(to.y)}`
+  return `M${pairOf(from)}Q${pairOf(bend)} ${pairOf(to)}`
+}
+
+/** A point as it is written in a path. */
+export function pairOf({ x, y }: Point): string {
+  return `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`
 }
 
 /** The point between `a` and `b` that is nearest to another point. */
@@ -108,8 +110,6 @@ export function offsetFrom(line: readonly Point[], { x, y }: Point): number {
 }
 
 function towards(a: Point, b: Point): Point {
-  const length = Math.hypot(b.x - a.x, b.y - a.y) || 1
+  const length = distance(a, b) || 1
   return { x: (b.x - a.x) / length, y: (b.y - a.y) / length }
 }
-
-const round = (n: number) => Math.round(n * 10) / 10

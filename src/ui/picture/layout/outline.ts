@@ -1,4 +1,4 @@
-import { distance, nearestOn, type Disc, type Point } from './lane'
+import { distance, nearestOn, pairOf, type Disc, type Point } from './lane'
 
 /** The corners of the smallest convex polygon around some points, clockwise on the screen. */
 export function hullOf(points: readonly Point[]): readonly Point[] {
@@ -49,14 +49,14 @@ export function outlineAround(points: readonly Point[], radius: number, beside =
   if (first === undefined) return ''
   const arc = `A${radius} ${radius} 0`
   if (points.length === 1) {
-    const [left, right] = [-radius, radius].map((dx) => at({ x: first.x + dx, y: first.y }))
+    const [left, right] = [-radius, radius].map((dx) => pairOf({ x: first.x + dx, y: first.y }))
     return `M${left}${arc} 1 1 ${right}${arc} 1 1 ${left}Z`
   }
   const sides = points.map((from, i) => sideOf(from, points[i + 1] ?? first, radius, beside))
   const path = sides.map(({ start, end }, i) => {
     const next = sides[(i + 1) % sides.length]?.start ?? start
     const isLongArc = turnsRight(points[i + 1] ?? first, next, end)
-    return `${i === 0 ? `M${at(start)}` : ''}L${at(end)}${arc} ${Number(isLongArc)} 1 ${at(next)}`
+    return `${i === 0 ? `M${pairOf(start)}` : ''}L${pairOf(end)}${arc} ${Number(isLongArc)} 1 ${pairOf(next)}`
   })
   return `${path.join('')}Z`
 }
@@ -82,8 +82,4 @@ function sideOf(from: Point, to: Point, radius: number, beside: number) {
   const out = Math.sqrt(radius ** 2 - inset ** 2)
   const along = (far: number) => ({ x: from.x + far * x + out * y, y: from.y + far * y - out * x })
   return { start: along(inset), end: along(length - inset) }
-}
-
-function at({ x, y }: Point): string {
-  return `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`
 }

@@ -1,5 +1,5 @@
 import type { Size } from '../../parts/use-size'
-import type { Point } from './lane'
+import { distance, type Point } from './lane'
 
 /** The positions of the servers: equal angles on an ellipse that fills the stage, with S1 on top. */
 interface Ring {
@@ -64,8 +64,5 @@ function anglesOf(count: number): readonly number[] {
 }
 
 function neighbourDistance(places: readonly Point[]): number {
-  const distances = places.flatMap((a, i) =>
-    places.slice(i + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y)),
-  )
-  return Math.min(...distances)
+  return Math.min(...places.flatMap((a, i) => places.slice(i + 1).map((b) => distance(a, b))))
 }

@@ -4,7 +4,6 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Side } from '../../../core/world/partition'
 import type { World } from '../../../core/world/world'
 import type { Subject } from '../../../playground/story/story-step'
-import type { Divide } from './divide'
 import type { FrameLoop } from './frame-loop'
 import type { Box } from './place-notes'
 import type { RingStore } from './ring-model'
@@ -23,7 +22,6 @@ interface StageShared {
   readonly focusedLink: string | null
   /** The sides of the network while it is partitioned. */
   readonly sides: readonly Side[]
-  readonly divide: Divide | null
 }
 
 export const StageContext = createContext<StageShared | null>(null)

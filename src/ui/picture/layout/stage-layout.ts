@@ -42,7 +42,10 @@ export function layoutStage(
   moved: Moved = {},
 ): StageLayout {
   const ring = layoutRing(servers.length, size)
-  const { placeAt, spotAt } = spotsOn(size, ring.disc)
+  // Spots keep a disc's distance from the edges of the stage.
+  const edge = ring.disc / 2 + haloRoom
+  const room = { x: size.width - 2 * edge, y: size.height - 2 * edge }
+  const placeAt = ({ x, y }: Spot) => ({ x: edge + x * room.x, y: edge + y * room.y })
   const [radius, font] = [ring.disc / 2, fontFor(size)]
   const places = new Map<string, Point>()
   servers.forEach((id, i) => {
@@ -52,7 +55,14 @@ export function layoutStage(
   })
   // On the ring, no server is between two others.
   const isRing = servers.every((id) => moved[id] === undefined)
-  const line = linesBetween(places, isRing ? null : radius)
+  function line(a: Peer, b: Peer): Lane | null {
+    const [from, to] = [places.get(a), places.get(b)]
+    if (from === undefined || to === undefined) return null
+    const others = isRing ? [] : [...places.values()].filter((at) => at !== from && at !== to)
+    const discs = others.map((at) => ({ ...at, radius }))
+    // Both directions must bend to the same side.
+    return a < b ? linkLine(from, to, discs) : reversed(linkLine(to, from, discs))
+  }
   const clientPlace = (server: Point) => placeOutside(server, radius, font, size)
   return {
     size,
@@ -63,7 +73,7 @@ export function layoutStage(
     line,
     clientPlace,
     placeAt,
-    spotAt,
+    spotAt: ({ x, y }) => ({ x: partOf(x - edge, room.x), y: partOf(y - edge, room.y) }),
     lane(from, to) {
       const way = line(from, to)
       if (way !== null) return laneAlong(way, radius + font, radius + font)
@@ -84,36 +94,6 @@ function placeOutside({ x, y }: Point, radius: number, font: number, size: Size)
   const away = radius + 4 * font
   const isUp = y < size.height / 2 ? y > away : y + away > size.height
   return { x: inView, y: isUp ? y - away : y + away }
-}
-
-/** Converts between spots and points, which keep a disc's distance from the edges of the stage. */
-function spotsOn(size: Size, disc: number) {
-  const edge = disc / 2 + haloRoom
-  const room = { x: size.width - 2 * edge, y: size.height - 2 * edge }
-  return {
-    placeAt(spot: Spot): Point {
-      return { x: edge + spot.x * room.x, y: edge + spot.y * room.y }
-    },
-    spotAt({ x, y }: Point): Spot {
-      return { x: partOf(x - edge, room.x), y: partOf(y - edge, room.y) }
-    },
-  }
-}
-
-/** Finds the line between two servers once, when it is first needed. With a radius, it bends around the others. */
-function linesBetween(places: ReadonlyMap<string, Point>, radius: number | null) {
-  const lines = new Map<string, Lane>()
-  return (a: Peer, b: Peer): Lane | null => {
-    const [from, to] = [places.get(a), places.get(b)]
-    if (from === undefined || to === undefined) return null
-    const known = lines.get(`${a}>${b}`)
-    if (known !== undefined) return known
-    const others = [...places.values()].filter((place) => place !== from && place !== to)
-    const found = linkLine(from, to, radius === null ? [] : others.map((at) => ({ ...at, radius })))
-    lines.set(`${a}>${b}`, found)
-    lines.set(`${b}>${a}`, reversed(found))
-    return found
-  }
 }
 
 /** The part of a length, from 0 to 1. */

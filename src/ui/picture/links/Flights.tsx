@@ -1,11 +1,4 @@
-import {
-  useRef,
-  useLayoutEffect,
-  useMemo,
-  useState,
-  type ComponentType,
-  type KeyboardEvent,
-} from 'react'
+import { useRef, useLayoutEffect, useMemo, useState, type ComponentType } from 'react'
 
 import { Icon } from '../../parts/Icon'
 import { rove } from '../../parts/roving'
@@ -41,7 +34,6 @@ export function Flights({ Card }: FlightsProps) {
   const list = useRef<HTMLUListElement>(null)
   const trails = useRef<SVGSVGElement>(null)
   const tagIndex = useFlying({ list, trails }, all, struck.length > 0)
-  const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (
     <>
       <div className={styles.lost}>
@@ -60,7 +52,7 @@ export function Flights({ Card }: FlightsProps) {
           className={styles.list}
           aria-label="Messages in flight"
           tabIndex={-1}
-          onKeyDown={onKeyDown}
+          onKeyDown={(event) => rove(event, list.current)}
         >
           {flights.map((flight, i) => (
             <FlightBody key={flight.id} flight={flight} isFirst={i === 0} tagIndex={tagIndex} />
@@ -128,12 +120,7 @@ function LostBody({ flight }: { readonly flight: RingFlight }) {
       {/* A new element for each speed has no animation of the last. */}
       <div key={perMille} className={styles.flight}>
         <span className={styles.body}>
-          <TaggedShape
-            term={flight.term}
-            isReply={flight.isReply}
-            tag={flight.tags[0] ?? null}
-            heading={headingOf(lane)}
-          />
+          <TaggedShape {...flight} tag={flight.tags[0] ?? null} heading={headingOf(lane)} />
         </span>
       </div>
       <div className={styles.flight}>

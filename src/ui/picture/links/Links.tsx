@@ -2,7 +2,7 @@ import { memo } from 'react'
 
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LinkLine.module.css'
-import { headingOf, pathOf, pointAt, type Lane } from '../layout/lane'
+import { headingOf, pathOf, pointAt, type Lane, type Point } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 import type { Link } from '../layout/stage-layout'
 
@@ -34,21 +34,22 @@ const LinkLine = memo(function LinkLine({ a, b }: Link) {
   const isHot = isSelected || focusedLink === id
   const isAcross = sides.length > 0 && state === 'cut'
   if (line === null || (isAcross && !isHot)) return null
+  const { x, y } = pointAt(line, 0.5)
   return (
-    <g data-link={id} data-cut={state} className={styles.link}>
+    <g data-link={id} data-cut={state}>
       {isHot && <path className={styles.halo} d={pathOf(line)} />}
-      {state === 'cut' ? (
-        <path
-          className={styles.line}
-          d={`${pathOf(part(line, 0, gapFrom))}${pathOf(part(line, gapTo, 1))}`}
-          data-state="cut"
-        />
-      ) : (
-        <path className={styles.line} d={pathOf(line)} data-state={state} data-hot={isHot} />
+      <path
+        className={styles.line}
+        d={state === 'cut' ? pathWithGap(line) : pathOf(line)}
+        data-state={state}
+        data-hot={isHot}
+      />
+      {state === 'cut' && (
+        <path className={styles.cross} d={`M${x - 6} ${y - 6}l12 12m0-12l-12 12`} />
       )}
-      {state === 'cut' && <Cross {...pointAt(line, 0.5)} />}
-      {state === 'there' && <OneWay line={line} heading={headingOf(line)} />}
-      {state === 'back' && <OneWay line={line} heading={headingOf(line) + 180} />}
+      {(state === 'there' || state === 'back') && (
+        <OneWay x={x} y={y} heading={headingOf(line) + (state === 'back' ? 180 : 0)} />
+      )}
       {onPick !== undefined && (
         <path
           className={styles.hit}
@@ -60,25 +61,19 @@ const LinkLine = memo(function LinkLine({ a, b }: Link) {
   )
 })
 
-const gapFrom = 0.46
-const gapTo = 0.54
-
-/** A straight part of a line. Its control point is in its middle. */
-function part(line: Lane, start: number, end: number): Lane {
-  return {
-    from: pointAt(line, start),
-    to: pointAt(line, end),
-    bend: pointAt(line, (start + end) / 2),
-  }
-}
-
-function Cross({ x, y }: { readonly x: number; readonly y: number }) {
-  return <path className={styles.cross} d={`M${x - 6} ${y - 6}l12 12m0-12l-12 12`} />
+/** The line with room for a cross in its middle. */
+function pathWithGap(line: Lane): string {
+  const part = (start: number, end: number) =>
+    pathOf({
+      from: pointAt(line, start),
+      to: pointAt(line, end),
+      bend: pointAt(line, (start + end) / 2),
+    })
+  return part(0, 0.46) + part(0.54, 1)
 }
 
 /** An arrow that ends at a cross, on the side of the link where messages are lost. */
-function OneWay({ line, heading }: { readonly line: Lane; readonly heading: number }) {
-  const { x, y } = pointAt(line, 0.5)
+function OneWay({ x, y, heading }: Point & { readonly heading: number }) {
   return (
     <g transform={`translate(${x} ${y}) rotate(${heading})`}>
       <path className={styles.stub} d="M-30 7H-10" />

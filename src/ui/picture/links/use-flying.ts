@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo, useState, type RefObject } from 'react'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
 import { partGone } from '../layout/detail'
+import { divideOf } from '../layout/divide'
 import { distance, nearestOn, pointAt, type Lane, type Point } from '../layout/lane'
 import type { RingFlight } from '../layout/ring-model'
 import { useStage } from '../layout/stage-context'
@@ -123,11 +124,11 @@ function needShorterTags(
 
 /** What standing messages keep clear of. Labels change often while time runs, so they count only if some message stands. */
 export function useScene(isAnyStanding: boolean): Obstacles {
-  const { layout, notes, divide } = useStage()
+  const { layout, notes, sides } = useStage()
   const labels = useFrameStore(notes, (boxes) => (isAnyStanding ? boxes : null))
   return useMemo(
-    () => sceneOf(layout, labels ?? [], divide?.points ?? []),
-    [layout, labels, divide],
+    () => sceneOf(layout, labels ?? [], divideOf(sides, layout)?.points ?? []),
+    [layout, labels, sides],
   )
 }
 

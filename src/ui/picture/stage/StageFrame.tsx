@@ -1,13 +1,15 @@
-import { useMemo, type ReactNode } from 'react'
+import { useEffect, useMemo, useState, type ReactNode } from 'react'
+import { createStore } from 'zustand/vanilla'
 
-import { serverId } from '../../../core/raft/index'
-import { divideOf } from '../layout/divide'
+import { createFrameLoop } from '../layout/frame-loop'
+import type { Box } from '../layout/place-notes'
 import type { RingStore } from '../layout/ring-model'
 import { StageContext } from '../layout/stage-context'
 import { layoutStage, type Moved } from '../layout/stage-layout'
+import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { useSize } from '../../parts/use-size'
 import styles from './Stage.module.css'
-import { useStageBox } from './use-stage-box'
 
 interface StageFrameProps {
   readonly ring: RingStore
@@ -20,24 +22,22 @@ interface StageFrameProps {
 /** Lays out a cluster in its box, for the children that draw it. */
 export function StageFrame(props: StageFrameProps) {
   const { ring, isOnSlide, moved, focusedLink = null, children } = props
-  const { element, size, servers, loop, notes } = useStageBox(ring)
-  // The sides as text, so that equal ones compare as equal.
-  const named = useFrameStore(ring, ({ sides }) => sides?.().map((side) => side.join(' ')) ?? [])
-  const arranged = useMemo(() => {
-    if (size === null) return null
-    const sides = named.map((side) => side.split(' ').map(serverId))
-    const layout = layoutStage(servers, size, moved)
-    return { layout, sides, divide: divideOf(sides, layout) }
-  }, [servers, size, named, moved])
+  const servers = useFrameStore(ring, (model) => model.servers)
+  const sides = useDataStore(ring, (model) => model.sides?.() ?? [])
+  const [element, size] = useSize<HTMLDivElement>()
+  const loop = useMemo(() => createFrameLoop(ring), [ring])
+  useEffect(() => (element.current ? loop.start(element.current) : undefined), [loop, element])
+  const [notes] = useState(() => createStore<readonly Box[]>(() => []))
+  const layout = useMemo(() => size && layoutStage(servers, size, moved), [servers, size, moved])
   const shared = useMemo(
-    () => arranged && { ...arranged, ring, loop, notes, focusedLink, isOnSlide },
-    [arranged, ring, loop, notes, focusedLink, isOnSlide],
+    () => layout && { ring, layout, sides, loop, notes, focusedLink, isOnSlide },
+    [ring, layout, sides, loop, notes, focusedLink, isOnSlide],
   )
   return (
     <div
       ref={element}
       className={styles.stage}
-      style={{ fontSize: shared?.layout.font }}
+      style={{ fontSize: layout?.font }}
       data-stage
       role="group"
       aria-label="Servers"

@@ -1,5 +1,3 @@
-import { useRef } from 'react'
-
 import { toggleMenu } from '../../../../playground/store/selection-store'
 import { rove } from '../../../parts/roving'
 import { useStores } from '../../../parts/stores'
@@ -17,14 +15,12 @@ interface LinkListProps {
 /** The links as a list of buttons, for keyboards and screen readers. */
 export function LinkList({ onFocus }: LinkListProps) {
   const { links } = useStage().layout
-  const list = useRef<HTMLUListElement>(null)
   return (
     <ul
-      ref={list}
       className={styles.links}
       aria-label="Links"
       data-links
-      onKeyDown={(event) => rove(event, list.current)}
+      onKeyDown={(event) => rove(event, event.currentTarget)}
       onBlur={() => onFocus(null)}
     >
       {links.map((link, i) => (
@@ -34,10 +30,9 @@ export function LinkList({ onFocus }: LinkListProps) {
   )
 }
 
-interface LinkButtonProps {
+interface LinkButtonProps extends LinkListProps {
   readonly link: Link
   readonly isFirst: boolean
-  readonly onFocus: (link: string) => void
 }
 
 function LinkButton({ link: { a, b }, isFirst, onFocus }: LinkButtonProps) {

@@ -5,10 +5,8 @@ import {
   lastIndex,
   logIndex,
   serverId,
-  type Log,
 } from '../../../../core/raft/index'
 import { logOf } from '../../../../core/world/queries'
-import type { World } from '../../../../core/world/world'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { EntryCell } from '../../logs/EntryCell'
@@ -21,9 +19,11 @@ const room = 7
 
 /** A server's newest commands in small. No-ops and sessions are left out, because a new visitor can't know them. */
 export function MiniLog({ server }: { readonly server: string }) {
-  const { log, solid } = useFrameStore(useStores().clusterStore, ({ world }) =>
-    logIn(world, server),
-  )
+  const { log, solid } = useFrameStore(useStores().clusterStore, ({ world }) => {
+    const slot = world?.servers[serverId(server)]
+    // A crash loses the commit index.
+    return { log: slot ? logOf(slot) : emptyLog, solid: slot?.server?.raft.commitIndex ?? 0 }
+  })
   const cells = []
   for (let at: number = lastIndex(log); at >= firstIndex(log) && cells.length < shown; at--) {
     const entry = entryAt(log, logIndex(at))
@@ -36,11 +36,4 @@ export function MiniLog({ server }: { readonly server: string }) {
       {cells}
     </span>
   )
-}
-
-/** A server's log, and its last solid entry. A crash loses the commit index. */
-function logIn(world: World | null, server: string): { readonly log: Log; readonly solid: number } {
-  const slot = world?.servers[serverId(server)]
-  if (slot === undefined) return { log: emptyLog, solid: 0 }
-  return { log: logOf(slot), solid: slot.server?.raft.commitIndex ?? 0 }
 }

@@ -7,7 +7,6 @@ import { usualSpec } from '../../../parts/picture-context'
 import { Region, lazy } from '../../../parts/Region'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
-import styles from './Traffic.module.css'
 import linkStyles from '../../links/LinkLine.module.css'
 import { isDrawn } from '../../layout/detail'
 import { pathOf } from '../../layout/lane'
@@ -64,7 +63,9 @@ export function BusyLinks() {
       {busy.map((key) => {
         const [a = '', b = ''] = key.split('>')
         const line = layout.line(serverId(a), serverId(b))
-        return line === null ? null : <path key={key} className={styles.busy} d={pathOf(line)} />
+        return line === null ? null : (
+          <path key={key} className={linkStyles.busy} d={pathOf(line)} />
+        )
       })}
     </svg>
   )

@@ -2,7 +2,7 @@ import { serverId } from '../../../../core/raft/index'
 import type { Message } from '../../../../core/server/messages'
 import type { InFlight, LostMessage, World } from '../../../../core/world/world'
 import type { Subject } from '../../../../playground/story/story-step'
-import { carries, isQuiet } from '../../layout/detail'
+import { carries, isOfElection, isQuiet } from '../../layout/detail'
 import { cellText, isQuiet as isQuietText } from '../../logs/log-texts'
 import { roundOfRead } from './server-counts'
 
@@ -31,14 +31,6 @@ function isAbout(message: Message, subject: Subject): boolean {
   if (subject.type === 'election') return isOfElection(message) && message.term === subject.term
   if (message.type === 'ClientResponse') return message.outcome.type === 'done'
   return subject.type === 'entry' && carries(message, subject.leader, subject.index)
-}
-
-const electionTypes = ['RequestVote', 'RequestVoteResponse', 'PreVote', 'PreVoteResponse'] as const
-
-function isOfElection(
-  message: Message,
-): message is Extract<Message, { type: (typeof electionTypes)[number] }> {
-  return electionTypes.some((type) => type === message.type)
 }
 
 /** Whether a message only distracts from a step, as a new leader's no-op does from its election. */
