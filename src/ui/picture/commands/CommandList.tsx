@@ -15,8 +15,9 @@ export function CommandList({ most, hint }: CommandListProps) {
   const rows = useCommandRows(most)
   return (
     <div className={styles.list}>
-      {rows.length === 0 && <p>{hint}</p>}
-      {rows.length > 0 && (
+      {rows.length === 0 ? (
+        <p>{hint}</p>
+      ) : (
         <ol aria-label="Commands">
           {rows.map(({ id, command, target, state, outcome, selection }) => (
             <li key={id}>

@@ -15,22 +15,18 @@ import { currentLeaderOf, logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { isOverruled } from '../logs/log-view'
 import type { CommandState } from './command-card'
-import { commandId, commandsIn, committedIndexOf } from './command-entries'
+import { commandId, commandsIn, committedIndexOf, isInSomeLog } from './command-entries'
 import { ownTermObstacle } from './command-obstacle'
 
 /** The latest request of a scenario's client, or an earlier one that still waited then, and what came of it. */
-interface LastRequest {
-  readonly client: string
-  readonly serial: number
-  /** Null if the client asks for a session. */
-  readonly operation: Operation | null
-  readonly readMode: ReadMode | null
+interface LastRequest extends Pick<
+  CommandState,
+  'client' | 'serial' | 'operation' | 'readMode' | 'result'
+> {
   /** The server that was asked last, or the one that gave the result. */
   readonly server: ServerId
   /** The entry that this server made of it. */
   readonly entry: { readonly index: LogIndex; readonly term: number | null } | null
-  /** Null while the client waits. */
-  readonly result: ClientResult | null
   /** The event of the last change. */
   readonly event: number
 }
@@ -53,24 +49,16 @@ export function scenarioCommands({
   return all
     .filter((each) => each[1].result === null || answered.includes(each))
     .map(([id, request]) => {
-      const { client, serial, operation, readMode, server, result, event } = request
-      const [index, isReplaced] = [committedIndexOf(world, id), isReplacedIn(world, id, request)]
-      const endEvent = result === null ? null : event
+      const { readMode, server, result, event } = request
       // A scenario's request and its answer take no time, so one that waits does need other servers.
       const obstacle =
         serverObstacle(world, server, 'brief') ?? (readMode && ownTermObstacle(world, server))
       return {
-        client,
-        serial,
-        operation,
-        readMode,
-        server,
-        result,
-        index,
-        isReplaced,
+        ...request,
+        index: committedIndexOf(world, id),
+        isReplaced: isReplacedIn(world, id, request),
         isLost: isLostIn(world, id, request),
-        event,
-        endEvent,
+        endEvent: result === null ? null : event,
         obstacle,
       }
     })
@@ -92,10 +80,6 @@ function isLostIn(world: World, id: string, { operation, entry, result }: LastRe
   if (result?.type !== 'done' || operation?.type === 'get') return false
   if (entry === null || leader === null) return false
   return isOverruled(world, entry.index, entry.term) && entryOf(world, leader, id) === null
-}
-
-function isInSomeLog({ servers }: World, id: string): boolean {
-  return Object.values(servers).some((slot) => commandsIn(logOf(slot)).has(id))
 }
 
 export function lastRequestOf({ recent }: Recent, id: string): LastRequest | null {

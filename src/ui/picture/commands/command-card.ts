@@ -36,10 +36,7 @@ export interface CommandState {
 }
 
 /** A command and its outcome, as the stage writes them. */
-export interface CommandCard extends Pick<
-  CommandState,
-  'client' | 'serial' | 'server' | 'event' | 'endEvent'
-> {
+export interface CommandCard extends CommandState {
   readonly request: string
   readonly outcome: string
   readonly state: 'waiting' | 'done' | 'replaced' | 'failed'
@@ -48,19 +45,11 @@ export interface CommandCard extends Pick<
 }
 
 export function cardOf(command: CommandState, world: World, spec: PictureSpec): CommandCard {
-  const { client, serial, server, event, endEvent, operation } = command
+  const { serial, operation } = command
   const text = requestText(operation, showsSerials(spec.parts) ? serial : null)
   const request = command.readMode === 'local' ? `${text} (local)` : text
-  return {
-    client,
-    serial,
-    server,
-    event,
-    endEvent,
-    request,
-    wrongWord: wrongWordOf(command, world),
-    ...outcomeOf(command, world, spec),
-  }
+  const wrongWord = wrongWordOf(command, world)
+  return { ...command, request, wrongWord, ...outcomeOf(command, world, spec) }
 }
 
 /** A read of the newest value is not stale. It can still be wrong, for example after a command has run twice. */

@@ -8,6 +8,7 @@ import {
 } from '../../../core/raft/index'
 import { addressOf } from '../../../core/server/messages'
 import { committedLog } from '../../../core/world/committed'
+import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 
 /** A client has at most so many pending commands, so their entries are this near to the end of a log. */
@@ -21,6 +22,10 @@ export function commandId(client: string, serial: number): string {
 export function committedIndexOf(world: World, id: string): LogIndex | null {
   const index = commandsIn(committedLog(world)).get(id)
   return index !== undefined && index <= world.committed.index ? index : null
+}
+
+export function isInSomeLog({ servers }: World, id: string): boolean {
+  return Object.values(servers).some((slot) => commandsIn(logOf(slot)).has(id))
 }
 
 const indexCache = new WeakMap<Log, ReadonlyMap<string, LogIndex>>()

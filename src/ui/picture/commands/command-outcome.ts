@@ -34,10 +34,10 @@ export function commandRow(command: SentCommand, world: World): CommandRow {
   const copies = copiesOf(command, world)
   const isOpen = end === null || (end.result.type === 'unknown' && end.index === null)
   const isReplaced = replaced !== null && copies.length === 0 && isOpen
-  const { state, outcome } = isReplaced
+  const { state, outcome }: Outcome = isReplaced
     ? replacedOutcome(replaced, end)
     : end === null
-      ? waitingOutcome(command, copies, world)
+      ? { state: 'waiting', outcome: `waiting: ${whyWaiting(command, copies, world)}` }
       : endedOutcome(command, end, copies, world)
   const server = end === null ? askedServer(command, world) : end.server
   const isDetour = firstAsked !== null && server !== null && firstAsked !== server && !isReplaced
@@ -84,14 +84,6 @@ function replacedOutcome(place: EntryPlace, end: CommandEnd | null): Outcome {
 
 function askedServer({ client, serial }: SentCommand, world: World): ServerId | null {
   return world.clients[client]?.pending.find((one) => one.serial === serial)?.lastAsked ?? null
-}
-
-function waitingOutcome(
-  command: SentCommand,
-  copies: readonly EntryPlace[],
-  world: World,
-): Outcome {
-  return { state: 'waiting', outcome: `waiting: ${whyWaiting(command, copies, world)}` }
 }
 
 function whyWaiting(command: SentCommand, copies: readonly EntryPlace[], world: World): string {

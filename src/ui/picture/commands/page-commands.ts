@@ -1,8 +1,7 @@
 import type { Debugger } from '../../../playground/debug/debugger'
-import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import type { CommandState } from './command-card'
-import { commandsIn, committedIndexOf } from './command-entries'
+import { committedIndexOf, isInSomeLog } from './command-entries'
 import { commandReader, waitingOf, type SentCommand } from './command-history'
 import { whyNoAnswer } from './command-obstacle'
 
@@ -55,11 +54,10 @@ function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
 }
 
 function stateOf(command: SentCommand, world: World): CommandState {
-  const { id, client, serial, operation, readMode, pinned, firstAsked, end, replaced } = command
+  const { id, client, serial, pinned, firstAsked, end, replaced } = command
   const index = committedIndexOf(world, id) ?? end?.index ?? null
-  const isStored = Object.values(world.servers).some((slot) => commandsIn(logOf(slot)).has(id))
   const isOpen = index === null && (end === null || end.result.type === 'unknown')
-  const isReplaced = isOpen && replaced !== null && !isStored
+  const isReplaced = isOpen && replaced !== null && !isInSomeLog(world, id)
   const { pending = [], registration } = world.clients[client] ?? {}
   // A client tries other servers while a leader holds its read, but the read waits at that leader.
   const holder = Object.values(world.servers).find(
@@ -70,10 +68,7 @@ function stateOf(command: SentCommand, world: World): CommandState {
   const asked = holder?.id ?? pending.find((one) => one.serial === serial)?.lastAsked
   const server = end?.server ?? asked ?? pinned ?? firstAsked ?? registration?.lastAsked ?? null
   return {
-    client,
-    serial,
-    operation,
-    readMode,
+    ...command,
     obstacle: whyNoAnswer(command, server, world, 'brief'),
     server: isReplaced ? replaced.server : server,
     result: end?.result ?? null,

@@ -1,0 +1,41 @@
+import { useEffect, useState } from 'react'
+
+import type { World } from '../../../core/world/world'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { logRestMs } from '../logs/log-view'
+
+/**
+ * What `read` finds in the run about the commands of the page's clients. It reads again whenever they may have changed,
+ * and the last result stays meanwhile. Null until the first one has come.
+ */
+export function useCommands<T>(read: () => Promise<readonly T[]>): readonly T[] | null {
+  const [found, setFound] = useState<readonly T[] | null>(null)
+  const causes = useFrameStore(useStores().clusterStore, ({ world }) => causesIn(world), logRestMs)
+  useEffect(() => {
+    if (causes.length === 0) return
+    let isCurrent = true
+    // Without a network the code that reads may be missing. The next change tries again.
+    void read()
+      .catch(() => [])
+      .then((next) => isCurrent && setFound(next))
+    return () => {
+      isCurrent = false
+    }
+  }, [read, causes])
+  return causes.length === 0 ? [] : found
+}
+
+/** Everything that can change a command, and that a heartbeat doesn't change. Empty before the page's first command. */
+function causesIn(world: World | null): readonly unknown[] {
+  const clients = Object.values(world?.clients ?? {})
+  if (world === null || clients.every(({ nextSerial }) => nextSerial <= 1)) return []
+  const servers = Object.values(world.servers).flatMap(({ status, server }) => [
+    status,
+    server?.raft.log,
+    server?.raft.role.type,
+    server?.raft.commitIndex,
+    server?.reads.length,
+  ])
+  return [world.links, world.rules, world.perMille, world.committed.index, ...clients, ...servers]
+}
