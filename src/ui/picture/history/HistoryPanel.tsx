@@ -8,6 +8,8 @@ import {
 import { shorten } from '../../../judge/linearizability/linearizability-words'
 import { Icon } from '../../parts/Icon'
 import { useSize } from '../../parts/use-size'
+import { Tool } from '../tools/Tool'
+import toolStyles from '../tools/Tools.module.css'
 import { elementOf } from './element-of'
 import styles from './History.module.css'
 import type { Band } from './history-bands'
@@ -89,7 +91,7 @@ export function HistoryPanel(props: HistoryPanelProps) {
         ))}
       </div>
       {history.operations.length + (history.failed?.length ?? 0) > 0 && (
-        <div className={styles.tools}>
+        <div className={`${toolStyles.tools} ${styles.tools}`}>
           <KeyFilter history={history} filter={viewport.filter} onChange={choose} />
           <PanAndZoom viewport={viewport} />
         </div>
@@ -131,7 +133,6 @@ function PanAndZoom({ viewport }: { readonly viewport: ReturnType<typeof useView
   const { from, last, zoom, setZoom, scrollTo } = viewport
   return (
     <>
-      {' '}
       {last > 0 && (
         <input
           type="range"
@@ -141,22 +142,16 @@ function PanAndZoom({ viewport }: { readonly viewport: ReturnType<typeof useView
           onChange={({ target }) => scrollTo(target.valueAsNumber)}
         />
       )}
-      <button
-        type="button"
-        aria-label="Zoom out"
+      <Tool
+        name="Zoom out"
         disabled={zoom <= minZoom || last === 0}
         onClick={() => setZoom(zoom / 2)}
       >
         −
-      </button>
-      <button
-        type="button"
-        aria-label="Zoom in"
-        disabled={zoom >= maxZoom}
-        onClick={() => setZoom(zoom * 2)}
-      >
+      </Tool>
+      <Tool name="Zoom in" disabled={zoom >= maxZoom} onClick={() => setZoom(zoom * 2)}>
         +
-      </button>
+      </Tool>
     </>
   )
 }

@@ -3,6 +3,7 @@ import { memo, useMemo, type KeyboardEvent, type MouseEvent } from 'react'
 import type { MessageId } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { useTintOf } from '../../parts/picture-context'
+import { distance, nearestOn, type Point } from '../layout/lane'
 import styles from './SpaceTime.module.css'
 import {
   SpaceTimeLanes,
@@ -13,7 +14,8 @@ import {
 import type { Diagram } from './space-time'
 import type { Lit } from './space-time-cone'
 import { placeLabels } from './space-time-labels'
-import { columnsOf, layOut, type View, type At, type Layout } from './space-time-layout'
+import { columnsOf, layOut, type View, type Layout, type LineAt } from './space-time-layout'
+import { pointOf } from './space-time-shapes'
 
 const Lanes = memo(SpaceTimeLanes)
 const Lines = memo(SpaceTimeLines)
@@ -46,17 +48,14 @@ interface DiagramProps {
 export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: DiagramProps) {
   const tint = useTintOf()
   const { width, height } = view
-  const { layout, labels } = useMemo(() => {
-    const layout = layOut(model, view, lit)
-    const labels = placeLabels(layout, view, lit)
-    return { layout, labels }
-  }, [model, view, lit])
+  const layout = useMemo(() => layOut(model, view, lit), [model, view, lit])
+  const labels = useMemo(() => placeLabels(layout, view, lit), [layout, view, lit])
   const { begin, end, isDown } = layout
 
   function hitOf(event: MouseEvent<SVGSVGElement>) {
     const box = event.currentTarget.getBoundingClientRect()
     const reach = matchMedia('(pointer: coarse)').matches ? 22 : 12
-    return hitAt(layout, event.clientX - box.left, event.clientY - box.top, reach)
+    return hitAt(layout, { x: event.clientX - box.left, y: event.clientY - box.top }, reach)
   }
 
   function onClick(event: MouseEvent<SVGSVGElement>) {
@@ -143,11 +142,12 @@ function moveInList(event: KeyboardEvent<SVGGElement>, picking: Picking): void {
 }
 
 /** Finds the nearest event and message within `reach` pixels, because both are too thin to hit exactly. */
-function hitAt(layout: Layout, x: number, y: number, reach: number) {
-  const at = layout.isDown ? { t: y, u: x } : { t: x, u: y }
+function hitAt(layout: Layout, hit: Point, reach: number) {
+  const toLine = ({ from, to }: LineAt) =>
+    distance(hit, nearestOn(pointOf(layout, from), pointOf(layout, to), hit))
   return {
-    point: nearest(layout.points, ({ t, u }) => Math.hypot(t - at.t, u - at.u), reach)?.point,
-    line: nearest(layout.lines, ({ from, to }) => distance(at, from, to), reach * 0.75)?.line,
+    point: nearest(layout.points, (at) => distance(hit, pointOf(layout, at)), reach)?.point,
+    line: nearest(layout.lines, toLine, reach * 0.75)?.line,
   }
 }
 
@@ -158,12 +158,4 @@ function nearest<T>(things: readonly T[], far: (thing: T) => number, reach: numb
     if (its < shortest) [best, shortest] = [thing, its]
   }
   return best
-}
-
-/** The distance of a point from a line segment. */
-function distance(at: At, from: At, to: At): number {
-  const [dt, du] = [to.t - from.t, to.u - from.u]
-  const along = ((at.t - from.t) * dt + (at.u - from.u) * du) / Math.max(1, dt * dt + du * du)
-  const k = Math.min(1, Math.max(0, along))
-  return Math.hypot(at.t - from.t - k * dt, at.u - from.u - k * du)
 }

@@ -13,6 +13,7 @@ import {
   cross,
   isEmphasized,
   messagePaths,
+  pointOf,
   round,
   xy,
 } from './space-time-shapes'
@@ -217,13 +218,13 @@ interface PointsProps {
 
 /** One element for each event, in order. For screen readers it is a list. */
 export function SpaceTimePoints({ layout, steps, focused }: PointsProps) {
-  const { isDown, points } = layout
+  const { points } = layout
   const first = steps[0]?.event ?? 0
   const isThere = points.some(({ point }) => point.events.includes(focused))
   return points.map((each, i) => {
     const { point, standing } = each
     const isTabStop = isThere ? point.events.includes(focused) : i === points.length - 1
-    const [x, y] = isDown ? [each.u, each.t] : [each.t, each.u]
+    const { x, y } = pointOf(layout, each)
     return (
       <path
         key={point.event}

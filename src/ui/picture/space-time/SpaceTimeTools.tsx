@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react'
 
+import { Tool } from '../tools/Tool'
+import toolStyles from '../tools/Tools.module.css'
 import styles from './SpaceTime.module.css'
 import type { Diagram } from './space-time'
 import type { SpaceView } from './use-space-window'
@@ -16,21 +18,15 @@ interface ToolsProps {
 }
 
 /** The line above the diagram: a summary, and buttons that choose the visible part. */
-export function SpaceTimeTools({
-  model,
-  space,
-  summary,
-  children,
-  isAtStart,
-  isAtEnd,
-}: ToolsProps) {
+export function SpaceTimeTools(props: ToolsProps) {
+  const { model, space, summary, children, isAtStart, isAtEnd } = props
   const button = (name: string, sign: string, isOff: boolean, onClick: () => void) => (
-    <button type="button" aria-label={name} title={name} disabled={isOff} onClick={onClick}>
+    <Tool name={name} disabled={isOff} onClick={onClick}>
       {sign}
-    </button>
+    </Tool>
   )
   return (
-    <div className={styles.tools}>
+    <div className={`${toolStyles.tools} ${styles.tools}`}>
       <p>{summary}</p>
       {children}
       {button('Zoom in', '+', !space.canZoom(-1), () => space.zoom(-1))}

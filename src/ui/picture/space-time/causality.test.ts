@@ -89,7 +89,7 @@ describe.each(seeds)('what happened before what in the story of seed %i', (seed)
 
 it('knows few direct causes of an event, so that a window costs what is in it', () => {
   const steps = simulatedSteps(4)
-  const { causes } = causalityOf(steps)
+  const causes = causalityOf(steps)
   const direct = [...causes.values()].reduce((sum, each) => sum + each.length, 0)
   const known = steps.reduce((sum, { record, applied }) => {
     return sum + 2 + applied.taken.length + ('inputs' in record ? record.inputs.length : 0)

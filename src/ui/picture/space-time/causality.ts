@@ -7,11 +7,10 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
  * the page that reached it. A restart is caused by the crash before it, because the disk survived. A change
  * made on the page has only one kind of cause: the message or the setting that it changes. The user sees
  * everything, so otherwise every event would be a cause. A discarded message causes nothing.
+ *
+ * The map has the direct causes of each event, in the order of events.
  */
-export interface Causality {
-  /** The direct causes of each event, in the order of events. */
-  readonly causes: ReadonlyMap<number, readonly number[]>
-}
+export type Causality = ReadonlyMap<number, readonly number[]>
 
 export function causalityOf(steps: readonly RecordedStep[]): Causality {
   /** By the name of a server, client, message or setting: the latest event that changed it. */
@@ -25,11 +24,11 @@ export function causalityOf(steps: readonly RecordedStep[]): Causality {
     for (const name of [...own, ...applied.sent.map(messageName), ...changedOnPage(record)])
       changedIn.set(name, event)
   }
-  return { causes }
+  return causes
 }
 
 /** All direct and indirect causes of an event. */
-export function causesOf({ causes }: Causality, event: number): ReadonlySet<number> {
+export function causesOf(causes: Causality, event: number): ReadonlySet<number> {
   const past = new Set<number>()
   const open = [...(causes.get(event) ?? [])]
   for (let cause = open.pop(); cause !== undefined; cause = open.pop()) {
@@ -41,7 +40,7 @@ export function causesOf({ causes }: Causality, event: number): ReadonlySet<numb
 }
 
 /** All direct and indirect effects of an event. */
-export function effectsOf({ causes }: Causality, event: number): ReadonlySet<number> {
+export function effectsOf(causes: Causality, event: number): ReadonlySet<number> {
   const future = new Set<number>()
   for (const [later, its] of causes) {
     if (later > event && its.some((cause) => cause === event || future.has(cause)))

@@ -13,7 +13,7 @@ import { causalityOf, processOf } from './causality'
  * Hashes are left out.
  */
 export function shivizLog(steps: readonly RecordedStep[]): string {
-  const { causes } = causalityOf(steps)
+  const causes = causalityOf(steps)
   const clocks = new Map<number, Clock>()
   const rows = new Map<string, Clock>()
   let log = `${shivizParser}\n\n`

@@ -29,7 +29,7 @@ export function litBy(model: SpaceTime, causality: Causality, picked: Picked): L
       : fate.type === 'dropped' && fate.because !== 'lost' && fate.event === picked.event,
   )
   if (line === undefined) {
-    if (picked.type === 'message' || !causality.causes.has(picked.event)) return null
+    if (picked.type === 'message' || !causality.has(picked.event)) return null
     const { event } = picked
     const [past, future] = [causesOf(causality, event), effectsOf(causality, event)]
     return { anchors: new Set([event]), message: null, first: event, last: event, past, future }

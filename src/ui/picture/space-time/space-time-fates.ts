@@ -19,23 +19,26 @@ type Fate =
   | { readonly type: 'onItsWay' }
   | { readonly type: 'held' }
 
-/** One message, from when it was sent. */
-export interface Sending {
+/** The lane of the changes that the user makes, and of the copies of messages. */
+export const pageLane = 'page'
+
+/** A message between two events. An end is null if it is outside the given steps. */
+export interface MessageLine {
   readonly id: MessageId
   readonly message: Message
   readonly from: Peer
   readonly to: Peer
-  /** null: sent before the given steps. */
-  readonly event: number | null
-  /** Whether the user made this copy of a message. */
-  readonly isByHand: boolean
+  readonly fromLane: string
+  readonly toLane: string
+  readonly sent: number | null
+  readonly received: number | null
   /** Whether it is a heartbeat, or a successful response to nothing but heartbeats. */
   readonly isHeartbeat: boolean
   readonly fate: Fate
 }
 
 /** All messages that were sent, received or lost in these steps, in the order of sending. */
-export function sendingsOf(steps: readonly RecordedStep[]): readonly Sending[] {
+export function messageLines(steps: readonly RecordedStep[]): readonly MessageLine[] {
   const book: Book = new Map()
   let before: World | null = null
   for (const step of steps) {
@@ -47,11 +50,15 @@ export function sendingsOf(steps: readonly RecordedStep[]): readonly Sending[] {
   if (end === null) return []
   // Adds messages that have been held since before the first step, because no step mentions them.
   for (const [, flying] of entries(end.inFlight)) if (flying.isHeld) begin(book, flying, null)
-  return [...book.values()].map((each) => ({ ...each, fate: each.fate ?? atTheEnd(each, end) }))
+  return [...book.values()].map(({ fate: known, ...draft }) => {
+    const fate = known ?? atTheEnd(draft, end)
+    const received = fate.type === 'delivered' || fate.type === 'late' ? fate.event : null
+    return { ...draft, fate, received }
+  })
 }
 
 /** A message has no fate until a step shows it. */
-type Draft = Omit<Sending, 'fate'> & { fate?: Fate }
+type Draft = Omit<MessageLine, 'fate' | 'received'> & { fate?: Fate }
 type Book = Map<MessageId, Draft>
 
 function noteTaken(book: Book, { record, applied, event }: RecordedStep, before: World | null) {
@@ -83,12 +90,12 @@ function noteSent(book: Book, { record, applied, event }: RecordedStep) {
 function begin(
   book: Book,
   { id, message, from, to }: InFlight,
-  event: number | null,
+  sent: number | null,
   beats: ReadonlySet<Peer> | null = null,
 ): Draft {
-  const isByHand = event !== null && beats === null
+  const fromLane = sent !== null && beats === null ? pageLane : from
   const isHeartbeat = isBeatOrAnswer(message, beats)
-  const draft = book.get(id) ?? { id, message, from, to, event, isByHand, isHeartbeat }
+  const draft = book.get(id) ?? { id, message, from, to, fromLane, toLane: to, sent, isHeartbeat }
   book.set(id, draft)
   return draft
 }
@@ -107,7 +114,7 @@ function arrival(flying: InFlight, event: number, term: number, world: World): F
  * What happened to a message that no step received. If it is no longer in flight, its receiver was down or
  * missing.
  */
-function atTheEnd({ id, to }: Pick<Sending, 'id' | 'to'>, world: World): Fate {
+function atTheEnd({ id, to }: Draft, world: World): Fate {
   const flying = get(world.inFlight, id)
   if (flying === undefined)
     return { type: 'dropped', event: null, because: isServer(to) ? 'down' : 'nobody' }

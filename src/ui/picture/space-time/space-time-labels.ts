@@ -2,7 +2,7 @@ import { ellipsize } from '../../../core/lib/printable'
 import type { Point, Standing } from './space-time'
 import type { Lit } from './space-time-cone'
 import type { At, Layout, LineAt, PointAt, View } from './space-time-layout'
-import { isEmphasized } from './space-time-shapes'
+import { isEmphasized, pointOf } from './space-time-shapes'
 
 /** A label with its position. */
 export interface PlacedLabel {
@@ -61,12 +61,8 @@ export function placeLabels(
   })
 }
 
-interface Wanted {
+interface Wanted extends Pick<PlacedLabel, 'event' | 'text' | 'term' | 'standing'> {
   readonly at: At
-  readonly event: number
-  readonly text: string
-  readonly term: number | null
-  readonly standing: Standing
   readonly weight: number
 }
 
@@ -74,14 +70,13 @@ function wantedTexts({ points }: Layout, lit: Lit | null): readonly Wanted[] {
   return points
     .filter(({ point, standing }) => point.label !== null || standing === 'picked')
     .map((at) => {
-      const { event } = at.point
-      const { standing } = at
-      const full = textOf(at.point, lit)
+      const { point, standing } = at
+      const full = textOf(point, lit)
       const text =
         standing === 'proof' || standing === 'forbidden'
           ? full
           : ellipsize(full, longest, longest - 1)
-      return { at, event, text, term: null, standing, weight: weightOf(at) }
+      return { at, event: point.event, text, term: null, standing, weight: weightOf(at) }
     })
 }
 
@@ -121,14 +116,14 @@ function weightOf({ point, standing }: PointAt): number {
 
 /** The possible positions of a label, the best first: above, below, beside. */
 function places(
-  { isDown }: Layout,
-  { t, u }: At,
-  { width, height }: { readonly width: number; readonly height: number },
+  layout: Layout,
+  at: At,
+  { width, height }: Pick<Box, 'width' | 'height'>,
 ): readonly Box[] {
-  const [x, y] = isDown ? [u, t] : [t, u]
+  const { x, y } = pointOf(layout, at)
   const box = (left: number, top: number): Box => ({ x: left, y: top, width, height })
   const [above, below, middle] = [y - 9 - height, y + 9, y - height / 2]
-  return isDown
+  return layout.isDown
     ? [
         box(x + 9, middle),
         box(x - 9 - width, middle),
@@ -147,8 +142,8 @@ function places(
       ]
 }
 
-function around({ isDown }: Layout, { t, u }: At): Box {
-  const [x, y] = isDown ? [u, t] : [t, u]
+function around(layout: Layout, at: At): Box {
+  const { x, y } = pointOf(layout, at)
   return { x: x - 4, y: y - 4, width: 8, height: 8 }
 }
 

@@ -126,17 +126,7 @@ export function layOut(model: Diagram, view: View, lit: Lit | null): Layout {
 /** Finds the column of an event. An event that is not shown lies between two columns. */
 export function columnsOf(points: readonly Point[]): (event: number) => number {
   const known = new Map(points.flatMap(({ events }, i) => events.map((event) => [event, i])))
-  return (event) => {
-    const column = known.get(event)
-    if (column !== undefined) return column
-    let [low, high] = [0, points.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((points[middle]?.event ?? Infinity) > event) high = middle
-      else low = middle + 1
-    }
-    return low - 0.5
-  }
+  return (event) => known.get(event) ?? points.findLastIndex((each) => each.event <= event) + 0.5
 }
 
 function barsOf(
@@ -207,7 +197,6 @@ function ticksOf(
   const step = Math.max(1, Math.ceil((isDown ? 44 : widest) / pitch))
   const first = Math.max(0, Math.ceil(from / step) * step)
   const last = Math.min(points.length - 1, Math.floor(from + columns - 1))
-  return Array.from({ length: Math.max(0, Math.floor((last - first) / step) + 1) }, (_, i) => {
-    return first + i * step
-  })
+  const length = Math.max(0, Math.floor((last - first) / step) + 1)
+  return Array.from({ length }, (_, i) => first + i * step)
 }

@@ -1,3 +1,4 @@
+import { pairOf, type Point } from '../layout/lane'
 import type { Standing } from './space-time'
 import type { Lit } from './space-time-cone'
 import type { At, Bar, Layout, LineAt } from './space-time-layout'
@@ -48,9 +49,13 @@ function strokeOf({ line: { fate } }: LineAt): Stroke {
 }
 
 /** The coordinates in the picture. */
-export function xy({ isDown }: Pick<Layout, 'isDown'>, { t, u }: At): string {
-  const [x, y] = isDown ? [u, t] : [t, u]
-  return `${round(x)} ${round(y)}`
+export function pointOf({ isDown }: Pick<Layout, 'isDown'>, { t, u }: At): Point {
+  return isDown ? { x: u, y: t } : { x: t, y: u }
+}
+
+/** The same, as they are written in a path. */
+export function xy(layout: Pick<Layout, 'isDown'>, at: At): string {
+  return pairOf(pointOf(layout, at))
 }
 
 function headOf(layout: Layout, { line, from, to, standing }: LineAt): string {
@@ -69,10 +74,10 @@ function headOf(layout: Layout, { line, from, to, standing }: LineAt): string {
 }
 
 function markOf(layout: Layout, { line: { fate }, to }: LineAt): string {
-  const [x, y] = (layout.isDown ? [to.u, to.t] : [to.t, to.u]).map(round)
-  if (fate.type === 'dropped') return cross(x ?? 0, y ?? 0, 3)
-  if (fate.type === 'onItsWay') return `M${x} ${y}m-3 0a3 3 0 1 0 6 0a3 3 0 1 0 -6 0`
-  return fate.type === 'held' ? `M${x} ${y}m-2 -4v8m4 0v-8` : ''
+  const { x, y } = pointOf(layout, to)
+  if (fate.type === 'dropped') return cross(round(x), round(y), 3)
+  if (fate.type === 'onItsWay') return `M${xy(layout, to)}m-3 0a3 3 0 1 0 6 0a3 3 0 1 0 -6 0`
+  return fate.type === 'held' ? `M${xy(layout, to)}m-2 -4v8m4 0v-8` : ''
 }
 
 export function cross(x: number, y: number, r: number): string {

@@ -4,7 +4,7 @@ import type { Peer } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { currentTermOf } from '../../../core/world/queries'
 import { processOf } from './causality'
-import { sendingsOf, type Sending } from './space-time-fates'
+import { messageLines, pageLane, type MessageLine } from './space-time-fates'
 import { labelOf, type Label } from './space-time-words'
 
 /**
@@ -66,14 +66,6 @@ export interface Point {
   readonly standing?: Standing
 }
 
-/** A message between two points. An end is null if it is outside this part of the run. */
-export interface MessageLine extends Omit<Sending, 'event' | 'isByHand'> {
-  readonly fromLane: string
-  readonly toLane: string
-  readonly sent: number | null
-  readonly received: number | null
-}
-
 export interface SpaceTimeOptions {
   /** `withoutHeartbeats` leaves out heartbeats, their responses, and events that have nothing else. */
   readonly filter: 'all' | 'withoutHeartbeats'
@@ -81,10 +73,8 @@ export interface SpaceTimeOptions {
   readonly expanded: ReadonlySet<number>
 }
 
-const pageLane = 'page'
-
 export function spaceTimeOf(steps: readonly RecordedStep[], options: SpaceTimeOptions): SpaceTime {
-  const all = sendingsOf(steps).map(lineOf)
+  const all = messageLines(steps)
   const showsAll = options.filter === 'all'
   const talking = endsOf(all.filter(({ isHeartbeat }) => !isHeartbeat))
   const isShown = (step: RecordedStep) =>
@@ -132,13 +122,6 @@ const quiet: ReadonlySet<string> = new Set([
 
 /** Records about passing time, which change nothing else. */
 const passing: ReadonlySet<string> = new Set(['clientBoot', 'speed', 'advance'])
-
-function lineOf({ event, isByHand, ...sending }: Sending): MessageLine {
-  const { from, to, fate } = sending
-  const isReceived = fate.type === 'delivered' || fate.type === 'late'
-  const received = isReceived ? fate.event : null
-  return { ...sending, fromLane: isByHand ? pageLane : from, toLane: to, sent: event, received }
-}
 
 function pointOf(step: RecordedStep): Point {
   const { record, event } = step

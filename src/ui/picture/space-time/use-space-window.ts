@@ -131,17 +131,12 @@ export function usePan(
     if (event.type === 'pointermove' && before !== null) add(before - at)
   })
   useEffect(() => {
-    const { current } = element
-    if (current === null) return
-    const wheel = (event: WheelEvent) => onWheel(event)
-    const pointer = (event: PointerEvent) => onPointer(event)
-    const names = ['pointerdown', 'pointermove', 'pointerup', 'pointercancel'] as const
-    current.addEventListener('wheel', wheel, { passive: false })
-    for (const name of names) current.addEventListener(name, pointer)
-    return () => {
-      current.removeEventListener('wheel', wheel)
-      for (const name of names) current.removeEventListener(name, pointer)
-    }
+    const listening = new AbortController()
+    const options = { passive: false, signal: listening.signal }
+    element.current?.addEventListener('wheel', (event) => onWheel(event), options)
+    for (const name of ['pointerdown', 'pointermove', 'pointerup', 'pointercancel'] as const)
+      element.current?.addEventListener(name, (event) => onPointer(event), options)
+    return () => listening.abort()
   }, [element])
 }
 

@@ -1,10 +1,12 @@
 import { useReactFlow, useStore } from '@xyflow/react'
-import { useEffect } from 'react'
+import { useEffect, type ComponentProps } from 'react'
 
 import { Icon } from '../../../parts/Icon'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { useMedia } from '../../../parts/use-media'
+import { Tool } from '../../tools/Tool'
+import toolStyles from '../../tools/Tools.module.css'
 import styles from './StageTools.module.css'
 
 /** Buttons for a stage that was pinched to zoom, or whose servers were moved. Otherwise there are none. */
@@ -21,31 +23,13 @@ export function StageTools() {
   }, [isShifted, setViewport])
   const how = { duration: isCalm ? 0 : 180 }
   return (
-    <div className={styles.tools}>
-      {isMoved && (
-        <Tool
-          name="Arrange as a ring"
-          icon="ring"
-          onClick={() => viewStore.setState({ moved: {} })}
-        />
-      )}
+    <div className={`${toolStyles.tools} ${styles.tools}`}>
+      {isMoved && tool('Arrange as a ring', 'ring', () => viewStore.setState({ moved: {} }))}
       {isZoomed && (
         <>
-          <Tool
-            name="Fit"
-            icon="fit"
-            onClick={() => void setViewport({ x: 0, y: 0, zoom: 1 }, how)}
-          />
-          <Tool
-            name="Zoom out"
-            icon="slower"
-            onClick={() => void zoomTo(getZoom() / zoomStep, how)}
-          />
-          <Tool
-            name="Zoom in"
-            icon="faster"
-            onClick={() => void zoomTo(getZoom() * zoomStep, how)}
-          />
+          {tool('Fit', 'fit', () => void setViewport({ x: 0, y: 0, zoom: 1 }, how))}
+          {tool('Zoom out', 'slower', () => void zoomTo(getZoom() / zoomStep, how))}
+          {tool('Zoom in', 'faster', () => void zoomTo(getZoom() * zoomStep, how))}
         </>
       )}
     </div>
@@ -54,16 +38,10 @@ export function StageTools() {
 
 const zoomStep = 1.5
 
-interface ToolProps {
-  readonly name: string
-  readonly icon: 'ring' | 'fit' | 'slower' | 'faster'
-  readonly onClick: () => void
-}
-
-function Tool({ name, icon, onClick }: ToolProps) {
+function tool(name: string, icon: ComponentProps<typeof Icon>['name'], onClick: () => void) {
   return (
-    <button type="button" aria-label={name} title={name} onClick={onClick}>
+    <Tool name={name} onClick={onClick}>
       <Icon name={icon} />
-    </button>
+    </Tool>
   )
 }
