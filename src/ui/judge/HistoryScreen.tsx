@@ -76,22 +76,14 @@ interface FirstValueProps {
 
 /** A history doesn't tell what its keys held before it began. */
 function FirstValue({ value, onChange }: FirstValueProps) {
-  const [draft, setDraft] = useState(value)
   return (
     <form
       className={styles.firstValue}
-      onSubmit={(event) => {
-        event.preventDefault()
-        onChange(draft.trim())
-      }}
+      action={(data) => onChange((data.get('value') as string).trim())}
     >
       <label>
         First value of every key
-        <input
-          value={draft}
-          placeholder="absent"
-          onChange={({ target }) => setDraft(target.value)}
-        />
+        <input name="value" defaultValue={value} placeholder="absent" />
       </label>
       <button type="submit" className="btn">
         Check again

@@ -4,7 +4,7 @@ import { Seats } from '../../parts/server/Seats'
 import { EntryCell } from './EntryCell'
 import { LogCell, type LogCellProps } from './LogCell'
 import styles from './LogGrid.module.css'
-import { LogNotes, LogValues } from './LogState'
+import { LogValues } from './LogState'
 import { needsNote, noteLines } from './log-columns'
 import { smallWidth, widthOfCell } from './log-layout'
 import { rangeText } from './log-texts'
@@ -57,7 +57,15 @@ export function LogRow(props: LogRowProps) {
           {row.aside && <Ghosts {...row.aside} grid={grid} />}
         </td>
       )}
-      {layout.notes > 0 && <LogNotes title={model.notesTitle ?? ''} lines={row.notes ?? []} />}
+      {layout.notes > 0 && (
+        <td role="gridcell" className={styles.notes} data-notes={model.notesTitle}>
+          <div>
+            {row.notes?.map((line) => (
+              <span key={line}>{line}</span>
+            ))}
+          </div>
+        </td>
+      )}
       {layout.values > 0 && row.values && (
         <LogValues
           {...row.values}

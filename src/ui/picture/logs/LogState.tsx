@@ -47,22 +47,3 @@ function whyNoValues({ server, status }: ServerSlot, hasTwoLines: boolean): stri
   if (server.lastApplied > 0 || lastIndex(server.raft.log) === 0) return 'empty'
   return hasTwoLines ? 'not yet \napplied' : 'none yet'
 }
-
-/** Lines beside a log: the voters of its last configuration, or the server's sessions. */
-export function LogNotes({
-  title,
-  lines,
-}: {
-  readonly title: string
-  readonly lines: readonly string[]
-}) {
-  return (
-    <td role="gridcell" className={styles.notes} data-notes={title}>
-      <div>
-        {lines.map((line) => (
-          <span key={line}>{line}</span>
-        ))}
-      </div>
-    </td>
-  )
-}

@@ -12,25 +12,31 @@ import { commandText } from './log-texts'
 
 /**
  * The first index at which two logs have entries of different terms, or null. A log that is only shorter has no
- * conflict. By Log Matching (§5.3) two logs never agree again after one, so it is found by binary search.
+ * conflict.
  */
 export function firstConflict(logs: readonly Log[]): number | null {
   const [longest] = logs.toSorted((a, b) => lastIndex(b) - lastIndex(a))
   if (longest === undefined) return null
   const conflicts = logs.flatMap((log) => {
-    const differs = (index: number) =>
-      termAt(log, logIndex(index)) !== termAt(longest, logIndex(index))
-    let low = Math.max(firstIndex(log), firstIndex(longest))
-    let high: number = lastIndex(log)
-    if (low > high || !differs(high)) return []
-    while (low < high) {
-      const middle = Math.floor((low + high) / 2)
-      if (differs(middle)) high = middle
-      else low = middle + 1
-    }
-    return [low]
+    const first = Math.max(firstIndex(longest), firstDifference(log, longest))
+    return first <= lastIndex(log) ? first : []
   })
   return conflicts.length === 0 ? null : Math.min(...conflicts)
+}
+
+/**
+ * The first entry of `was` that `is` doesn't have, or the index after its end. A compacted entry can't be compared,
+ * and counts as kept. Two logs never agree again after a difference (§5.3), so it is found by binary search.
+ */
+export function firstDifference(was: Log, is: Log): number {
+  let low = Math.max(firstIndex(was), is.baseIndex)
+  let high = lastIndex(was) + 1
+  while (low < high) {
+    const middle = logIndex(Math.floor((low + high) / 2))
+    if (termAt(was, middle) === termAt(is, middle)) low = middle + 1
+    else high = middle
+  }
+  return high
 }
 
 /** How many entries before the drawn ones are read for a first attempt, so that a log's length doesn't matter. */

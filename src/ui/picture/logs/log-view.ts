@@ -216,10 +216,7 @@ export function storedOn(
   index: number,
   term: Term,
 ): Stored {
-  const isOn = (id: ServerId) => {
-    const log = disks[id]
-    return log !== undefined && holds(log, index, term)
-  }
+  const isOn = (id: ServerId) => holds(disks[id] ?? emptyLog, index, term)
   return {
     on: halvesOf(configuration).map(({ voters }) => voters.filter(isOn).length),
     isQuorum: configuration.voters.length > 0 && hasQuorum(configuration, isOn),

@@ -103,7 +103,7 @@ export function longest(texts: readonly string[]): number {
 }
 
 /** The entries up to an index, the newest first. */
-function tailOf(log: Log, last: number): readonly Entry[] {
-  const length = Math.min(tailLength, last)
+export function tailOf(log: Log, last: number, most = tailLength): readonly Entry[] {
+  const length = Math.min(most, last)
   return Array.from({ length }, (_, i) => entryAt(log, logIndex(last - i)) ?? []).flat()
 }

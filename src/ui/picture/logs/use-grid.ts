@@ -1,4 +1,4 @@
-import { useRef, type RefObject } from 'react'
+import { useRef } from 'react'
 
 import { useSize, type Size } from '../../parts/use-size'
 import {
@@ -42,13 +42,6 @@ export interface Grid {
   readonly centre: (index: number) => void
 }
 
-interface MeasuredGrid {
-  /** For the element that the logs fill, and for the one that scrolls. */
-  readonly box: RefObject<HTMLElement | null>
-  readonly scroller: RefObject<HTMLDivElement | null>
-  readonly grid: Grid
-}
-
 /** More columns than this never show all their commands. */
 const maxWhole = 24
 /** The columns that shrink to their term before the font gets smaller. A lesson may speak of any entry. */
@@ -60,8 +53,8 @@ const givesWay = {
 const firstSize = { width: 360, height: 220 }
 const sideMargins = 16
 
-/** Chooses the columns that are drawn, and their widths. */
-export function useGrid(modelIn: (room: Size) => LogsModel): MeasuredGrid {
+/** Chooses the columns that are drawn, and their widths. The logs fill the element `box`, and scroll in `scroller`. */
+export function useGrid(modelIn: (room: Size) => LogsModel) {
   const [box, size] = useSize<HTMLElement>()
   const scroller = useRef<HTMLDivElement>(null)
   const measured = size === null || size.width === 0 ? firstSize : size
@@ -99,7 +92,7 @@ export function useGrid(modelIn: (room: Size) => LogsModel): MeasuredGrid {
     end: indexOf(end + 1) - 1,
   }
   const sizes = { layout, content, width, widths, aside, hasNotes }
-  const grid = { ...sizes, ...seen, model, scroll, columns, rows, isInView, show, centre }
+  const grid: Grid = { ...sizes, ...seen, model, scroll, columns, rows, isInView, show, centre }
   return { box, scroller, grid }
 }
 

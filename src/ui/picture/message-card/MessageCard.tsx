@@ -1,4 +1,11 @@
-import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react'
+import {
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ComponentProps,
+  type RefObject,
+} from 'react'
 import { createPortal } from 'react-dom'
 
 import { messageTitle } from '../../../core/explain/messages'
@@ -6,9 +13,9 @@ import { peerName } from '../../../core/explain/words'
 import { get } from '../../../core/lib/persistent-map'
 import type { MessageId } from '../../../core/server/messages'
 import { select } from '../../../playground/store/selection-store'
-import type { InFlight } from '../../../core/world/world'
+import type { InFlight, World } from '../../../core/world/world'
 import { useStage } from '../layout/stage-context'
-import { offerOf, type Offer } from '../../actions/action'
+import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { messageActions } from '../../actions/message-actions'
 import { isTimePaused } from '../../actions/paused'
@@ -24,7 +31,7 @@ import { MessageBody } from './MessageBody'
 import styles from './MessageCard.module.css'
 import { cardStore } from './card-store'
 import { sendAndClose } from './catch-message'
-import { receiverOf, summaryOf, type Receiver } from './comparison'
+import { receiverOf, summaryOf } from './comparison'
 import { flightAt } from './looked-at'
 import { progressText } from './progress-text'
 import { useCatching } from './use-catching'
@@ -58,34 +65,21 @@ export function MessageCard({ layer }: MessageCardProps) {
   return <Selected key={id} id={id} layer={layer} canDrop={canDrop} />
 }
 
-interface SelectedProps {
+interface SelectedProps extends MessageCardProps {
   readonly id: MessageId
-  readonly layer: HTMLElement
   readonly canDrop: boolean
 }
 
 /** The card closes when its message is gone, unless time is running: then the user had no chance to read it. */
-function Selected({ id, layer, canDrop }: SelectedProps) {
-  const { clusterStore, viewStore } = useStores()
-  // The stories of Figure 2 are runs of another Raft, whose answer the core can't foresee.
-  const isOtherRaft = useFrameStore(viewStore, ({ route }) => route.page === 'figure2Run')
-  const world = useFrameStore(clusterStore, (state) => state.world)
-  const isPaused = useFrameStore(clusterStore, isTimePaused)
-  const flying = world === null ? undefined : get(world.inFlight, id)
+function Selected(props: SelectedProps) {
+  const world = useFrameStore(useStores().clusterStore, (state) => state.world)
+  const flying = world === null ? undefined : get(world.inFlight, props.id)
   const [kept, setKept] = useState(flying)
   const flight = flying ?? (world?.perMille === 0 ? undefined : kept)
   if (flight !== kept) setKept(flight)
   if (world === null || flight === undefined) return null
-  return createPortal(
-    <Card
-      flight={flight}
-      receiver={flying === undefined || isOtherRaft ? null : receiverOf(flying, world)}
-      isGone={flying === undefined}
-      layer={layer}
-      drop={canDrop ? offerOf(messageActions.drop, { world, id, isPaused }) : null}
-    />,
-    dockOf(layer),
-  )
+  const card = <Card {...props} world={world} flight={flight} isGone={flying === undefined} />
+  return createPortal(card, dockOf(props.layer))
 }
 
 /** The place beside the ring that the page keeps for the card. It takes no room while it is empty. */
@@ -93,20 +87,23 @@ function dockOf(layer: HTMLElement): Element {
   return layer.closest('main, [data-slide]')?.querySelector('[data-dock]') ?? document.body
 }
 
-interface CardProps {
-  readonly layer: HTMLElement
-  /** Null on a page where messages can't be dropped. */
-  readonly drop: Offer | null
+interface CardProps extends SelectedProps {
+  readonly world: World
   readonly flight: InFlight
-  readonly receiver: Receiver | null
   readonly isGone: boolean
 }
 
-function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
+function Card({ id, layer, canDrop, world, flight, isGone }: CardProps) {
   const stores = useStores()
+  const { perform } = usePerform('notice')
+  const isPaused = useFrameStore(stores.clusterStore, isTimePaused)
+  // The stories of Figure 2 are runs of another Raft, whose answer the core can't foresee.
+  const isOtherRaft = useFrameStore(stores.viewStore, ({ route }) => route.page === 'figure2Run')
   const { run } = useRequest('notice')
   const card = useRef<HTMLElement>(null)
-  const { id, from, to, message } = flight
+  const { from, to, message } = flight
+  const target = { world, id, isPaused }
+  const drop = canDrop ? offerOf(messageActions.drop, target) : null
   useKeyboardFocus(card, layer)
   useEffect(() => {
     card.current?.scrollIntoView({ block: 'nearest' })
@@ -124,7 +121,7 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
           </span>
           {isGone && ', no longer in flight'}
         </p>
-        {drop !== null && drop.whyNot === null && (
+        {drop?.whyNot === null && (
           <ActionButton
             aria-label={`${drop.label} this message`}
             offer={drop}
@@ -135,11 +132,20 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
           <Icon name="close" />
         </button>
       </div>
-      <Content message={message} receiver={receiver} />
-      {drop !== null && (
+      <Content
+        message={message}
+        receiver={isGone || isOtherRaft ? null : receiverOf(flight, world)}
+      />
+      {canDrop && (
         <div className={styles.foot}>
           {!isGone && <Progress flight={flight} />}
-          <PausedActions id={id} />
+          {isPaused && (
+            <div className={panel.actions}>
+              {pausedActions.map((action, place) => (
+                <ActionButton key={place} offer={offerOf(action, target)} perform={perform} />
+              ))}
+            </div>
+          )}
         </div>
       )}
     </section>
@@ -147,7 +153,7 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
 }
 
 /** A lesson may not have taught the fields yet, so it folds them away. While it asks, it foretells nothing. */
-function Content({ message, receiver }: Pick<InFlight, 'message'> & Pick<CardProps, 'receiver'>) {
+function Content({ message, receiver }: ComponentProps<typeof MessageBody>) {
   const spec = usePicture()
   if (spec === usualSpec) return <MessageBody message={message} receiver={receiver} />
   const { parts, isAsking } = spec
@@ -176,25 +182,11 @@ function Progress({ flight }: { readonly flight: InFlight }) {
 }
 
 /** What else can happen to the message while time is paused. */
-function PausedActions({ id }: { readonly id: MessageId }) {
-  const { perform } = usePerform('notice')
-  const world = useFrameStore(useStores().clusterStore, (state) =>
-    isTimePaused(state) ? state.world : null,
-  )
-  if (world === null) return null
-  const { deliver, holdOrRelease, duplicate } = messageActions
-  return (
-    <div className={panel.actions}>
-      {[deliver, holdOrRelease, duplicate].map((action, place) => (
-        <ActionButton
-          key={place}
-          offer={offerOf(action, { world, id, isPaused: true })}
-          perform={perform}
-        />
-      ))}
-    </div>
-  )
-}
+const pausedActions = [
+  messageActions.deliver,
+  messageActions.holdOrRelease,
+  messageActions.duplicate,
+]
 
 /** If the message was selected with a key, the focus moves to the card, and afterwards back to the stage. */
 function useKeyboardFocus(card: RefObject<HTMLElement | null>, layer: HTMLElement): void {

@@ -54,32 +54,22 @@ interface SlidePictureProps {
 export function SlidePicture(props: SlidePictureProps) {
   const { spec = usualSpec, view = viewOf(spec.parts), isLive = false, isMoving = false } = props
   if (view === 'none') return null
-  if (spec.parts.has('timing'))
-    return (
-      <div className={styles.picture} data-slide>
-        <Region name="The timing of elections">
-          <ElectionTiming />
-        </Region>
-      </div>
-    )
-  if (spec.parts.has('history') && !spec.parts.has('ring') && !spec.parts.has('logs'))
+  const alone = (className: string | undefined, name: string, drawing: ReactNode) => (
+    <div className={className} data-slide>
+      <Region name={name}>{drawing}</Region>
+    </div>
+  )
+  const { parts, supposition } = spec
+  if (parts.has('timing'))
+    return alone(styles.picture, 'The timing of elections', <ElectionTiming />)
+  if (parts.has('history') && !parts.has('ring') && !parts.has('logs'))
     return (
       <PictureContext value={spec}>
-        <div className={styles.picture} data-slide>
-          <Region name={insetNames.history}>
-            <SlideHistory isLive={isLive} />
-          </Region>
-        </div>
+        {alone(styles.picture, insetNames.history, <SlideHistory isLive={isLive} />)}
       </PictureContext>
     )
-  if (spec.supposition !== undefined)
-    return (
-      <div className={styles.box} data-slide>
-        <Region name="The supposed leader">
-          <SupposedLeader supposition={spec.supposition} spec={spec} />
-        </Region>
-      </div>
-    )
+  if (supposition !== undefined)
+    return alone(styles.box, 'The supposed leader', <SupposedLeader {...{ supposition, spec }} />)
   return (
     <WorldColours>
       <ClusterPicture {...{ spec, view, isLive, isMoving }} futures={props.futures} />
@@ -87,13 +77,15 @@ export function SlidePicture(props: SlidePictureProps) {
   )
 }
 
-function ClusterPicture(
-  props: SlidePictureProps & {
-    readonly spec: PictureSpec
-    readonly view: Exclude<PictureView, 'none'>
-  },
-) {
-  const { spec, view, isLive = false, isMoving = false } = props
+interface ClusterPictureProps {
+  readonly spec: PictureSpec
+  readonly view: Exclude<PictureView, 'none'>
+  readonly isLive: boolean
+  readonly isMoving: boolean
+  readonly futures: ReactNode
+}
+
+function ClusterPicture({ spec, view, isLive, isMoving, futures }: ClusterPictureProps) {
   const inset = insetOf(spec)
   const Marks = followsStory(spec) ? StepMarks : Fragment
   return (
@@ -121,7 +113,7 @@ function ClusterPicture(
               <Region name={insetNames[inset]} isSmall>
                 {inset === 'fields' && <SlideMessage isMoving={isMoving} />}
                 {inset === 'history' && <SlideHistory isLive={isLive} />}
-                {inset === 'futures' && props.futures}
+                {inset === 'futures' && futures}
               </Region>
             </div>
           )}

@@ -107,7 +107,7 @@ function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
 
   return (
     <li data-state={state} data-busy={isBusy} data-testid="verdict-invariants" title={detail}>
-      <StateIcon state={state} />
+      {state !== 'open' && <Icon name={state === 'unknown' ? 'help' : state} />}
       {state === 'ok' || state === 'open' ? (
         <span>{text}</span>
       ) : isUpToMoment ? (
@@ -123,10 +123,6 @@ function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
       )}
     </li>
   )
-}
-
-function StateIcon({ state }: Pick<VerdictWords, 'state'>) {
-  return state === 'open' ? null : <Icon name={state === 'unknown' ? 'help' : state} />
 }
 
 export function useReplayWords(): VerdictWords {

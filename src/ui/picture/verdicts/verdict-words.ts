@@ -22,36 +22,19 @@ export function safetyWords(
   isDiverged: boolean,
 ): VerdictWords {
   const [[violation], [answer]] = [violations, wrong]
-  if (isDiverged) {
-    const found =
-      violation === undefined
-        ? answer?.sentence
-        : `${shownName(violation)}: ${withoutRunIds(violation.detail)}`
-    return {
-      state: 'unknown',
-      text: 'safety not known',
-      detail: divergedSentence(found),
-      event: null,
-    }
-  }
-  if (violation !== undefined) {
+  const broken = violation && `${shownName(violation)}: ${withoutRunIds(violation.detail)}`
+  if (isDiverged) return notKnown(divergedSentence(broken ?? answer?.sentence))
+  if (violation !== undefined && broken !== undefined) {
     const text = `${count(invariantsOf(violations).length, 'safety rule')} broken`
     if (answer !== undefined && answer.event < violation.event)
       return { state: 'bad', text, detail: answer.sentence, event: answer.event }
-    const { detail, event } = violation
-    return {
-      state: 'bad',
-      text,
-      detail: `${shownName(violation)}: ${withoutRunIds(detail)}`,
-      event,
-    }
+    return { state: 'bad', text, detail: broken, event: violation.event }
   }
   if (answer !== undefined) {
     const text = answer.operation.type === 'get' ? 'a read was wrong' : 'an answer was wrong'
     return { state: 'bad', text, detail: answer.sentence, event: answer.event }
   }
-  if (unknown !== null)
-    return { state: 'unknown', text: 'safety not known', detail: unknown, event: null }
+  if (unknown !== null) return notKnown(unknown)
   if (progress === 'behind') {
     const detail = 'The answers to clients are still being checked.'
     return { state: 'open', text: 'checking…', detail, event: null }
@@ -59,6 +42,10 @@ export function safetyWords(
   const detail =
     'So far the servers have kept every safety rule, and the answers to clients are linearizable.'
   return { state: 'ok', text: 'Safe so far', detail, event: null }
+}
+
+function notKnown(detail: string): VerdictWords {
+  return { state: 'unknown', text: 'safety not known', detail, event: null }
 }
 
 /** The header's verdict. If the run is not broken yet at the moment that is shown, it says what comes later. */
@@ -112,12 +99,8 @@ export function replayWords(
   if (why !== null) return { state: 'bad', text: 'replay differs', detail: why, event: null }
   if (audit === null ? !isCompared : audit.hashesCompared === 0) {
     const detail = 'No state of the replay has been compared with the run.'
-    return {
-      state: 'open',
-      text: `replay not checked${audit === null ? '' : ' yet'}`,
-      detail,
-      event: null,
-    }
+    const text = `replay not checked${audit === null ? '' : ' yet'}`
+    return { state: 'open', text, detail, event: null }
   }
   const detail = 'Replaying the recording gives the same states as the servers had.'
   return { state: 'ok', text: 'replay matches', detail, event: null }

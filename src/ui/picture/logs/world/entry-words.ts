@@ -50,24 +50,15 @@ export function entryWords(world: World, id: ServerId, index: number): EntryWord
     command: describeEntry(entry),
     stored: storedText(view, stored),
   }
-  switch (cell?.state) {
-    case 'applied':
-      return { ...words, fate: 'committed and applied' }
-    case 'committed':
-      return { ...words, fate: committed(id, cell.seal === 'known', row.status === 'down') }
-    case 'majority':
-    case 'stored': {
-      const fate = cell.differs
-        ? whyReplaced(view, index)
-        : index <= view.commitIndex
-          ? 'not committed: another entry is committed at this index'
-          : notCommitted(world, view, stored, entry.term)
-      return { ...words, fate: isDurable ? fate : `not on disk yet; ${fate}` }
-    }
-    case 'snapshot':
-    case undefined:
-      return { ...words, fate: '' }
-  }
+  if (cell?.state === 'applied') return { ...words, fate: 'committed and applied' }
+  if (cell?.state === 'committed')
+    return { ...words, fate: committed(id, cell.seal === 'known', row.status === 'down') }
+  const fate = cell?.differs
+    ? whyReplaced(view, index)
+    : index <= view.commitIndex
+      ? 'not committed: another entry is committed at this index'
+      : notCommitted(world, view, stored, entry.term)
+  return { ...words, fate: isDurable ? fate : `not on disk yet; ${fate}` }
 }
 
 /** The line below the logs about a selected entry or server. Null if neither is selected. */

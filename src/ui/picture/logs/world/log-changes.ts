@@ -1,17 +1,10 @@
-import {
-  entryAt,
-  firstIndex,
-  lastIndex,
-  logIndex,
-  termAt,
-  type Log,
-  type ServerId,
-} from '../../../../core/raft/index'
+import { entryAt, lastIndex, logIndex, type Log, type ServerId } from '../../../../core/raft/index'
 import type { DiskFault } from '../../../../core/server/disk-fault'
 import { lastWriteOf } from '../../../../core/world/last-write'
 import type { ServerSlot, World } from '../../../../core/world/world'
 import type { Overwrites } from '../../../parts/picture-context'
 import { runsOf } from '../log-folds'
+import { firstDifference } from '../log-story'
 import { rowView } from '../log-view'
 
 /** What has happened to one server's log between two worlds of one branch. */
@@ -78,21 +71,6 @@ export function overwritesIn(worlds: readonly World[]): Overwrites {
     }
   }
   return Object.fromEntries(found)
-}
-
-/**
- * The first entry of `was` that `is` doesn't have, or the index after its end. A compacted entry can't be compared,
- * and counts as kept. Two logs never agree again after a difference (§5.3), so it is found by binary search.
- */
-function firstDifference(was: Log, is: Log): number {
-  let low = Math.max(firstIndex(was), is.baseIndex)
-  let high = lastIndex(was) + 1
-  while (low < high) {
-    const middle = logIndex(Math.floor((low + high) / 2))
-    if (termAt(was, middle) === termAt(is, middle)) low = middle + 1
-    else high = middle
-  }
-  return high
 }
 
 /** A write that is not whole on the disk of a server that is down. */

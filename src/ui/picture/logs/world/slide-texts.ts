@@ -27,7 +27,7 @@ import { showsSerials, type Parts, type PictureSpec } from '../../../parts/pictu
 import { isCampaign, voteText } from '../../../parts/server/vote-text'
 import type { LogContent } from '../log-layout'
 import { cellText, fitText, maxCommandLength, rangeText } from '../log-texts'
-import { longest, minValuesLength, textLengths, voterTexts } from '../state-texts'
+import { longest, minValuesLength, tailOf, textLengths, voterTexts } from '../state-texts'
 import type { LogsView } from '../log-view'
 
 const minNotesLength = 12
@@ -183,10 +183,9 @@ function sessionTexts(world: World | null, slot: ServerSlot): readonly string[] 
   // A session doesn't say what was asked. After a snapshot, only another server's log does.
   const commands = [slot, ...Object.values(world?.servers ?? {})].flatMap((each) => {
     const log = logOf(each)
-    return Array.from({ length: Math.min(lookBack, lastIndex(log)) }, (_, i) => {
-      const entry = entryAt(log, logIndex(lastIndex(log) - i))
-      return (entry?.type === 'command' && decodeCommand(entry.command)) || []
-    }).flat()
+    return tailOf(log, lastIndex(log), lookBack).flatMap(
+      (entry) => (entry.type === 'command' && decodeCommand(entry.command)) || [],
+    )
   })
   const lines = [...entries(server.store.sessions)].flatMap(([client, session]) => {
     const own = commands.filter((command) => command.client === client)

@@ -2,7 +2,6 @@ import type { PicturePart } from '../../../../runtime/scenario/language/picture-
 import { partitionOf } from '../../../../core/world/partition'
 import type { World } from '../../../../core/world/world'
 import { cellOf, logsView, rowView, type LogsView } from '../../logs/log-view'
-import { useSelectedLeader } from '../../logs/world/use-logs'
 import { MarkGlyph, type MarkKind } from '../../../parts/server/MarkGlyph'
 import { usePicture, type Parts } from '../../../parts/picture-context'
 import { leaseLeft } from '../../../parts/server/server-view'
@@ -11,8 +10,8 @@ import { usePolled } from '../../../parts/use-polled'
 import styles from './PictureKey.module.css'
 
 interface PictureKeyProps {
-  /** What a slide has room for. Absent outside slides. */
-  readonly view?: 'ring' | 'logs' | 'both'
+  /** What the slide has room for. */
+  readonly view: 'ring' | 'logs' | 'both'
 }
 
 /** Each mark with its words, and the parts of the picture without which it is not drawn. */
@@ -35,20 +34,15 @@ export function legendOf(marks: ReadonlySet<MarkKind>, parts: Parts) {
 
 /** The legend: explains the shapes that are in the picture now and have no words beside them. */
 export function PictureKey({ view: room }: PictureKeyProps) {
-  const isOnSlide = room !== undefined
   const spec = usePicture()
   const parts = new Set(spec.parts).add('ring').add('logs')
   if (room === 'ring') parts.delete('logs')
   if (room === 'logs') parts.delete('ring')
-  const leader = useSelectedLeader()
   const { clusterStore } = useStores()
   const marks = usePolled((): ReadonlySet<MarkKind> => {
     const { world } = clusterStore.getState()
     if (world === null) return new Set()
-    const view = logsView(world, {
-      showsProgress: isOnSlide ? parts.has('indexes') : (leader ?? false),
-      isLocal: isOnSlide,
-    })
+    const view = logsView(world, { showsProgress: parts.has('indexes'), isLocal: true })
     return marksIn(world, view, parts.has('lease'))
   }, 300)
   return (

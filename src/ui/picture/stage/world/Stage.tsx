@@ -30,7 +30,7 @@ const clickDistance = 4
 export function Stage() {
   return (
     <StepMarks>
-      <WorldStage isOnSlide={false} hasSlideDiscs={false}>
+      <WorldStage isOnSlide={false}>
         <Flow />
       </WorldStage>
     </StepMarks>

@@ -1,4 +1,4 @@
-import { useContext, useMemo, useState, type ReactNode } from 'react'
+import { useContext, useMemo, useState, type PropsWithChildren } from 'react'
 
 import { modeOf } from '../../../../route'
 import { usePicture } from '../../../parts/picture-context'
@@ -10,12 +10,11 @@ import { FixedStage } from '../FixedStage'
 import { StageFrame } from '../StageFrame'
 import { LinkList } from './LinkList'
 import { BusyLinks, CardLoader } from './Traffic'
-import { useWorldRing, type StageKind } from './use-world-ring'
+import { useWorldRing } from './use-world-ring'
 
 /** The stage of the cluster in the stores. Its children draw it. */
-export function WorldStage({ children, ...kind }: StageKind & { readonly children: ReactNode }) {
-  const { isOnSlide } = kind
-  const ring = useWorldRing(kind)
+export function WorldStage({ isOnSlide, children }: PropsWithChildren<{ isOnSlide: boolean }>) {
+  const ring = useWorldRing(isOnSlide)
   const hasLinks = usePicture().parts.has('links')
   // A lesson has other servers than those that the user has placed.
   const moved = useFrameStore(useStores().viewStore, (state) =>
@@ -46,7 +45,7 @@ export function SlideStage() {
   )
   return (
     <StepContext value={before === undefined ? ofStory : ofLesson}>
-      <WorldStage isOnSlide={kind !== 'framedSandbox'} hasSlideDiscs>
+      <WorldStage isOnSlide={kind !== 'framedSandbox'}>
         {parts.has('links') && <BusyLinks />}
         <FixedStage commands={<CommandCards />} Card={CardLoader} />
       </WorldStage>

@@ -18,15 +18,8 @@ import { isNewVoter, labelWord, otherStandingText, slideNotes, spokenOnSlide } f
 import { createTraffic } from './world-flights'
 import { linkState, worldRing } from './world-ring'
 
-export interface StageKind {
-  /** Whether the picture has to speak for itself. */
-  readonly isOnSlide: boolean
-  /** Whether servers are drawn and named only with the parts that the picture's spec has. */
-  readonly hasSlideDiscs: boolean
-}
-
 /** The whole model of the moment that the stores show, with the marks of the current step. */
-export function useWorldRing({ isOnSlide, hasSlideDiscs }: StageKind): RingStore {
+export function useWorldRing(isOnSlide: boolean): RingStore {
   const stores = useStores()
   const spec = usePicture()
   const step = useContext(StepContext)
@@ -41,14 +34,15 @@ export function useWorldRing({ isOnSlide, hasSlideDiscs }: StageKind): RingStore
         const { world } = state
         if (world === null) return {}
         const { marked } = stores.viewStore.getState()
-        const shown = { world, spec, isOnSlide, hasSlideDiscs, step, marked }
+        const shown = { world, spec, isOnSlide, step, marked }
         return { ...detailsOf(ring, shown), ...traffic(ring, state) }
       }),
-    [stores, spec, isOnSlide, hasSlideDiscs, step, traffic],
+    [stores, spec, isOnSlide, step, traffic],
   )
 }
 
-interface Shown extends StageKind {
+interface Shown {
+  readonly isOnSlide: boolean
   readonly world: World
   readonly spec: PictureSpec
   readonly step: Step
@@ -56,7 +50,9 @@ interface Shown extends StageKind {
 }
 
 function detailsOf(ring: RingModel, shown: Shown): Partial<RingModel> {
-  const { world, spec, isOnSlide, hasSlideDiscs, step, marked } = shown
+  const { world, spec, isOnSlide, step, marked } = shown
+  // Outside the sandbox, servers are drawn and named only with the parts that the picture's spec has.
+  const hasSlideDiscs = isOnSlide || spec.kind === 'framedSandbox'
   const changes = serverChanges(step.before, world)
   const labelled = withLinkLabels(world, spec)
   return {
