@@ -40,7 +40,8 @@ export function Timeline() {
     letGo: (to, isEnd) => scrub.letGo(to, isEnd && isLive),
   }
   const isPast = past !== null || scrub.at !== null
-  return <TimelineSlider player={player} selected={selected} isPast={isPast} Lanes={ExtraLanes} />
+  const marks = timeline.mistakes.map((mistake) => ({ ...mistake, mark: 'proof' as const }))
+  return <TimelineSlider {...{ player, selected, isPast, marks }} Lanes={ExtraLanes} />
 }
 
 /** Moves through the run while the pointer is dragged. Positions that are already outdated are skipped. */

@@ -62,9 +62,6 @@ export function EntryPanel({
       <p className={panel.why}>{`${capital(words.fate)}.`}</p>
       {entry !== undefined && (
         <>
-          <Section title="Entry">
-            <Fields of={[['command', words.command], ['term', entry.term], ...askedBy(entry)]} />
-          </Section>
           <Section title="On disk" note={`on ${words.stored}`}>
             <table className={panel.table}>
               <tbody>
@@ -80,6 +77,9 @@ export function EntryPanel({
                 ))}
               </tbody>
             </table>
+          </Section>
+          <Section title="Entry">
+            <Fields of={[['command', words.command], ['term', entry.term], ...askedBy(entry)]} />
           </Section>
         </>
       )}
