@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import type { Cluster, ClusterEvent } from '../../runtime/cluster/cluster'
+import type { Cluster } from '../../runtime/cluster/cluster'
 import { foldHealth, type Healths } from './health'
 
 export type HealthStore = StoreApi<Healths>
@@ -16,13 +16,8 @@ export function healthOf(cluster: Cluster): HealthStore {
   const store = createStore<Healths>(() => ({}))
   stores.set(cluster, store)
   cluster.subscribe((event) => {
-    store.setState((healths) => addToHealths(healths, event), true)
+    if (event.type === 'world' && event.isNewRun) store.setState({}, true)
+    if (event.type === 'records') store.setState((all) => event.steps.reduce(foldHealth, all), true)
   })
   return store
-}
-
-function addToHealths(before: Healths, event: ClusterEvent): Healths {
-  if (event.type === 'world') return event.isNewRun ? {} : before
-  if (event.type !== 'records') return before
-  return event.steps.reduce(foldHealth, before)
 }

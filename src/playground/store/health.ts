@@ -18,40 +18,15 @@ import { noLatencies, withLatency, type Latencies } from './latencies'
  * Counts and latencies of one server since the run began, over all its incarnations, as plain data
  * of bounded size.
  */
-export interface Health {
-  /** Its crashes, and its starts after the first one. */
-  readonly crashes: number
-  readonly restarts: number
-  /** Election timeouts, pre-votes and elections begun, elections won. */
-  readonly timeouts: number
-  readonly preVotes: number
-  readonly elections: number
-  readonly won: number
-  /**
-   * How often it stopped leading, and how often of these because no quorum answered (thesis §6.2).
-   */
-  readonly stepDowns: number
-  readonly quorumsLost: number
-  /** Its latest term, and how often that changed. */
+export interface Health extends Readonly<typeof noCounts> {
   readonly term: Term
-  readonly termChanges: number
-  /** The last leader that it knew, possibly itself, and how often another one followed. */
+  /** The last leader that it knew, possibly itself. */
   readonly leader: { readonly id: ServerId; readonly term: Term } | null
-  readonly leaderChanges: number
   readonly sent: MessageCounts
   readonly received: MessageCounts
-  /** Entries appended to its log, and entries removed from it again. */
-  readonly appended: number
-  readonly truncated: number
-  /** Entries that it learned were committed, and commands that it executed. */
-  readonly committed: number
-  readonly executed: number
-  /** AppendEntries that it refused because of the consistency check (§5.3). */
-  readonly refusedAppends: number
-  readonly refusedClients: number
   /** The reads that it answered, by mode. Reads through the log count for the leader. */
   readonly reads: Readonly<Record<ReadMode, number>>
-  readonly snapshots: SnapshotCounts
+  readonly snapshots: Readonly<typeof noSnapshots>
   /** The time from its own proposal to the commit, while it leads. World time. */
   readonly commitLatency: Latencies
   /** The time from the start of a write to its completion. World time. */
@@ -64,15 +39,41 @@ export interface Health {
 
 export type MessageCounts = Readonly<Partial<Record<Message['type'], number>>>
 
+const noCounts = {
+  /** Its crashes, and its starts after the first one. */
+  crashes: 0,
+  restarts: 0,
+  /** Election timeouts, pre-votes and elections begun, elections won. */
+  timeouts: 0,
+  preVotes: 0,
+  elections: 0,
+  won: 0,
+  /** How often it stopped leading, and how often of these because no quorum answered (thesis §6.2). */
+  stepDowns: 0,
+  quorumsLost: 0,
+  /** How often its term changed, and how often another leader followed the one that it knew. */
+  termChanges: 0,
+  leaderChanges: 0,
+  /** Entries appended to its log, and entries removed from it again. */
+  appended: 0,
+  truncated: 0,
+  /** Entries that it learned were committed, and commands that it executed. */
+  committed: 0,
+  executed: 0,
+  /** AppendEntries that it refused because of the consistency check (§5.3). */
+  refusedAppends: 0,
+  refusedClients: 0,
+}
+
 /** Lengths are UTF-16 units of the snapshots' data. */
-interface SnapshotCounts {
-  readonly taken: number
-  readonly takenLength: number
+const noSnapshots = {
+  taken: 0,
+  takenLength: 0,
   /** The number of pieces, and their total length. */
-  readonly sentPieces: number
-  readonly sentLength: number
-  readonly installed: number
-  readonly installedLength: number
+  sentPieces: 0,
+  sentLength: 0,
+  installed: 0,
+  installedLength: 0,
 }
 
 interface Proposed {
@@ -111,35 +112,13 @@ export function foldHealth(before: Healths, { record, applied }: AppliedRecord):
 }
 
 export const newHealth: Health = {
-  crashes: 0,
-  restarts: 0,
-  timeouts: 0,
-  preVotes: 0,
-  elections: 0,
-  won: 0,
-  stepDowns: 0,
-  quorumsLost: 0,
+  ...noCounts,
   term: term(0),
-  termChanges: 0,
   leader: null,
-  leaderChanges: 0,
   sent: {},
   received: {},
-  appended: 0,
-  truncated: 0,
-  committed: 0,
-  executed: 0,
-  refusedAppends: 0,
-  refusedClients: 0,
   reads: { log: 0, readIndex: 0, lease: 0, local: 0 },
-  snapshots: {
-    taken: 0,
-    takenLength: 0,
-    sentPieces: 0,
-    sentLength: 0,
-    installed: 0,
-    installedLength: 0,
-  },
+  snapshots: noSnapshots,
   commitLatency: noLatencies,
   writeLatency: noLatencies,
   proposals: [],
@@ -160,10 +139,8 @@ function countMessages(draft: HealthDraft, { sent, lost, taken }: Applied): void
   draft.sent = counted(draft.sent, firsts)
   draft.received = counted(draft.received, taken)
   for (const { message } of firsts) {
-    if (message.type !== 'InstallSnapshot') continue
-    const { sentPieces, sentLength, ...others } = draft.snapshots
-    const grown = { sentPieces: sentPieces + 1, sentLength: sentLength + message.data.length }
-    draft.snapshots = { ...others, ...grown }
+    if (message.type === 'InstallSnapshot')
+      draft.snapshots = plus(draft.snapshots, { sentPieces: 1, sentLength: message.data.length })
   }
 }
 
@@ -175,6 +152,15 @@ function counted(
   const counts = { ...before }
   for (const { message } of messages) counts[message.type] = (counts[message.type] ?? 0) + 1
   return counts
+}
+
+/** Adds to some of the counts. */
+function plus<Counts extends Readonly<Record<string, number>>>(
+  before: Counts,
+  added: Partial<Counts>,
+): Counts {
+  const sums = Object.entries(added).map(([name, more]) => [name, (before[name] ?? 0) + more])
+  return { ...before, ...Object.fromEntries(sums) }
 }
 
 /** Reads the server's term and leader from its state. */
@@ -233,7 +219,7 @@ function onDecision(
     case 'applied':
       draft.executed++
       if (decision.kind === 'read' && server.raft.role.type === 'leader')
-        draft.reads = withRead(draft.reads, 'log')
+        draft.reads = plus(draft.reads, { log: 1 })
       return
     case 'appendRefused':
       if (decision.because.type !== 'olderTerm') draft.refusedAppends++
@@ -242,14 +228,16 @@ function onDecision(
       draft.refusedClients++
       return
     case 'readAnswered':
-      draft.reads = withRead(draft.reads, decision.mode)
+      draft.reads = plus(draft.reads, { [decision.mode]: 1 })
       return
     case 'compacted':
-      draft.snapshots = taken(draft.snapshots, decision.length)
+      draft.snapshots = plus(draft.snapshots, { taken: 1, takenLength: decision.length })
       return
-    case 'snapshotInstalled':
-      draft.snapshots = installed(draft.snapshots, server.raft.snapshot?.data.length ?? 0)
+    case 'snapshotInstalled': {
+      const installedLength = server.raft.snapshot?.data.length ?? 0
+      draft.snapshots = plus(draft.snapshots, { installed: 1, installedLength })
       return
+    }
     case 'stored': {
       const { writing } = draft
       if (writing?.serial !== decision.serial) return
@@ -258,19 +246,6 @@ function onDecision(
     }
     default:
   }
-}
-
-function withRead(reads: HealthDraft['reads'], mode: ReadMode): HealthDraft['reads'] {
-  return { ...reads, [mode]: reads[mode] + 1 }
-}
-
-function taken(before: SnapshotCounts, length: number): SnapshotCounts {
-  return { ...before, taken: before.taken + 1, takenLength: before.takenLength + length }
-}
-
-function installed(before: SnapshotCounts, length: number): SnapshotCounts {
-  const installedLength = before.installedLength + length
-  return { ...before, installed: before.installed + 1, installedLength }
 }
 
 /**

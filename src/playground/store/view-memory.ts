@@ -1,16 +1,11 @@
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
 import { debugPage, modeOf, replacedLessons, type Page } from '../../route'
-import { foldIds, grains, type FoldId, type ViewState, type ViewStore } from './selection-store'
+import { foldIds, grains, type ViewState, type ViewStore } from './selection-store'
 
 const preferenceNames = ['theme', 'hasKeys', 'speech'] as const
 
 type Preferences = Partial<Pick<ViewState, (typeof preferenceNames)[number]>>
-
-/** Earlier releases stored the titles of the open folds. */
-const foldTitles: Readonly<Record<FoldId, readonly string[]>> = {
-  serverActions: ['More'],
-}
 
 /** Reads the parts of the view that outlive the page, for `createViewStore`. */
 export function recallView(site: string): Partial<ViewState> {
@@ -19,11 +14,12 @@ export function recallView(site: string): Partial<ViewState> {
   const progress = openStored(storageKeys.progress, site).read('done') ?? []
   const chosen = openStored(storageKeys.grain, site).read('chosen')
   const grain = grains.find((each) => each === chosen)
-  const wasOpen = (id: FoldId) => foldTitles[id].some((title) => view.unfolded?.includes(title))
+  // Earlier releases stored the titles of the open folds.
+  const wasOpen = { serverActions: view.unfolded?.includes('More') }
   return {
     ...changedPreferences({}, view),
     ...(grain && { grain }),
-    unfolded: foldIds.filter((id) => folds[id] ?? wasOpen(id)),
+    unfolded: foldIds.filter((id) => folds[id] ?? wasOpen[id]),
     lessonsDone: currentNames([...progress, ...(view.lessonsDone ?? [])]),
   }
 }
