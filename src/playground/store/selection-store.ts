@@ -60,10 +60,8 @@ export interface ViewState {
   readonly grain: Grain
   /** Whether the time bar shows single events and a lane for each server. */
   readonly hasTimeDetails: boolean
-  /** Whether the field for an event's number takes the focus as soon as it is drawn. */
-  readonly wantsEventField: boolean
-  /** Whether the command line takes the focus as soon as it is drawn. */
-  readonly wantsCommandLine: boolean
+  /** The id of the field that takes the focus as soon as it is drawn. */
+  readonly wantedField: 'command-line' | 'go-to-event' | null
   /** The servers that the user has moved. All others are on the ring. */
   readonly moved: Readonly<Record<string, Spot>>
   /** The folds that are open. */
@@ -96,8 +94,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     renamedBranch: null,
     grain: 'step',
     hasTimeDetails: false,
-    wantsEventField: false,
-    wantsCommandLine: false,
+    wantedField: null,
     moved: {},
     unfolded: [],
     theme: 'auto',

@@ -1,5 +1,5 @@
 import { navigate, setPresenting } from '../../playground/store/navigate'
-import { debugPage, type DebugTab } from '../../route'
+import { debugPage, type DebugTab, type Page } from '../../route'
 import type { Selection, ViewState, ViewStore } from '../../playground/store/selection-store'
 import type { DialogName } from '../parts/Dialog'
 import { plainKey, type Action, type ActionPage } from './action'
@@ -26,7 +26,7 @@ export const pageActions = {
       document.getElementById('command-line')?.focus()
       // The search may have opened the sandbox just now, so its field is not drawn yet.
       if (viewStore.getState().route.page === 'sandbox')
-        viewStore.setState({ wantsCommandLine: true })
+        viewStore.setState({ wantedField: 'command-line' })
     },
   },
   present: {
@@ -35,11 +35,11 @@ export const pageActions = {
     run: ({ viewStore }: ActionPage) =>
       setPresenting(viewStore, !viewStore.getState().route.isPresenting),
   },
-  learn: goes('Learn: all lessons', (view) => navigate(view, { page: 'lessons' })),
-  sandbox: goes('Sandbox', (view) => navigate(view, { page: 'sandbox' })),
-  debugNext: goes('Debug: next events', (view) => showPanel(view, 'next')),
-  debugBranches: goes('Debug: branches', (view) => showPanel(view, 'branches')),
-  debugScenario: goes('Debug: scenario', (view) => showPanel(view, 'scenario')),
+  learn: goes('Learn: all lessons', { page: 'lessons' }),
+  sandbox: goes('Sandbox', { page: 'sandbox' }),
+  debugNext: showsPanel('Debug: next events', 'next'),
+  debugBranches: showsPanel('Debug: branches', 'branches'),
+  debugScenario: showsPanel('Debug: scenario', 'scenario'),
   viewRing: shows('View: ring', { stage: 'ring' }),
   viewSpaceTime: shows('View: space-time', { stage: 'space' }),
   viewHistory: shows('View: history', { stage: 'history' }),
@@ -73,16 +73,21 @@ export const pageActions = {
   },
 } satisfies Readonly<Record<string, Action<PageSubject>>>
 
-function shows(label: string, view: Partial<ViewState>) {
+/** An action that changes the view. */
+export function shows(label: string, view: Partial<ViewState>) {
   return { label, run: ({ viewStore }: ActionPage) => viewStore.setState(view) }
 }
 
-function goes(label: string, go: (view: ViewStore) => void) {
-  return { label, run: ({ viewStore }: ActionPage) => go(viewStore) }
+export function goes(label: string, page: Page) {
+  return { label, run: ({ viewStore }: ActionPage) => navigate(viewStore, page) }
 }
 
-function opens(label: string, dialog: DialogName) {
-  return { label, run: ({ open }: ActionPage) => open(dialog) }
+export function showsPanel(label: string, panel: DebugTab) {
+  return { label, run: ({ viewStore }: ActionPage) => showPanel(viewStore, panel) }
+}
+
+export function opens(label: string, dialog: DialogName, searchLabel = label) {
+  return { label, searchLabel, run: ({ open }: ActionPage) => open(dialog) }
 }
 
 /** Brings a panel to the front, also of the selection. The link of the run that is shown stays in the address. */

@@ -1,11 +1,10 @@
 import { listedBranches } from '../../playground/debug/branches/branch-list'
 import { inPerMille } from '../../core/world/request'
 import type { World } from '../../core/world/world'
-import { canResume, type DebugState } from '../../playground/debug/debugger'
+import { canResume } from '../../playground/debug/debugger'
 import { firstPerMille } from '../../runtime/cluster/speeds'
 import { hasLesson } from '../../playground/store/navigate'
 import { modeOf } from '../../route'
-import type { ViewState } from '../../playground/store/selection-store'
 import type { Stores } from '../parts/stores'
 import type { PageSubject } from './page-actions'
 import { isTimePaused } from './paused'
@@ -42,34 +41,23 @@ export interface ActionState extends KeyState, ToolSubject {}
 export function keyStateOf(stores: Stores): KeyState {
   const cluster = stores.clusterStore.getState()
   const view = stores.viewStore.getState()
-  const debug = debugPart(stores.debugStore.getState())
+  const debug = stores.debugStore.getState()
+  const shown = shownOf(debug)
   const playback = playbacks.get(stores.clusterStore)?.getState()
-  return {
-    ...debug,
-    ...viewPart(view),
-    ...(playback === undefined ? beforePlayback(stores) : playbackPart(playback, debug.isPast)),
-    selection: view.selection,
-    world: cluster.world,
-    isPaused: isTimePaused(cluster),
-  }
-}
-
-export function debugPart(state: DebugState) {
-  return {
-    ...shownOf(state),
-    canResume: canResume(state),
-    wayToLive: wayToLive(state),
-    isBusy: state.work !== null,
-    branches: listedBranches(state).length,
-  }
-}
-
-export function viewPart(view: ViewState) {
   const isInLesson = modeOf(view.route) === 'learn'
   return {
+    ...shown,
+    ...(playback === undefined ? beforePlayback(stores) : playbackPart(playback, shown.isPast)),
+    canResume: canResume(debug),
+    wayToLive: wayToLive(debug),
+    isBusy: debug.work !== null,
+    branches: listedBranches(debug).length,
     isInLesson,
     hasLeftLesson: hasLesson(view) && !isInLesson,
     isPresenting: view.route.isPresenting,
+    selection: view.selection,
+    world: cluster.world,
+    isPaused: isTimePaused(cluster),
   }
 }
 

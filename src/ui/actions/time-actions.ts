@@ -97,7 +97,8 @@ export const timeActions = {
   goToEvent: {
     label: 'Go to an event…',
     key: plainKey('G', 'go to an event by its number'),
-    run: ({ viewStore }) => viewStore.setState({ hasTimeDetails: true, wantsEventField: true }),
+    run: ({ viewStore }) =>
+      viewStore.setState({ hasTimeDetails: true, wantedField: 'go-to-event' }),
   },
   firstError: {
     label: 'First error',

@@ -1,12 +1,10 @@
 import { chaosStoreOf, isChaosRunning, showFailure } from '../../playground/store/chaos-store'
 import { addNotice } from '../../playground/store/cluster-store'
 import { loadOf } from '../../playground/store/load-store'
-import type { DebugTab } from '../../route'
-import type { DialogName } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import type { Action, ActionPage } from './action'
-import { showPanel } from './page-actions'
+import { opens, showPanel, showsPanel } from './page-actions'
 
 export interface ToolSubject {
   readonly isChaosRunning: boolean
@@ -41,15 +39,15 @@ export const toolActions = {
     whyNot: ({ loadRate }) => (loadRate === 0 ? 'There is no load.' : null),
     run: ({ cluster }) => loadOf(cluster).setRate(0),
   },
-  sides: opens('sides', 'Choose sides…', 'Partition: choose sides…'),
-  load: opens('load', 'Load…', 'Load: send many puts…'),
-  network: opens('network', 'Delay, loss and copies…', 'Network: delay, loss and copies…'),
-  disks: opens('disks', 'Disk faults…', 'Disk faults: torn write, lost entries, slow or full…'),
-  members: opens('members', 'Members…', 'Members: voters and learners…'),
-  settings: opens('settings', 'Settings…', 'Settings: timeouts, pre-vote, storage…'),
-  story: shows('story', 'Story'),
-  breakpoints: shows('breakpoints', 'Breakpoints'),
-  commands: shows('commands', 'Commands and their results'),
+  sides: opens('Choose sides…', 'sides', 'Partition: choose sides…'),
+  load: opens('Load…', 'load', 'Load: send many puts…'),
+  network: opens('Delay, loss and copies…', 'network', 'Network: delay, loss and copies…'),
+  disks: opens('Disk faults…', 'disks', 'Disk faults: torn write, lost entries, slow or full…'),
+  members: opens('Members…', 'members', 'Members: voters and learners…'),
+  settings: opens('Settings…', 'settings', 'Settings: timeouts, pre-vote, storage…'),
+  story: showsPanel('Story', 'story'),
+  breakpoints: showsPanel('Breakpoints', 'breakpoints'),
+  commands: showsPanel('Commands and their results', 'commands'),
 } satisfies Readonly<Record<string, Action<ToolSubject>>>
 
 async function runOrStopChaos({ cluster, clusterStore, viewStore }: ActionPage): Promise<void> {
@@ -81,12 +79,4 @@ function setsLoad(rate: number): Action<ToolSubject> {
         ),
       ),
   }
-}
-
-function opens(dialog: DialogName, label: string, searchLabel: string) {
-  return { label, searchLabel, run: ({ open }: ActionPage) => open(dialog) }
-}
-
-function shows(panel: DebugTab, label: string) {
-  return { label, run: ({ viewStore }: ActionPage) => showPanel(viewStore, panel) }
 }

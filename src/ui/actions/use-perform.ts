@@ -1,8 +1,8 @@
-import { useCallback, useContext, useRef } from 'react'
+import { useCallback, useContext } from 'react'
 
 import { DialogContext, type DialogName } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
-import { useFrameStore } from '../parts/use-frame-store'
+import { useDataStore } from '../parts/use-data-store'
 import { useRequest } from '../parts/use-request'
 import type { Offer } from './action'
 import type { ClusterSubject } from './cluster-actions'
@@ -35,11 +35,7 @@ export function usePerform(report: 'inline' | 'notice' = 'inline') {
  * Don't use it for an action whose `run` reads the world: functions can't be compared, so that world would be old.
  */
 export function useWorldOffer(offerIn: (subject: ClusterSubject) => Offer | null): Offer | null {
-  const last = useRef<Offer | null>(null)
-  return useFrameStore(useStores().clusterStore, (state) => {
-    const { world } = state
-    const offer = world === null ? null : offerIn({ world, isPaused: isTimePaused(state) })
-    if (JSON.stringify(offer) !== JSON.stringify(last.current)) last.current = offer
-    return last.current
-  })
+  return useDataStore(useStores().clusterStore, (state) =>
+    state.world === null ? null : offerIn({ world: state.world, isPaused: isTimePaused(state) }),
+  )
 }

@@ -1,6 +1,7 @@
-import { useCallback, useEffect, useState, useSyncExternalStore } from 'react'
+import { useCallback, useEffect, useState } from 'react'
+import { useStore } from 'zustand'
 
-import type { DialogName, ViewState, ViewStore } from '../../playground/store/selection-store'
+import type { DialogName } from '../../playground/store/selection-store'
 import type { Page } from '../../route'
 import type { FirstRun } from './first-run/use-first-run'
 import { DialogContext } from '../parts/Dialog'
@@ -29,8 +30,8 @@ export async function preloadPage(page: Page): Promise<void> {
 export function App() {
   const { viewStore } = useStores()
   // Both are read at once, so that the next key goes to the new page.
-  const route = useStoreNow(viewStore, (state) => state.route)
-  const dialog = useStoreNow(viewStore, (state) => state.dialog)
+  const route = useStore(viewStore, (state) => state.route)
+  const dialog = useStore(viewStore, (state) => state.dialog)
   const view = viewOf(route.page)
   const isPresenting = route.isPresenting && view.canPresent === true
   const landings = useLandings(route.page === 'intro')
@@ -80,11 +81,6 @@ export function App() {
       </Region>
     </DialogContext>
   )
-}
-
-function useStoreNow<T>(view: ViewStore, selector: (state: ViewState) => T): T {
-  const read = () => selector(view.getState())
-  return useSyncExternalStore(view.subscribe, read, read)
 }
 
 /** How often the visitor has come to the first page. The introduction begins anew each time. */

@@ -1,12 +1,5 @@
-import {
-  createContext,
-  useContext,
-  useEffect,
-  useRef,
-  useState,
-  useSyncExternalStore,
-  type ReactNode,
-} from 'react'
+import { createContext, useContext, useEffect, useRef, useState, type ReactNode } from 'react'
+import { useStore } from 'zustand'
 
 import type { DialogName } from '../../playground/store/selection-store'
 import { spokenStore } from '../../playground/store/spoken-store'
@@ -58,9 +51,27 @@ export function Dialog({ title, isOpen, isNarrow = false, onClose, children }: D
   )
 }
 
+/** What a dialog's form gets. */
+export type FormProps = Pick<DialogState, 'onClose'>
+
+/** A dialog whose form exists only while it is open, and so begins anew each time. */
+export function dialogOf(
+  title: string,
+  Form: (props: FormProps) => ReactNode,
+  look: { readonly isNarrow?: boolean } = {},
+) {
+  return function FormDialog(state: DialogState) {
+    return (
+      <Dialog title={title} {...look} {...state}>
+        <Form onClose={state.onClose} />
+      </Dialog>
+    )
+  }
+}
+
 /** Announces to screen readers while the dialog is open, because the page's announcer is inert then. */
 function DialogVoice() {
-  const spoken = useSyncExternalStore(spokenStore.subscribe, spokenStore.getState)
+  const spoken = useStore(spokenStore)
   // The last sentence from before the dialog was opened is not repeated.
   const [before] = useState(spoken)
   return (

@@ -11,3 +11,8 @@ export function rove(
   event.preventDefault()
   buttons[(Math.max(at, step > 0 ? -1 : 0) + step + buttons.length) % buttons.length]?.focus()
 }
+
+/** As a `ref`, it scrolls just enough to show its element. */
+export function scrollIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' })
+}

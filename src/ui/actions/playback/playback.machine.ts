@@ -33,9 +33,6 @@ export const playbackMachine = setup({
       return echo < 0 ? { perMille, asked: [] } : { asked: context.asked.slice(echo + 1) }
     }),
   },
-  guards: {
-    isRunning: (_, params: { readonly perMille: number }) => params.perMille > 0,
-  },
   delays: { lateMs: 1000 },
 }).createMachine({
   id: 'playback',
@@ -44,7 +41,7 @@ export const playbackMachine = setup({
   on: {
     world: [
       {
-        guard: { type: 'isRunning', params: ({ event }) => ({ perMille: event.perMille }) },
+        guard: ({ event }) => event.perMille > 0,
         target: '.playing',
         actions: { type: 'hear', params: ({ event }) => event.perMille },
       },

@@ -1,5 +1,5 @@
-import { useSyncExternalStore } from 'react'
 import { createActor } from 'xstate'
+import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { canResume } from '../../../playground/debug/debugger'
@@ -13,8 +13,7 @@ import { playbackMachine } from './playback.machine'
 import { playbacks, type Playback } from './playbacks'
 
 export function usePlayback(): Playback {
-  const playback = playbackOf(useStores())
-  return useSyncExternalStore(playback.subscribe, playback.getState)
+  return useStore(playbackOf(useStores()))
 }
 
 /** The page's playback. It starts when it is first shown or used. */

@@ -1,15 +1,16 @@
-import { useEffect, useId, useRef, useState, type KeyboardEvent } from 'react'
+import { useId, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { count } from '../../../core/explain/words'
 import { navigate } from '../../../playground/store/navigate'
 import { branchSubjectOf } from '../../actions/debugger-actions'
-import { isTimePaused } from '../../actions/paused'
-import { useTimeSubject } from '../../actions/use-time-subject'
+import { usePlayback } from '../../actions/playback/use-playback'
+import { keyStateOf } from '../../actions/subjects'
 import { useToolSubject } from '../../actions/tool-actions'
 import { usePerform } from '../../actions/use-perform'
-import { Dialog, type DialogState } from '../../parts/Dialog'
+import { dialogOf, type FormProps } from '../../parts/Dialog'
+import { scrollIntoView } from '../../parts/roving'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useSpoken } from '../../parts/use-spoken'
@@ -18,10 +19,21 @@ import { filterActions, paletteActions, type NamedOffer } from './palette-action
 import { takeTypedAhead } from './typed-ahead'
 
 /** Finds any action or page by its name, or by another word for it. */
-export function ActionPalette({ isOpen, onClose }: DialogState) {
+export const ActionPalette = dialogOf('Search actions and pages', Search)
+
+/** A text field above the actions that match. The focus stays in the field, arrows move through the list. */
+function Search({ onClose }: FormProps) {
   const { perform } = usePerform('notice')
   const { viewStore } = useStores()
-  const choose = (action: NamedOffer) => {
+  const [text, setText] = useState('')
+  const [at, setAt] = useState(0)
+  const id = useId()
+  const found = filterActions(useAllActions(), text)
+  const summary = found.length === 0 ? 'No match' : count(found.length, 'action')
+  useSpoken(summary)
+  const place = Math.min(at, found.length - 1)
+
+  function choose(action: NamedOffer): void {
     if (action.whyNot !== null) return
     // The action may open a dialog or move the focus, so this dialog has to be closed before.
     flushSync(onClose)
@@ -30,43 +42,13 @@ export function ActionPalette({ isOpen, onClose }: DialogState) {
       navigate(viewStore, { page: 'sandbox' })
     perform(action)
   }
-  return (
-    <Dialog title="Search actions and pages" isOpen={isOpen} onClose={onClose}>
-      <Search onChoose={choose} />
-    </Dialog>
-  )
-}
-
-interface SearchProps {
-  readonly onChoose: (action: NamedOffer) => void
-}
-
-/** A text field above the actions that match. The focus stays in the field, arrows move through the list. */
-function Search({ onChoose }: SearchProps) {
-  const { clusterStore, debugStore, viewStore } = useStores()
-  const world = useFrameStore(clusterStore, (state) => state.world, 500)
-  const selection = useFrameStore(viewStore, (state) => state.selection)
-  const isPaused = useFrameStore(clusterStore, isTimePaused)
-  const time = useTimeSubject(500)
-  const breakpoints = useFrameStore(debugStore, (state) => state.breakpoints)
-  const debug = useFrameStore(debugStore, (state) => state, 500)
-  const branches = listedBranches(debug).map((branch) => branchSubjectOf(debug, branch.id))
-  const [text, setText] = useState('')
-  const [at, setAt] = useState(0)
-  const id = useId()
-  const tools = useToolSubject()
-  const state = { ...time, world, selection, isPaused, ...tools }
-  const found = filterActions(paletteActions(state, breakpoints, branches), text)
-  const summary = found.length === 0 ? 'No match' : count(found.length, 'action')
-  useSpoken(summary)
-  const place = Math.min(at, found.length - 1)
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.nativeEvent.isComposing) return
     const chosen = found[place]
     const to = { ArrowDown: place + 1, ArrowUp: place - 1 }[event.key]
     if (to !== undefined) setAt((to + found.length) % Math.max(1, found.length))
-    else if (event.key === 'Enter' && chosen !== undefined) onChoose(chosen)
+    else if (event.key === 'Enter' && chosen !== undefined) choose(chosen)
     else return
     event.preventDefault()
   }
@@ -76,7 +58,7 @@ function Search({ onChoose }: SearchProps) {
       <input
         // The browser focuses the element with this attribute, which React does not write.
         ref={(field) => field?.setAttribute('autofocus', '')}
-        className={styles.field}
+        className={`field ${styles.search}`}
         role="combobox"
         aria-label="Search actions"
         aria-expanded={found.length > 0}
@@ -94,10 +76,20 @@ function Search({ onChoose }: SearchProps) {
         onFocus={() => setText(text + takeTypedAhead())}
         onKeyDown={onKeyDown}
       />
-      <Matches id={id} found={found} place={place} onChoose={onChoose} />
+      <Matches id={id} found={found} place={place} onChoose={choose} />
       {found.length === 0 && <p className="muted">{summary}</p>}
     </>
   )
+}
+
+/** The run may go on behind the dialog, so the list follows it twice a second. */
+function useAllActions(): readonly NamedOffer[] {
+  const stores = useStores()
+  usePlayback()
+  useFrameStore(stores.clusterStore, (state) => state.world, 500)
+  const debug = useFrameStore(stores.debugStore, (state) => state, 500)
+  const branches = listedBranches(debug).map(({ id }) => branchSubjectOf(debug, id))
+  return paletteActions({ ...keyStateOf(stores), ...useToolSubject() }, debug.breakpoints, branches)
 }
 
 interface MatchesProps {
@@ -110,16 +102,13 @@ interface MatchesProps {
 }
 
 function Matches({ id, found, place, onChoose }: MatchesProps) {
-  const list = useRef<HTMLUListElement>(null)
-  useEffect(() => {
-    list.current?.children[place]?.scrollIntoView({ block: 'nearest' })
-  }, [place])
   return (
-    <ul ref={list} id={`${id}-list`} className={styles.list} role="listbox" aria-label="Actions">
+    <ul id={`${id}-list`} className={styles.list} role="listbox" aria-label="Actions">
       {found.map((action, i) => (
         <li
           key={`${action.searchLabel} ${i}`}
           id={`${id}-${i}`}
+          ref={i === place ? scrollIntoView : undefined}
           role="option"
           aria-selected={i === place}
           aria-disabled={action.whyNot !== null}

@@ -3,13 +3,13 @@ import type { World } from '../../../core/world/world'
 import { lessonFiles, readLesson } from '../../../course/lesson/course'
 import type { SetBreakpoint } from '../../../runtime/recording/breakpoint'
 import { navigate } from '../../../playground/store/navigate'
-import type { ViewState } from '../../../playground/store/selection-store'
-import { lessonPage, tracePage, workshopPage, type Page, type PageName } from '../../../route'
+import { lessonPage, tracePage, workshopPage, type PageName } from '../../../route'
 import { offerOf, type Action, type Offer } from '../../actions/action'
 import { actions } from '../../actions/actions'
 import { lossPercents } from '../../actions/cluster-actions'
 import type { BranchSubject } from '../../actions/debugger-actions'
 import { diskFaultKinds } from '../../actions/fault-actions'
+import { goes, shows } from '../../actions/page-actions'
 import type { ActionState } from '../../actions/subjects'
 import { searchWords, type SearchWords } from './search-words'
 
@@ -115,11 +115,11 @@ const searchOnly = {
   exam: goes('The final test', lessonPage('test')),
   editor: goes('Edit a lesson', { page: 'edit', name: null, step: null }),
   introduction: goes('Introduction', { page: 'intro' }),
-  speechOff: sets('Screen reader announcements: off', { speech: 'off' }),
-  speechSome: sets('Screen reader announcements: milestones', { speech: 'milestones' }),
-  speechAll: sets('Screen reader announcements: everything', { speech: 'all' }),
-  keysOn: sets('Single-key shortcuts: on', { hasKeys: true }),
-  keysOff: sets('Single-key shortcuts: off', { hasKeys: false }),
+  speechOff: shows('Screen reader announcements: off', { speech: 'off' }),
+  speechSome: shows('Screen reader announcements: milestones', { speech: 'milestones' }),
+  speechAll: shows('Screen reader announcements: everything', { speech: 'all' }),
+  keysOn: shows('Single-key shortcuts: on', { hasKeys: true }),
+  keysOff: shows('Single-key shortcuts: off', { hasKeys: false }),
 }
 
 const searchOnlyWords: SearchWords<typeof searchOnly> = {
@@ -130,14 +130,6 @@ const searchOnlyWords: SearchWords<typeof searchOnly> = {
   exam: 'exam quiz',
   editor: 'editor author',
   introduction: 'tour welcome',
-}
-
-function goes(label: string, page: Page): Action<ActionState> {
-  return { label, run: ({ viewStore }) => navigate(viewStore, page) }
-}
-
-function sets(label: string, view: Partial<ViewState>): Action<ActionState> {
-  return { label, run: ({ viewStore }) => viewStore.setState(view) }
 }
 
 /** This is not in the table, because every page with keys would then download all lessons. */

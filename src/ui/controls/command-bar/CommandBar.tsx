@@ -1,18 +1,11 @@
-import {
-  useEffect,
-  useRef,
-  useState,
-  useSyncExternalStore,
-  type FormEvent,
-  type KeyboardEvent,
-  type MouseEvent,
-} from 'react'
+import { useRef, useState, type FormEvent, type KeyboardEvent, type MouseEvent } from 'react'
 
 import { describeResult } from '../../../core/explain/operation-words'
 import { serversOf } from '../../../core/world/queries'
 import { followNewBranch } from '../../../playground/store/new-branch'
 import { useCommandRows } from '../../picture/commands/use-command-rows'
 import { nextValue, useCommandTarget } from '../../actions/command-target'
+import { useWantedFocus } from '../../actions/use-wanted-focus'
 import { logRestMs } from '../../picture/logs/log-view'
 import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
@@ -27,7 +20,7 @@ const historyLength = 50
 export function CommandBar() {
   const { line, setLine, example, problem, forgetProblem, onKeyDown, onSubmit } = useCommandLine()
   const onSendClick = useDoubleClickGuard(line)
-  const field = useWantedFocus()
+  useWantedFocus('command-line')
   return (
     <form
       className={styles.bar}
@@ -36,7 +29,6 @@ export function CommandBar() {
       aria-label="Command line"
     >
       <input
-        ref={field}
         id="command-line"
         aria-label={`Command, for example ${commandForms.join(', ')}`}
         aria-describedby="command-result"
@@ -64,20 +56,6 @@ export function CommandBar() {
       )}
     </form>
   )
-}
-
-/** Focuses the field if the user has asked for it on another page. */
-function useWantedFocus() {
-  const { viewStore } = useStores()
-  const field = useRef<HTMLInputElement>(null)
-  const read = () => viewStore.getState().wantsCommandLine
-  const isWanted = useSyncExternalStore(viewStore.subscribe, read, read)
-  useEffect(() => {
-    if (!isWanted) return
-    field.current?.focus()
-    viewStore.setState({ wantsCommandLine: false })
-  }, [isWanted, viewStore])
-  return field
 }
 
 /** The first click of a double click sends the typed line. The second would send the example, which nobody meant. */

@@ -1,6 +1,7 @@
 import { healthOf } from '../../../playground/store/health-store'
 import { showMode } from '../../../playground/store/navigate'
 import { Inspector } from '../inspector/Inspector'
+import { scrollIntoView } from '../../parts/roving'
 import { useStores } from '../../parts/stores'
 import { Transport } from '../transport/Transport'
 import { Verdicts } from '../../picture/verdicts/Verdicts'
@@ -13,6 +14,7 @@ export function Inspect() {
   healthOf(cluster)
   return (
     <>
+      {/* On a small screen the details are below the slide. */}
       <section ref={scrollIntoView} className={styles.inspect} aria-label="Inspector">
         <div className={styles.top}>
           <Verdicts />
@@ -25,9 +27,4 @@ export function Inspect() {
       <Transport />
     </>
   )
-}
-
-/** On a small screen the details are below the slide. */
-function scrollIntoView(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'nearest' })
 }

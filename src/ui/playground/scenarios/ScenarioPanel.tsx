@@ -1,5 +1,6 @@
 import type { EditorView } from '@codemirror/view'
-import { useDeferredValue, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react'
+import { useDeferredValue, useMemo, useState, type ReactNode } from 'react'
+import { useStore } from 'zustand'
 
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
@@ -29,7 +30,7 @@ import { Complaints, Transcript } from './ScenarioResults'
 export function ScenarioPanel() {
   const [editor, setEditor] = useState<EditorView | null>(null)
   // Read at once, because the editor must not get back a text that is a frame old.
-  const { text, name } = useSyncExternalStore(scenarioStore.subscribe, scenarioStore.getState)
+  const { text, name } = useStore(scenarioStore)
   const { run, next, failures, problem } = useRunOf(text)
   const settled = useDeferredValue(text)
   const parsed = useMemo(() => parseScenario(settled), [settled])

@@ -1,8 +1,7 @@
-import { useEffect } from 'react'
-
 import { lookAtEvent } from '../../../playground/store/selection-store'
 import { useShown } from '../../actions/playback/use-shown'
 import { timeActions } from '../../actions/time-actions'
+import { useWantedFocus } from '../../actions/use-wanted-focus'
 import { useKeptWords } from '../../controls/time/KeptLine'
 import { NumberField } from '../../controls/time/NumberField'
 import { useShownSentence } from '../../controls/time/shown-sentence'
@@ -11,7 +10,6 @@ import { useMoves, WayButton } from '../../controls/time/TimeButtons'
 import { Timeline } from '../../controls/time/Timeline'
 import styles from '../../controls/time/Transport.module.css'
 import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { BranchStrip } from '../debugger/BranchStrip'
 
@@ -34,15 +32,10 @@ export function TimeDetails() {
 
 /** The number of the shown event. The user can type another one to go there. */
 function EventField() {
-  const { cluster, viewStore } = useStores()
+  const { cluster } = useStores()
   const { run } = useRequest('notice')
   const event = useShown(250).event
-  const wantsField = useFrameStore(viewStore, (state) => state.wantsEventField)
-  useEffect(() => {
-    if (!wantsField) return
-    document.getElementById('go-to-event')?.focus()
-    viewStore.setState({ wantsEventField: false })
-  }, [wantsField, viewStore])
+  useWantedFocus('go-to-event')
   return (
     <>
       <span className={styles.of}>event</span>
