@@ -2,10 +2,8 @@ import { useState } from 'react'
 
 import { fileNameOf, maxFileSize, writeRunFile } from '../../../runtime/recording/run-file'
 import { putInPicture } from '../../../runtime/recording/run-picture'
-import type { SharedRun } from '../../../runtime/recording/shared-run'
 import { sizeText } from '../../../runtime/recording/size-text'
 import { inSlices } from '../../../runtime/recording/in-slices'
-import type { RecordedStep } from '../../../core/world/recorded-step'
 import { Problem } from '../../parts/Section'
 import { saveFile } from '../../parts/files/save-file'
 import { useStores } from '../../parts/stores'
@@ -27,136 +25,92 @@ interface ShareExportsProps {
   readonly extent: Extent
 }
 
-/** The run to export. It is read only when a format asks for it. */
-interface ExportSource {
-  readonly name: string
-  readonly run: () => Promise<SharedRun>
-  /** The last events, for tools that draw every event. */
-  readonly steps: () => Promise<readonly RecordedStep[]>
-  /** What is on the stage, as an SVG file. */
-  readonly picture: () => Promise<string>
-  /** The link to the scenario that is shown; null for any other run. */
-  readonly scenario: () => Promise<string | null>
-}
+/** A file, and a sentence about it. */
+type Written = readonly [Blob, string]
 
-interface ExportFormat {
-  readonly label: string
-  /** The end of the file's name. */
-  readonly ending: string
-  /** Whether its button is one click further. */
-  readonly isRare?: true
-  /** Returns the file, and a sentence about it. */
-  readonly write: (source: ExportSource) => Promise<readonly [Blob, string]>
-}
-
-/** The kinds of files in which a run can be saved, in the order of the buttons. Large writers are loaded on demand. */
-const exportFormats: readonly ExportFormat[] = [
-  {
-    label: 'Download run',
-    ending: 'raftrun.json',
-    write: async ({ name, run }) => {
-      const file = new Blob(await inSlices(writeRunFile(await run())), { type: 'application/json' })
-      return [file, sizeProblem(file) ?? `${name}, ${sizeText(file.size)}.`]
-    },
-  },
-  {
-    label: 'ShiViz log',
-    ending: 'shiviz.log',
-    isRare: true,
-    write: async ({ steps }) => {
-      const { shivizLog } = await import('../../picture/space-time/shiviz')
-      const file = new Blob([shivizLog(await steps())], { type: 'text/plain' })
-      return [file, 'Upload this file in ShiViz. Its first line tells ShiViz how to read it.']
-    },
-  },
-  {
-    label: 'Playwright test',
-    ending: 'spec.ts',
-    isRare: true,
-    write: async ({ run }) => {
-      const { testOfRun } = await import('../../../playground/sharing/recorded-test')
-      const file = new Blob([await testOfRun(await run())], { type: 'text/plain' })
-      return [file, 'A test that does the same. It needs the package raft-playground.']
-    },
-  },
-  {
-    label: 'Download as SVG',
-    ending: 'svg',
-    write: async ({ picture, scenario, run }) => {
-      const drawn = await picture()
-      const link = await scenario()
-      const inside = link ?? (await inSlices(writeRunFile(await run()))).join('')
-      const file = new Blob([putInPicture(drawn, inside)], { type: 'image/svg+xml' })
-      return [
-        file,
-        sizeProblem(file) ??
-          `The picture, ${sizeText(file.size)}. It contains the ${link === null ? 'run' : 'scenario'}: drop it on this page to open it.`,
-      ]
-    },
-  },
-]
-
-/** Warns that this page can't open a file. Null if it can. */
-function sizeProblem({ size }: Blob): string | null {
-  if (size <= maxFileSize) return null
-  return `The file has ${sizeText(size)}, but this page only opens files up to ${sizeText(maxFileSize)}. Share an earlier moment instead.`
-}
-
-async function diagramOf(steps: readonly RecordedStep[]): Promise<string> {
-  const { spaceTimeSvg } = await import('../../picture/space-time/space-time-svg')
-  return spaceTimeSvg(steps, { filter: 'all', picked: null })
+/** Saves the run as files, for this page and for other tools. */
+export function ShareExports({ shown, extent }: ShareExportsProps) {
+  const { run, isBusy, problem } = useRequest()
+  const [note, setNote] = useState('')
+  useSpoken(note)
+  const writers = useWriters(shown, extent)
+  async function saveAs(ending: keyof typeof writers): Promise<void> {
+    setNote('')
+    const [file, said] = await writers[ending]()
+    saveFile(file, fileNameOf(shown.header).replace('raftrun.json', ending))
+    setNote(said)
+  }
+  const button = (label: string, ending: keyof typeof writers) => (
+    <button
+      type="button"
+      className="btn"
+      disabled={isBusy}
+      onClick={() => run(() => saveAs(ending))}
+    >
+      {label}
+    </button>
+  )
+  return (
+    <div className={styles.exports}>
+      {button('Download run', 'raftrun.json')}
+      {button('Download as SVG', 'svg')}
+      <details>
+        <summary className="kicker">For other tools</summary>
+        {button('ShiViz log', 'shiviz.log')}
+        {button('Playwright test', 'spec.ts')}
+      </details>
+      <p className="kicker">{note}</p>
+      <Problem text={problem} />
+    </div>
+  )
 }
 
 /** The most events in files for tools that draw every event. */
 const maxEvents = 5000
 
-/** Saves the run as files, for this page and for other tools. */
-export function ShareExports({ shown, extent }: ShareExportsProps) {
+/** The function that writes each kind of file, by the end of its name. Large writers are loaded on demand. */
+function useWriters(shown: Shown, extent: Extent) {
   const stores = useStores()
-  const { run, isBusy, problem } = useRequest()
-  const [note, setNote] = useState('')
-  useSpoken(note)
   const { selection, stage } = stores.viewStore.getState()
   // The cluster may run on.
   const [still] = useState(() => stillOf(stores, selection))
   const last = lastEventOf(shown, extent)
-  const name = fileNameOf(shown.header)
   const first =
     last - Math.min(maxEvents, typeof extent === 'object' ? last - extent.after : last) + 1
   const steps = () => stores.cluster.events(first, last, shown.branch)
-  const source: ExportSource = {
-    name,
-    run: () => sharedFrom(stores, shown, extent),
-    steps,
-    picture: async () => (stage === 'space' ? diagramOf(await steps()) : pictureOf(still)),
-    scenario: () => scenarioShown(stores, shown),
+  const run = () => sharedFrom(stores, shown, extent)
+  async function diagram(): Promise<string> {
+    const { spaceTimeSvg } = await import('../../picture/space-time/space-time-svg')
+    return spaceTimeSvg(await steps(), { filter: 'all', picked: null })
   }
-  async function saveAs({ ending, write }: ExportFormat): Promise<void> {
-    setNote('')
-    const [file, said] = await write(source)
-    saveFile(file, name.replace('raftrun.json', ending))
-    setNote(said)
+  return {
+    async 'raftrun.json'(): Promise<Written> {
+      const file = new Blob(await inSlices(writeRunFile(await run())), { type: 'application/json' })
+      return [file, sizeProblem(file) ?? `${fileNameOf(shown.header)}, ${sizeText(file.size)}.`]
+    },
+    async svg(): Promise<Written> {
+      const drawn = await (stage === 'space' ? diagram() : pictureOf(still))
+      const link = await scenarioShown(stores, shown)
+      const inside = link ?? (await inSlices(writeRunFile(await run()))).join('')
+      const file = new Blob([putInPicture(drawn, inside)], { type: 'image/svg+xml' })
+      const said = `The picture, ${sizeText(file.size)}. It contains the ${link === null ? 'run' : 'scenario'}: drop it on this page to open it.`
+      return [file, sizeProblem(file) ?? said]
+    },
+    async 'shiviz.log'(): Promise<Written> {
+      const { shivizLog } = await import('../../picture/space-time/shiviz')
+      const file = new Blob([shivizLog(await steps())], { type: 'text/plain' })
+      return [file, 'Upload this file in ShiViz. Its first line tells ShiViz how to read it.']
+    },
+    async 'spec.ts'(): Promise<Written> {
+      const { testOfRun } = await import('../../../playground/sharing/recorded-test')
+      const file = new Blob([await testOfRun(await run())], { type: 'text/plain' })
+      return [file, 'A test that does the same. It needs the package raft-playground.']
+    },
   }
-  const buttonOf = (format: ExportFormat) => (
-    <button
-      key={format.ending}
-      type="button"
-      className="btn"
-      disabled={isBusy}
-      onClick={() => run(() => saveAs(format))}
-    >
-      {format.label}
-    </button>
-  )
-  return (
-    <div className={styles.exports}>
-      {exportFormats.filter(({ isRare }) => !isRare).map(buttonOf)}
-      <details>
-        <summary>For other tools</summary>
-        {exportFormats.filter(({ isRare }) => isRare).map(buttonOf)}
-      </details>
-      <p>{note}</p>
-      <Problem text={problem} />
-    </div>
-  )
+}
+
+/** Warns that this page can't open a file. Null if it can. */
+function sizeProblem({ size }: Blob): string | null {
+  if (size <= maxFileSize) return null
+  return `The file has ${sizeText(size)}, but this page only opens files up to ${sizeText(maxFileSize)}. Share an earlier moment instead.`
 }
