@@ -34,7 +34,14 @@ export function Dial({ label, value, min = 0, max, step = 1, unit, onCommit }: D
         onKeyUp={field.onBlur}
         onBlur={field.onBlur}
       />
-      <input id={id} type="number" inputMode="decimal" step="any" {...field} />
+      <input
+        id={id}
+        className={styles.input}
+        type="number"
+        inputMode="decimal"
+        step="any"
+        {...field}
+      />
       <span>{unit}</span>
     </div>
   )

@@ -1,14 +1,7 @@
 import { useEffect } from 'react'
 
-import type { Theme } from '../../playground/store/selection-store'
 import { useStores } from './stores'
 import { useFrameStore } from './use-frame-store'
-
-export const themeWords: Readonly<Record<Theme, string>> = {
-  auto: 'system',
-  light: 'light',
-  dark: 'dark',
-}
 
 /** Applies the chosen theme to the page. */
 export function useTheme(): void {

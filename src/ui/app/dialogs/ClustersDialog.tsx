@@ -8,7 +8,7 @@ import {
 import { nameSite } from '../../../runtime/adapters/site-indexeddb'
 import { sizeText } from '../../../runtime/recording/size-text'
 import { reasonOf } from '../../../core/lib/reason-of'
-import { Dialog, type DialogState } from '../../parts/Dialog'
+import { dialogOf } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './ClustersDialog.module.css'
@@ -17,13 +17,7 @@ import styles from './ClustersDialog.module.css'
  * Lists the clusters that this site has stored in the browser. Each can be opened, or deleted with all its
  * data.
  */
-export function ClustersDialog({ isOpen, onClose }: DialogState) {
-  return (
-    <Dialog title="Saved clusters" isOpen={isOpen} onClose={onClose}>
-      <Clusters />
-    </Dialog>
-  )
-}
+export const ClustersDialog = dialogOf('Saved clusters', Clusters)
 
 interface Found {
   readonly site: string

@@ -1,7 +1,7 @@
 import { useState, type SubmitEvent } from 'react'
 
 import { serversOf } from '../../../core/world/queries'
-import { Dialog, type DialogState } from '../../parts/Dialog'
+import { dialogOf, type FormProps } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
@@ -9,54 +9,51 @@ import { useRequest } from '../../parts/use-request'
 const presets = [3, 5, 7]
 
 /** Asks for the number of servers, and says what will be deleted. */
-export function NewClusterDialog({ isOpen, onClose }: DialogState) {
+export const NewClusterDialog = dialogOf('New cluster', NewClusterForm)
+
+function NewClusterForm({ onClose }: FormProps) {
   const { clusterStore, viewStore } = useStores()
   const { send: ask } = useRequest('notice')
   const [chosen, setChosen] = useState<string | null>(null)
   const now = serversOf(clusterStore.getState().world).length
   const text = chosen ?? String(now)
-  const close = () => {
-    setChosen(null)
-    onClose()
-  }
   const onSubmit = (event: SubmitEvent) => {
     event.preventDefault()
     ask({ type: 'newCluster', servers: Number(text) })
     viewStore.setState({ moved: {} })
-    close()
+    onClose()
   }
   return (
-    <Dialog title="New cluster" isOpen={isOpen} onClose={close}>
-      <form onSubmit={onSubmit}>
-        <p className={styles.text}>
-          This deletes your cluster with all its data, and creates a new one.
-        </p>
-        <div className={styles.row}>
-          <label htmlFor="new-servers">Servers, 1 to 9</label>
-          <input
-            id="new-servers"
-            type="number"
-            min="1"
-            max="9"
-            required
-            value={text}
-            onChange={(event) => setChosen(event.target.value)}
-          />
-          {presets.map((n) => (
-            <button key={n} type="button" className="btn" onClick={() => setChosen(String(n))}>
-              {n}
-            </button>
-          ))}
-        </div>
-        <div className={styles.row}>
-          <button type="submit" className="btn ink">
-            Delete and start over
+    <form onSubmit={onSubmit}>
+      <p className={styles.text}>
+        This deletes your cluster with all its data, and creates a new one.
+      </p>
+      <div className={styles.row}>
+        <label htmlFor="new-servers">Servers, 1 to 9</label>
+        <input
+          id="new-servers"
+          className="field mono"
+          type="number"
+          min="1"
+          max="9"
+          required
+          value={text}
+          onChange={(event) => setChosen(event.target.value)}
+        />
+        {presets.map((n) => (
+          <button key={n} type="button" className="btn" onClick={() => setChosen(String(n))}>
+            {n}
           </button>
-          <button type="button" className="btn" onClick={close}>
-            Cancel
-          </button>
-        </div>
-      </form>
-    </Dialog>
+        ))}
+      </div>
+      <div className={styles.row}>
+        <button type="submit" className="btn ink">
+          Delete and start over
+        </button>
+        <button type="button" className="btn" onClick={onClose}>
+          Cancel
+        </button>
+      </div>
+    </form>
   )
 }

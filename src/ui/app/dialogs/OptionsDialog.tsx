@@ -1,5 +1,6 @@
 import { useId, useState } from 'react'
 
+import { optionNames } from '../../../core/explain/option-names'
 import {
   defaultRaftOptions,
   paperOptions,
@@ -9,7 +10,7 @@ import {
 import { useNumberField } from '../../parts/Dial'
 import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
-import { Problem } from '../../parts/Section'
+import { Problem, Section } from '../../parts/Section'
 import { Tabs } from '../../parts/Tabs'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -18,7 +19,7 @@ import { RuleList } from './RuleList'
 import {
   optionGroups,
   optionWords,
-  shownOptions,
+  optionsIn,
   type OptionWords,
   type ShownOption,
 } from './option-words'
@@ -62,22 +63,17 @@ function OptionList() {
       </p>
       <Problem text={problem} />
       <div className={styles.columns}>
-        {optionGroups.map((group) => (
-          <section key={group}>
-            <h3>{group}</h3>
-            {shownOptions
-              .filter((name) => optionWords[name].group === group)
-              .map((name) => (
-                <Row key={name} name={name} options={options} set={set} />
-              ))}
-          </section>
+        {Object.entries(optionGroups).map(([title, group]) => (
+          <Section key={title} title={title}>
+            {optionsIn(group).map((name) => (
+              <Row key={name} name={name} options={options} set={set} />
+            ))}
+          </Section>
         ))}
       </div>
-      <div className={styles.row}>
-        <button type="button" className="btn" onClick={() => set(paperOptions)}>
-          Reset to defaults
-        </button>
-      </div>
+      <button type="button" className="btn" onClick={() => set(paperOptions)}>
+        Reset to defaults
+      </button>
     </>
   )
 }
@@ -91,12 +87,12 @@ interface RowProps {
 function Row({ name, options, set }: RowProps) {
   const id = useId()
   const option = raftOptions[name]
-  const { label, help, unit = '', choices = {} }: OptionWords = optionWords[name]
+  const { help, unit = '', choices = {} }: OptionWords = optionWords[name]
   const field = useNumberField(Number(options[name] ?? 0), (value) => set({ [name]: value }))
   const ids = { id, 'aria-describedby': `${id}-help` }
   return (
     <div className={styles.setting}>
-      <label htmlFor={id}>{label}</label>
+      <label htmlFor={id}>{optionNames[name]}</label>
       {option.type === 'switch' && (
         <input
           {...ids}
@@ -109,6 +105,7 @@ function Row({ name, options, set }: RowProps) {
       {option.type === 'choice' && (
         <select
           {...ids}
+          className="field"
           value={String(options[name])}
           onChange={(event) => set({ [name]: event.target.value })}
         >
@@ -120,12 +117,22 @@ function Row({ name, options, set }: RowProps) {
         </select>
       )}
       {option.type === 'number' && (
-        <span>
-          <input {...ids} {...field} type="number" inputMode="numeric" min={option.min} step={1} />{' '}
+        <span className="kicker">
+          <input
+            {...ids}
+            {...field}
+            className="field mono"
+            type="number"
+            inputMode="numeric"
+            min={option.min}
+            step={1}
+          />{' '}
           {unit}
         </span>
       )}
-      <p id={`${id}-help`}>{help}</p>
+      <p id={`${id}-help`} className="kicker">
+        {help}
+      </p>
     </div>
   )
 }

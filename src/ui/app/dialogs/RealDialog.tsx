@@ -1,5 +1,6 @@
 import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
+import { Section } from '../../parts/Section'
 import text from '../../../../docs/guide/what-is-real.md?raw'
 
 const [title = '', intro, ...blocks] = text.trim().split('\n\n')
@@ -14,10 +15,9 @@ export function RealDialog({ isOpen, onClose }: DialogState) {
           const list = blocks[i + 1]
           if (!heading.startsWith('## ') || list === undefined) return null
           return (
-            <section key={heading}>
-              <h3>{heading.replace('## ', '')}</h3>
+            <Section key={heading} title={heading.replace('## ', '')}>
               <ul>{list.split('\n').map(point)}</ul>
-            </section>
+            </Section>
           )
         })}
       </div>

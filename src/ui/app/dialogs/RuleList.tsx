@@ -5,7 +5,7 @@ import { allRules, type Rules } from '../../../core/raft/index'
 import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../../core/raft/rule-table'
 import type { Request } from '../../../core/world/request'
 import styles from '../../parts/Dialog.module.css'
-import { Problem } from '../../parts/Section'
+import { Problem, Section } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
@@ -25,7 +25,7 @@ export function RuleList() {
         {off.length > 0 && (
           <button
             type="button"
-            className={styles.inline}
+            className={styles.link}
             onClick={() =>
               send(...off.map((rule): Request => ({ type: 'setRule', rule, isOn: true })))
             }
@@ -39,11 +39,7 @@ export function RuleList() {
         {ruleGroups.map((group) => {
           const names = ruleNames.filter((name) => ruleWords[name].group === group)
           return (
-            <section key={group}>
-              <h3>
-                {capital(group)}
-                <span>{groupText(names, rules)}</span>
-              </h3>
+            <Section key={group} title={capital(group)} note={groupText(names, rules)}>
               {names.map((name) => (
                 <RuleRow
                   key={name}
@@ -52,7 +48,7 @@ export function RuleList() {
                   onChange={(isOn) => send({ type: 'setRule', rule: name, isOn })}
                 />
               ))}
-            </section>
+            </Section>
           )
         })}
       </div>
@@ -80,14 +76,14 @@ function RuleRow({ name, isOn, onChange }: RuleRowProps) {
         onChange={(event) => onChange(event.target.checked)}
       />
       <label htmlFor={id}>{text}</label>
-      <p>
+      <p className="kicker">
         <span id={`${id}-help`}>
           {section} · {protects === 'liveness' ? 'progress' : protects}
         </span>
         {' · '}
         <DemoLink
           name={name}
-          className={styles.inline}
+          className={styles.link}
           aria-label={`Show what breaks without: ${text}`}
         >
           Show&nbsp;what&nbsp;breaks

@@ -9,7 +9,8 @@ import {
   majorityOf,
   type Standing,
 } from '../../../core/world/queries'
-import { Dialog, type DialogState } from '../../parts/Dialog'
+import { Choices } from '../../parts/Choices'
+import { dialogOf, type FormProps } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -28,15 +29,31 @@ function standingText(configuration: Configuration, id: ServerId): string {
 }
 
 /** Lets the user choose the voters, and how the cluster changes to them. */
-export function VotersDialog({ isOpen, onClose }: DialogState) {
+export const VotersDialog = dialogOf('Change voters', VotersForm)
+
+const methods = [
+  [
+    'joint',
+    labelOf(
+      'Joint consensus',
+      'any number of servers; until it is complete, the old and the new majority must agree (§6)',
+    ),
+  ],
+  [
+    'single',
+    labelOf('One at a time', 'adds or removes one voter, so that majorities overlap (thesis §4.1)'),
+  ],
+] as const
+
+function labelOf(name: string, note: string | null) {
   return (
-    <Dialog title="Change voters" isOpen={isOpen} onClose={onClose}>
-      <VotersForm onClose={onClose} />
-    </Dialog>
+    <>
+      <b>{name}</b> <span className="muted">{note}</span>
+    </>
   )
 }
 
-function VotersForm({ onClose }: Pick<DialogState, 'onClose'>) {
+function VotersForm({ onClose }: FormProps) {
   const { clusterStore } = useStores()
   const { send: ask } = useRequest('notice')
   const world = useFrameStore(clusterStore, (state) => state.world, 200)
@@ -55,13 +72,18 @@ function VotersForm({ onClose }: Pick<DialogState, 'onClose'>) {
   }
   return (
     <form onSubmit={onSubmit}>
-      <VotersField
-        servers={servers}
-        configuration={configuration}
-        chosen={chosen}
-        onChoose={setChosen}
+      <Choices
+        legend="New voters"
+        options={servers.map((id) => [
+          id,
+          labelOf(id, configuration && standingText(configuration, id)),
+        ])}
+        chosen={voters}
+        onChoose={(id) =>
+          setChosen(chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id])
+        }
       />
-      <HowField how={how} onPick={setPicked} />
+      <Choices legend="Method" options={methods} chosen={how} onChoose={setPicked} />
       <p className={styles.text} role="note">
         {configuration !== null && isJoint(configuration)
           ? 'Another change is in progress, so a new one will be refused. '
@@ -84,62 +106,6 @@ function VotersForm({ onClose }: Pick<DialogState, 'onClose'>) {
         </button>
       </div>
     </form>
-  )
-}
-
-interface VotersFieldProps {
-  readonly servers: readonly ServerId[]
-  readonly configuration: Configuration | null
-  readonly chosen: readonly string[]
-  readonly onChoose: (voters: readonly string[]) => void
-}
-
-function VotersField({ servers, configuration, chosen, onChoose }: VotersFieldProps) {
-  return (
-    <fieldset className={styles.set}>
-      <legend>New voters</legend>
-      {servers.map((id) => (
-        <label key={id}>
-          <input
-            type="checkbox"
-            checked={chosen.includes(id)}
-            onChange={(event) =>
-              onChoose(
-                event.target.checked ? [...chosen, id] : chosen.filter((other) => other !== id),
-              )
-            }
-          />
-          <b>{id}</b> {configuration === null ? '' : standingText(configuration, id)}
-        </label>
-      ))}
-    </fieldset>
-  )
-}
-
-interface HowFieldProps {
-  readonly how: How
-  readonly onPick: (how: How) => void
-}
-
-function HowField({ how, onPick }: HowFieldProps) {
-  return (
-    <fieldset className={styles.set}>
-      <legend>Method</legend>
-      <label>
-        <input type="radio" name="how" checked={how === 'joint'} onChange={() => onPick('joint')} />
-        <b>Joint consensus</b> any number of servers; until it is complete, the old and the new
-        majority must agree (§6)
-      </label>
-      <label>
-        <input
-          type="radio"
-          name="how"
-          checked={how === 'single'}
-          onChange={() => onPick('single')}
-        />
-        <b>One at a time</b> adds or removes one voter, so that majorities overlap (thesis §4.1)
-      </label>
-    </fieldset>
   )
 }
 

@@ -1,5 +1,6 @@
 import { useRef } from 'react'
 
+import { Section } from '../../parts/Section'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './ShareDialog.module.css'
 import { openAnyFile } from './open-any-file'
@@ -16,13 +17,12 @@ export function OpenButton({ onOpened }: { readonly onOpened: () => void }) {
     if (picker.current !== null) picker.current.value = ''
   }
   return (
-    <section className={styles.open}>
-      <h3>Open</h3>
+    <Section title="Open">
       <div className={styles.row}>
         <button type="button" className="btn" onClick={() => picker.current?.click()}>
           Open a run…
         </button>
-        <p>
+        <p className="kicker">
           {opening === null
             ? 'You can also drop a .raftrun.json, .svg or .raft file, a history or a trace anywhere on the page.'
             : `Opening ${opening.name}`}
@@ -37,6 +37,6 @@ export function OpenButton({ onOpened }: { readonly onOpened: () => void }) {
           onChange={(event) => void onPick(event.target.files)}
         />
       </div>
-    </section>
+    </Section>
   )
 }

@@ -44,38 +44,25 @@ export function OpenRun() {
 /** Whether files are dragged over the page. Calls back with those that are dropped. */
 function useDroppedFiles(open: (files: readonly File[]) => void): boolean {
   const [isOver, setIsOver] = useState(false)
-  const onDrop = useEffectEvent((files: readonly File[]) => {
-    setIsOver(false)
-    open(files)
-  })
+  const onDrop = useEffectEvent(open)
   useEffect(() => {
-    const over = (event: DragEvent) => {
-      if (!hasFiles(event)) return
+    const listening = new AbortController()
+    const { signal } = listening
+    const onDrag = (event: DragEvent) => {
+      if (event.dataTransfer?.types.includes('Files') !== true) return
       event.preventDefault()
-      setIsOver(true)
+      setIsOver(event.type === 'dragover')
+      if (event.type === 'drop') onDrop(Array.from(event.dataTransfer.files))
     }
     // `dragleave` also fires between elements of the page. Without a related target, the pointer has left the
     // page.
-    const leave = (event: DragEvent) => {
+    const onLeave = (event: DragEvent) => {
       if (event.relatedTarget === null) setIsOver(false)
     }
-    const drop = (event: DragEvent) => {
-      if (!hasFiles(event)) return
-      event.preventDefault()
-      onDrop(Array.from(event.dataTransfer?.files ?? []))
-    }
-    addEventListener('dragover', over)
-    addEventListener('dragleave', leave)
-    addEventListener('drop', drop)
-    return () => {
-      removeEventListener('dragover', over)
-      removeEventListener('dragleave', leave)
-      removeEventListener('drop', drop)
-    }
+    addEventListener('dragover', onDrag, { signal })
+    addEventListener('drop', onDrag, { signal })
+    addEventListener('dragleave', onLeave, { signal })
+    return () => listening.abort()
   }, [])
   return isOver
-}
-
-function hasFiles({ dataTransfer }: DragEvent): boolean {
-  return dataTransfer?.types.includes('Files') === true
 }

@@ -8,7 +8,7 @@ import { formatRoute } from '../../../route'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { CopyLink } from '../../parts/CopyLink'
-import { Dialog, type DialogState } from '../../parts/Dialog'
+import { dialogOf, type FormProps } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -22,13 +22,7 @@ import { ShareExtent } from './ShareExtent'
 import { ShareLinkRow, type TypedWords } from './ShareLinkRow'
 
 /** Shares the shown run as a link or as files, and opens shared files. */
-export function ShareDialog({ isOpen, onClose }: DialogState) {
-  return (
-    <Dialog title="Share" isOpen={isOpen} onClose={onClose}>
-      <ShareForm onClose={onClose} />
-    </Dialog>
-  )
-}
+export const ShareDialog = dialogOf('Share', ShareForm)
 
 /** The address of a lesson's step. It is shorter than a run and has the words. */
 function LessonLink({ fragment }: { readonly fragment: string }) {
@@ -41,7 +35,7 @@ function LessonLink({ fragment }: { readonly fragment: string }) {
         <CopyLink link={link} className="btn ink" attempt={run} />
       </div>
       <Problem text={problem} />
-      <details className={own.fold}>
+      <details className={styles.more}>
         <summary>Embed in a page</summary>
         <EmbedCode fragment={fragment} />
       </details>
@@ -50,7 +44,7 @@ function LessonLink({ fragment }: { readonly fragment: string }) {
 }
 
 /** Shares the run as it was when the dialog was opened, even if the cluster runs on. */
-function ShareForm({ onClose }: Pick<DialogState, 'onClose'>) {
+function ShareForm({ onClose }: FormProps) {
   const stores = useStores()
   const [shown] = useState(() => shownNow(stores))
   const [steps] = useState(() =>
@@ -77,7 +71,7 @@ function ShareForm({ onClose }: Pick<DialogState, 'onClose'>) {
               <MakeLesson words={words} />
             </>
           )}
-          <details className={own.fold}>
+          <details className={styles.more}>
             <summary>Save as a file</summary>
             <ShareExports shown={shown} extent={extent} />
           </details>
@@ -107,7 +101,7 @@ function MakeLesson({ words }: { readonly words: TypedWords }) {
       <button type="button" className="btn" disabled={done !== null} onClick={() => run(make)}>
         {done === null ? 'Make it a lesson' : `Writing ${Math.round(done * 100)} %`}
       </button>
-      <span>The whole story as slides that you can edit.</span>
+      <span className="kicker">The whole story as slides that you can edit.</span>
       <Problem text={problem} />
     </div>
   )

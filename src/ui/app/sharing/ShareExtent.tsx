@@ -1,6 +1,7 @@
 import { rangeOf, type StepRange } from '../../../playground/sharing/step-range'
 import type { StoryStep } from '../../../playground/story/story-step'
 import { count } from '../../../core/explain/words'
+import { Choices } from '../../parts/Choices'
 import styles from '../../parts/Dialog.module.css'
 import own from './ShareDialog.module.css'
 import { momentOf, type Extent, type Shown } from '../../playground/sharing/shared-from'
@@ -13,36 +14,34 @@ interface ShareExtentProps {
   readonly onChange: (extent: Extent) => void
 }
 
+const someSteps = ['range', 'Only some steps'] as const
 const earlierStepsNote = 'Earlier steps come along where the story needs them.'
 
 /** Says what is shared, and lets the user choose how much. */
 export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps) {
-  const choices = choicesOf(shown, steps)
   const range = typeof extent === 'object' ? extent : null
   const place = placeWords(momentOf(shown, extent), steps)
   const hasRange = steps.length > 1 && !shown.compared?.roles
+  const choices = [...choicesOf(shown, steps), ...(hasRange ? [someSteps] : [])]
   const what = range === null ? 'this run as you see it' : rangeWords(range)
   const alone = aloneWords(shown)
-  const radio = (words: string, isChosen: boolean, onChoose: () => void) => (
-    <label key={words}>
-      <input type="radio" name="extent" checked={isChosen} onChange={onChoose} />
-      <b>{words}</b>
-    </label>
-  )
-  const chooseRange = () => onChange(rangeOf(steps, 0, steps.length - 1))
   return (
     <>
       <p className={styles.text}>
         The link opens {what}, paused {place}.{alone !== null && ` ${alone}`}
         {range !== null && range.first > 0 && ` ${earlierStepsNote}`}
       </p>
-      {(choices.length > 1 || hasRange) && (
-        <fieldset className={styles.set}>
-          <legend>How much of the run should it contain?</legend>
-          {choices.map(([value, words]) => radio(words, extent === value, () => onChange(value)))}
-          {hasRange && radio('Only some steps', range !== null, chooseRange)}
+      {choices.length > 1 && (
+        <Choices
+          legend="How much of the run should it contain?"
+          options={choices.map(([value, words]) => [value, <b key={value}>{words}</b>])}
+          chosen={typeof extent === 'object' ? 'range' : extent}
+          onChoose={(value) =>
+            onChange(value === 'range' ? rangeOf(steps, 0, steps.length - 1) : value)
+          }
+        >
           {range !== null && <RangeFields steps={steps} range={range} onChange={onChange} />}
-        </fieldset>
+        </Choices>
       )}
     </>
   )
@@ -65,13 +64,21 @@ function RangeFields({ steps, range: { first, last }, onChange }: RangeFieldsPro
     <div className={own.range}>
       <label>
         From
-        <select value={first} onChange={({ target }) => setFirst(target.selectedIndex)}>
+        <select
+          className="field"
+          value={first}
+          onChange={({ target }) => setFirst(target.selectedIndex)}
+        >
           {options}
         </select>
       </label>
       <label>
         To
-        <select value={last} onChange={({ target }) => setLast(target.selectedIndex)}>
+        <select
+          className="field"
+          value={last}
+          onChange={({ target }) => setLast(target.selectedIndex)}
+        >
           {options}
         </select>
       </label>
@@ -92,7 +99,7 @@ function placeWords(event: number, steps: readonly StoryStep[]): string {
 function choicesOf(
   { world, length, name, compared }: Shown,
   steps: readonly StoryStep[],
-): readonly (readonly [Extent, string])[] {
+): readonly (readonly [Exclude<Extent, StepRange>, string])[] {
   const isPart = length > world.count
   const [a, b] = compared?.names ?? ['', '']
   const all = count(steps.length, 'step')

@@ -8,11 +8,12 @@ import { panelOf } from '../../../playground/store/navigate'
 import type { ViewState } from '../../../playground/store/selection-store'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'
 import { CopyLink } from '../../parts/CopyLink'
+import styles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { problemText, useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
-import styles from './ShareDialog.module.css'
+import own from './ShareDialog.module.css'
 import { eventsIn, sharedFrom, type Extent, type Shown } from '../../playground/sharing/shared-from'
 
 /** The title and the note for the reader, as they stand in their fields. */
@@ -35,11 +36,11 @@ export function ShareLinkRow({ shown, extent, ...fields }: ShareLinkRowProps) {
   if (made.type === 'failed') return <Problem text={made.problem} />
   if (made.type === 'making')
     return (
-      <p className={styles.state}>
+      <p className={styles.text}>
         Writing the link<span aria-hidden="true">: {Math.round(made.done * 100)} %</span>
       </p>
     )
-  if (made.link === null) return <p className={styles.state}>{stateWords(made)}</p>
+  if (made.link === null) return <p className={styles.text}>{stateWords(made)}</p>
   return <Link key={made.link} link={made.link} {...fields} />
 }
 
@@ -56,22 +57,31 @@ function Link({ link: bare, words, onWords }: WordsProps & { readonly link: stri
   const link = withWords(bare, words)
   const { run, problem } = useRequest()
   return (
-    <div className={styles.link}>
-      <label htmlFor={id}>Link to this moment</label>
-      <div className={styles.row}>
-        <input id={id} readOnly value={link} onFocus={(event) => event.target.select()} />
+    <div className={own.link}>
+      <label htmlFor={id} className="kicker">
+        Link to this moment
+      </label>
+      <div className={own.row}>
+        <input
+          id={id}
+          className="field mono"
+          readOnly
+          value={link}
+          onFocus={(event) => event.target.select()}
+        />
         <CopyLink link={link} className="btn ink" attempt={run} />
       </div>
-      <p className={styles.length}>
+      <p className={`kicker ${own.length}`}>
         {link.length > maxLinkLength
           ? `${sizeText(link.length)}: some programs cut off links that are so long. A file always works.`
           : `${link.length} characters. Nothing is sent to a server: the run is in the link itself.`}
       </p>
       <Problem text={problem} />
-      <div className={styles.row}>
+      <div className={own.row}>
         {(['title', 'note'] as const).map((name) => (
           <input
             key={name}
+            className="field"
             aria-label={`${name === 'title' ? 'Title' : 'Note'} for the reader`}
             placeholder={name === 'title' ? 'Title (optional)' : 'Note (optional)'}
             maxLength={longest[name]}
@@ -80,7 +90,7 @@ function Link({ link: bare, words, onWords }: WordsProps & { readonly link: stri
           />
         ))}
       </div>
-      <details className={styles.fold}>
+      <details className={styles.more}>
         <summary>Embed in a page</summary>
         <EmbedCode fragment={new URL(link).hash} />
       </details>

@@ -3,13 +3,17 @@ import { offerOf, type Action, type Offer } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { pageActions } from '../../actions/page-actions'
 import { usePerform } from '../../actions/use-perform'
+import { Choices } from '../../parts/Choices'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from '../../parts/menu/Menu.module.css'
-import { themeWords } from '../../parts/use-theme'
 import ownStyles from './Header.module.css'
 
-const themes: readonly Theme[] = ['auto', 'light', 'dark']
+const themes: readonly (readonly [Theme, string])[] = [
+  ['auto', 'system'],
+  ['light', 'light'],
+  ['dark', 'dark'],
+]
 const speeches: readonly (readonly [Speech, string])[] = [
   ['off', 'off'],
   ['milestones', 'milestones'],
@@ -48,9 +52,9 @@ export function MenuItems({ hasPresent, hasShare, onLeave }: MenuItemsProps) {
       {item(pageActions.rules)}
       {item(pageActions.search)}
       {item(pageActions.help)}
-      <RadioGroup
+      <Choices
         legend="Theme"
-        options={themes.map((each) => [each, themeWords[each]])}
+        options={themes}
         chosen={theme}
         onChoose={(chosen) => viewStore.setState({ theme: chosen })}
       />
@@ -58,7 +62,7 @@ export function MenuItems({ hasPresent, hasShare, onLeave }: MenuItemsProps) {
         <summary>More</summary>
         {item(pageActions.clusters)}
         {item(pageActions.http)}
-        <RadioGroup
+        <Choices
           legend="Screen reader announcements"
           options={speeches}
           chosen={speech}
@@ -74,31 +78,5 @@ export function MenuItems({ hasPresent, hasShare, onLeave }: MenuItemsProps) {
         </label>
       </details>
     </>
-  )
-}
-
-interface RadioGroupProps<T extends string> {
-  readonly legend: string
-  readonly options: readonly (readonly [T, string])[]
-  readonly chosen: T
-  readonly onChoose: (chosen: T) => void
-}
-
-function RadioGroup<T extends string>({ legend, options, chosen, onChoose }: RadioGroupProps<T>) {
-  return (
-    <fieldset className={styles.set}>
-      <legend>{legend}</legend>
-      {options.map(([name, words]) => (
-        <label key={name}>
-          <input
-            type="radio"
-            name={legend}
-            checked={chosen === name}
-            onChange={() => onChoose(name)}
-          />
-          {words}
-        </label>
-      ))}
-    </fieldset>
   )
 }

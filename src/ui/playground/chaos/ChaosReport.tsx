@@ -125,7 +125,7 @@ function Result({ result }: { readonly result: ChaosResult }) {
         <Icon name={icons[verdict]} /> {titles[verdict]} <span>seed {seed}</span>
       </p>
       <p>{reason}</p>
-      <details className={styles.faults}>
+      <details className={`${controls.fold} ${styles.faults}`}>
         <summary>
           {count(faults.length, 'fault')}, {grouped(acknowledged)} of {grouped(sent)} commands done
         </summary>
@@ -140,7 +140,7 @@ function Result({ result }: { readonly result: ChaosResult }) {
           </button>
         ))}
       </details>
-      <div className={styles.share}>
+      <div className={controls.row}>
         {result.event !== null && (
           <button
             type="button"

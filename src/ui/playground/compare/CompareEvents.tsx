@@ -4,13 +4,14 @@ import { describeStep } from '../../../core/explain/sentences'
 import { grouped } from '../../../core/explain/words'
 import { select } from '../../../playground/store/selection-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
+import controls from '../../parts/Controls.module.css'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { Diamond } from './CompareStates'
 import styles from './CompareView.module.css'
 import { countWords, sideOf } from './compare-words'
-import { maxCompared, type Both, type ComparedRow } from './differences'
+import { maxCompared, type Both, type ComparedRow, type Side } from './differences'
 import { describeContent } from './differences-content'
 import type { Compared } from './read-comparison'
 
@@ -45,13 +46,20 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
     },
     [cluster, viewStore, going, a, b],
   )
+  function cellOf(row: ComparedRow, column: Side) {
+    const step = sideOf(row, column)
+    const branch = compared[column]
+    const isHere = step !== null && here === `${branch} ${step.event}`
+    const props = { step, branch, isHere, side: column, name: names[column] }
+    return <Cell {...props} type={row.type} onGo={go} />
+  }
   return (
     <section className={styles.events} aria-labelledby="compared-events">
       <div className={styles.top}>
         <h2 id="compared-events">Events of both branches</h2>
         <button
           type="button"
-          className={styles.filter}
+          className={controls.small}
           aria-pressed={isFiltered}
           onClick={() => setFiltered(!isFiltered)}
         >
@@ -81,12 +89,15 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
         </thead>
         <tbody>
           {rows.slice(0, most).map((row) => (
-            <Row key={keyOf(row)} row={row} a={a} b={b} names={names} here={here} onGo={go} />
+            <tr key={keyOf(row)} data-row={row.type}>
+              {cellOf(row, 'a')}
+              {cellOf(row, 'b')}
+            </tr>
           ))}
         </tbody>
       </table>
       {rows.length > most && (
-        <button type="button" className={styles.filter} onClick={() => setMost(most + page)}>
+        <button type="button" className={controls.small} onClick={() => setMost(most + page)}>
           Show {Math.min(page, rows.length - most)} more
         </button>
       )}
@@ -94,73 +105,44 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
   )
 }
 
-interface RowProps {
-  readonly row: ComparedRow
-  readonly a: string
-  readonly b: string
-  readonly names: Both<string>
-  readonly here: string
-  readonly onGo: (event: number, branch: string) => void
-}
-
-function Row({ row, a, b, names, here, onGo }: RowProps) {
-  return (
-    <tr data-row={row.type}>
-      {(['a', 'b'] as const).map((side) => {
-        const step = sideOf(row, side)
-        const branch = side === 'a' ? a : b
-        return (
-          <td key={side} data-side={side} data-empty={step === null}>
-            {step === null ? (
-              <span className={styles.none}>not in {names[side]}</span>
-            ) : (
-              <EventButton
-                step={step}
-                type={row.type}
-                name={row.type === 'both' ? 'both' : names[side]}
-                isHere={here === `${branch} ${step.event}`}
-                branch={branch}
-                onGo={onGo}
-              />
-            )}
-          </td>
-        )
-      })}
-    </tr>
-  )
-}
-
-interface EventButtonProps {
-  readonly step: RecordedStep
+interface CellProps {
+  /** Null if the event is not in this branch. */
+  readonly step: RecordedStep | null
   readonly type: ComparedRow['type']
+  readonly side: Side
+  readonly branch: string
   /** The branch's name, shown where the columns are stacked. */
   readonly name: string
   readonly isHere: boolean
-  readonly branch: string
   readonly onGo: (event: number, branch: string) => void
 }
 
 /** Memoized, because a growing branch has hundreds of these. */
-const EventButton = memo(function EventButton(props: EventButtonProps) {
-  const { step, type, name, isHere, branch, onGo } = props
+const Cell = memo(function Cell({ step, type, side, branch, name, isHere, onGo }: CellProps) {
   return (
-    <button
-      type="button"
-      data-event={step.event}
-      aria-current={isHere ? 'step' : undefined}
-      onClick={() => onGo(step.event, branch)}
-    >
-      <span className={styles.number}>
-        {step.event}
-        <small className={styles.whose}>{name}</small>
-      </span>
-      <span>
-        {type !== 'both' && <Diamond />}
-        {type === 'both' ? describeContent(step) : describeStep(step)}
-        {type === 'differs' && <small> different result</small>}
-        {(type === 'onlyA' || type === 'onlyB') && <small> only here</small>}
-      </span>
-    </button>
+    <td data-side={side} data-empty={step === null}>
+      {step === null ? (
+        <span className={styles.none}>not in {name}</span>
+      ) : (
+        <button
+          type="button"
+          data-event={step.event}
+          aria-current={isHere ? 'step' : undefined}
+          onClick={() => onGo(step.event, branch)}
+        >
+          <span className={styles.number}>
+            {step.event}
+            <small className={styles.whose}>{type === 'both' ? 'both' : name}</small>
+          </span>
+          <span>
+            {type !== 'both' && <Diamond />}
+            {type === 'both' ? describeContent(step) : describeStep(step)}
+            {type === 'differs' && <small> different result</small>}
+            {(type === 'onlyA' || type === 'onlyB') && <small> only here</small>}
+          </span>
+        </button>
+      )}
+    </td>
   )
 })
 

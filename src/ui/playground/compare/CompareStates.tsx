@@ -1,5 +1,6 @@
 import { Fragment, type CSSProperties } from 'react'
 
+import controls from '../../parts/Controls.module.css'
 import { Icon } from '../../parts/Icon'
 import { EntryCell } from '../../picture/logs/EntryCell'
 import { Disc } from '../../picture/stage/server/ServerDisc'
@@ -18,9 +19,9 @@ interface CompareStatesProps {
 export function CompareStates({ compared, names }: CompareStatesProps) {
   const { states, ends } = compared
   return (
-    <details className={styles.states} open>
+    <details className={`${controls.fold} ${styles.states}`} open>
       <summary>
-        <h2>Servers</h2> <span>{statesWords(states)}</span>
+        <h2>Servers</h2> <span className="kicker">{statesWords(states)}</span>
       </summary>
       <table aria-label="Servers">
         <thead>

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
+import controls from '../../parts/Controls.module.css'
 import { useStores } from '../../parts/stores'
 import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -30,6 +31,7 @@ export function CompareView() {
   const nameOf = (wanted: string) => branches.find(({ id }) => id === wanted)?.name ?? ''
   const branchSelect = (side: 'a' | 'b', label: string) => (
     <select
+      className="field"
       aria-label={label}
       value={pair[side]}
       onChange={({ target }) => choose({ ...pair, [side]: target.value })}
@@ -45,9 +47,9 @@ export function CompareView() {
     <section className={styles.view} aria-label="Compare" data-tall>
       <div className={styles.choice}>
         {branchSelect('a', 'First branch')}
-        <span className={styles.beside}>and</span>
+        <span className="kicker">and</span>
         {branchSelect('b', 'Second branch')}
-        <button type="button" className={styles.swap} onClick={() => choose({ a: b, b: a })}>
+        <button type="button" className={controls.small} onClick={() => choose({ a: b, b: a })}>
           Swap
         </button>
       </div>
@@ -94,19 +96,23 @@ function Pair({ a, b, names }: PairProps) {
           {headline(compared, names)}
         </p>
         {canSwitch && (
-          <p className={styles.ends}>
-            <button
-              type="button"
-              className="btn"
-              onClick={() => viewStore.setState({ comparedAtEnds: wantsEnds ? [] : [a, b] })}
-            >
-              {wantsEnds ? 'Show both at the same time' : 'Show each at its end'}
-            </button>
-          </p>
+          <button
+            type="button"
+            className="btn"
+            onClick={() => viewStore.setState({ comparedAtEnds: wantsEnds ? [] : [a, b] })}
+          >
+            {wantsEnds ? 'Show both at the same time' : 'Show each at its end'}
+          </button>
         )}
         <div className={styles.sides} role="group" aria-label="Which branch">
           {sides.map(([id, words]) => (
-            <button key={id} type="button" aria-pressed={id === side} onClick={() => setSide(id)}>
+            <button
+              key={id}
+              type="button"
+              className={controls.small}
+              aria-pressed={id === side}
+              onClick={() => setSide(id)}
+            >
               {words}
             </button>
           ))}
@@ -133,7 +139,7 @@ function OtherMoment({ compared: { a, b, ends } }: { readonly compared: Compared
       Compare doesn’t follow the time bar. The sentence below is about event {event}.
       <button
         type="button"
-        className={styles.filter}
+        className={controls.small}
         onClick={() => viewStore.setState({ stage: 'ring' })}
       >
         Show it in the ring

@@ -84,9 +84,10 @@ interface RequestFieldsProps {
 function RequestFields({ asked, onChange }: RequestFieldsProps) {
   const { method } = asked
   const field = (name: 'path' | 'body' | 'header', label: string, example?: string) => (
-    <label data-field={name}>
+    <label className="mono">
       {label}
       <input
+        className="field mono"
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
@@ -99,6 +100,7 @@ function RequestFields({ asked, onChange }: RequestFieldsProps) {
   return (
     <>
       <select
+        className="field mono"
         aria-label="Method"
         value={method}
         onChange={({ target }) => onChange({ method: target.value })}

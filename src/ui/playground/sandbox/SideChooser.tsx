@@ -5,13 +5,14 @@ import { isCut } from '../../../core/server/links'
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import styles from '../../parts/Controls.module.css'
+import type { FormProps } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 
 /** Any partition in two: the user chooses a side for each server, then applies it. */
-export function SideChooser({ onDone }: { readonly onDone: () => void }) {
+export function SideChooser({ onClose }: FormProps) {
   const { cluster, clusterStore } = useStores()
   const { run, problem } = useRequest()
   /** The user's choice before it is applied. Null shows the current partition. */
@@ -24,7 +25,7 @@ export function SideChooser({ onDone }: { readonly onDone: () => void }) {
   const apply = () =>
     run(async () => {
       if (groups !== null) await cluster.request({ type: 'partition', groups })
-      onDone()
+      onClose()
     })
   return (
     <>

@@ -1,4 +1,4 @@
-import { useState, type ComponentType } from 'react'
+import { useState } from 'react'
 
 import { capital, count } from '../../../core/explain/words'
 import { isJoint, serverId, type ServerId } from '../../../core/raft/index'
@@ -19,7 +19,7 @@ import { pageActions } from '../../actions/page-actions'
 import { toolActions, useToolSubject, type ToolSubject } from '../../actions/tool-actions'
 import { usePerform, type Perform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
-import { Dialog, type DialogState } from '../../parts/Dialog'
+import { dialogOf, type FormProps } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -32,31 +32,20 @@ import { SideChooser } from './SideChooser'
 
 // The short forms that the menus of the tools lead to.
 
-export const SidesDialog = dialogOf('Choose sides', SideChooser)
-export const LoadDialog = dialogOf('Load', LoadSection)
-export const NetworkDialog = dialogOf('Delay, loss and copies', NetworkSection)
-export const MembersDialog = dialogOf('Members', MembersSection)
-export const SettingsDialog = dialogOf('Settings', SettingsSection)
-export const DisksDialog = dialogOf('Disk faults', DiskForm)
-
-/** A form calls `onDone` if its result is to be seen behind the dialog. */
-function dialogOf(title: string, Form: ComponentType<{ readonly onDone: () => void }>) {
-  return function ToolDialog(props: DialogState) {
-    return (
-      <Dialog title={title} isNarrow {...props}>
-        <Form onDone={props.onClose} />
-      </Dialog>
-    )
-  }
-}
+export const SidesDialog = dialogOf('Choose sides', SideChooser, { isNarrow: true })
+export const LoadDialog = dialogOf('Load', LoadSection, { isNarrow: true })
+export const NetworkDialog = dialogOf('Delay, loss and copies', NetworkSection, { isNarrow: true })
+export const MembersDialog = dialogOf('Members', MembersSection, { isNarrow: true })
+export const SettingsDialog = dialogOf('Settings', SettingsSection, { isNarrow: true })
+export const DisksDialog = dialogOf('Disk faults', DiskForm, { isNarrow: true })
 
 /** Begins with the selected server, if there is one. */
-function DiskForm({ onDone }: { readonly onDone: () => void }) {
+function DiskForm({ onClose }: FormProps) {
   const { clusterStore, viewStore } = useStores()
   const { perform } = usePerform('notice')
   const performAndShow: Perform = (offer) => {
     perform(offer)
-    if (offer.requests.some(({ type }) => type === 'crash')) onDone()
+    if (offer.requests.some(({ type }) => type === 'crash')) onClose()
   }
   const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
   const [chosen, setChosen] = useState<ServerId | null>(() => {

@@ -28,6 +28,7 @@ export function EmbedCode({ fragment }: { readonly fragment: string }) {
     <div className={styles.embed}>
       <p>Paste this into the HTML of your page or course site.</p>
       <textarea
+        className="field mono"
         aria-label="Code to embed"
         readOnly
         rows={4}

@@ -21,7 +21,7 @@ export async function showRun(
   viewStore.setState({ selection: run.selection, selectionWithoutMenu: run.selection, stage })
   if (compared !== null) {
     viewStore.setState({
-      compared: run.beside?.isFirst ? swapped(compared) : compared,
+      compared: run.beside?.isFirst ? { a: compared.b, b: compared.a } : compared,
       comparedAtEnds: run.beside?.showsEnds ? [compared.a, compared.b] : [],
     })
   }
@@ -42,8 +42,4 @@ export async function openRunFile(
   if (opened.type !== 'refused' && route.page !== 'link') navigate(viewStore, { page: 'sandbox' })
   await showRun(opened, stores)
   if (route.page === 'link' && route.kind !== 'file') navigate(viewStore, { page: 'sandbox' })
-}
-
-function swapped({ a, b }: { readonly a: string; readonly b: string }) {
-  return { a: b, b: a }
 }

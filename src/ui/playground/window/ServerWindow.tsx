@@ -12,10 +12,9 @@ import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { isDown, serverActions } from '../../actions/server-actions'
 import { usePerform } from '../../actions/use-perform'
-import { Problem } from '../../parts/Section'
+import { Problem, TermChip } from '../../parts/Section'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
 import { drawnRole, roleWord } from '../../parts/server/server-view'
-import { useTintOf } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { WorldColours } from '../../parts/TermColours'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -77,16 +76,12 @@ function keepTitle(store: ClusterStore, id: ServerId): () => void {
 }
 
 function Head({ slot }: Pick<SlotProps, 'slot'>) {
-  const tintOf = useTintOf()
-  const term = currentTermOf(slot)
   return (
     <header className={styles.head}>
       <RoleGlyph role={drawnRole(slot)} size={64} />
       <h1>{slot.id}</h1>
       <p>{wordOf(slot)}</p>
-      <span className="chip" data-tint={tintOf(term)}>
-        term {term}
-      </span>
+      <TermChip term={currentTermOf(slot)} />
     </header>
   )
 }
