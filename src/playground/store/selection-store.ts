@@ -28,7 +28,7 @@ export type Speech = 'off' | 'milestones' | 'all'
 
 /** The sections that can be folded. These ids are stored, so they never change. */
 export const foldIds = ['serverActions'] as const
-export type FoldId = (typeof foldIds)[number]
+type FoldId = (typeof foldIds)[number]
 
 /** A place on the stage as a part of its width and height, so that it fits every size of it. */
 export interface Spot {

@@ -33,10 +33,8 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
   const here = useFrameStore(debugStore, ({ moment }) =>
     moment === null ? '' : `${moment.branch} ${moment.event}`,
   )
-  const { a, b, partedAt, parting, comparison } = compared
-  const { isCut } = comparison
+  const { a, b, parting, comparison } = compared
   const rows = comparison.rows.filter((row) => !isFiltered || row.type !== 'both')
-  const cut = [isCut.a ? names.a : '', isCut.b ? names.b : ''].filter((name) => name !== '')
   /** Fixes the compared pair first, because showing another branch would change it. */
   const go = useCallback(
     (event: number, branch: string) => {
@@ -67,12 +65,7 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
         </button>
       </div>
       <p className={styles.note} role="note">
-        {partedAt === null
-          ? 'Each is listed from its first stored event. '
-          : `They split after event ${partedAt}. `}
-        {countWords(comparison, names.a, names.b)}
-        {cut.length > 0 &&
-          ` Only the first ${grouped(maxCompared)} events of ${cut.join(' and ')} are compared.`}
+        {noteOf(compared, names)}
       </p>
       {parting !== null && (
         <button type="button" className={styles.parting} onClick={() => go(parting.event, a)}>
@@ -103,6 +96,19 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
       )}
     </section>
   )
+}
+
+function noteOf({ partedAt, comparison }: Compared, names: Both<string>): string {
+  const start =
+    partedAt === null
+      ? 'Each is listed from its first stored event.'
+      : `They split after event ${partedAt}.`
+  const note = `${start} ${countWords(comparison, names.a, names.b)}`
+  const cut = (['a', 'b'] as const)
+    .filter((side) => comparison.isCut[side])
+    .map((side) => names[side])
+  if (cut.length === 0) return note
+  return `${note} Only the first ${grouped(maxCompared)} events of ${cut.join(' and ')} are compared.`
 }
 
 interface CellProps {
