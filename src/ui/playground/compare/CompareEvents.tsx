@@ -2,7 +2,6 @@ import { memo, useCallback, useState } from 'react'
 
 import { describeStep } from '../../../core/explain/sentences'
 import { grouped } from '../../../core/explain/words'
-import { select } from '../../../playground/store/selection-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import controls from '../../parts/Controls.module.css'
 import { useStores } from '../../parts/stores'
@@ -30,16 +29,13 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
   const { run: going } = useRequest('notice')
   const [isFiltered, setFiltered] = useState(false)
   const [most, setMost] = useState(page)
-  const here = useFrameStore(debugStore, ({ moment }) =>
-    moment === null ? '' : `${moment.branch} ${moment.event}`,
-  )
+  const here = useFrameStore(debugStore, ({ moment }) => moment)
   const { a, b, parting, comparison } = compared
   const rows = comparison.rows.filter((row) => !isFiltered || row.type !== 'both')
   /** Fixes the compared pair first, because showing another branch would change it. */
   const go = useCallback(
     (event: number, branch: string) => {
-      viewStore.setState({ compared: { a, b } })
-      select(viewStore, { type: 'event', event })
+      viewStore.setState({ compared: { a, b }, selection: { type: 'event', event } })
       going(() => cluster.goTo(event, branch))
     },
     [cluster, viewStore, going, a, b],
@@ -47,7 +43,7 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
   function cellOf(row: ComparedRow, column: Side) {
     const step = sideOf(row, column)
     const branch = compared[column]
-    const isHere = step !== null && here === `${branch} ${step.event}`
+    const isHere = here?.branch === branch && here.event === step?.event
     const props = { step, branch, isHere, side: column, name: names[column] }
     return <Cell {...props} type={row.type} onGo={go} />
   }
