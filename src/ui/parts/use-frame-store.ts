@@ -37,11 +37,7 @@ interface Frames {
 const framesOf = new WeakMap<object, Map<number, Frames>>()
 
 /** Follows a store without rendering. All subscribers share one animation frame. */
-export function onFrame<S>(
-  store: ReadableStore<S>,
-  restMs: number,
-  listener: () => void,
-): () => void {
+function onFrame<S>(store: ReadableStore<S>, restMs: number, listener: () => void): () => void {
   const byRest = framesOf.get(store) ?? new Map<number, Frames>()
   framesOf.set(store, byRest)
   const frames = byRest.get(restMs) ?? startFrames(store, restMs)
