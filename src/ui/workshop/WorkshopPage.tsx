@@ -2,10 +2,8 @@ import { useEffect, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 
 import { formatRoute, workshopPage, type WorkshopPage as WorkshopRoute } from '../../route'
+import { Card, ListPage, ListSection, useDone } from '../course/pages/CourseList'
 import courseStyles from '../course/pages/CourseList.module.css'
-import learnStyles from '../course/pages/Learn.module.css'
-import { Icon } from '../parts/Icon'
-import { useStores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
 import { TaskPage } from './TaskPage'
 import styles from './Workshop.module.css'
@@ -48,10 +46,6 @@ function useFailureAfterReload({ task, draft, code }: WorkshopRoute): void {
   }, [task, draft, code])
 }
 
-function useDone(): readonly string[] {
-  return useStore(useStores().viewStore, ({ lessonsDone }) => lessonsDone)
-}
-
 /** Redirects to a task. If the address carries or names code, it saves the code as a draft, and redirects to that. */
 function Forward({ task, code }: { readonly task: Task; readonly code: string | null }) {
   const [problem, setProblem] = useState<string | null>(null)
@@ -69,62 +63,34 @@ function Forward({ task, code }: { readonly task: Task; readonly code: string | 
   return problem !== null && <TaskList>{problem}</TaskList>
 }
 
-interface TaskListProps {
-  /** Why the list is shown instead of what the address names. */
-  readonly children: ReactNode
-}
-
-function TaskList({ children }: TaskListProps) {
-  const done = useDone()
+/** The children say why the list is shown instead of what the address names. */
+function TaskList({ children }: { readonly children: ReactNode }) {
   return (
-    <main className={learnStyles.page}>
-      <div className={`${learnStyles.middle} ${styles.list}`}>
-        {children && (
-          <p role="alert" className={styles.problem}>
-            {children}
-          </p>
-        )}
-        <h1>Write your own Raft</h1>
-        <p className={courseStyles.intro}>
-          Here Raft is your code: about 120 lines of JavaScript. It runs on servers that lose
-          messages and crash. If it goes wrong, you see a short run that shows how.
+    <ListPage>
+      {children && (
+        <p role="alert" className={styles.problem}>
+          {children}
         </p>
-        {Object.entries(parts).map(([part, { title, about }]) => (
-          <section key={part} className={courseStyles.chapter} aria-label={title}>
-            <h2>{title}</h2>
-            <p>{about}</p>
-            <ol className={courseStyles.cards}>
-              {tasks
-                .filter((task) => task.part === part)
-                .map((task) => (
-                  <Card
-                    key={task.name}
-                    task={task}
-                    isDone={done.includes(progressName(task.name))}
-                  />
-                ))}
-            </ol>
-          </section>
-        ))}
-      </div>
-    </main>
-  )
-}
-
-function Card({ task, isDone }: { readonly task: Task; readonly isDone: boolean }) {
-  return (
-    <li>
-      <a className={courseStyles.card} href={addressOf(task.name)}>
-        <span className={courseStyles.note}>
-          {task.note}
-          {isDone && (
-            <span className={courseStyles.done}>
-              <Icon name="ok" /> done
-            </span>
-          )}
-        </span>
-        <strong>{task.title}</strong>
-      </a>
-    </li>
+      )}
+      <h1>Write your own Raft</h1>
+      <p className={courseStyles.intro}>
+        Here Raft is your code: about 120 lines of JavaScript. It runs on servers that lose messages
+        and crash. If it goes wrong, you see a short run that shows how.
+      </p>
+      {Object.entries(parts).map(([part, words]) => (
+        <ListSection key={part} {...words}>
+          {tasks
+            .filter((task) => task.part === part)
+            .map(({ name, note, title }) => (
+              <Card
+                key={name}
+                href={addressOf(name)}
+                mark={progressName(name)}
+                {...{ note, title }}
+              />
+            ))}
+        </ListSection>
+      ))}
+    </ListPage>
   )
 }

@@ -27,10 +27,8 @@ interface Asking {
 interface SheetQuestion extends Question {
   readonly name: string
   readonly step: LessonStep
-  /** Null if the question is about a rule, not about these servers. */
-  readonly world: World | null
-  /** What the clients saw, if the question is about that. It is drawn in place of the servers. */
-  readonly history: ReactNode
+  /** The servers, or what their clients saw if the question is about that. Null if it is about a rule. */
+  readonly figure: ReactNode
 }
 
 /** Prints a practice question and those of the next seeds. */
@@ -62,13 +60,17 @@ export async function printSheet(title: string, lessons: readonly Asking[]): Pro
 async function sheetQuestion({ name, lesson }: Asking): Promise<SheetQuestion> {
   const [step] = lesson.steps
   if (step?.question == null) throw new Error(`${name} asks nothing.`)
-  const question = { ...step.question, name, step, world: null, history: null }
-  if (practiceOf(name) === null) return question
+  const figure = practiceOf(name) === null ? null : await figureOf(lesson, step)
+  return { ...step.question, name, step, figure }
+}
+
+async function figureOf(lesson: Lesson, { parts }: LessonStep): Promise<ReactNode> {
   const { cluster, clusterStore } = (await rehearse(lesson)(0)).stores
   const { world } = clusterStore.getState()
-  if (world === null || !step.parts.has('history')) return { ...question, world }
+  if (world === null) return null
+  if (!parts.has('history')) return serverTable(world, parts)
   const { historyOnPaper } = await import('../../picture/history/SlideHistory')
-  return { ...question, history: await historyOnPaper(cluster, world) }
+  return historyOnPaper(cluster, world)
 }
 
 interface SheetProps {
@@ -81,14 +83,13 @@ function Questions({ title, questions }: SheetProps) {
     <section aria-label="Questions">
       <h1>{title}</h1>
       <p className={styles.name}>Name:</p>
-      {questions.map(({ name, step, text, isBuilt, answers, world, history }, i) => (
+      {questions.map(({ name, step, text, isBuilt, answers, figure }, i) => (
         <article key={name} className={styles.question}>
           <p>
             <b>{i + 1}.</b> {step.say.text} <b>{text}</b> {isBuilt && 'Mark all that apply.'}
           </p>
           <StepCode step={step} />
-          {world !== null && <ServerTable world={world} parts={step.parts} />}
-          {history}
+          {figure}
           <ol data-built={isBuilt}>
             {answers.map((answer, place) => (
               <li key={place}>
@@ -129,13 +130,7 @@ function AnswerKey({ title, questions }: SheetProps) {
   )
 }
 
-function ServerTable({
-  world,
-  parts,
-}: {
-  readonly world: World
-  readonly parts: LessonStep['parts']
-}) {
+function serverTable(world: World, parts: LessonStep['parts']): ReactNode {
   const slots = Object.values(world.servers)
   const length = Math.max(...slots.map((slot) => lastIndex(logOf(slot))))
   const hasTerms = parts.has('terms')

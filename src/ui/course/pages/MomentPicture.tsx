@@ -1,4 +1,4 @@
-import type { CSSProperties } from 'react'
+import type { CSSProperties, RefAttributes } from 'react'
 
 import { queueOf } from '../../../runtime/cluster/paused'
 import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/index'
@@ -28,13 +28,13 @@ export interface CardMoment {
  * A thumbnail of a moment: servers, working links, messages and logs, drawn as in the lesson. It has no writing, which
  * would be too small to read. Empty without a world or calls.
  */
-export function MomentPicture({ world, calls }: CardMoment) {
+export function MomentPicture({ world, calls, ref }: CardMoment & RefAttributes<HTMLSpanElement>) {
   const slots = Object.values(world?.servers ?? {})
   const columns = Math.max(0, ...slots.map((slot) => lastIndex(logOf(slot))))
   const cell = Math.min(22, (height - 8) / slots.length, (width - logsLeft) / columns)
   const used = columns === 0 ? height : logsLeft + columns * cell
   return (
-    <span className={styles.picture} aria-hidden="true">
+    <span ref={ref} className={styles.picture} aria-hidden="true">
       {calls !== undefined && <Calls calls={calls} />}
       <span className={styles.layer} style={{ left: `${(50 * (width - used)) / width}%` }}>
         {world !== null && <Ring world={world} />}

@@ -143,7 +143,8 @@ function ChapterText({
 }
 
 function LessonText({ file }: { readonly file: LessonFile }) {
-  const { lesson, stepAt } = useMemo(() => openLesson(file), [file])
+  const lesson = readLesson(file)
+  const stepAt = useMemo(() => rehearse(lesson), [lesson])
   const sentences = useSentences(lesson, stepAt)
   const steps = lesson.steps.map(({ say }, i) => (
     <div key={i} className={styles.step}>
@@ -182,13 +183,6 @@ function LessonText({ file }: { readonly file: LessonFile }) {
       )}
     </article>
   )
-}
-
-/** No cluster is opened until a step is asked for. */
-function openLesson(file: LessonFile): { lesson: Lesson; stepAt: Rehearsal } {
-  const lesson = readLesson(file)
-  let rehearsal: Rehearsal | undefined
-  return { lesson, stepAt: (step) => (rehearsal ??= rehearse(lesson))(step) }
 }
 
 let sentenceQueue: Promise<unknown> = Promise.resolve()

@@ -3,7 +3,7 @@ import type { Lesson } from '../../../course/lesson/lesson'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { openStores, type Stores } from '../../parts/stores'
 import { stillOf } from '../../picture/slide/still'
-import { isRewind, startLessonRun } from './lesson-run'
+import { isRewind, startLessonRun, type LessonRun } from './lesson-run'
 import { selectionOf } from './targets'
 
 /** The sentences of a step, and stores that draw its picture and never change. */
@@ -23,11 +23,14 @@ export type Rehearsal = (step: number) => Promise<RehearsedStep>
  * `{S1.term}` are those after its motion, are known before the page's servers move. Steps are counted from 0.
  */
 export function rehearse(lesson: Lesson): Rehearsal {
-  const stores = openStores(openSimulatedCluster(emptyHeader), {})
-  const run = startLessonRun(lesson, stores.cluster)
+  // No cluster is opened until a step is asked for.
+  let stores: Stores | undefined
+  let run: LessonRun | undefined
   const cache: Promise<RehearsedStep>[] = []
   const stepAt = (step: number): Promise<RehearsedStep> => (cache[step] ??= play(step))
   async function play(step: number): Promise<RehearsedStep> {
+    stores ??= openStores(openSimulatedCluster(emptyHeader), {})
+    run ??= startLessonRun(lesson, stores.cluster)
     if (step > 0) await stepAt(step - 1)
     const text = await run.show(step)
     const { question = null, look = null } = lesson.steps[step] ?? {}
