@@ -25,7 +25,6 @@ interface CodePaneProps extends TaskCode, Pick<TextEditorProps, 'editor' | 'onOp
   readonly isSaved: boolean | undefined
   readonly result: Result | null
   readonly cursor: MoveCursor | null
-  readonly onLine: (line: number) => void
   /** Shown below the editor. */
   readonly children: ReactNode
 }
@@ -67,9 +66,8 @@ export function CodePane(props: CodePaneProps) {
             ? `Grey lines ran in move ${cursor.number}.`
             : 'Ctrl Enter runs the code. Tab leaves the editor.'}
           {blamedLines.length > 0 && ' Look at ›'}
-          {blamedLines.map((line) => (
-            <CodeLine key={line} ran={text} edited={text} line={line} onLine={props.onLine} />
-          ))}
+          {blamedLines.length > 0 &&
+            cursor?.failure.codeLines.map((line) => <CodeLine key={line} line={line} />)}
         </span>
         {isSaved === true && <span>Saved</span>}
         {isSaved === false && (

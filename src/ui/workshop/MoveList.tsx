@@ -1,4 +1,4 @@
-import { useLayoutEffect } from 'react'
+import { createContext, useContext, useLayoutEffect } from 'react'
 
 import {
   lineOf,
@@ -14,25 +14,11 @@ import { followLine } from './code-marks'
 import type { MoveCursor } from './move-cursor'
 import { sentFields } from './sent-fields'
 
-export interface CodeLines {
-  /** The code that ran. */
-  readonly ran: string
-  /** The code that is in the editor now. */
-  readonly edited: string
-  readonly onLine: (line: number) => void
-}
-
 /** How many moves are listed to each side of the current one. */
 const reach = 100
 
 /** The moves of a run. The current move lists all that its server did. The others list only what it printed. */
-export function MoveList({
-  cursor,
-  lines,
-}: {
-  readonly cursor: MoveCursor
-  readonly lines: CodeLines
-}) {
+export function MoveList({ cursor }: { readonly cursor: MoveCursor }) {
   const { run, failure, number, current, goTo } = cursor
   const from = Math.max(0, number - reach)
   const printed = run.steps.filter(({ type }) => type === 'console')
@@ -66,7 +52,7 @@ export function MoveList({
             {shown.length > 0 && (
               <ul>
                 {shown.map((each) => (
-                  <Step key={each.event} run={run} step={each} lines={lines} />
+                  <Step key={each.event} run={run} step={each} />
                 ))}
               </ul>
             )}
@@ -93,15 +79,7 @@ function isShownElsewhere({ event }: TraceStep, { run, details }: MoveCursor): b
   )
 }
 
-function Step({
-  run,
-  step,
-  lines,
-}: {
-  readonly run: TraceRun
-  readonly step: TraceStep
-  readonly lines: CodeLines
-}) {
+function Step({ run, step }: { readonly run: TraceRun; readonly step: TraceStep }) {
   const { type, message, mark, note, codeLine } = step
   const fieldsOf = ({ sent }: TraceMessage) => sentFields(run.lines[lineOf(sent) - 1] ?? '{}')
   if (type === 'console')
@@ -114,7 +92,7 @@ function Step({
     <li data-mark={mark}>
       {message === null && describeStep(step)}
       {type === 'send' && `${message?.from} sends ${message?.name} to ${message?.to}`}{' '}
-      <CodeLine {...lines} line={codeLine} />
+      <CodeLine line={codeLine} />
       {message !== null && <code>{fieldsOf(message)}</code>}
       {type === 'recv' && message?.request != null && (
         <code>request: {`{ ${fieldsOf(message.request)} }`}</code>
@@ -123,13 +101,12 @@ function Step({
   )
 }
 
+/** The code that ran, the code that is in the editor now, and the way to a line of the editor. */
+export const CodeContext = createContext({ ran: '', edited: '', onLine: (_line: number) => {} })
+
 /** Goes to a line of the code that ran, wherever edits have moved it. A line that was changed has no link. */
-export function CodeLine({
-  ran,
-  edited,
-  line,
-  onLine,
-}: CodeLines & { readonly line: number | null }) {
+export function CodeLine({ line }: { readonly line: number | null }) {
+  const { ran, edited, onLine } = useContext(CodeContext)
   const now = line === null ? null : followLine(ran, edited, line)
   if (now === null) return null
   return (

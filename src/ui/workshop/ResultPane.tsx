@@ -12,30 +12,23 @@ import { useIsPresenting } from '../playground/present/use-full-screen'
 import { TracePresent } from '../judge/TracePresent'
 import { TraceTimeBar } from '../judge/TraceTimeBar'
 import { TraceViews, type ViewName } from '../judge/TraceViews'
-import { CodeLine, MoveList, type CodeLines } from './MoveList'
+import { CodeLine, MoveList } from './MoveList'
 import { Bullets } from './Reference'
 import styles from './Workshop.module.css'
 import type { MoveCursor } from './move-cursor'
-import type { Pass, Result, RunState } from './runs'
+import type { Pass, RunState } from './runs'
 import { addressOf, tasks, type TaskCode } from './tasks'
+
+const stateIcons = { passed: 'ok', failed: 'bad', none: 'warn' } as const
 
 interface ResultPaneProps extends TaskCode, Pick<RunState, 'progress' | 'result'> {
   readonly cursor: MoveCursor | null
   /** Shown below the verdict. */
   readonly children?: ReactNode
-  readonly onLine: (line: number) => void
 }
 
 /** Shows the progress of a search, and then its verdict with the run that failed. */
-export function ResultPane({
-  task,
-  text,
-  progress,
-  result,
-  cursor,
-  onLine,
-  children,
-}: ResultPaneProps) {
+export function ResultPane({ task, text, progress, result, cursor, children }: ResultPaneProps) {
   if (progress !== null) return <Searching {...progress} />
   if (result === null)
     return (
@@ -43,21 +36,28 @@ export function ResultPane({
         Press Run to try this code on up to {seedCount} clusters that lose and delay messages.
       </p>
     )
-  const lines = { ran: result.code, edited: text, onLine }
   const isStale = result.code !== text
   const next = tasks[tasks.indexOf(task) + 1]
   return (
     <>
       <section className={`${traceStyles.prose} ${styles.verdict}`} aria-label="Verdict">
-        <Headline result={result} isStale={isStale} />
+        <h2
+          className={styles.headline}
+          data-state={isStale ? 'stale' : result.state}
+          data-testid="workshop-verdict"
+        >
+          <Icon name={stateIcons[result.state]} />
+          {result.title}
+          {isStale && <small>Before your last edit. Run it again.</small>}
+        </h2>
         {cursor === null ? (
           <p>
-            {result.text} <CodeLine {...lines} line={result.codeLine} />
+            {result.text} <CodeLine line={result.codeLine} />
           </p>
         ) : (
-          <Mistake cursor={cursor} lines={lines} showsCause={task.part !== 'fix'} />
+          <Mistake cursor={cursor} showsCause={task.part !== 'fix'} />
         )}
-        {result.pass !== undefined && <PassDetails pass={result.pass} lines={lines} />}
+        {result.pass !== undefined && <PassDetails {...result.pass} />}
         {result.state === 'passed' && !isStale && next !== undefined && (
           <div className={traceStyles.buttons}>
             <a className="btn" href={addressOf(next.name)}>
@@ -67,19 +67,18 @@ export function ResultPane({
         )}
       </section>
       {children}
-      {cursor !== null && <FailedRun cursor={cursor} lines={lines} hasLogs={task.stage > 1} />}
+      {cursor !== null && <FailedRun cursor={cursor} hasLogs={task.stage > 1} />}
     </>
   )
 }
 
 interface MistakeProps {
   readonly cursor: MoveCursor
-  readonly lines: CodeLines
   readonly showsCause: boolean
 }
 
 /** What went wrong and in which line, the harm that it did, and the rule. */
-function Mistake({ cursor: { failure, scale, goTo }, lines, showsCause }: MistakeProps) {
+function Mistake({ cursor: { failure, scale, goTo }, showsCause }: MistakeProps) {
   const { text, moves, codeLine, harm, why } = failure
   const moveButton = (move: number, words: string) => (
     <button type="button" className={styles.moveLink} onClick={() => goTo(scale.eventOf(move))}>
@@ -89,7 +88,7 @@ function Mistake({ cursor: { failure, scale, goTo }, lines, showsCause }: Mistak
   return (
     <>
       <p>
-        {moveButton(moves, `Move ${moves}`)}: {text} <CodeLine {...lines} line={codeLine} />
+        {moveButton(moves, `Move ${moves}`)}: {text} <CodeLine line={codeLine} />
       </p>
       {harm !== null && (
         <p>
@@ -118,13 +117,7 @@ function Mistake({ cursor: { failure, scale, goTo }, lines, showsCause }: Mistak
   )
 }
 
-function PassDetails({
-  pass: { notes, missed, reached },
-  lines,
-}: {
-  readonly pass: Pass
-  readonly lines: CodeLines
-}) {
+function PassDetails({ notes, missed, reached }: Pass) {
   return (
     <>
       {notes.length > 0 && (
@@ -133,7 +126,7 @@ function PassDetails({
           <ul className={styles.bullets} aria-label="Notes">
             {notes.map(({ text, codeLine }) => (
               <li key={text}>
-                {text} <CodeLine {...lines} line={codeLine} />
+                {text} <CodeLine line={codeLine} />
               </li>
             ))}
           </ul>
@@ -169,35 +162,12 @@ function Searching({ phase, passed, isReplay }: NonNullable<RunState['progress']
   )
 }
 
-const stateIcons = { passed: 'ok', failed: 'bad', none: 'warn' } as const
-
-function Headline({
-  result: { state, title },
-  isStale,
-}: {
-  readonly result: Result
-  readonly isStale: boolean
-}) {
-  return (
-    <h2
-      className={styles.headline}
-      data-state={isStale ? 'stale' : state}
-      data-testid="workshop-verdict"
-    >
-      <Icon name={stateIcons[state]} />
-      {title}
-      {isStale && <small>Before your last edit. Run it again.</small>}
-    </h2>
-  )
-}
-
 interface FailedRunProps {
   readonly cursor: MoveCursor
-  readonly lines: CodeLines
   readonly hasLogs: boolean
 }
 
-function FailedRun({ cursor, lines, hasLogs }: FailedRunProps) {
+function FailedRun({ cursor, hasLogs }: FailedRunProps) {
   const [view, setView] = useState<ViewName>('ring')
   const views = <TraceViews cursor={cursor} view={view} onChoose={setView} />
   const logs = hasLogs && <TraceLogs cursor={cursor} />
@@ -210,7 +180,7 @@ function FailedRun({ cursor, lines, hasLogs }: FailedRunProps) {
         <>
           <div className={styles.failure} data-view={view}>
             <div className={`${traceStyles.main} ${styles.picture}`}>{views}</div>
-            <MoveList cursor={cursor} lines={lines} />
+            <MoveList cursor={cursor} />
             {logs}
           </div>
           <TraceTimeBar cursor={cursor} />

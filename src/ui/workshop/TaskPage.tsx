@@ -15,6 +15,7 @@ import { useMedia } from '../parts/use-media'
 import { Api, TaskRules } from './Reference'
 import { CodePane } from './CodePane'
 import { FileMenu } from './FileMenu'
+import { CodeContext } from './MoveList'
 import { ResultPane } from './ResultPane'
 import { Variables } from './Variables'
 import styles from './Workshop.module.css'
@@ -47,11 +48,11 @@ interface TaskPageProps {
 export function TaskPage({ task, draftId }: TaskPageProps) {
   const { code, isSaved, ...source } = openedCode(task, draftId, useStore(drafts.store))
   const isWide = useMedia('(min-width: 960px)')
-  const [chosen, setTab] = useState(() => firstTab(code, hasResult(code)))
-  const tab = isWide && chosen === 'code' ? 'result' : chosen
-  const [editor, setEditor] = useState<EditorView | null>(null)
   const { run, ...outcome } = useRun(code, () => setTab('result'))
   const { progress, result, cursor } = outcome
+  const [chosen, setTab] = useState(() => firstTab(code, result !== null))
+  const tab = isWide && chosen === 'code' ? 'result' : chosen
+  const [editor, setEditor] = useState<EditorView | null>(null)
 
   function showLine(line: number): void {
     flushSync(() => setTab('code'))
@@ -79,44 +80,40 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
       </PageBar>
       <Brief {...code} {...source} />
       {!isWide && tabList}
-      <CodePane
-        {...code}
-        isSaved={isSaved}
-        editor={editor}
-        {...outcome}
-        isShown={isWide || tab === 'code'}
-        onOpen={setEditor}
-        onLine={showLine}
-      >
-        {isWide && variables}
-      </CodePane>
-      {isWide && tabList}
-      <div
-        id="pane-panel"
-        role="tabpanel"
-        tabIndex={0}
-        aria-labelledby={`pane-${tab}`}
-        className={styles.pane}
-        key={tab}
-      >
-        {tab === 'result' && (
-          <ResultPane {...code} {...outcome} onLine={showLine}>
-            {!isWide && variables}
-          </ResultPane>
-        )}
-        {tab === 'task' && <TaskRules task={task} />}
-        {tab === 'api' && <Api />}
-      </div>
+      <CodeContext value={{ ran: result?.code ?? '', edited: code.text, onLine: showLine }}>
+        <CodePane
+          {...code}
+          isSaved={isSaved}
+          editor={editor}
+          {...outcome}
+          isShown={isWide || tab === 'code'}
+          onOpen={setEditor}
+        >
+          {isWide && variables}
+        </CodePane>
+        {isWide && tabList}
+        <div
+          id="pane-panel"
+          role="tabpanel"
+          tabIndex={0}
+          aria-labelledby={`pane-${tab}`}
+          className={styles.pane}
+          key={tab}
+        >
+          {tab === 'result' && (
+            <ResultPane {...code} {...outcome}>
+              {!isWide && variables}
+            </ResultPane>
+          )}
+          {tab === 'task' && <TaskRules task={task} />}
+          {tab === 'api' && <Api />}
+        </div>
+      </CodeContext>
       <p role="status" className="vh">
         {result && `${result.title}. ${result.text}`}
       </p>
     </main>
   )
-}
-
-function hasResult({ task, id }: TaskCode): boolean {
-  const { result } = runStore.getState()[draftKey(task.name, id)] ?? notRun
-  return result !== null
 }
 
 function RunButton({

@@ -356,7 +356,6 @@ it.each([
     progress: { phase, isReplay, passed: 12 },
     result: null,
     cursor: null,
-    onLine() {},
   })
   await openApp('#/learn/workshop', { only })
   await seesTexts('label', [text])
