@@ -19,7 +19,7 @@ import type { RecordedStep } from '../../core/world/recorded-step'
 import type { InFlight, LostMessage, ServerSlot, World } from '../../core/world/world'
 import { defaultScenarioOptions } from '../../runtime/scenario/language/options'
 import type { PicturePart } from '../../runtime/scenario/language/picture-parts'
-import { declaredClient, type Target } from '../../runtime/scenario/language/syntax'
+import { declaredClient, lineWith, type Target } from '../../runtime/scenario/language/syntax'
 import { emptyLeader, firstWorld, progressOf } from '../../runtime/scenario/run/first-world'
 
 /**
@@ -91,11 +91,8 @@ export interface Scene {
 
 /** For each step, the scenes of its frames. */
 export function scenesOf({ servers, steps }: Recording): readonly (readonly Scene[])[] {
-  const statement = { type: 'cluster', servers } as const
-  const blank = firstWorld(
-    { lines: [{ number: 1, statement, columns: [], comment: null }] },
-    defaultScenarioOptions,
-  )
+  const lines = [lineWith({ type: 'cluster', servers })]
+  const blank = firstWorld({ lines }, defaultScenarioOptions)
   let world = blank
   let recent: Scene['recent'] = []
   return steps.map(({ frames }) =>

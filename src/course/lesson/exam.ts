@@ -1,4 +1,5 @@
 import { seedOf } from '../../core/lib/seed-of'
+import { statementsOf } from '../../runtime/scenario/language/syntax'
 import { createRandom, type Random } from '../practice/exercise'
 import { practiceName, type Practice } from '../practice/practice'
 import { practiceText } from '../practice/practice-text'
@@ -136,9 +137,7 @@ function examQuestion(
   const lesson = readLesson({ name, text })
   const question = lesson.steps[0]?.question
   if (question == null) throw new Error(`${name} asks nothing.`)
-  const written = lesson.scenario.lines.flatMap(({ statement }) =>
-    statement?.type === 'right' || statement?.type === 'wrong' ? [statement.answer] : [],
-  )
+  const written = statementsOf(lesson.scenario, 'right', 'wrong').map(({ answer }) => answer)
   const inOrder = question.answers.toSorted(
     (a, b) => written.indexOf(a.answer) - written.indexOf(b.answer),
   )

@@ -1,5 +1,5 @@
 import type { PicturePart } from '../../runtime/scenario/language/picture-parts'
-import type { Scenario, Statement } from '../../runtime/scenario/language/syntax'
+import { statementsOf, type Scenario, type Statement } from '../../runtime/scenario/language/syntax'
 
 /**
  * The parts that 0.2.0 drew by itself, for a lesson that may have been written for it. That version had no `show`
@@ -8,45 +8,29 @@ import type { Scenario, Statement } from '../../runtime/scenario/language/syntax
  */
 export function legacyParts(scenario: Scenario): readonly PicturePart[] {
   if (!isLegacyText(scenario)) return []
-  const statements = scenario.lines.flatMap(({ statement }) => statement ?? [])
   const parts: PicturePart[] = []
-  if (hasSeveralServers(statements)) parts.push('tally')
-  if (mentionsIndexes(statements)) parts.push('indexes')
+  const servers = statementsOf(scenario, 'cluster', 'spare').flatMap((each) => each.servers)
+  const sentences = statementsOf(scenario, 'say', 'ask')
+  if (servers.length > 1) parts.push('tally')
+  if (sentences.some(({ text }) => /nextIndex|matchIndex/u.test(text))) parts.push('indexes')
   // The picture has room for only one of these two.
-  if (needsHistory(statements)) parts.push('history')
-  else if (needsFutures(statements)) parts.push('futures')
+  if (needsHistory(scenario)) parts.push('history')
+  else if (needsFutures(statementsOf(scenario, 'say', 'look'))) parts.push('futures')
   return parts
 }
 
-const newerLines: ReadonlySet<Statement['type']> = new Set(['show', 'hide', 'step', 'skip', 'pick'])
-
 /** Whether a text has none of the lines that were added after 0.2.0. */
-export function isLegacyText({ lines }: Scenario): boolean {
-  return lines.every(({ statement }) => statement === null || !newerLines.has(statement.type))
-}
-
-function hasSeveralServers(statements: readonly Statement[]): boolean {
-  const servers = statements.flatMap((each) =>
-    each.type === 'cluster' || each.type === 'spare' ? each.servers : [],
-  )
-  return servers.length > 1
-}
-
-function mentionsIndexes(statements: readonly Statement[]): boolean {
-  return statements.some(
-    (each) =>
-      (each.type === 'say' || each.type === 'ask') && /nextIndex|matchIndex/u.test(each.text),
-  )
+export function isLegacyText(scenario: Scenario): boolean {
+  return statementsOf(scenario, 'show', 'hide', 'step', 'skip', 'pick').length === 0
 }
 
 /** Clients read or retry, and the few servers leave room for their history. A puzzle needs that room for its moves. */
-function needsHistory(statements: readonly Statement[]): boolean {
-  const isPuzzle = statements.some((each) => each.type === 'goal')
-  const isSmall = statements.some((each) => each.type === 'cluster' && each.servers.length <= 3)
-  const readsOrRetries = statements.some(
-    (each) => each.type === 'read' || (each.type === 'write' && each.seq !== null),
-  )
-  return !isPuzzle && isSmall && readsOrRetries
+function needsHistory(scenario: Scenario): boolean {
+  const isPuzzle = statementsOf(scenario, 'goal').length > 0
+  const isSmall = statementsOf(scenario, 'cluster').some(({ servers }) => servers.length <= 3)
+  const reads = statementsOf(scenario, 'read').length > 0
+  const retries = statementsOf(scenario, 'write').some(({ seq }) => seq !== null)
+  return !isPuzzle && isSmall && (reads || retries)
 }
 
 /** A sentence speaks of random futures, and the first step looks at the entry that they are about. */

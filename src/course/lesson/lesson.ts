@@ -12,8 +12,8 @@ import { parseScenario } from '../../runtime/scenario/language/parse'
 import { nameOfCode } from '../../runtime/scenario/language/pattern'
 import type { ScenarioError } from '../../runtime/scenario/language/reading'
 import {
-  defaultInitialServer,
-  initialServer,
+  initialStateOf,
+  statementsOf,
   type InitialServer,
   type LogAnswer,
   type Scenario,
@@ -144,38 +144,26 @@ export function parseLesson(text: string): Lesson | readonly ScenarioError[] {
   return { ...headOf(scenario), scenario, opening, steps, goal: goalOf(scenario) }
 }
 
-function headOf({ lines }: Scenario): LessonHead {
+function headOf(scenario: Scenario): LessonHead {
   const head = { title: 'A lesson', about: '', level: 1, minutes: 3, source: '' }
-  let pace: number | null = null
-  for (const { statement } of lines) {
-    if (statement?.type === 'title' || statement?.type === 'about' || statement?.type === 'source')
-      head[statement.type] = statement.text
-    if (statement?.type === 'level' || statement?.type === 'minutes')
-      head[statement.type] = statement.count
-    if (statement?.type === 'pace') pace = statement.count
-  }
-  return { ...head, pace }
+  for (const { type, text } of statementsOf(scenario, 'title', 'about', 'source')) head[type] = text
+  for (const { type, count } of statementsOf(scenario, 'level', 'minutes')) head[type] = count
+  return { ...head, pace: statementsOf(scenario, 'pace').at(-1)?.count ?? null }
 }
 
 /** Null unless the scenario has a `goal` line. */
-export function goalOf({ lines }: Scenario): Goal | null {
-  let goal: Condition | null = null
-  const lost: Condition[] = []
-  const counts: { par?: number; mostMoves: number } = { mostMoves: Infinity }
-  for (const { statement } of lines) {
-    if (statement?.type === 'par') counts.par = statement.count
-    if (statement?.type === 'moves') counts.mostMoves = statement.count
-    if (statement?.type !== 'goal' && statement?.type !== 'lost') continue
-    const parsed = parsePredicate(statement.condition, invariantNames)
-    if (parsed.type !== 'parsed') continue
-    const condition = { text: statement.text, condition: parsed.predicate }
-    if (statement.type === 'goal') goal = condition
-    else lost.push(condition)
-  }
-  const hints = lines.flatMap(({ statement }) =>
-    statement?.type === 'hint' ? [statement.text] : [],
-  )
-  return goal && { ...goal, lost, hints, ...counts }
+export function goalOf(scenario: Scenario): Goal | null {
+  const conditions = (type: 'goal' | 'lost') =>
+    statementsOf(scenario, type).flatMap(({ text, condition }) => {
+      const parsed = parsePredicate(condition, invariantNames)
+      return parsed.type === 'parsed' ? [{ text, condition: parsed.predicate }] : []
+    })
+  const goal = conditions('goal').at(-1)
+  if (goal === undefined) return null
+  const par = statementsOf(scenario, 'par').at(-1)?.count
+  const mostMoves = statementsOf(scenario, 'moves').at(-1)?.count ?? Infinity
+  const hints = statementsOf(scenario, 'hint').map(({ text }) => text)
+  return { ...goal, lost: conditions('lost'), hints, mostMoves, ...(par !== undefined && { par }) }
 }
 
 function stepsOf(scenario: Scenario): readonly LessonStep[] {
@@ -317,14 +305,10 @@ function withLine(step: LessonStep, line: ScenarioLine): LessonStep {
 }
 
 /** The servers of a scenario as they begin. */
-export function serversOf({
-  lines,
-}: Scenario): readonly (InitialServer & { readonly id: ServerId })[] {
-  const servers = new Map<ServerId, InitialServer>()
-  for (const { statement } of lines) {
-    if (statement?.type === 'cluster' || statement?.type === 'spare')
-      for (const server of statement.servers) servers.set(server, defaultInitialServer)
-    if (statement?.type === 'node') servers.set(statement.server, initialServer(statement.settings))
-  }
-  return [...servers].map(([id, initial]) => ({ id, ...initial }))
+export function serversOf(
+  scenario: Scenario,
+): readonly (InitialServer & { readonly id: ServerId })[] {
+  return statementsOf(scenario, 'cluster', 'spare')
+    .flatMap(({ servers }) => servers)
+    .map((id) => ({ id, ...initialStateOf(scenario, id) }))
 }

@@ -7,7 +7,7 @@ import type { RecordedStep } from '../../core/world/recorded-step'
 import { whyNotDelivered } from '../../core/world/next-events'
 import type { Request } from '../../core/world/request'
 import type { InFlight, ServerSlot, World } from '../../core/world/world'
-import { clientOf, learner } from '../../runtime/scenario/language/syntax'
+import { clientOf, learner, statementsOf } from '../../runtime/scenario/language/syntax'
 import { faultOf } from '../../runtime/scenario/run/run-action'
 import type { Lesson } from './lesson'
 
@@ -62,16 +62,14 @@ export function serverMoves(slot: ServerSlot, lesson: Lesson): readonly BoardMov
     moves.push(move('p', `Put to ${server}`, { ...put, server, mode: null, as: null }))
   }
   // A disk fails, and a client retries, only as in the puzzle's solution.
-  const solution = lesson.steps.flatMap(({ lines }) =>
-    lines.flatMap((line) => line.statement ?? []),
-  )
-  const [fault] = solution.flatMap((each) => (each.type === 'crash' && faultOf(each.faults)) || [])
+  const solution = { lines: lesson.steps.flatMap(({ lines }) => lines) }
+  const [fault] = statementsOf(solution, 'crash').flatMap(({ faults }) => faultOf(faults) ?? [])
   if (fault !== undefined) {
     const damage = fault.type === 'loseVote' ? 'lose its vote' : 'damage its disk'
     moves.push(move('f', `Crash and ${damage}`, { type: 'crash', server, fault }))
   }
-  const retry = solution.find((each) => each.type === 'write' && each.seq !== null)
-  if (isLeader && retry?.type === 'write' && retry.seq !== null) {
+  const retry = statementsOf(solution, 'write').find(({ seq }) => seq !== null)
+  if (isLeader && retry?.seq != null) {
     const as = { client: clientOf(retry.name), serial: retry.seq }
     moves.push(move('a', `Retry at ${server}`, { ...retry.operation, server, mode: null, as }))
   }
@@ -103,21 +101,14 @@ export function numberWrite(request: Request, lesson: Lesson, run: PlayedRun): R
 
 /** Such a puzzle may count on a put whose value is its index. */
 function asksForValues({ scenario }: Lesson): boolean {
-  return scenario.lines.some(
-    ({ statement }) =>
-      statement !== null && 'condition' in statement && /\bkv\b/iu.test(statement.condition),
-  )
+  return statementsOf(scenario, 'goal', 'lost').some(({ condition }) => /\bkv\b/iu.test(condition))
 }
 
 /** No request before the first picture has a higher serial number of the learner's. It need not be in a log any more. */
 function serialsInOpening({ opening }: Lesson): number {
-  return opening.reduce(
-    (last, { statement }) =>
-      statement !== null && 'seq' in statement && clientOf(statement.name) === learner
-        ? Math.max(last + 1, statement.seq ?? 0)
-        : last,
-    0,
-  )
+  return statementsOf({ lines: opening }, 'read', 'write')
+    .filter(({ name, seq }) => seq !== undefined && clientOf(name) === learner)
+    .reduce((last, { seq }) => Math.max(last + 1, seq ?? 0), 0)
 }
 
 function commandsIn({ start, steps }: PlayedRun): readonly OperationCommand[] {

@@ -6,7 +6,7 @@ import type { Request } from '../../core/world/request'
 import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
 import type { Predicate } from '../../core/world/predicate/predicate'
 import type { World } from '../../core/world/world'
-import { requestReader } from '../../runtime/scenario/from-run/requests-in'
+import { requestReader, requestsOfRun } from '../../runtime/scenario/from-run/requests-in'
 import type { Goal, Lesson } from './lesson'
 
 /** How far a run has brought the learner. */
@@ -67,17 +67,9 @@ export function progressIn(
     : progress
 }
 
-/** The event before each single action of a run. Messages in a row count as one move, but each is an action. */
-export function eventsBeforeActions(
-  start: World,
-  steps: readonly RecordedStep[],
-): readonly number[] {
-  const requestsIn = requestReader()
-  return steps.flatMap((step, i) =>
-    requestsIn(step, steps[i - 1]?.applied.world ?? start)
-      .filter(isMove)
-      .map(() => step.event - 1),
-  )
+/** Each single action of a run. Messages in a row count as one move, but each is an action. */
+export function actionsIn(start: World, steps: readonly RecordedStep[]) {
+  return requestsOfRun(start, steps).filter(({ request }) => isMove(request))
 }
 
 /** Whether a condition holds at the start or after any step, also in the middle of a server's action. */
@@ -127,7 +119,7 @@ function isMidAction({ disk, servers }: World): boolean {
   )
 }
 
-export function isMove({ type }: Request): boolean {
+function isMove({ type }: Request): boolean {
   return !free.has(type)
 }
 

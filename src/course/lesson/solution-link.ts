@@ -3,9 +3,8 @@ import type { RecordedStep } from '../../core/world/recorded-step'
 import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import { formatLink } from '../../route'
-import { requestReader } from '../../runtime/scenario/from-run/requests-in'
 import type { Lesson } from './lesson'
-import { isMove } from './puzzle'
+import { actionsIn } from './puzzle'
 import { boardMoves } from './puzzle-moves'
 
 /*
@@ -27,17 +26,11 @@ export function codesIn(
   start: World,
   steps: readonly RecordedStep[],
 ): readonly string[] | null {
-  const requestsIn = requestReader()
-  const codes: string[] = []
-  for (const [i, step] of steps.entries()) {
-    const before = steps[i - 1]?.applied.world ?? start
-    for (const made of requestsIn(step, before).filter(isMove)) {
-      const move = boardMoves(before, lesson).find(({ request }) => isSameMove(request, made))
-      if (move === undefined) return null
-      codes.push(move.code)
-    }
-  }
-  return codes.length > maxCodes ? null : codes
+  const codes = actionsIn(start, steps).map(
+    ({ request: made, before }) =>
+      boardMoves(before, lesson).find(({ request }) => isSameMove(request, made))?.code,
+  )
+  return codes.length <= maxCodes && codes.every((code) => code !== undefined) ? codes : null
 }
 
 /** A write's client, serial number and value don't matter. */

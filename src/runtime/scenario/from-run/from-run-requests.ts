@@ -6,7 +6,7 @@ import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import type { Read, Registration, Write } from '../language/syntax'
 import type { TextWriter } from './from-run-texts'
-import { askedWith, requestsIn } from './requests-in'
+import { askedWith, requestsOfRun } from './requests-in'
 
 /**
  * Names the requests of a run as scenarios do, and knows which serial numbers are the default ones.
@@ -59,14 +59,10 @@ export function createRequestWriter(texts: TextWriter): RequestWriter {
         const name = clientName(client)
         if (!hadSession.has(name)) hadSession.set(name, hasSession)
       }
-      let before = first
-      for (const step of steps) {
-        for (const request of requestsIn(step, before)) {
-          const asked = askedWith(request, before) ?? request
-          if (asked.type === 'register') meet(asked.client, false)
-          if ('mode' in asked && asked.as !== null) meet(asked.as.client, true)
-        }
-        before = step.applied.world
+      for (const { request, before } of requestsOfRun(first, steps)) {
+        const asked = askedWith(request, before) ?? request
+        if (asked.type === 'register') meet(asked.client, false)
+        if ('mode' in asked && asked.as !== null) meet(asked.as.client, true)
       }
       return [...hadSession].flatMap(([client, hasSession]) => (hasSession ? [client] : []))
     },

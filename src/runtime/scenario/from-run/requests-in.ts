@@ -51,6 +51,15 @@ export function requestReader(): typeof requestsIn {
   }
 }
 
+/** Each request of a run from `start`, with the event of its step and the world before that. */
+export function requestsOfRun(start: World, steps: readonly RecordedStep[]) {
+  const requestsOf = requestReader()
+  return steps.flatMap((step, i) => {
+    const before = steps[i - 1]?.applied.world ?? start
+    return requestsOf(step, before).map((request) => ({ request, event: step.event, before }))
+  })
+}
+
 /** Whether a server has just been started to be added, and the leader has not been asked yet. */
 type IsNewcomer = (server: ServerId) => boolean
 

@@ -36,7 +36,7 @@ export async function scenarioOf(
     replayTo(run, first, first.count + maxEvents, (step) => steps.push(step)),
   )
   const paper = await writeCommands(first, steps, breathe)
-  if (paper.isStopped() || paper.checkpoints.at(-1)?.event !== lastEventOf(run))
+  if (paper.isStopped || paper.checkpoints.at(-1)?.event !== lastEventOf(run))
     return withRecording(paper, run)
   const expected = looksOf(end).map((look) => ['expect', ...expectWords(look)].join(' '))
   return scenarioWith([...paper.notes], [...paper.lines, '', ...expected])

@@ -8,14 +8,14 @@ import type { MessageId } from '../../../core/server/messages'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
 import { settingsBetween } from '../language/options'
-import type { ScenarioLine, Statement } from '../language/syntax'
+import { lineWith, type ScenarioLine, type Statement } from '../language/syntax'
 import { scenarioHeader } from '../run/first-world'
 import { startScenario, type RunningScenario } from '../run/run'
 import { counterpartOf } from './counterpart'
 import { differences } from './from-run-expect'
 import { headOf } from './from-run-head'
 import { isUnsaidFault, lineOf } from './from-run-lines'
-import { createPaper, type Paper } from './from-run-paper'
+import { Paper } from './from-run-paper'
 import { createRequestWriter, type RequestWriter } from './from-run-requests'
 import { createTextWriter } from './from-run-texts'
 import { isCommandCutOff, requestReader } from './requests-in'
@@ -29,8 +29,8 @@ export async function writeCommands(
   steps: readonly RecordedStep[],
   breathe: (part: number) => Promise<void>,
 ): Promise<Paper> {
-  const paper = createPaper()
-  const texts = createTextWriter(paper.note)
+  const paper = new Paper()
+  const texts = createTextWriter((note) => paper.notes.add(note))
   const head = headOf(first, steps, texts)
   const cluster = openSimulatedCluster(scenarioHeader)
   const requests = createRequestWriter(texts)
@@ -50,7 +50,7 @@ export async function writeCommands(
     paper.checkpoint(first.count)
     if (head.whyNot !== null) paper.stop(head.whyNot)
     for (const [i, step] of steps.entries()) {
-      if (paper.isStopped()) break
+      if (paper.isStopped) break
       if (i % stepsABreath === 0) await breathe(i / steps.length)
       const length = paper.lines.length
       for (const request of read(step, writing.before)) await writeRequest(writing, request, step)
@@ -83,7 +83,7 @@ interface Writing {
 
 /** Notes a checkpoint if the lines lead to the recorded state. They end at a difference that `counts`. */
 function compare({ paper, running, before }: Writing, counts: (word: string) => boolean): void {
-  if (paper.isStopped()) return
+  if (paper.isStopped) return
   const words = differences(before, stageWorld(running))
   const word = words.find(counts)
   if (words.length === 0) paper.checkpoint(before.count)
@@ -136,7 +136,7 @@ async function writeWait(writing: Writing, { applied }: RecordedStep): Promise<v
   const duration = isByHand ? writing.passed : Math.floor(writing.passed / 1000) * 1000
   if (duration <= 0) return
   writing.passed -= duration
-  for (let left = duration; left > 0 && !writing.paper.isStopped(); left -= maxAtOnce)
+  for (let left = duration; left > 0 && !writing.paper.isStopped; left -= maxAtOnce)
     await write(writing, { type: 'wait', duration: micros(Math.min(left, maxAtOnce)) })
 }
 
@@ -152,7 +152,7 @@ function statementFor(writing: Writing, request: Request, step: RecordedStep): S
     case 'disk': {
       const { server, isFull, delayMs } = request
       if (delayMs > 0)
-        writing.paper.note(
+        writing.paper.notes.add(
           `The disk of ${server} was slow in the run. The writes of commands take no time.`,
         )
       const wasFull = world.servers[server]?.diskSetting?.isFull === true
@@ -243,11 +243,7 @@ function declaredLines(
   const asking = clients.map((name): Statement => {
     return { type: 'read', name, key: 'x', server: serverId('S1'), mode: null }
   })
-  return [...statements, ...asking].map(lineWith)
-}
-
-function lineWith(statement: Statement): ScenarioLine {
-  return { number: 1, statement, columns: [], comment: null }
+  return [...statements, ...asking].map((statement) => lineWith(statement))
 }
 
 function stageWorld(running: RunningScenario): World {

@@ -8,7 +8,6 @@ import {
   readLink,
   readServer,
   readServerName,
-  readServers,
   serverNamesIn,
   thousandthsFrom,
   wholeFrom,
@@ -17,6 +16,7 @@ import {
   blame,
   expected,
   hasMore,
+  mapped,
   offer,
   take,
   takeAllAs,
@@ -30,7 +30,7 @@ import { wordFaults, type DiskFault, type Statement } from './syntax'
 import { shown, split, splitOnce, type Word } from './words'
 
 /** `cluster S1 S2 S3`, `spare S4 S5`: introduce the servers that other lines name. */
-export function parseServers(reading: Reading, type: 'cluster' | 'spare'): Statement | undefined {
+export function parseServers(type: 'cluster' | 'spare', reading: Reading): Statement | undefined {
   const { known } = reading
   const all = type === 'cluster' ? new Set<ServerId>() : (known.servers ?? new Set())
   if (type === 'cluster') known.servers ??= all
@@ -69,17 +69,10 @@ function nameOf(next: ReturnType<typeof nextAfter>): readonly ServerId[] {
 }
 
 /** `conf S1 S1,S2,S3,S4` */
-export function parseChange(reading: Reading, type: 'conf' | 'joint'): Statement | undefined {
+export function parseChange(type: 'conf' | 'joint', reading: Reading): Statement | undefined {
   const server = takeAs(reading, readServer)
   const voters = distinct(reading, takeWords(reading).flatMap(serverNamesIn), readServer)
   return server && voters && { type, server, voters }
-}
-
-/** `setconf S3,S4 S1,S2,S3,S4` */
-export function parseSetConfiguration(reading: Reading): Statement | undefined {
-  const servers = takeAs(reading, readServers)
-  const voters = takeAs(reading, readServers)
-  return servers && voters && { type: 'setconf', servers, voters }
 }
 
 /** `crash S2 lose=1 losevote`, `crash S2 erase`, `crash S2 tear` */
@@ -92,13 +85,7 @@ export function parseCrash(reading: Reading): Statement | undefined {
 }
 
 /** `disk S1 full`, `disk S1 ok` */
-export function parseDisk(reading: Reading): Statement | undefined {
-  const server = takeAs(reading, readServer)
-  const state = takeAs(reading, readState)
-  return server && state && { type: 'disk', server, isFull: state === 'full' }
-}
-
-const readState = oneOf(['full', 'ok'])
+export const readIsFull = mapped(oneOf(['full', 'ok']), (state) => state === 'full')
 
 /** `part S1,S2|S3,S4` */
 export function parsePart(reading: Reading): Statement | undefined {
@@ -118,16 +105,10 @@ export function parsePart(reading: Reading): Statement | undefined {
   return { type: 'part', groups }
 }
 
-/** `cut S2>S1`, `cut S2>S1 S1>S3` */
-export function parseCut(reading: Reading): Statement | undefined {
-  const links = takeAllAs(reading, readLinks)?.flat()
-  return links && { type: 'cut', links }
-}
-
-/** `heal`, `heal S2>S1 S1>S3` */
-export function parseHeal(reading: Reading): Statement | undefined {
-  const links = hasMore(reading) ? takeAllAs(reading, readLinks)?.flat() : []
-  return links && { type: 'heal', links }
+/** `cut S2>S1`, `heal S2>S1 S1>S3`, `heal` */
+export function parseLinks(type: 'cut' | 'heal', reading: Reading): Statement | undefined {
+  const links = type === 'cut' || hasMore(reading) ? takeAllAs(reading, readLinks)?.flat() : []
+  return links && { type, links }
 }
 
 /** A link, or both directions for `S1<->S2`. */

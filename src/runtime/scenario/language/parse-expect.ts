@@ -48,22 +48,14 @@ import {
   mapped,
   offer,
   skipRest,
-  takeAllAs,
   unknownWord,
   type Reader,
   type Reading,
 } from './reading'
-import type { Statement } from './syntax'
 import { part, splitOnce, type Word } from './words'
 
-/** `expect S1.role=leader op.A=ok violation=none` */
-export function parseExpect(reading: Reading): Statement | undefined {
-  const expectations = takeAllAs(reading, readExpectation)
-  return expectations && { type: 'expect', expectations }
-}
-
 /** `S1.term=2`, `S1.leader!=S2`, `S1.term>=2` */
-const readExpectation: Reader<Expectation> = (reading, word) => {
+export const readExpectation: Reader<Expectation> = (reading, word) => {
   const parts = splitAtOperator(word, reading.known)
   if (parts === null) {
     // A word that is still being typed may end in its key.

@@ -7,12 +7,10 @@ import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
 import { clusterFieldNames, serverFieldSpellings } from '../../../core/world/predicate/state-fields'
 import { invariantNames } from './expectation'
 import type { LinkChoice } from '../../../core/world/request'
-import { picturePartNames } from './picture-parts'
 import { readStateKey } from './parse-expect'
 import { messageAliases, messageCodes } from './pattern'
 import {
   arrow,
-  oneOf,
   readMessageCode,
   readPair,
   readServer,
@@ -29,7 +27,6 @@ import {
   offer,
   skipRest,
   take,
-  takeAllAs,
   takeAs,
   takeSettings,
   type Reader,
@@ -37,24 +34,6 @@ import {
 } from './reading'
 import type { LogAnswer, Statement, Supposition, Target } from './syntax'
 import { part, split, splitOnce, type Word } from './words'
-
-/** `title "Split vote"` */
-export function parseText(
-  type: 'title' | 'about' | 'source' | 'ask' | 'pick' | 'order' | 'hint' | 'code',
-  reading: Reading,
-): Statement | undefined {
-  const text = takeAs(reading, readText)
-  return text === undefined ? undefined : { type, text }
-}
-
-/** `minutes 3` */
-export function parseCount(
-  type: 'level' | 'minutes' | 'pace' | 'par' | 'moves',
-  reading: Reading,
-): Statement | undefined {
-  const count = takeAs(reading, wholeFrom(1, type === 'level' ? 5 : 60))
-  return count === undefined ? undefined : { type, count }
-}
 
 /** `say "S1 has {S1.votes} votes."` */
 export function parseSay(reading: Reading): Statement | undefined {
@@ -101,12 +80,6 @@ function readNames(reading: Reading, word: Word): void {
   )
 }
 
-/** `look S1.log[2]` */
-export function parseLook(reading: Reading): Statement | undefined {
-  const at = takeAs(reading, readTarget)
-  return at && { type: 'look', at }
-}
-
 /** `suppose S4 S3,S4,S5 S1.log[3] log=1,2,2` */
 export function parseSuppose(reading: Reading): Statement | undefined {
   const leader = takeAs(reading, readServer)
@@ -130,12 +103,6 @@ export function parseStep(reading: Reading): Statement | undefined {
   const name = takeAs(reading, readStepName)
   const was = takeSettings(reading, new Map([['was', readStepNumbers]]), {}, '`was=4`')
   return name === undefined ? undefined : was && { type: 'step', name, was: was.flat() }
-}
-
-/** `show copies fields`, `hide terms` */
-export function parseParts(type: 'show' | 'hide', reading: Reading): Statement | undefined {
-  const parts = takeAllAs(reading, oneOf(picturePartNames))
-  return parts && { type, parts }
 }
 
 /** `skip "S5 tries in term 4, and is refused."` */
@@ -192,13 +159,10 @@ function claim<T extends string | number>(reading: Reading, word: Word, label: T
   return label
 }
 
-/** `right S2 "It has the longer log."`, `wrong "Nobody" "Two of three are enough."` */
-export function parseAnswer(type: 'right' | 'wrong', reading: Reading): Statement | undefined {
-  const word = take(reading)
+/** The first word of `right S2 "It has the longer log."` or `wrong "Nobody" "Two of three are enough."` */
+export const readAnswer: Reader<string | LogAnswer | Target> = (reading, word) => {
   const readOther = /^log=/iu.test(word.text) ? readLogAnswer : readTarget
-  const answer = /^["“„”«'‘]/.test(word.text) ? readText(reading, word) : readOther(reading, word)
-  const why = takeAs(reading, readText)
-  return answer === undefined || why === undefined ? undefined : { type, answer, why }
+  return /^["“„”«'‘]/.test(word.text) ? readText(reading, word) : readOther(reading, word)
 }
 
 const longestLogAnswer = 12
@@ -213,7 +177,7 @@ const readLogAnswer: Reader<LogAnswer> = (reading, word) => {
     : expected(reading, word, `up to ${longestLogAnswer} terms from 1 to 99, such as log=1,1,2`)
 }
 
-const readText: Reader<string> = (reading, word) => {
+export const readText: Reader<string> = (reading, word) => {
   if (/^"[^"]+"$/u.test(word.text)) return word.text.slice(1, -1)
   const inner = /^(?:"(?=[^"]*”$)|[“„”«'‘])(.+)[”“»"'’]$/u.exec(word.text)?.[1]
   // A text is printed between straight marks, so it can't contain any.
@@ -226,7 +190,7 @@ const readText: Reader<string> = (reading, word) => {
 }
 
 /** `S1`, `S1>S2`, `S1.log[2]` or, as two words, `RV S1>S2` */
-const readTarget: Reader<Target> = (reading, word) => {
+export const readTarget: Reader<Target> = (reading, word) => {
   if (findName(word.text, [...messageCodes, ...Object.keys(messageAliases)]) !== undefined) {
     const code = readMessageCode(reading, word)
     const ends = takeAs(reading, readPair)

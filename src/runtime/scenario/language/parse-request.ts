@@ -134,8 +134,7 @@ const readers: Readonly<Record<FieldKind, Reader<string | number | null>>> = {
 }
 
 /** `mark c`: a moment to which `fork c` goes back. */
-export function parseMark(reading: Reading): Statement | undefined {
-  const word = take(reading)
+export const readNewMark: Reader<string> = (reading, word) => {
   const name = readName(reading, word)
   if (name === undefined) return undefined
   const { known, line } = reading
@@ -144,12 +143,11 @@ export function parseMark(reading: Reading): Statement | undefined {
     return blame(reading, word, `There is a mark ${name} on line ${before.line} already.`)
   }
   known.marks.set(name, { line: line.number, requests: known.requests, servers: known.servers })
-  return { type: 'mark', name }
+  return name
 }
 
 /** `fork c`: requests made since the mark do not exist on this branch. */
-export function parseFork(reading: Reading): Statement | undefined {
-  const word = take(reading)
+export const readMark: Reader<string> = (reading, word) => {
   offer(reading, word, () => reading.known.marks.keys())
   const name = readName(reading, word)
   if (name === undefined) return undefined
@@ -159,7 +157,7 @@ export function parseFork(reading: Reading): Statement | undefined {
     return blame(reading, word, `Expected a mark of a line before: ${marksOf(known.marks)}.`)
   known.requests = mark.requests
   known.servers = mark.servers
-  return { type: 'fork', name }
+  return name
 }
 
 function marksOf(marks: ReadonlyMap<string, unknown>): string {

@@ -7,46 +7,53 @@ import {
   parseChange,
   parseClock,
   parseCrash,
-  parseCut,
-  parseDisk,
-  parseHeal,
+  parseLinks,
   parsePart,
   parseServers,
-  parseSetConfiguration,
+  readIsFull,
 } from './parse-cluster'
-import { parseExpect } from './parse-expect'
+import { readExpectation } from './parse-expect'
 import {
-  parseAnswer,
-  parseCount,
   parseGoal,
   parseLabel,
-  parseLook,
-  parseParts,
   parseSay,
   parseSkip,
   parseStep,
   parseSuppose,
-  parseText,
+  readAnswer,
+  readTarget,
+  readText,
 } from './parse-lesson'
 import {
-  parseFork,
-  parseMark,
   parseRead,
   parseRegistration,
   parseWrite,
+  readMark,
+  readNewMark,
   writes,
 } from './parse-request'
 import { parseNode, parseOptions } from './parse-settings'
-import { durationUpTo, readPair, readSeconds, readServer, takePattern, wholeFrom } from './readers'
+import { picturePartNames } from './picture-parts'
 import {
+  durationUpTo,
+  oneOf,
+  readPair,
+  readSeconds,
+  readServer,
+  readServers,
+  takePattern,
+  wholeFrom,
+} from './readers'
+import {
+  allAs,
   blame,
   expected,
   hasMore,
   offer,
   take,
-  takeAllAs,
   takeAs,
   unknownWord,
+  type Reader,
   type Reading,
   type ScenarioError,
 } from './reading'
@@ -54,13 +61,11 @@ import {
   memberVerbs,
   messageVerbs,
   serverVerbs,
-  type MemberVerb,
   type Scenario,
   type ScenarioLine,
-  type ServerVerb,
   type Statement,
 } from './syntax'
-import { limits, linesOf, textLine, type TextLine } from './words'
+import { limits, linesOf, textLine, type TextLine, type Word } from './words'
 
 export type Parsed =
   | { readonly type: 'ok'; readonly scenario: Scenario }
@@ -191,54 +196,72 @@ export const statementParsers: ReadonlyMap<string, StatementParser> = new Map<
   string,
   StatementParser
 >([
-  ['cluster', (reading) => parseServers(reading, 'cluster')],
-  ['spare', (reading) => parseServers(reading, 'spare')],
+  ...table(['cluster', 'spare'], parseServers),
   ['opt', parseOptions],
-  ['seed', parseSeed],
+  ...withFields(['seed'], { seed: wholeFrom(1) }),
   ['node', parseNode],
-  ['ready', () => ({ type: 'ready' })],
-  ['timeout', parseTimeout],
+  ...withFields(['ready'], {}),
+  ...withFields(['timeout'], { servers: allAs(readServer) }),
   ...table(messageVerbs, (type, reading) => {
     const pattern = takePattern(reading)
     return pattern && { type, pattern }
   }),
   ['release', parseRelease],
-  ['settle', () => ({ type: 'settle' })],
+  ...withFields(['settle'], {}),
   ['crash', parseCrash],
-  ...table(serverVerbs, parseServerVerb),
-  ['disk', parseDisk],
+  ...withFields(serverVerbs, { server: readServer }),
+  ...withFields(['disk'], { server: readServer, isFull: readIsFull }),
   ['part', parsePart],
-  ['cut', parseCut],
-  ['heal', parseHeal],
+  ...table(['cut', 'heal'], parseLinks),
   ...table([...writes.keys()], parseWrite),
   ['get', parseRead],
   ['register', parseRegistration],
-  ['wait', parseWait],
-  ['run', parseRun],
+  ...withFields(['wait'], { duration: durationUpTo(3_600_000) }),
+  ...withFields(['run'], { duration: readSeconds }),
   ['clock', parseClock],
   ['transfer', parseTransfer],
   ['add', parseAdd],
-  ...table(memberVerbs, parseServerVerb),
-  ['conf', (reading) => parseChange(reading, 'conf')],
-  ['joint', (reading) => parseChange(reading, 'joint')],
-  ['setconf', parseSetConfiguration],
-  ['mark', parseMark],
-  ['fork', parseFork],
-  ['expect', parseExpect],
-  ['recording', parseRecording],
-  ['event', parseEvent],
-  ...table(['title', 'about', 'source', 'ask', 'pick', 'order', 'hint', 'code'], parseText),
-  ...table(['level', 'minutes', 'pace', 'par', 'moves'], parseCount),
+  ...withFields(memberVerbs, { server: readServer }),
+  ...table(['conf', 'joint'], parseChange),
+  ...withFields(['setconf'], { servers: readServers, voters: readServers }),
+  ...withFields(['mark'], { name: readNewMark }),
+  ...withFields(['fork'], { name: readMark }),
+  ...withFields(['expect'], { expectations: allAs(readExpectation) }),
+  ...withFields(['recording'], { data: readRecording }),
+  ...withFields(['event'], { event: wholeFrom(0) }),
+  ...withFields(['title', 'about', 'source', 'ask', 'pick', 'order', 'hint', 'code'], {
+    text: readText,
+  }),
+  ...withFields(['level'], { count: wholeFrom(1, 5) }),
+  ...withFields(['minutes', 'pace', 'par', 'moves'], { count: wholeFrom(1, 60) }),
   ...table(['goal', 'lost'], parseGoal),
   ['say', parseSay],
-  ['look', parseLook],
+  ...withFields(['look'], { at: readTarget }),
   ['suppose', parseSuppose],
   ['step', parseStep],
-  ...table(['show', 'hide'], parseParts),
+  ...withFields(['show', 'hide'], { parts: allAs(oneOf(picturePartNames)) }),
   ['label', parseLabel],
   ['skip', parseSkip],
-  ...table(['right', 'wrong'], parseAnswer),
+  ...withFields(['right', 'wrong'], { answer: readAnswer, why: readText }),
 ])
+
+/** The parsers of lines whose words are the fields of their statement, in the order of the readers. */
+function withFields<const T extends Statement['type']>(
+  types: readonly T[],
+  readers: NoInfer<FieldReaders<Statement & { readonly type: T }>>,
+): readonly [T, StatementParser][] {
+  return table(types, (type, reading) => {
+    const fields = Object.entries<Reader<unknown>>(readers).map(([name, read]) => [
+      name,
+      takeAs(reading, read),
+    ])
+    return fields.some(([, value]) => value === undefined)
+      ? undefined
+      : { type, ...Object.fromEntries(fields) }
+  })
+}
+
+type FieldReaders<S> = { readonly [Name in Exclude<keyof S, 'type'>]: Reader<S[Name]> }
 
 function table<T extends string>(
   words: readonly T[],
@@ -247,46 +270,15 @@ function table<T extends string>(
   return words.map((word) => [word, (reading) => parse(word, reading)])
 }
 
-function parseTimeout(reading: Reading): Statement | undefined {
-  const servers = takeAllAs(reading, readServer)
-  return servers && { type: 'timeout', servers }
-}
-
 function parseRelease(reading: Reading): Statement | undefined {
   const pattern = hasMore(reading) ? takePattern(reading) : null
   return pattern === undefined ? undefined : { type: 'release', pattern }
 }
 
-function parseServerVerb(type: ServerVerb | MemberVerb, reading: Reading): Statement | undefined {
-  const server = takeAs(reading, readServer)
-  return server && { type, server }
-}
-
-function parseWait(reading: Reading): Statement | undefined {
-  const duration = takeAs(reading, durationUpTo(3_600_000))
-  return duration === undefined ? undefined : { type: 'wait', duration }
-}
-
-function parseRun(reading: Reading): Statement | undefined {
-  const duration = takeAs(reading, readSeconds)
-  return duration === undefined ? undefined : { type: 'run', duration }
-}
-
-function parseSeed(reading: Reading): Statement | undefined {
-  const seed = takeAs(reading, wholeFrom(1))
-  return seed === undefined ? undefined : { type: 'seed', seed }
-}
-
-function parseRecording(reading: Reading): Statement | undefined {
-  const word = take(reading)
+function readRecording(reading: Reading, word: Word): string | undefined {
   return /^[\w-]+$/.test(word.text)
-    ? { type: 'recording', data: word.text }
+    ? word.text
     : expected(reading, word, 'a piece of a recording, with only letters, digits, `-` and `_`')
-}
-
-function parseEvent(reading: Reading): Statement | undefined {
-  const event = takeAs(reading, wholeFrom(0))
-  return event === undefined ? undefined : { type: 'event', event }
 }
 
 function parseTransfer(reading: Reading): Statement | undefined {

@@ -238,23 +238,8 @@ function printRequest(statement: Read | Write | Registration): readonly string[]
   }
 }
 
-function printSetting(setting: NodeSetting): string {
-  switch (setting.key) {
-    case 'role':
-    case 'term':
-    case 'commit':
-    case 'snapshot':
-    case 'down':
-      return `${setting.key}=${setting.value}`
-    case 'vote':
-      return `vote=${setting.value ?? '-'}`
-    case 'log':
-      return `log=${setting.value.map(printEntry).join(',')}`
-    case 'conf':
-      return `conf=${setting.value.join(',')}`
-    default:
-      return unreachable(setting)
-  }
+function printSetting({ key, value }: NodeSetting): string {
+  return `${key}=${key === 'log' ? value.map(printEntry).join(',') : String(value ?? '-')}`
 }
 
 function printEntry({ term, put }: LogTerm): string {

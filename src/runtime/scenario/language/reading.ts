@@ -103,11 +103,18 @@ export function takeAs<T>(reading: Reading, read: Reader<T>): T | undefined {
   return read(reading, take(reading))
 }
 
+/** A reader of its word and all that follow it. */
+export function allAs<T>(read: Reader<T>): Reader<readonly T[]> {
+  return (reading, word) => {
+    const values = [read(reading, word)]
+    while (hasMore(reading)) values.push(takeAs(reading, read))
+    return complete(values)
+  }
+}
+
 /** Takes and parses all remaining words, at least one. */
 export function takeAllAs<T>(reading: Reading, read: Reader<T>): readonly T[] | undefined {
-  const values = [takeAs(reading, read)]
-  while (hasMore(reading)) values.push(takeAs(reading, read))
-  return complete(values)
+  return takeAs(reading, allAs(read))
 }
 
 /** The values, or undefined if one of them could not be read. */

@@ -24,6 +24,23 @@ export interface ScenarioLine {
   readonly comment: Comment | null
 }
 
+/** The statements of these types among the lines of a scenario or a step. */
+export function statementsOf<T extends Statement['type']>(
+  { lines }: Scenario,
+  ...types: readonly T[]
+): readonly (Statement & { readonly type: T })[] {
+  return lines
+    .map(({ statement }) => statement)
+    .filter((each): each is Statement & { readonly type: T } =>
+      types.some((type) => type === each?.type),
+    )
+}
+
+/** A line that no text has. */
+export function lineWith(statement: Statement, number = 1): ScenarioLine {
+  return { number, statement, columns: [], comment: null }
+}
+
 /** The text after `#`, without trailing spaces. */
 export interface Comment {
   readonly column: number
@@ -184,13 +201,13 @@ export const serverVerbs = [
   /** `complete` lets the held write land on the disk; `freeze` stops the server until `thaw`. */
   ...(['complete', 'freeze', 'thaw'] as const),
 ] as const
-export type ServerVerb = (typeof serverVerbs)[number]
+type ServerVerb = (typeof serverVerbs)[number]
 
 /**
  * What the leader can be asked to do with a server: make it a voter, make it a learner, remove it.
  */
 export const memberVerbs = ['promote', 'demote', 'remove'] as const
-export type MemberVerb = (typeof memberVerbs)[number]
+type MemberVerb = (typeof memberVerbs)[number]
 
 export type DiskFault =
   /** The last entries on the disk are lost, acknowledged or not. */
@@ -275,7 +292,7 @@ export interface LogTerm {
   readonly put: { readonly key: string; readonly value: string } | null
 }
 
-export const defaultInitialServer: InitialServer = {
+const defaultInitialServer: InitialServer = {
   role: 'follower',
   term: 0,
   vote: null,
@@ -301,6 +318,12 @@ export function initialServer(settings: readonly NodeSetting[]): InitialServer {
     (before, { key, value }) => ({ ...before, [key]: value }),
     defaultInitialServer,
   )
+}
+
+/** The state that a server of a scenario begins with. */
+export function initialStateOf(scenario: Scenario, id: ServerId): InitialServer {
+  const node = statementsOf(scenario, 'node').findLast(({ server }) => server === id)
+  return initialServer(node?.settings ?? [])
 }
 
 /** The client of the commands in declared logs. */

@@ -31,9 +31,9 @@ import type { ServerSlot, World } from '../../../core/world/world'
 import {
   clientOf,
   declaredClient,
-  defaultInitialServer,
-  initialServer,
+  initialStateOf,
   learner,
+  statementsOf,
   type InitialServer,
   type LogTerm,
   type Scenario,
@@ -46,15 +46,9 @@ import { defaultScenarioOptions, type ScenarioOptions } from '../language/option
  * no registration gets into the logs, except those that register themselves in their first line.
  */
 export function firstWorld(scenario: Scenario, options: ScenarioOptions): World {
-  const voters = named(scenario, 'cluster')
-  const spares = named(scenario, 'spare')
-  const declared = new Map<ServerId, InitialServer>()
-  let seed: number | null = null
-  for (const { statement } of scenario.lines) {
-    if (statement?.type === 'node')
-      declared.set(statement.server, initialServer(statement.settings))
-    if (statement?.type === 'seed') seed = statement.seed
-  }
+  const voters = statementsOf(scenario, 'cluster').flatMap(({ servers }) => servers)
+  const spares = statementsOf(scenario, 'spare').flatMap(({ servers }) => servers)
+  const seed = statementsOf(scenario, 'seed').at(-1)?.seed ?? null
   const header: RunHeader = {
     ...scenarioHeader,
     seed: seed ?? scenarioHeader.seed,
@@ -65,12 +59,12 @@ export function firstWorld(scenario: Scenario, options: ScenarioOptions): World 
   }
   const store = withSessions(emptyStore(), [declaredClient, ...clientsOf(scenario)])
   const slots = [...voters, ...spares].map((id) => {
-    const initial = declared.get(id) ?? defaultInitialServer
+    const initial = initialStateOf(scenario, id)
     const known = initial.conf ?? (voters.includes(id) ? voters : [])
     const own = seed === null ? header : { ...header, seed: seedOf(seed, id) }
     return slotOf(own, id, initial, known, store)
   })
-  const logOf = (id: ServerId) => declared.get(id)?.log ?? []
+  const logOf = (id: ServerId) => initialStateOf(scenario, id).log
   const led = slots.map((slot) => withLeader(slot, slots, logOf))
   return noteCommitted({
     ...newWorld(header),
@@ -92,12 +86,6 @@ export const scenarioHeader: RunHeader = {
   rules: defaultScenarioOptions.rules,
   links: formatDefaults.links,
   image: null,
-}
-
-function named(scenario: Scenario, type: 'cluster' | 'spare'): readonly ServerId[] {
-  return scenario.lines.flatMap(({ statement }) =>
-    statement?.type === type ? statement.servers : [],
-  )
 }
 
 function clientsOf(scenario: Scenario): readonly string[] {

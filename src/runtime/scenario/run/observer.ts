@@ -16,106 +16,77 @@ import { forgottenBy, settled, type ScenarioOperation } from './operations'
 export type AnswerKind = 'conf' | 'transfer'
 
 /** Records what expectations need besides the world: requests, refusals and broken invariants. */
-export interface Observer {
-  see(step: RecordedStep): void
-  /** Records a request, and returns its serial number. */
-  invoke(
-    asked: Pick<ScenarioOperation, 'name' | 'client' | 'server' | 'operation' | 'isLost'>,
-    stated: number | null,
-  ): number
-  /** The session for the client's requests: the last one it was given, or the one it began with. */
-  sessionOf(client: string): string
-  /** Forgets the answer to the last membership change or transfer. */
-  forgetAnswer(kind: AnswerKind): void
-  observed(): Omit<Observed, 'world' | 'queue'>
-  /** An independent copy of the present state. */
-  copy(): Observer
-}
-
-interface Memory {
-  readonly first: World
-  readonly seen: readonly RecordedStep[]
-  readonly operations: readonly ScenarioOperation[]
-  readonly rejects: Readonly<Record<ServerId, number>>
+export class Observer {
+  /** The answers to the last membership change and transfer. */
+  answers: Record<AnswerKind, string | null> = { conf: null, transfer: null }
+  private operations: readonly ScenarioOperation[] = []
+  private readonly rejects: Record<ServerId, number> = {}
   /** The name of each client's latest session. */
-  readonly sessions: ReadonlyMap<string, string>
-  readonly answers: Readonly<Record<AnswerKind, string | null>>
-}
+  private readonly sessions = new Map<string, string>()
+  private readonly seen: RecordedStep[] = []
+  private readonly first: World
+  private readonly fold: ReturnType<typeof createCheckedFold>
+  private history: ReturnType<typeof clientHistoryFrom>
 
-/** `first` is the initial world of the run. What is committed there counts as committed. */
-export function createObserver(first: World): Observer {
-  return observerWith({
-    first,
-    seen: [],
-    operations: [],
-    rejects: {},
-    sessions: new Map(),
-    answers: { conf: null, transfer: null },
-  })
-}
-
-function observerWith(start: Memory): Observer {
-  const { first } = start
-  let { operations, rejects } = start
-  const answers = { ...start.answers }
-  const seen = [...start.seen]
-  const sessions = new Map(start.sessions)
-  const fold = createCheckedFold(first)
-  let history = clientHistoryFrom(first)
-  for (const step of seen) check(step)
-
-  /** Checkers have internal state, so a copy gets new ones that see the same steps again. */
-  function check(step: RecordedStep): void {
-    fold.check(step)
-    history = foldClients(history, step)
+  /** `first` is the initial world of the run. What is committed there counts as committed. */
+  constructor(first: World) {
+    this.first = first
+    this.fold = createCheckedFold(first)
+    this.history = clientHistoryFrom(first)
   }
 
-  function note(server: ServerId, decision: ServerDecision): void {
-    if (decision.type === 'appendRefused' && decision.because.type !== 'olderTerm') {
-      rejects = { ...rejects, [server]: (rejects[server] ?? 0) + 1 }
+  see(step: RecordedStep): void {
+    const { record, applied } = step
+    this.seen.push(step)
+    this.fold.check(step)
+    this.history = foldClients(this.history, step)
+    if (record.type === 'step')
+      for (const decision of applied.decisions) this.note(record.server, decision)
+    if (record.type === 'crash') this.operations = forgottenBy(this.operations, record.server)
+    for (const { message } of applied.sent) {
+      if (message.type !== 'ClientResponse') continue
+      this.operations = settled(this.operations, message)
+      const session = openedBy(message)
+      if (session !== null) this.sessions.set(message.to, session)
     }
-    if (decision.type !== 'asked') return
-    if (isOfMembers(decision.ask)) answers.conf = wordOf(decision.outcome)
-    if (decision.ask.type === 'transfer') answers.transfer = wordOf(decision.outcome)
   }
 
-  function answer(message: ClientResponse): void {
-    operations = settled(operations, message)
-    const session = openedBy(message)
-    if (session !== null) sessions.set(message.to, session)
+  /** Records a request. Returns its serial number and its session: the client's latest, or the one it began with. */
+  invoke(asked: Omit<ScenarioOperation, 'serial' | 'outcome'>, stated: number | null) {
+    const earlier = this.operations.filter(({ client }) => client === asked.client)
+    const serial = stated ?? Math.max(0, ...earlier.map((each) => each.serial)) + 1
+    this.operations = [...this.operations, { ...asked, serial, outcome: null }]
+    return { client: this.sessions.get(asked.client) ?? asked.client, serial }
   }
 
-  return {
-    see(step) {
-      const { record, applied } = step
-      seen.push(step)
-      check(step)
-      if (record.type === 'step')
-        for (const decision of applied.decisions) note(record.server, decision)
-      if (record.type === 'crash') operations = forgottenBy(operations, record.server)
-      for (const { message } of applied.sent) if (message.type === 'ClientResponse') answer(message)
-    },
-    invoke(asked, stated) {
-      const earlier = operations.filter(({ client }) => client === asked.client)
-      const serial = stated ?? Math.max(0, ...earlier.map((each) => each.serial)) + 1
-      operations = [...operations, { ...asked, serial, answer: null }]
-      return serial
-    },
-    sessionOf: (client) => sessions.get(client) ?? client,
-    forgetAnswer(kind) {
-      answers[kind] = null
-    },
-    observed: () => ({
-      operations,
-      rejects,
-      ...answers,
-      broken: fold.violations().map(({ invariant }) => invariant),
-      isLinearizable() {
-        const { type } = checkLinearizability(historyOf(history))
+  observed(): Omit<Observed, 'world' | 'queue'> {
+    return {
+      operations: this.operations,
+      rejects: { ...this.rejects },
+      ...this.answers,
+      broken: this.fold.violations().map(({ invariant }) => invariant),
+      isLinearizable: () => {
+        const { type } = checkLinearizability(historyOf(this.history))
         return type === 'unknown' ? type : type === 'linearizable'
       },
-    }),
-    copy: () => observerWith({ first, seen, operations, rejects, sessions, answers }),
+    }
+  }
+
+  /** An independent copy. Checkers have internal state, so it gets new ones that see the same steps again. */
+  copy(): Observer {
+    const copy = new Observer(this.first)
+    for (const step of this.seen) copy.see(step)
+    copy.operations = this.operations
+    copy.answers = { ...this.answers }
+    return copy
+  }
+
+  private note(server: ServerId, decision: ServerDecision): void {
+    if (decision.type === 'appendRefused' && decision.because.type !== 'olderTerm')
+      this.rejects[server] = (this.rejects[server] ?? 0) + 1
+    if (decision.type !== 'asked') return
+    if (isOfMembers(decision.ask)) this.answers.conf = wordOf(decision.outcome)
+    if (decision.ask.type === 'transfer') this.answers.transfer = wordOf(decision.outcome)
   }
 }
 

@@ -1,4 +1,3 @@
-import type { Operation } from '../../../core/kv/operation'
 import type { ServerId } from '../../../core/raft/index'
 import type { ClientOutcome, ClientResponse } from '../../../core/server/messages'
 import type { FailureReason } from '../language/expectation'
@@ -9,8 +8,7 @@ export interface ScenarioOperation {
   readonly client: string
   readonly serial: number
   readonly server: ServerId
-  readonly operation: Operation
-  readonly answer: { readonly outcome: ClientOutcome } | null
+  readonly outcome: ClientOutcome | null
   /** Whether its server was down, or crashed before it answered: the request is never answered. */
   readonly isLost: boolean
 }
@@ -22,8 +20,8 @@ export function settled(
 ): readonly ScenarioOperation[] {
   return operations.map((each) => {
     const isMeant = each.client === to && each.serial === serial && each.server === from
-    const isWaiting = each.answer === null && !each.isLost
-    return isMeant && isWaiting ? { ...each, answer: { outcome } } : each
+    const isWaiting = each.outcome === null && !each.isLost
+    return isMeant && isWaiting ? { ...each, outcome } : each
   })
 }
 
@@ -36,13 +34,12 @@ export function forgottenBy(
   server: ServerId,
 ): readonly ScenarioOperation[] {
   return operations.map((each) => {
-    return each.server === server && each.answer === null ? { ...each, isLost: true } : each
+    return each.server === server && each.outcome === null ? { ...each, isLost: true } : each
   })
 }
 
 /** The value that `expect op.A=` compares with. */
-export function outcomeText(operation: ScenarioOperation): string {
-  const outcome = operation.answer?.outcome
+export function outcomeText({ outcome }: ScenarioOperation): string {
   switch (outcome?.type) {
     case undefined:
       return 'pending'

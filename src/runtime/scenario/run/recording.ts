@@ -9,7 +9,7 @@ import { inSlices } from '../../recording/in-slices'
 import { lastEventOf, readRun, writeRun } from '../../recording/run-codec'
 import { maxLinkBytes } from '../../recording/run-link'
 import { firstEventOf, type Progress } from '../../recording/shared-run'
-import type { Scenario } from '../language/syntax'
+import { statementsOf, type Scenario } from '../language/syntax'
 
 /** The characters of the recording on one line. */
 const pieceLength = 1000
@@ -29,9 +29,9 @@ export async function recordingLines(
 let latest: { readonly data: string; readonly recording: Promise<Recorded> } | null = null
 
 /** The run that a scenario carries. Rejects if there is none, if it is damaged, or if it lacks the event. */
-export async function recordingWith({ lines }: Scenario, event: number): Promise<Recorded> {
-  const data = lines
-    .map(({ statement }) => (statement?.type === 'recording' ? statement.data : ''))
+export async function recordingWith(scenario: Scenario, event: number): Promise<Recorded> {
+  const data = statementsOf(scenario, 'recording')
+    .map((piece) => piece.data)
     .join('')
   if (data === '') throw new RequestError('`event` needs `recording` lines, and there are none.')
   if (latest?.data !== data) latest = { data, recording: decode(data) }

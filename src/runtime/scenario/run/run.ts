@@ -16,9 +16,11 @@ import {
 } from '../language/options'
 import type { Expectation } from '../language/expectation'
 import { isAction, traitsOf, type ActionStatement } from '../language/keywords'
+import type { ScenarioError } from '../language/reading'
 import {
   clientOf,
   expectationColumn,
+  lineWith,
   type Read,
   type Scenario,
   type ScenarioLine,
@@ -26,7 +28,7 @@ import {
   type Write,
 } from '../language/syntax'
 import { firstWorld } from './first-world'
-import { createObserver, type AnswerKind, type Observer } from './observer'
+import { Observer, type AnswerKind } from './observer'
 import { complaintAbout, seenFor, type Observed } from './observe'
 import { act, membersRequest } from './run-action'
 import { transcriptOf, type TranscriptLine } from './transcript'
@@ -62,18 +64,16 @@ export async function runScenario(
   const failures: ScenarioFailure[] = []
   const transcript: TranscriptLine[] = []
   const running = startScenario(scenario, cluster, showEvent)
-  let isWhole = false
   try {
     for (const line of linesToRun(scenario)) {
-      if (!(await gate.before(line))) return { transcript, failures, isWhole }
+      if (!(await gate.before(line))) return { transcript, failures, isWhole: false }
       const taken = await running.take(line)
       transcript.push(taken.transcript)
       failures.push(...taken.failures)
       gate.after(line, taken)
-      if (taken.isEnd) return { transcript, failures, isWhole }
+      if (taken.isEnd) return { transcript, failures, isWhole: false }
     }
-    isWhole = true
-    return { transcript, failures, isWhole }
+    return { transcript, failures, isWhole: true }
   } finally {
     running.end()
   }
@@ -82,18 +82,11 @@ export async function runScenario(
 /** A scenario that only declares a cluster gets a `ready`, or the cluster would never be loaded. */
 function linesToRun({ lines }: Scenario): readonly ScenarioLine[] {
   if (lines.some(({ statement }) => statement !== null && !isDeclaration(statement))) return lines
-  return [
-    ...lines,
-    { number: lines.length, statement: { type: 'ready' }, columns: [], comment: null },
-  ]
+  return [...lines, lineWith({ type: 'ready' }, lines.length)]
 }
 
 /** An expectation that does not hold, or a line that cannot be carried out. */
-export interface ScenarioFailure {
-  readonly line: number
-  readonly column: number
-  readonly sentence: string
-}
+export type ScenarioFailure = ScenarioError
 
 /** A line that was carried out, or failed. */
 interface TakenLine {
@@ -142,7 +135,6 @@ export function startScenario(
     world: null,
     observer: null,
     steps: [],
-    failures: [],
     isInRecording: false,
     isLoading: false,
     isLeaving: false,
@@ -174,8 +166,6 @@ interface Run {
   observer: Observer | null
   /** The effects of the current line. */
   steps: RecordedStep[]
-  /** The failures of the current line. */
-  failures: ScenarioFailure[]
   /** Whether `world` is one of the scenario's recording, and not the cluster's. */
   isInRecording: boolean
   isLoading: boolean
@@ -204,22 +194,18 @@ function onClusterEvent(run: Run, event: ClusterEvent): void {
 
 async function take(run: Run, line: ScenarioLine): Promise<TakenLine> {
   run.steps = []
-  run.failures = []
+  let failures: readonly ScenarioFailure[]
   let isEnd = false
   try {
     if (run.isOver) throw new RequestError(otherRun)
     if (line.statement !== null) await carryOut(run, line.statement, line)
+    failures = unmetExpectations(run, line)
   } catch (error) {
     if (!(error instanceof RequestError)) throw error
-    fail(run, line, 1, error.message)
+    failures = [{ line: line.number, column: 1, sentence: error.message }]
     isEnd = true
   }
-  const { steps, failures } = run
-  return { transcript: transcriptOf(line, steps), steps, failures, isEnd }
-}
-
-function fail(run: Run, line: ScenarioLine, column: number, sentence: string): void {
-  run.failures.push({ line: line.number, column, sentence })
+  return { transcript: transcriptOf(line, run.steps), steps: run.steps, failures, isEnd }
 }
 
 async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Promise<void> {
@@ -227,8 +213,7 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
   if (isDeclaration(statement)) return
   if (statement.type === 'event') return goToEvent(run, statement.event)
   await begin(run)
-  if (statement.type === 'expect') return expect(run, statement.expectations, line)
-  if (!isAction(statement)) return
+  if (statement.type === 'expect' || !isAction(statement)) return
   await leaveRecording(run)
   return carryOutAction(run, statement, line)
 }
@@ -274,7 +259,7 @@ async function begin(run: Run): Promise<void> {
   const misfit = optionsConflict(run.options.options)
   if (misfit !== null) throw new RequestError(misfit)
   const first = firstWorld(run.scenario, run.options)
-  run.observer = createObserver(first)
+  run.observer = new Observer(first)
   await load(run, first)
 }
 
@@ -285,10 +270,11 @@ async function goToEvent(run: Run, event: number): Promise<void> {
   const recording = await recordingWith(run.scenario, event)
   if (!run.isInRecording || event < now(run).count) {
     run.world = newWorld(recording.header)
-    run.observer = createObserver(run.world)
+    run.observer = new Observer(run.world)
     run.isInRecording = true
   }
-  const world = await inSlices(replayTo(recording, now(run), event, observerOf(run).see))
+  const observer = observerOf(run)
+  const world = await inSlices(replayTo(recording, now(run), event, (step) => observer.see(step)))
   run.world = world
   run.options = { options: world.options, rules: world.rules, disk: world.disk }
   await run.showEvent(recording, world)
@@ -336,30 +322,24 @@ async function operate(run: Run, statement: Read | Write): Promise<void> {
   const { name, server } = statement
   const operation =
     statement.type === 'read' ? ({ type: 'get', key: statement.key } as const) : statement.operation
-  const stated = statement.seq ?? null
   const client = clientOf(name)
   const isLost = now(run).servers[server]?.server == null
-  const serial = observerOf(run).invoke({ name, client, server, operation, isLost }, stated)
+  const as = observerOf(run).invoke({ name, client, server, isLost }, statement.seq ?? null)
   if (isLost) return
   const { reads } = run.options.options
   const mode =
     statement.type === 'read' ? (statement.mode ? coreModes[statement.mode] : reads) : null
-  await ask(run, {
-    ...operation,
-    server,
-    mode,
-    as: { client: observerOf(run).sessionOf(client), serial },
-  })
+  await ask(run, { ...operation, server, mode, as })
 }
 
 /** Makes a request whose answer `expect` can ask for. Returns the server's refusal as a sentence, or null. */
 async function refusalOf(run: Run, kind: AnswerKind, request: Request): Promise<string | null> {
-  observerOf(run).forgetAnswer(kind)
+  observerOf(run).answers[kind] = null
   try {
     await ask(run, request)
     return null
   } catch (error) {
-    if (!(error instanceof RequestError) || observerOf(run).observed()[kind] === null) throw error
+    if (!(error instanceof RequestError) || observerOf(run).answers[kind] === null) throw error
     return error.message
   }
 }
@@ -377,7 +357,7 @@ async function transfer(
     if (statement?.type === 'transfer') break
     if (statement?.type === 'expect' && statement.expectations.some(asksForTransfer)) return
   }
-  const answer = observerOf(run).observed().transfer
+  const answer = observerOf(run).answers.transfer
   throw new RequestError(`${refusal} If that is meant, add: expect transfer=${answer}`)
 }
 
@@ -392,14 +372,12 @@ async function fork(run: Run, name: string): Promise<void> {
   run.options = mark.options
 }
 
-async function expect(
-  run: Run,
-  expectations: Extract<Statement, { readonly type: 'expect' }>['expectations'],
-  line: ScenarioLine,
-): Promise<void> {
-  expectations.forEach((expected, i) => {
+function unmetExpectations(run: Run, line: ScenarioLine): readonly ScenarioFailure[] {
+  if (line.statement?.type !== 'expect') return []
+  return line.statement.expectations.flatMap((expected, i) => {
     const sentence = complaintAbout(expected, observedIn(run))
-    if (sentence !== null) fail(run, line, expectationColumn(line, i), sentence)
+    const column = expectationColumn(line, i)
+    return sentence === null ? [] : [{ line: line.number, column, sentence }]
   })
 }
 

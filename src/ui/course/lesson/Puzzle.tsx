@@ -2,7 +2,8 @@ import { useState } from 'react'
 
 import { count } from '../../../core/explain/words'
 import type { Goal } from '../../../course/lesson/lesson'
-import { eventsBeforeActions, isBreakIt, progressIn } from '../../../course/lesson/puzzle'
+import { actionsIn, isBreakIt, progressIn } from '../../../course/lesson/puzzle'
+import type { PlayedRun } from '../../../course/lesson/puzzle-moves'
 import { select } from '../../../playground/store/selection-store'
 import type { Overwrites } from '../../parts/picture-context'
 import { useOpenLesson, useStores, type Stores } from '../../parts/stores'
@@ -105,7 +106,7 @@ function travelIn(
     if (run === null) return
     const { beforeLoss } = progressIn(goal, run.start, run.steps)
     const { deliveredAll } = player.playback.getState()
-    let event = eventsBeforeActions(run.start, run.steps).at(-1)
+    let event = eventsBeforeActions(run).at(-1)
     if (how === 'undoLoss') event = beforeLoss ?? event
     if (how === 'undo' && deliveredAll?.to === from.event) event = deliveredAll.from
     if (event === undefined) return
@@ -117,7 +118,7 @@ function travelIn(
     const run = await readRun(player, cluster, end)
     if (run === null || from.event === end.event || !leadsTo(cluster, from, end))
       return player.showMoves()
-    const next = eventsBeforeActions(run.start, run.steps).find((event) => event > from.event)
+    const next = eventsBeforeActions(run).find((event) => event > from.event)
     await goTo(next ?? end.event, end.branch)
   }
   return {
@@ -131,6 +132,10 @@ function travelIn(
       queue.after(() => goBack('undoLoss'))
     },
   }
+}
+
+function eventsBeforeActions({ start, steps }: PlayedRun): readonly number[] {
+  return actionsIn(start, steps).map(({ event }) => event - 1)
 }
 
 const unmoved = {

@@ -6,7 +6,7 @@ import { saveInEntry, savedInEntry } from '../../../playground/store/address'
 import { isLinked, type Page } from '../../../route'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
-import { requestReader } from '../../../runtime/scenario/from-run/requests-in'
+import { requestsOfRun } from '../../../runtime/scenario/from-run/requests-in'
 import type { Goal, Lesson } from '../../../course/lesson/lesson'
 import { progressIn, type Progress } from '../../../course/lesson/puzzle'
 import type { PlayedRun } from '../../../course/lesson/puzzle-moves'
@@ -143,10 +143,7 @@ const countAdvances = (requests: readonly Request[]): number =>
 
 /** The requests that repeat a run. Null if its time has run, because running servers take their inputs in batches. */
 function movesIn({ start, steps }: PlayedRun, player: LessonPlayer): readonly Request[] | null {
-  const requestsIn = requestReader()
-  const requests = steps.flatMap((step, i) =>
-    requestsIn(step, steps[i - 1]?.applied.world ?? start),
-  )
+  const requests = requestsOfRun(start, steps).map(({ request }) => request)
   const newAdvances = countAdvances(requests) - countAdvances(player.position.getState().moves)
   const isSolution = player.playback.getState().hasOtherMoves === true
   const isLongStep = !isSolution && newAdvances > mostNewAdvances
