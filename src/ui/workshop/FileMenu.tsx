@@ -10,6 +10,7 @@ import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
 import styles from './Workshop.module.css'
 import { packCode } from './code-transfer'
+import type { CodeDraft } from './drafts'
 import { earlierCode } from './task-code'
 import { drafts, openCodeFile, originWords, type TaskCode } from './tasks'
 
@@ -22,19 +23,16 @@ export function FileMenu({ task, id, text }: TaskCode) {
   const [isOpen, setOpen] = useState(false)
   const link = useLink(task.name, isOpen ? text : null)
   const show = (draft: string | null) => navigate(viewStore, workshopPage(task.name, draft))
-  const replaceItem = (label: string, code: string) => {
+  const others = Object.values(all)
+    .filter((draft) => draft.task === task.name && draft.id !== null && draft.id !== id)
+    .toSorted((a, b) => b.savedAt - a.savedAt)
+  function replaceOwn(code: string): void {
+    drafts.replaceOwn(task.name, code)
+    if (id !== null) show(null)
+  }
+  function replaceItem(label: string, code: string) {
     const changesNothing = id === null && code === text
-    if (changesNothing) return null
-    return (
-      <Item
-        key={label}
-        label={label}
-        onChoose={() => {
-          drafts.replaceOwn(task.name, code)
-          if (id !== null) show(null)
-        }}
-      />
-    )
+    return !changesNothing && <Item key={label} label={label} onChoose={() => replaceOwn(code)} />
   }
   return (
     <>
@@ -58,7 +56,10 @@ export function FileMenu({ task, id, text }: TaskCode) {
           earlierCode(task, all).map((each) =>
             replaceItem(`Start from my stage ${each.stage}`, each.text),
           )}
-        <OtherDrafts task={task} id={id} onChoose={show} />
+        <p>{others.length > 0 ? 'Other drafts' : 'Code that gets replaced is kept here.'}</p>
+        {others.map((draft) => (
+          <Item key={draft.id} label={labelOf(draft)} onChoose={() => show(draft.id)} />
+        ))}
       </div>
       <input
         ref={picker}
@@ -90,26 +91,8 @@ function Item({ label, onChoose }: { readonly label: string; readonly onChoose: 
   )
 }
 
-function OtherDrafts({
-  task,
-  id,
-  onChoose,
-}: Pick<TaskCode, 'task' | 'id'> & { readonly onChoose: (id: string | null) => void }) {
-  const others = Object.values(useStore(drafts.store))
-    .filter((draft) => draft.task === task.name && draft.id !== null && draft.id !== id)
-    .toSorted((a, b) => b.savedAt - a.savedAt)
-  return (
-    <>
-      <p>{others.length > 0 ? 'Other drafts' : 'Code that gets replaced is kept here.'}</p>
-      {others.map((draft) => (
-        <Item
-          key={draft.id}
-          label={`${originWords[draft.origin]}, ${timeFormat.format(draft.savedAt)}`}
-          onChoose={() => onChoose(draft.id)}
-        />
-      ))}
-    </>
-  )
+function labelOf({ origin, savedAt }: CodeDraft): string {
+  return `${originWords[origin]}, ${timeFormat.format(savedAt)}`
 }
 
 const timeFormat = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' })

@@ -47,8 +47,7 @@ type Shortfall = Pick<MissedGoal, 'goal' | 'server'>
  * and a new write and then a read get through. Returns the goal that was missed, or null.
  */
 export function playCalm(run: Run, calm: 'all' | 'majority'): MissedGoal | null {
-  const majority = Math.floor(run.ids.length / 2) + 1
-  const servers = calm === 'all' ? run.servers : run.servers.slice(0, majority)
+  const servers = calm === 'all' ? run.servers : run.servers.slice(0, run.facts.majority)
   const connected = servers.map(({ id }) => id)
   const scheduler = new Scheduler(run, {
     delays: () => [calmLimits.delayMs],

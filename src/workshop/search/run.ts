@@ -41,6 +41,7 @@ export class Run implements Host {
   readonly stage: Stage
   readonly ids: readonly string[]
   readonly servers: readonly Server[]
+  readonly facts: Facts
   readonly sent: Envelope[] = []
   readonly moves: ScheduleMove[] = []
   /** The list begins with one step for each server's start. */
@@ -54,7 +55,6 @@ export class Run implements Host {
   thrown: { readonly message: string; readonly isLimit: boolean } | null = null
   private readonly setting: Setting
   private readonly seed: number
-  private readonly facts: Facts
   /** By client: the command that it waits for. */
   private readonly waiting = new Map<string, ClientCall>()
   private moveId = 0
@@ -92,11 +92,6 @@ export class Run implements Host {
   /** Repeated messages can multiply in a correct Raft. So the faults end before they flood it, and the calm decides. */
   get isCongested(): boolean {
     return this.exceeds(0.5)
-  }
-
-  /** The messages that look wrong, although nobody has relied on them. */
-  get doubts(): ReadonlyMap<Envelope, Finding> {
-    return this.facts.doubts
   }
 
   /** The leader of the highest term among these servers. */

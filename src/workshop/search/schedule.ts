@@ -35,7 +35,7 @@ export function runSeed(setting: Setting, seed: number): Result {
 
 /** A yes before its save may mean less than it seems. This crashes its sender right after it, to see whether the leader relies on it. */
 function tryDoubt(setting: Setting, { run, schedule }: Result): Result | null {
-  const doubt = [...run.doubts].find(([, { rule }]) => rule === 'unsaved')
+  const doubt = [...run.facts.doubts].find(([, { rule }]) => rule === 'unsaved')
   if (doubt === undefined) return null
   const [{ from, to, name, cause, nth }, { step, clue }] = doubt
   const calls = step.effects.filter(({ type }) => type !== 'timer' && type !== 'print')

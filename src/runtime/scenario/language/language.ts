@@ -525,37 +525,20 @@ function expectationWords(): readonly LanguageWord[] {
   const ofCluster = Object.entries(clusterFields)
     .filter(([name]) => name !== 'inFlight')
     .map(([name, { kind, about }]) => ({ word: `${name}=${examples[kind]}`, means: about }))
-  const ofRun: Readonly<Record<string, readonly [string, string]>> = {
-    rejects: ['S1.rejects=0', 'the AppendEntries that it refused because its log didn’t match'],
-    leaders: ['leader=S1', 'all servers that lead now, in any term; or `none`'],
-    inflight: [
-      'inflight=0',
+  const ofRun = wordsOf({
+    'S1.rejects=0': 'the AppendEntries that it refused because its log didn’t match',
+    'leader=S1': 'all servers that lead now, in any term; or `none`',
+    'inflight=0':
       'messages in the queue; `inflight.AE=2` of one kind, `inflight.RV|RVR.S1>S2=0` on one link',
-    ],
-    op: [
-      'op.A=ok:3',
+    'op.A=ok:3':
       'the result of request A: `ok`, `ok:VALUE`, `redirect:S2`, `redirect:?`, `fail:REASON`, `pending`',
-    ],
-    conf: [
-      'conf=ok',
-      `the answer to the last membership change; or ${list(changeOutcomes.slice(1))}`,
-    ],
-    transfer: [
-      'transfer=ok',
-      `the answer to the last \`transfer\`; or ${list(transferOutcomes.slice(1))}. A refusal that no line expects ends the scenario`,
-    ],
-    violation: ['violation=none', 'the invariants of Figure 3 that were violated so far'],
-    broken: ['broken=none', 'the same for the other invariants'],
-    lin: [
-      'lin=true',
-      'whether the answers to clients are linearizable; `unknown` if the search gave up',
-    ],
-  }
-  return [
-    ...fields,
-    ...Object.values(ofRun).map(([word, means]) => ({ word, means })),
-    ...ofCluster,
-  ]
+    'conf=ok': `the answer to the last membership change; or ${list(changeOutcomes.slice(1))}`,
+    'transfer=ok': `the answer to the last \`transfer\`; or ${list(transferOutcomes.slice(1))}. A refusal that no line expects ends the scenario`,
+    'violation=none': 'the invariants of Figure 3 that were violated so far',
+    'broken=none': 'the same for the other invariants',
+    'lin=true': 'whether the answers to clients are linearizable; `unknown` if the search gave up',
+  })
+  return [...fields, ...ofRun, ...ofCluster]
 }
 
 function wordsOf<W extends string>(words: Readonly<Record<W, string>>): readonly LanguageWord[] {

@@ -102,8 +102,6 @@ interface TakenLine {
 export interface RunningScenario {
   /** Carries out the next line. */
   take(line: ScenarioLine): Promise<TakenLine>
-  /** Loads the declared world, as the first line that does something does. */
-  begin(): Promise<void>
   /** The sentences of a `say` line, with the values of this moment. */
   say(line: Extract<Statement, { readonly type: 'say' }>): string
   /** The latest world that the cluster reported, or that an `event` line went to; null before the first. */
@@ -142,7 +140,6 @@ export function startScenario(
   }
   return {
     take: (line) => take(run, line),
-    begin: () => begin(run),
     say: ({ text, values }) => {
       const seen = values.map((value) => seenFor(value, observedIn(run)))
       return text.replace(/\{[^{}]*\}/g, () => seen.shift() ?? '')
@@ -213,6 +210,7 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
   if (isDeclaration(statement)) return
   if (statement.type === 'event') return goToEvent(run, statement.event)
   await begin(run)
+  // `take` checks the expectations.
   if (statement.type === 'expect' || !isAction(statement)) return
   await leaveRecording(run)
   return carryOutAction(run, statement, line)

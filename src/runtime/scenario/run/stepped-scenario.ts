@@ -56,7 +56,7 @@ export function startSteppedScenario(options: SteppedOptions): SteppedScenario {
   let isStopped = false
   /** The number of further lines that may run. */
   let wanted = isFree ? 0 : 1
-  let open: (() => void) | null = null
+  let release = () => {}
   let state: SteppedState = {
     status: 'running',
     next: null,
@@ -74,18 +74,13 @@ export function startSteppedScenario(options: SteppedOptions): SteppedScenario {
     if (!isAction(line.statement)) return !isStopped
     if (!isFree && wanted === 0) {
       change({ status: 'waiting', next: line.number })
-      await new Promise<void>((resolve) => (open = resolve))
+      await new Promise<void>((resolve) => (release = resolve))
     }
     if (isStopped) return false
     wanted = Math.max(0, wanted - 1)
     change({ status: 'running', next: line.number })
     await prepare()
     return true
-  }
-
-  function release(): void {
-    open?.()
-    open = null
   }
 
   const gate: ScenarioGate = {

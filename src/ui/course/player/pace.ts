@@ -74,11 +74,7 @@ export class MotionClock {
 }
 
 /** Waits before the `nth` event of a motion. The rests get shorter, so that a long step doesn't take too long. */
-export async function restBefore(
-  request: Request,
-  nth: number,
-  clock = new MotionClock(),
-): Promise<void> {
+export async function restBefore(request: Request, nth: number, clock: MotionClock): Promise<void> {
   if (nth > 0) await clock.rest(request.type === 'step' ? 16 : Math.max(120, 500 - 20 * nth))
   if (request.type === 'timeout' && request.timer === 'election') await clock.runOut(request.server)
 }
