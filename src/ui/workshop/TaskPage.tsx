@@ -48,11 +48,11 @@ interface TaskPageProps {
 export function TaskPage({ task, draftId }: TaskPageProps) {
   const { code, isSaved, ...source } = openedCode(task, draftId, useStore(drafts.store))
   const isWide = useMedia('(min-width: 960px)')
-  const { run, ...outcome } = useRun(code, () => setTab('result'))
-  const { progress, result, cursor } = outcome
-  const [chosen, setTab] = useState(() => firstTab(code, result !== null))
+  const [chosen, setTab] = useState(() => firstTab(code, hasResult(code)))
   const tab = isWide && chosen === 'code' ? 'result' : chosen
   const [editor, setEditor] = useState<EditorView | null>(null)
+  const { run, ...outcome } = useRun(code, () => setTab('result'))
+  const { progress, result, cursor } = outcome
 
   function showLine(line: number): void {
     flushSync(() => setTab('code'))
@@ -114,6 +114,11 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
       </p>
     </main>
   )
+}
+
+function hasResult({ task, id }: TaskCode): boolean {
+  const { result } = runStore.getState()[draftKey(task.name, id)] ?? notRun
+  return result !== null
 }
 
 function RunButton({
