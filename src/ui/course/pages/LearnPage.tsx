@@ -220,7 +220,8 @@ function CardPicture({ name }: { readonly name: string }) {
       // The list needs no simulator, and a card that can't load it does without its picture.
       import('./card-moment').then(({ cardMoment }) => cardMoment(name)).then(setMoment, () => {})
     })
-    if (box.current !== null) observer.observe(box.current)
+    const card = box.current?.closest('li')
+    if (card != null) observer.observe(card)
     return () => observer.disconnect()
   }, [name])
   return <MomentPicture ref={box} {...moment} />
