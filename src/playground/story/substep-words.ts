@@ -42,7 +42,11 @@ export function isUnderWay(episode: Episode): boolean {
     const { obstacle, committedAt, result, repeat } = episode.command
     return [obstacle, committedAt, result, repeat].every((each) => each === null)
   }
-  if (episode.type !== 'election' || episode.end !== null || episode.deposed !== null) return false
+  if (episode.type !== 'election' || episode.end !== null) return false
+  const { deposed, candidacies } = episode
+  // The voters' answers tell a leader's end only if it has voted.
+  const ballots = candidacies.map((each) => each.ballots[deposed?.server ?? '']?.type)
+  if (deposed !== null && !ballots.includes('granted') && !ballots.includes('counted')) return false
   return episode.shown.at(-1)?.isPreVote === false && failedVoteOf(episode).length === 0
 }
 
@@ -59,7 +63,7 @@ function serversOf(facts: readonly { readonly server: string }[]): readonly stri
 
 /** The last term of an election: who times out, asks, answers and wins. */
 function addElection(election: EpisodeOf<'election'>, add: Add): void {
-  const { trail, shown, end, handOvers } = election
+  const { trail, shown, end, handOvers, deposed } = election
   const term = end?.type === 'won' ? end.term : Math.max(...shown.map((each) => each.term))
   const news = trail.flatMap((fact) =>
     fact.type === 'vote' ? { ...fact.news, event: fact.event } : [],
@@ -102,7 +106,9 @@ function addElection(election: EpisodeOf<'election'>, add: Add): void {
     .filter((each) => each.type === 'ballot')
     .filter((each) => each.term === term && !each.isPreVote && each.event <= (answer?.event ?? 0))
   const answers = answersText(ballots, serversOf(ballots).length)
-  if (answers !== '') add(answer, 'The voters answer', answers)
+  const isDeposed = deposed?.term === term && ballots.some(({ voter }) => voter === deposed.server)
+  const stepDown = isDeposed ? ` ${deposed.server} has stepped down for the new term.` : ''
+  if (answers !== '') add(answer, 'The voters answer', `${answers}${stepDown}`)
 
   if (end?.type !== 'won' || !end.isMajority || end.voters === 1) return
   const tally = `${end.server} has ${end.votes} of ${end.voters} votes.`

@@ -86,6 +86,18 @@ describe('after the last step', () => {
     expect(titles).toEqual(['S2 asks for votes', 'The voters answer', 'S2 has a majority'])
   })
 
+  it('tells a leader’s end with the votes, and does not tell the timeout again', async () => {
+    await debug.request({ type: 'setOptions', options: { sticky: false } })
+    await debug.request({ type: 'timeout', server: s2, timer: 'election' })
+    const told: string[] = []
+    while (told.length < 5 && !told.at(-1)?.includes('majority')) {
+      await debug.move('nextSubstep')
+      told.push(inDetail(story()).findLast(({ event }) => event <= shown())?.sentence ?? '')
+    }
+    expect(told.join(' ')).toContain('S1 has stepped down for the new term.')
+    expect(told.join(' ')).not.toContain('times out')
+  })
+
   describe('in a repair, whose substeps are known only with its step,', () => {
     const shownTitle = () => inDetail(story()).findLast(({ event }) => event <= shown())?.title
 
