@@ -58,7 +58,7 @@ export async function keepRun(
   const { timeline, story, last } = finish(storyOfRun(branch.recording))
   const moment = Math.min(place?.event ?? Infinity, last.count)
   const lines = linesOf(steps, branch.recording.header.run)
-  const first = Math.max(0, lines.filter(({ event }) => event < moment).length - maxTestSteps)
+  const first = Math.max(0, lines.filter(({ event }) => event <= moment).length - maxTestSteps)
   const testSteps = lines
     .slice(first, first + maxTestSteps)
     .map(({ event, text }) => ({ event: Math.floor(event), text }))

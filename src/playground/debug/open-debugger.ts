@@ -62,15 +62,10 @@ export function openDebugger(cluster: Cluster): Debugger {
     recording: async (until, branch = context.state().shown, most = Infinity) =>
       (await import('./branches/branch-recording')).recordingOf(tree, branch, until, most),
     open: (run) => open(parts, run),
-    async addFork(...fork) {
-      const id = await (await import('./branches/open-branches')).addFork(tree, ...fork)
-      context.change({})
-      return id
-    },
+    addFork: (...fork) => addFork(context, ...fork),
     worldAt: (event, branch) => tree.worldAt(branch, event),
     markMistake(branch, mistake) {
-      const { timeline } = tree.branch(branch)
-      tree.update(branch, { timeline: { ...timeline, mistakes: [...timeline.mistakes, mistake] } })
+      tree.markMistake(branch, mistake)
       context.change({})
     },
     rename(branch, name) {
@@ -93,6 +88,15 @@ export function openDebugger(cluster: Cluster): Debugger {
       return cluster.close()
     },
   }
+}
+
+async function addFork(
+  context: DebuggerContext,
+  ...fork: Parameters<Debugger['addFork']>
+): Promise<string> {
+  const id = await (await import('./branches/open-branches')).addFork(context.tree, ...fork)
+  context.change({})
+  return id
 }
 
 function timeOf(moment: Moment | null): number | undefined {

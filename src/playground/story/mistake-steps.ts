@@ -8,15 +8,15 @@ export function withMistake(
 ): readonly StoryStep[] {
   const { length: place } = steps.filter((step) => step.event < event)
   const next = steps[place]
-  const title = `The mistake: ${decision.split(/[:.]/u)[0]}`
   const substeps = next?.substeps?.filter((each) => each.event < event) ?? []
   if (next?.event === event) {
     if (next.isMistake === true) return steps
     return steps.with(place, {
       ...next,
       isMistake: true,
-      title: next.kind === 'violation' ? `${title}; ${next.title}` : `The mistake: ${next.title}`,
-      sentence: `${next.sentence} This is the mistake. ${reason}`,
+      // The step may also tell what the server does right at that moment.
+      title: `${next.title} (the mistake is here)`,
+      sentence: `${next.sentence} The mistake is here. ${reason}`,
       substeps,
     })
   }
@@ -26,7 +26,7 @@ export function withMistake(
     isMistake: true,
     from: event,
     event,
-    title,
+    title: `The mistake: ${decision.split(/[:.]/u)[0]}`,
     sentence: `The mistake: ${decision} ${reason}`,
   }
   if (next === undefined || next.from > event) return steps.toSpliced(place, 0, own)

@@ -7,6 +7,7 @@ import type { World } from '../../../core/world/world'
 import type { Branch, DiskChange } from '../debugger'
 import { loadOnce } from '../../../runtime/cluster/task-queue'
 import type { LazyPlot } from '../../story/timeline/lazy-plot'
+import type { MistakeMark } from '../../story/timeline/mark'
 import {
   extendTimeline,
   jumpTo,
@@ -68,6 +69,7 @@ export class BranchTree {
       earliest: left?.earliest ?? first.count,
       violations: left?.violations.filter(({ event }) => event <= first.count) ?? [],
       diskChanges: left?.diskChanges.filter(({ event }) => event < first.count) ?? [],
+      testSteps: left?.testSteps?.filter(({ event }) => event <= first.count) ?? [],
       divergence: null,
       isCompared: false,
     }
@@ -110,7 +112,8 @@ export class BranchTree {
     const all = [...this.#branches.values()]
     this.#branches.clear()
     for (const each of all) {
-      const { parent } = each.branch
+      const { parent, original } = each.branch
+      if (original === former) each.branch = { ...each.branch, original: id }
       if (parent?.branch === former)
         each.branch = { ...each.branch, parent: { ...parent, branch: id } }
       if (each.branch !== branch) this.#branches.set(each.branch.id, each)
@@ -164,6 +167,12 @@ export class BranchTree {
     const { event, detail } = violation
     const timeline = withViolation(branch.timeline, event, shownName(violation), detail)
     this.update(id, { timeline, violations: [...branch.violations, violation] })
+  }
+
+  markMistake(id: string, mistake: MistakeMark): void {
+    const { timeline } = this.branch(id)
+    if (timeline.mistakes.some(({ event }) => event === mistake.event)) return
+    this.update(id, { timeline: { ...timeline, mistakes: [...timeline.mistakes, mistake] } })
   }
 
   /** Compares the world after an event with the hash that a shared run has for it. */

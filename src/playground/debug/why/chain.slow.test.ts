@@ -126,7 +126,12 @@ ready`
     const cluster = await ran(`${led}; ${lines}`.replaceAll('; ', '\n'))
     const mistakes = []
     for (const violation of shownBranch(cluster.state()).violations) {
-      const links = await markMistake(cluster, violation.event, violation)
+      const links = await markMistake(
+        cluster,
+        shownBranch(cluster.state()),
+        violation.event,
+        violation,
+      )
       mistakes.push([violation.invariant, links.at(-1)?.mistake])
     }
     return Object.fromEntries(mistakes)
@@ -163,9 +168,9 @@ describe('the story marks a mistake', () => {
   async function storyWithout(rule: (typeof rules)[number]) {
     const cluster = await ran(ruleScenarios(rule).off)
     const symptom = (await symptomIn(cluster, ruleWords[rule].protects)) ?? expect.unreachable()
-    const links = await markMistake(cluster, symptom.event, symptom)
+    const links = await markMistake(cluster, shownBranch(cluster.state()), symptom.event, symptom)
     const story = storyOf(shownBranch(cluster.state()).timeline)
-    return { cluster, story, event: links.at(-1)?.event }
+    return { cluster, story, links, event: links.at(-1)?.event }
   }
 
   it.each(rules)('once, at its event, without %s', async (rule) => {
@@ -191,6 +196,23 @@ describe('the story marks a mistake', () => {
       'The voters answer',
       'S3 wins term 2 with 2 of 3 votes; Leader Completeness is broken',
     ])
+  })
+
+  it('without blaming what the server does right at that moment', async () => {
+    const { story, links } = await storyWithout('rollBackConfiguration')
+    expect(story.find(({ isMistake }) => isMistake)?.title).toBe(
+      'S1 steps down; S1 replaces index 2 (the mistake is here)',
+    )
+    expect(links.at(-1)?.sentence).toMatch(/^A rule is not followed here\. S1 steps down/u)
+  })
+
+  it('only once in a fork that searches again', async () => {
+    const { cluster } = await storyWithout('commitOnlyOwnTerm')
+    await cluster.goTo(shownBranch(cluster.state()).length)
+    await cluster.fork()
+    const symptom = (await symptomIn(cluster)) ?? expect.unreachable()
+    await markMistake(cluster, shownBranch(cluster.state()), symptom.event, symptom)
+    expect(shownBranch(cluster.state()).timeline.mistakes).toHaveLength(1)
   })
 
   it('in a fork only if that has the symptom', async () => {

@@ -74,7 +74,7 @@ function causesFrom({ plot }: Timeline, event: number): readonly number[] {
   return events
 }
 
-/** Of an event's sentences, the mistake has those that its rule would change. */
+/** Of an event's sentences, the mistake has those that its rule would change. If there are none, it is something left undone. */
 function linkOf(mistake: Mistake, before: World, step: RecordedStep): Link {
   const { event, rule } = mistake
   const other = rule === null ? null : withRule(rule, before, step)
@@ -86,7 +86,7 @@ function linkOf(mistake: Mistake, before: World, step: RecordedStep): Link {
       ? 'Raft needs a disk to keep what it has confirmed.'
       : `This rule is off: “${ruleWords[rule].text}” (${ruleWords[rule].section}).`
   const note = instead.length === 0 ? reason : `${reason} With it, ${instead.join(' ')}`
-  const sentences = prevented.length > 0 ? prevented : told
+  const sentences = prevented.length > 0 ? prevented : ['A rule is not followed here.', ...told]
   const [decision = ''] = sentences
   return { event, sentence: sentences.join(' '), mistake: { ...mistake, decision, reason, note } }
 }

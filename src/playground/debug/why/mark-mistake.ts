@@ -1,5 +1,4 @@
-import type { Debugger } from '../debugger'
-import { shownBranch } from '../../store/debug-store'
+import type { Branch, Debugger } from '../debugger'
 import { chainOf, type Link } from './chain'
 import type { Symptom } from './mistake'
 
@@ -12,10 +11,14 @@ const chainCaches = new WeakMap<Debugger, Map<string, Chain>>()
  * The chain of a symptom in the shown branch. Its mistake is marked in that branch's story. Rejects if the user goes to
  * another branch before the search has ended.
  */
-export function markMistake(cluster: Debugger, event: number, symptom: Symptom): Chain {
+export function markMistake(
+  cluster: Debugger,
+  branch: Branch,
+  event: number,
+  symptom: Symptom,
+): Chain {
   const chains = chainCaches.get(cluster) ?? new Map<string, Chain>()
   chainCaches.set(cluster, chains)
-  const branch = shownBranch(cluster.state())
   const key = `${branch.id} ${event}`
 
   function stopIfLeft(): void {

@@ -55,7 +55,7 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
   const links = useReadInBranch(event === null ? null : `${event} ${symptom !== null}`, () =>
     symptom === null
       ? chainOf(cluster, shownBranch(cluster.state()), event ?? 0, null)
-      : markMistake(cluster, event ?? 0, symptom),
+      : markMistake(cluster, shownBranch(cluster.state()), event ?? 0, symptom),
   )
   if (symptom === null && (links == null || links.length < 2)) return null
   return (

@@ -76,6 +76,9 @@ it('the story of a test’s run has the test’s lines between its steps', async
       'a.spec.ts:4 expect toConverge',
     ],
   )
+  await cluster.goTo(length - 1)
+  await cluster.fork()
+  expect(shownBranch(cluster.state()).testSteps).toEqual(testSteps.slice(0, 1))
 })
 
 it('a leader’s causes stay while they are visited, although it does not lead yet', async () => {

@@ -14,8 +14,11 @@ export function useFirstMistake(): void {
   const symptom = violation ?? wrong
   useEffect(() => {
     if (symptom === undefined) return
+    const branch = shownBranch(cluster.state())
+    // A fork has its parent's marks.
+    if (branch.timeline.mistakes.some(({ symptomAt }) => symptomAt === symptom.event)) return
     import('../../../playground/debug/why/mark-mistake')
-      .then(({ markMistake }) => markMistake(cluster, symptom.event, symptom))
+      .then(({ markMistake }) => markMistake(cluster, branch, symptom.event, symptom))
       // The story is true without the mark, and *Why* searches again.
       .catch(() => undefined)
   }, [cluster, shown, symptom])
