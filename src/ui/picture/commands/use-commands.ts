@@ -12,6 +12,8 @@ import { logRestMs } from '../logs/log-view'
 export function useCommands<T>(read: () => Promise<readonly T[]>): readonly T[] | null {
   const [found, setFound] = useState<readonly T[] | null>(null)
   const causes = useFrameStore(useStores().clusterStore, ({ world }) => causesIn(world), logRestMs)
+  // The commands of a former cluster must not come back with the first new one.
+  if (causes.length === 0 && found !== null) setFound(null)
   useEffect(() => {
     if (causes.length === 0) return
     let isCurrent = true
