@@ -131,6 +131,13 @@ describe('a run with a command sent once and a message dropped in advance', () =
   })
 })
 
+it('a link of a failed test opens with the test’s steps', async () => {
+  const { run, complaints } = opened(await openLink(made('failed-test.link.txt').trim()))
+  expect(complaints).toEqual([])
+  expect(run.testSteps).toHaveLength(6)
+  expect(run.testSteps?.[1]).toEqual({ event: 9, text: 'hidden-violation.spec.ts:8 timeout S1' })
+})
+
 function made(file: string): string {
   return readFileSync(`src/playground/testing/${file}`, 'utf8')
 }
