@@ -18,6 +18,7 @@ import { maxNameLength } from '../../../runtime/recording/shared-run'
 import { ActionButton } from '../../actions/ActionButton'
 import { offerOf } from '../../actions/action'
 import { branchActions, branchSubjectOf, debuggerActions } from '../../actions/debugger-actions'
+import { showPanel } from '../../actions/page-actions'
 import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { Section } from '../../parts/Section'
@@ -227,7 +228,7 @@ function ReplayReportSection() {
 
 /** Stored branches of earlier visits. Each is a button that opens the branch at its end. */
 function KeptBranches() {
-  const { clusterStore, debugStore } = useStores()
+  const { clusterStore, debugStore, viewStore } = useStores()
   const { open, opening } = useOpenRun(openRunFile)
   const kept = useFrameStore(keptBranchesStore, ({ branches }) => branches ?? [])
   const here = useFrameStore(debugStore, ({ branches }) => branches.map(({ id }) => id))
@@ -236,7 +237,7 @@ function KeptBranches() {
   async function openKept({ id, name }: KeptBranch): Promise<void> {
     const text = await keptBranchesStore.getState().read(id)
     if (text === null) addNotice(clusterStore, `${name} is no longer stored.`)
-    else await open(new File([text], name))
+    else if (await open(new File([text], name))) showPanel(viewStore, 'branches')
   }
 
   return withFreeNames(

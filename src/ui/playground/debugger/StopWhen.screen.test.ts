@@ -248,7 +248,7 @@ describe('the controls of a breakpoint', () => {
     await press('Add breakpoint')
     await waitFor(() => expect(listed()).toHaveLength(2))
     expect(spokenStore.getState().text).toEqual('Added: a server becomes candidate.')
-    all('li:last-child button')[0]?.click()
+    all('li:last-child button')[1]?.click()
     await becomes(band, ['Paused at event 9: S2 becomes candidate.'])
     expect(textsOf('[aria-label="Paused at breakpoint"] button')).toEqual([])
   })
@@ -257,6 +257,7 @@ describe('the controls of a breakpoint', () => {
     const stop = vi.spyOn(stores.cluster, 'stopRunning')
     stores.debugStore.setState({ work: { what: 'Replaying', done: 1200, of: 3000 } })
     await seesTexts('section > p, button:disabled', [
+      'Run back',
       'Run until',
       'Replaying: 1,200 of 3,000 events Stop',
     ])

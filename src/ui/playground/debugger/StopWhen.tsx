@@ -78,7 +78,6 @@ export function StopWhen() {
         ))}
       </ul>
       <StopProgress hasOwnStop={until.running === null} />
-      <Problem text={until.problem} />
       {isAdding && (
         <Region name="The form">
           <StopForm
@@ -90,6 +89,7 @@ export function StopWhen() {
           />
         </Region>
       )}
+      <Problem text={until.problem} />
     </section>
   )
 }

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
@@ -5,6 +7,7 @@ import { s1 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
+import { panelOf } from '../../../playground/store/navigate'
 import { ruleRunStore } from '../../../playground/store/rule-run-store'
 import { controls, openApp, sees, type OpenedApp } from '../../app/testing/open-app'
 import { becomes, seesTexts, textsOf } from '../../app/testing/read-page'
@@ -93,6 +96,16 @@ describe('the panel of branches', () => {
       () => app.clusterStore.getState().notices.map(({ text }) => text),
       ['main (2) is no longer stored.'],
     )
+  })
+
+  it('stays open after a stored branch was opened', async () => {
+    const app = await open()
+    const text = readFileSync('src/playground/testing/format-1.raftrun.json', 'utf8')
+    const branches = [{ id: 'old', name: 'old', length: 9, at: 0 }]
+    keptBranchesStore.setState({ branches, read: () => Promise.resolve(text) })
+    await app.press(/from before$/u)
+    await becomes(() => panelOf(app.viewStore.getState().route), 'branches')
+    expect(app.cluster.state().branches).toHaveLength(2)
   })
 
   it('reports what a replay had to skip', async () => {

@@ -14,6 +14,7 @@ import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { mistakeActions } from '../../actions/event-actions'
 import { usePerform } from '../../actions/use-perform'
+import { scrollIntoView } from '../../parts/roving'
 import { Problem, Section } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -61,7 +62,7 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
   return (
     <Section title="Causes" note="the latest first">
       {symptom !== null && (
-        <p ref={takeFocusFromHeader} className={styles.symptom} tabIndex={-1}>
+        <p ref={revealSymptom} className={styles.symptom} tabIndex={-1}>
           {violation
             ? `${shownName(violation)}: ${withoutRunIds(violation.detail)}`
             : wrong?.sentence}
@@ -83,8 +84,9 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
   )
 }
 
-/** The verdict in the header opens the chain, which is many presses of Tab away. */
-function takeFocusFromHeader(symptom: HTMLElement | null): void {
+/** The verdict in the header opens the chain, which is many presses of Tab away, and out of sight on a phone. */
+function revealSymptom(symptom: HTMLElement | null): void {
+  scrollIntoView(symptom)
   if (document.activeElement?.closest('header')) symptom?.focus({ preventScroll: true })
 }
 
@@ -103,7 +105,11 @@ function ChainLink({ link: { event, sentence, mistake }, onVisit }: ChainLinkPro
     run(() => cluster.goTo(event))
   }
   return (
-    <li data-mistake={mistake !== undefined} aria-current={isShown ? 'step' : undefined}>
+    <li
+      ref={mistake && scrollIntoView}
+      data-mistake={mistake !== undefined}
+      aria-current={isShown ? 'step' : undefined}
+    >
       <button type="button" onClick={goThere}>
         {mistake !== undefined && <b>The mistake: </b>}
         {capital(sentence)}

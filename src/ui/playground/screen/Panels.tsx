@@ -35,12 +35,14 @@ export function Panels({ className }: { readonly className: string | undefined }
   const tabs = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const list = tabs.current?.querySelector('[role=tablist]')
-    // A tap on a server must not scroll the logs under the ring.
-    if (front === 'story' || front === 'selection')
+    const { route } = viewStore.getState()
+    const isLinked = front === 'branches' && route.page === 'debug' && route.link !== null
+    // Neither a tap on a server nor a link to a run must scroll the logs under the ring.
+    if (front === 'story' || front === 'selection' || isLinked)
       list?.scrollTo({ left: front === 'story' ? 0 : list.scrollWidth })
     else
       list?.querySelector(`#tab-${front}`)?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
-  }, [front])
+  }, [front, viewStore])
   function choose(tab: Tab['id']): void {
     if (tab === 'selection') viewStore.setState({ selectionBehind: null })
     else showPanel(viewStore, hasColumn && tab === chosen ? 'story' : tab)

@@ -72,6 +72,18 @@ function stageBox(): readonly number[] {
   return [x, y, width, height]
 }
 
+it.each([
+  [390, 844],
+  [1280, 720],
+])('a rule’s run shows its logs, and its verdict the mistake, at %i×%i', async (width, height) => {
+  const { viewStore } = await open('sandbox', width, height)
+  navigate(viewStore, { page: 'link', kind: 'rule', link: '#/run?rule=commitOnlyOwnTerm' })
+  await patiently(() => expect(all('[aria-label=Branches] li')).toHaveLength(3))
+  expect(wholeInView(logRows)).toBe(5)
+  await page.getByRole('button', { name: '1 safety rule broken' }).click()
+  await patiently(() => expect(wholeInView('[aria-label=Causes] [data-mistake=true] b')).toBe(1))
+})
+
 describe('a phone', () => {
   it.each(['intro', 'sandbox'] as const)('gives the ring two fifths of the %s', async (name) => {
     await open(name, 390, 844)
