@@ -10,7 +10,7 @@ interface TabsProps<T extends string> {
   readonly onChoose: (id: T) => void
 }
 
-/** The tab that an arrow key has chosen. It may be drawn in another row, so it takes the focus when it is drawn. */
+/** The tab that an arrow key has chosen. It may be drawn in another row, so it takes the focus again when it is drawn. */
 let tabToFocus: string | null = null
 
 /** A row of tabs with the keyboard pattern of ARIA: arrow keys move between them. */
@@ -30,6 +30,7 @@ export function Tabs<T extends string>({
     event.preventDefault()
     tabToFocus = next.id
     onChoose(next.id)
+    event.currentTarget.querySelector<HTMLElement>(`#${name}-${next.id}`)?.focus()
   }
   const focusIfWanted = (tab: HTMLElement | null) => {
     if (tab === null || tabToFocus !== chosen) return

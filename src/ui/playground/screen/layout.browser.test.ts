@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { createRoot } from 'react-dom/client'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { page } from 'vitest/browser'
+import { page, userEvent } from 'vitest/browser'
 
 import { patiently } from '../../../core/lib/testing/patiently'
 import { s1, s2 } from '../../../core/server/testing/servers'
@@ -9,6 +9,7 @@ import { sampleHeader } from '../../../core/world/testing/sample-world'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
 import { select } from '../../../playground/store/selection-store'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { showPanel } from '../../actions/page-actions'
 import { App } from '../../app/App'
 import '../../parts/base.css'
 import { StoresContext, openStores, type Stores } from '../../parts/stores'
@@ -82,6 +83,17 @@ it.each([
   expect(wholeInView(logRows)).toBe(5)
   await page.getByRole('button', { name: '1 safety rule broken' }).click()
   await patiently(() => expect(wholeInView('[aria-label=Causes] [data-mistake=true] b')).toBe(1))
+})
+
+it('the arrow keys keep the focus on a tab that is drawn in another row', async () => {
+  const { viewStore } = await open('sandbox', 1280, 720)
+  showPanel(viewStore, 'branches')
+  await patiently(() => expect(all('#debug-branches')).toHaveLength(1))
+  document.querySelector<HTMLElement>('#debug-branches')?.focus()
+  await userEvent.keyboard('{ArrowRight}')
+  await patiently(() => expect(document.activeElement?.id).toBe('tab-scenario'))
+  await userEvent.keyboard('{ArrowLeft}')
+  await patiently(() => expect(document.activeElement?.id).toBe('debug-branches'))
 })
 
 describe('a phone', () => {
