@@ -35,7 +35,7 @@ export function Tabs<T extends string>({
   const focusIfWanted = (tab: HTMLElement | null) => {
     if (tab === null || tabToFocus !== chosen) return
     tabToFocus = null
-    tab.focus()
+    if (document.activeElement === document.body) tab.focus()
   }
   return (
     <div className={className} role="tablist" aria-label={label} onKeyDown={onKeyDown}>

@@ -69,7 +69,7 @@ export class BranchTree {
       earliest: left?.earliest ?? first.count,
       violations: left?.violations.filter(({ event }) => event <= first.count) ?? [],
       diskChanges: left?.diskChanges.filter(({ event }) => event < first.count) ?? [],
-      testSteps: left?.testSteps?.filter(({ event }) => event <= first.count) ?? [],
+      testSteps: left?.testSteps?.filter(({ event }) => event < first.count) ?? [],
       divergence: null,
       isCompared: false,
     }

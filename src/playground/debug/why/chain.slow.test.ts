@@ -206,6 +206,17 @@ describe('the story marks a mistake', () => {
     expect(links.at(-1)?.sentence).toMatch(/^A rule is not followed here\. S1 steps down/u)
   })
 
+  it.each([
+    ['stepDownOnHigherTerm', 'S1 votes for S2 in term 2 (the mistake is here)'],
+    [
+      'oneVotePerTerm',
+      'S2 votes for S3 in term 1; Terms and Votes is broken (the mistake is here)',
+    ],
+  ] as const)('and names what the server does, without %s', async (rule, title) => {
+    const { story } = await storyWithout(rule)
+    expect(story.find(({ isMistake }) => isMistake)?.title).toBe(title)
+  })
+
   it('only once in a fork that searches again', async () => {
     const { cluster } = await storyWithout('commitOnlyOwnTerm')
     await cluster.goTo(shownBranch(cluster.state()).length)

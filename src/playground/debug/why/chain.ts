@@ -86,9 +86,10 @@ function linkOf(mistake: Mistake, before: World, step: RecordedStep): Link {
       ? 'Raft needs a disk to keep what it has confirmed.'
       : `This rule is off: “${ruleWords[rule].text}” (${ruleWords[rule].section}).`
   const note = instead.length === 0 ? reason : `${reason} With it, ${instead.join(' ')}`
-  const sentences = prevented.length > 0 ? prevented : ['A rule is not followed here.', ...told]
-  const [decision = ''] = sentences
-  return { event, sentence: sentences.join(' '), mistake: { ...mistake, decision, reason, note } }
+  const isWrong = prevented.length > 0
+  const [decision = ''] = isWrong ? prevented : told
+  const sentence = (isWrong ? prevented : ['A rule is not followed here.', ...told]).join(' ')
+  return { event, sentence, mistake: { ...mistake, decision, isWrong, reason, note } }
 }
 
 function textsOf(step: RecordedStep): readonly string[] {

@@ -55,6 +55,8 @@ export interface MistakeMark {
   /** What was decided, and what makes that a mistake, as a sentence each. */
   readonly decision: string
   readonly reason: string
+  /** False if the decision is right, and the mistake is something that was left undone beside it. */
+  readonly isWrong: boolean
 }
 
 /** The marks by which users follow a run: changes of role, commits, violations. */

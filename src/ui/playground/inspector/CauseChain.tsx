@@ -59,10 +59,12 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
       : markMistake(cluster, shownBranch(cluster.state()), event ?? 0, symptom),
   )
   if (symptom === null && (links == null || links.length < 2)) return null
+  // Only an event's panel begins with the chain. Any other one stays where it is.
+  const isRevealed = selection.type === 'event'
   return (
     <Section title="Causes" note="the latest first">
       {symptom !== null && (
-        <p ref={revealSymptom} className={styles.symptom} tabIndex={-1}>
+        <p ref={isRevealed ? revealSymptom : null} className={styles.symptom} tabIndex={-1}>
           {violation
             ? `${shownName(violation)}: ${withoutRunIds(violation.detail)}`
             : wrong?.sentence}
@@ -75,6 +77,7 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
             <ChainLink
               key={link.event}
               link={link}
+              isRevealed={isRevealed && link.mistake !== undefined}
               onVisit={() => setVisit({ branch: cluster.state().shown, effect: event, links })}
             />
           ))}
@@ -92,10 +95,12 @@ function revealSymptom(symptom: HTMLElement | null): void {
 
 interface ChainLinkProps {
   readonly link: Link
+  /** Whether it scrolls into view. */
+  readonly isRevealed: boolean
   readonly onVisit: () => void
 }
 
-function ChainLink({ link: { event, sentence, mistake }, onVisit }: ChainLinkProps) {
+function ChainLink({ link: { event, sentence, mistake }, isRevealed, onVisit }: ChainLinkProps) {
   const { cluster, debugStore } = useStores()
   const { run } = useRequest('notice')
   const { perform, problem } = usePerform()
@@ -106,7 +111,7 @@ function ChainLink({ link: { event, sentence, mistake }, onVisit }: ChainLinkPro
   }
   return (
     <li
-      ref={mistake && scrollIntoView}
+      ref={isRevealed ? scrollIntoView : null}
       data-mistake={mistake !== undefined}
       aria-current={isShown ? 'step' : undefined}
     >

@@ -76,9 +76,14 @@ it('the story of a test’s run has the test’s lines between its steps', async
       'a.spec.ts:4 expect toConverge',
     ],
   )
-  await cluster.goTo(length - 1)
-  await cluster.fork()
-  expect(shownBranch(cluster.state()).testSteps).toEqual(testSteps.slice(0, 1))
+  const opened = cluster.state().shown
+  const linesInForkAt = async (event: number) => {
+    await cluster.goTo(event, opened)
+    await cluster.fork()
+    return shownBranch(cluster.state()).testSteps
+  }
+  expect(await linesInForkAt(length - 1)).toEqual([])
+  expect(await linesInForkAt(length)).toEqual(testSteps.slice(0, 1))
 })
 
 it('a leader’s causes stay while they are visited, although it does not lead yet', async () => {

@@ -4,6 +4,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { page, userEvent } from 'vitest/browser'
 
 import { patiently } from '../../../core/lib/testing/patiently'
+import { serverId } from '../../../core/raft/index'
 import { s1, s2 } from '../../../core/server/testing/servers'
 import { sampleHeader } from '../../../core/world/testing/sample-world'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
@@ -81,6 +82,9 @@ it.each([
   navigate(viewStore, { page: 'link', kind: 'rule', link: '#/run?rule=commitOnlyOwnTerm' })
   await patiently(() => expect(all('[aria-label=Branches] li')).toHaveLength(3))
   expect(wholeInView(logRows)).toBe(5)
+  select(viewStore, { type: 'server', server: serverId('S5') })
+  await patiently(() => expect(all('[aria-label=Causes] [data-mistake=true]')).toHaveLength(1))
+  expect(wholeInView('[aria-label=Causes] [data-mistake=true] b')).toBe(0)
   await page.getByRole('button', { name: '1 safety rule broken' }).click()
   await patiently(() => expect(wholeInView('[aria-label=Causes] [data-mistake=true] b')).toBe(1))
 })
@@ -94,6 +98,11 @@ it('the arrow keys keep the focus on a tab that is drawn in another row', async 
   await patiently(() => expect(document.activeElement?.id).toBe('tab-scenario'))
   await userEvent.keyboard('{ArrowLeft}')
   await patiently(() => expect(document.activeElement?.id).toBe('debug-branches'))
+  await userEvent.keyboard('{ArrowLeft}')
+  await patiently(() => expect(all('#debug-breakpoints[aria-selected=true]')).toHaveLength(1))
+  await userEvent.keyboard('{ArrowLeft}')
+  await patiently(() => expect(all('#debug-next[aria-selected=true]')).toHaveLength(1))
+  expect(document.activeElement?.id).toBe('debug-next')
 })
 
 describe('a phone', () => {
