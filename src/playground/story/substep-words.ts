@@ -106,8 +106,13 @@ function addElection(election: EpisodeOf<'election'>, add: Add): void {
     .filter((each) => each.type === 'ballot')
     .filter((each) => each.term === term && !each.isPreVote && each.event <= (answer?.event ?? 0))
   const answers = answersText(ballots, serversOf(ballots).length)
-  const isDeposed = deposed?.term === term && ballots.some(({ voter }) => voter === deposed.server)
-  const stepDown = isDeposed ? ` ${deposed.server} has stepped down for the new term.` : ''
+  const hasLeaderVoted = ballots.some(
+    ({ voter, ballot }) => voter === deposed?.server && ballot.type === 'granted',
+  )
+  const isDeposed = deposed?.term === term && hasLeaderVoted
+  const stepDown = isDeposed
+    ? ` ${deposed.server} steps down, because the candidate’s term is newer.`
+    : ''
   if (answers !== '') add(answer, 'The voters answer', `${answers}${stepDown}`)
 
   if (end?.type !== 'won' || !end.isMajority || end.voters === 1) return

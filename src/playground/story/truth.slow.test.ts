@@ -2,14 +2,18 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { sentencesOf } from '../../core/explain/sentences'
+import { createCheckedFold } from '../../core/invariants/checked-fold'
+import { shownName } from '../../core/invariants/shown-name'
 import { RequestError } from '../../core/lib/request-error'
 import { defaultRaftOptions, paperOptions } from '../../core/raft/index'
 import { ruleNames, type RuleName } from '../../core/raft/rule-table'
 import { newWorld } from '../../core/world/new-world'
-import { recordedStep } from '../../core/world/recorded-step'
+import { recordedStep, type RecordedStep } from '../../core/world/recorded-step'
 import type { Request } from '../../core/world/request'
 import { plainHeader } from '../../core/world/testing/header'
+import type { World } from '../../core/world/world'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
+import { finish } from '../../runtime/recording/shared-run'
 import { parseScenario } from '../../runtime/scenario/language/parse'
 import { ruleScenarios } from '../../runtime/scenario/rules/rule-scenarios'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
@@ -20,6 +24,7 @@ import { runPlan } from '../../runtime/sim/run-plan'
 import { headerOf } from '../../runtime/sim/simulation'
 import type { Debugger } from '../debug/debugger'
 import { openDebugger } from '../debug/open-debugger'
+import { findMistake } from '../debug/why/mistake'
 import { handOverActs, memberActs, minorityActs, mixedActs, playActs } from '../testing/acted-run'
 import { checkStory } from '../testing/false-claims'
 import { linkedRun } from '../testing/linked-run'
@@ -73,7 +78,20 @@ async function checkScenario(text: string) {
 async function checkBranch(cluster: Debugger) {
   const { id, earliest, length } = cluster.state().branches.at(-1) ?? expect.unreachable()
   const steps = await cluster.events(earliest + 1, length, id)
-  return checkStory(await cluster.worldAt(earliest, id), steps)
+  const first = await cluster.worldAt(earliest, id)
+  return { first, steps, ...checkStory(first, steps) }
+}
+
+/** For each broken invariant, the rule of the mistake that the story marks for it. */
+function blamedRules(first: World, steps: readonly RecordedStep[]) {
+  const fold = createCheckedFold(first)
+  for (const step of steps) fold.check(step)
+  return new Map(
+    fold.violations().map((symptom) => {
+      const until = steps.filter(({ event }) => event <= symptom.event)
+      return [shownName(symptom), finish(findMistake({ first, steps: until, symptom }))?.rule]
+    }),
+  )
 }
 
 it.each(ruleNames)('the story of what breaks without %s says nothing false', async (rule) => {
@@ -194,13 +212,13 @@ it.each(fewSeeds)(
   'the story of run %i blames a commit on a minority for what it breaks',
   async (seed) => {
     const { first, steps } = await playActs(minorityActs(seed), seed, paperOptions)
-    const { sentences, falseOnes } = checkStory(first, steps)
-    const broken = sentences.filter((each) =>
-      /Durability|Leader Completeness|State Machine Safety/u.test(each),
+    const blamed = blamedRules(first, steps)
+    const broken = ['Durability', 'Leader Completeness', 'State Machine Safety'].filter((name) =>
+      blamed.has(name),
     )
     expect(broken).not.toEqual([])
-    expect(broken.filter((each) => !each.includes('committed without a majority'))).toEqual([])
-    expect(falseOnes).toEqual([])
+    expect(broken.filter((name) => blamed.get(name) !== 'majorityCommits')).toEqual([])
+    expect(checkStory(first, steps).falseOnes).toEqual([])
   },
 )
 
@@ -265,7 +283,7 @@ it.each([
       'restart S3',
       'heal',
     ]
-    const { sentences, falseOnes } = await checkScenario(
+    const { first, steps, sentences, falseOnes } = await checkScenario(
       [
         ...elected,
         ...changed,
@@ -278,6 +296,6 @@ it.each([
     )
     expect(falseOnes).toEqual([])
     expect(sentences).toContainEqual(expect.stringContaining('Leader Completeness'))
-    expect(sentences.some((each) => each.includes('committed without a majority'))).toBe(isBlamed)
+    expect([...blamedRules(first, steps).values()].includes('majorityCommits')).toBe(isBlamed)
   },
 )

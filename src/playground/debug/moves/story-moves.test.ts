@@ -94,7 +94,7 @@ describe('after the last step', () => {
       await debug.move('nextSubstep')
       told.push(inDetail(story()).findLast(({ event }) => event <= shown())?.sentence ?? '')
     }
-    expect(told.join(' ')).toContain('S1 has stepped down for the new term.')
+    expect(told.join(' ')).toContain('S1 steps down, because the candidate’s term is newer.')
     expect(told.join(' ')).not.toContain('times out')
   })
 
