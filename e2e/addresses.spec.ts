@@ -101,6 +101,7 @@ test('a reload shows the fork of a linked run, and Back leads to the link', asyn
 }) => {
   const link = readFileSync('src/playground/testing/stale-read.link.txt', 'utf8').trim()
   await raft.visit(`./${link.slice(link.indexOf('#'))}`)
+  await raft.untilApi()
   await debug.pressInDetails('Branch here')
   await expect(raft.page).toHaveURL(/#\/sandbox$/)
   await debug.untilPresent()

@@ -230,6 +230,7 @@ test('chaos that was started by a link shows the moment of its violation', async
   page,
 }) => {
   await raft.visit('./#/chaos?servers=3&faults=30&majorityCommits=false&seed=1')
+  await raft.untilApi()
   await expect(chaosIn(page).section).toContainText('Failed')
   await expect(view.sentence).toContainText('is broken')
   // The audit at the end allows no violation.

@@ -145,6 +145,7 @@ test.describe('to a new visitor', () => {
   }) => {
     // A visitor has the paper's Raft. With check quorum, the leader that is cut off would step down.
     await raft.visit('./?speed=0.3')
+    await raft.ready()
     await expect(view.crashLeader).toBeEnabled()
     // While a visitor reads, the page's client opens its session.
     await raft.until(({ servers }) => servers.every(({ commitIndex }) => commitIndex >= 2))

@@ -70,6 +70,11 @@ export class RaftPage {
     await this.page.locator('#still-styles').waitFor({ state: 'detached' })
   }
 
+  /** Waits for `window.raft`, which the page adds only after it has drawn itself. */
+  async untilApi(): Promise<void> {
+    await this.page.waitForFunction(() => 'raft' in window)
+  }
+
   async close(): Promise<void> {
     await this.page.close()
   }
@@ -92,7 +97,7 @@ export class RaftPage {
   async reloadToBranch(): Promise<void> {
     await this.audit()
     await this.page.reload()
-    await this.page.waitForFunction(() => 'raft' in window)
+    await this.untilApi()
   }
 
   async openWithLeader(): Promise<ServerState> {
@@ -318,7 +323,7 @@ export class RaftPage {
   }
 
   async ready(): Promise<void> {
-    await this.page.waitForFunction(() => 'raft' in window)
+    await this.untilApi()
     await this.until(({ servers }) => servers.every(({ isUp }) => isUp))
   }
 }
