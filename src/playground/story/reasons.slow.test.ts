@@ -266,6 +266,19 @@ describe('in detail', () => {
     expect(inDetail(await storyAfter(lines)).at(-1)?.sentence).toMatch(words)
   })
 
+  it.each([
+    [
+      'a repair',
+      'crash S2; timeout S3; settle; put A x=1 @S3; settle; timeout S1; settle; restart S2; hb S1; deliver AE S1>S2; deliver AER S2>S1',
+      ['S2 refuses', 'S1 goes back'],
+    ],
+    ['an election', 'crash S1; timeout S2; deliver RV S2>S3', ['The voters answer']],
+  ])('%s keeps its substeps when the user acts in the middle of it', async (_, lines, titles) => {
+    const story = inDetail(await storyAfter(`${lines}; crash S5`)).slice(-titles.length - 1)
+    expect(story.map(({ title }) => title)).toEqual([...titles, 'S5 crashes'])
+    expect(story.filter(({ kind }) => kind === 'fault')).toHaveLength(1)
+  })
+
   it('a server that has its pre-votes is not said to time out again', async () => {
     const story = await storyAfter(
       'crash S1; wait 400; opt prevote=true; timeout S2; crash S5; settle',

@@ -53,8 +53,12 @@ export type Subject = { readonly from: number } & (
   | { readonly type: 'read'; readonly leader: ServerId | null }
 )
 
-/** A real moment on the way to a step. Its sentence doesn't give away what comes later. */
-export type Substep = Pick<StoryStep, 'event' | 'title' | 'sentence'>
+/**
+ * A real moment on the way to a step. Its sentence doesn't give away what comes later. It has its own kind and subject
+ * if it belongs to something that the step has interrupted.
+ */
+export type Substep = Pick<StoryStep, 'event' | 'title' | 'sentence'> &
+  Partial<Pick<StoryStep, 'kind' | 'subject'>>
 
 /** What a step says. */
 export type StepWords = Omit<StoryStep, 'key' | 'from' | 'event'>

@@ -31,8 +31,8 @@ import {
 } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
 import { withMistake } from './mistake-steps'
-import type { StepWords, StoryStep, Subject } from './story-step'
-import { isUnderWay, substepsOf, substepsSoFar } from './substep-words'
+import type { StepWords, StoryStep, Subject, Substep } from './story-step'
+import { isUnderWay, repairSubsteps, substepsOf, substepsSoFar } from './substep-words'
 import { violationWords } from './violation-words'
 
 /** Two sentences of the same moment are both said up to this length. */
@@ -107,8 +107,9 @@ export function openedStep(step: StoryStep, previous: number): readonly StorySte
   const { isUnderWay = false } = step
   const all = isUnderWay || own.at(-1)?.event === step.event ? own : [...own, step]
   if (all.length === 1 && !isUnderWay) return [step]
-  const { key, kind, subject } = step
-  return all.map(({ event, title, sentence }, i) => {
+  const { key } = step
+  return all.map((each, i) => {
+    const { kind, subject, event, title, sentence } = { ...step, ...each }
     const from = (all[i - 1]?.event ?? Math.min(step.from, event) - 1) + 1
     const isMistake = step.isMistake === true && event === step.event
     return { key: `${key}/${i}`, kind, subject, from, event, title, sentence, isMistake }
@@ -145,10 +146,21 @@ function stepOf(episode: Episode): StoryStep {
   const known = toldEpisodes.get(episode)
   if (known !== undefined) return known
   const { key, from, event } = episode
-  const [substeps, subject] = [substepsOf(episode), subjectOf(episode)]
-  const step = { ...wordsOf(episode), key, from, event, substeps, subject }
+  const substeps = [...interruptedSubsteps(episode), ...substepsOf(episode)]
+  const step = { ...wordsOf(episode), key, from, event, substeps, subject: subjectOf(episode) }
   toldEpisodes.set(episode, step)
   return step
+}
+
+/** The moments of the election, the command or else the repair that was under way before an act. */
+function interruptedSubsteps({ interrupted, from }: Episode): readonly Substep[] {
+  if (interrupted === undefined) return []
+  const { episode, loose } = interrupted
+  const { kind, subject } = stepOf(episode)
+  const substeps: readonly Substep[] = isUnderWay(episode)
+    ? substepsSoFar(episode, loose).map((each) => ({ ...each, kind, subject }))
+    : repairSubsteps(loose).map((each) => ({ ...each, kind: 'repair', subject: undefined }))
+  return substeps.filter(({ event }) => episode.event < event && event < from)
 }
 
 function subjectOf(episode: Episode): Subject | undefined {

@@ -14,19 +14,29 @@ type Add = (fact: Pick<Fact, 'event'> | undefined, title: string, sentence: stri
 
 /** The moments that show how a step came about, in order. Only a substep that is added for the episode itself replaces the step's sentence. */
 export function substepsOf(episode: Episode): readonly Substep[] {
+  return collect(episode, (add) => {
+    if (episode.type === 'election') addElection(episode, add)
+    else if (episode.type === 'members') addMembers(episode, add)
+    else if (episode.type === 'command') {
+      addRequest(episode, add)
+      addWrite(episode, add)
+      addRead(episode, add)
+    } else addRepair(episode.trail, add)
+  })
+}
+
+/** The substeps of the repairs among some facts, which have no step yet. */
+export function repairSubsteps(facts: readonly Fact[]): readonly Substep[] {
+  return collect({ event: Infinity }, (add) => addRepair(facts, add))
+}
+
+function collect(end: Pick<Episode, 'event'>, addAll: (add: Add) => void): readonly Substep[] {
   const byEvent = new Map<number, Substep>()
   // Of two substeps at one event, the second is kept.
-  const add: Add = (fact, title, sentence) => {
-    if (fact !== undefined && (fact === episode || fact.event < episode.event))
+  addAll((fact, title, sentence) => {
+    if (fact !== undefined && (fact === end || fact.event < end.event))
       byEvent.set(fact.event, { event: fact.event, title, sentence })
-  }
-  if (episode.type === 'election') addElection(episode, add)
-  else if (episode.type === 'members') addMembers(episode, add)
-  else if (episode.type === 'command') {
-    addRequest(episode, add)
-    addWrite(episode, add)
-    addRead(episode, add)
-  } else addRepair(episode, add)
+  })
   return [...byEvent.values()].toSorted((a, b) => a.event - b.event)
 }
 
@@ -271,7 +281,7 @@ function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
 }
 
 /** How a leader finds where a follower's log parts from its own. Of several tries, the first and the last are told. */
-function addRepair({ trail }: Episode, add: Add): void {
+function addRepair(trail: readonly Fact[], add: Add): void {
   const [refused] = detailsIn(trail, 'refused')
   if (refused !== undefined) {
     const {

@@ -127,6 +127,7 @@ describe('after the last step', () => {
         { title: 'S2 restarts' },
         { title: 'The leader S1 crashes' },
       ])
+      expect(inDetail(story()).at(-2)?.title).toBe('S2 refuses')
     })
   })
 

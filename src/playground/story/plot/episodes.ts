@@ -27,6 +27,15 @@ interface Span {
   readonly act: number | null
   /** The latest facts that have led to it, oldest first. Its substeps are chosen from them. */
   readonly trail: readonly Fact[]
+  /** What was under way when the user acted, so that its substeps stay in the story. */
+  readonly interrupted?: Interrupted | undefined
+}
+
+export interface Interrupted {
+  /** The episode before the act, as it was then. */
+  readonly episode: Episode
+  /** The facts since that episode's moment. */
+  readonly loose: readonly Fact[]
 }
 
 type Content =
@@ -90,9 +99,10 @@ export function isSameAct(earlier: number, later: number): boolean {
 export function begin(episodes: Episodes, { event, isAct }: Fact, content: Content): Episodes {
   const { length } = episodes.filter(({ from }) => from === event)
   const key = `${content.type} ${event}.${length}`
+  const act = isAct ? event : null
   return shorten([
     ...episodes,
-    { ...content, key, from: event, event, act: isAct ? event : null, trail: [] },
+    { ...content, key, from: event, event, act, trail: [], interrupted: undefined },
   ])
 }
 
@@ -103,8 +113,9 @@ export function grow(
   episode: Episode,
   content: Content,
 ): Episodes {
-  const { key, from, act, trail } = episode
-  return [...without(episodes, [episode]), { ...content, key, from, event, act, trail }]
+  const { key, from, act, trail, interrupted } = episode
+  const grown = { ...content, key, from, event, act, trail, interrupted }
+  return [...without(episodes, [episode]), grown]
 }
 
 /** Whether the user has acted since an episode. Then its moment and its sentence stay as they are. */

@@ -3,7 +3,7 @@ import type { World } from '../../../core/world/world'
 import { subjects } from '../facts/details'
 import type { Fact } from '../facts/fact'
 import { nothingKnown, type Known, type Observer } from '../facts/observer'
-import type { Episode, Episodes } from './episodes'
+import type { Episode, Episodes, Interrupted } from './episodes'
 import { tell } from './tell'
 
 /** The episodes of a run so far, and what must be remembered to continue them. Its size is bounded. */
@@ -41,7 +41,16 @@ function withFact(plot: Plot, fact: Fact): Plot {
   const own = factsAbout(last, all)
   const trail = [...last.trail, ...own].slice(-maxTrail)
   const loose = all.filter((each) => !own.includes(each))
-  return { ...plot, episodes: episodes.with(-1, { ...last, trail }), loose }
+  const interrupted = last.act === fact.event ? interruptedIn(plot) : undefined
+  const grown = { ...last, trail, interrupted: last.interrupted ?? interrupted }
+  return { ...plot, episodes: episodes.with(-1, grown), loose }
+}
+
+function interruptedIn({ episodes, loose }: Plot): Interrupted | undefined {
+  const last = episodes.at(-1)
+  const since = loose.filter(({ event }) => event > (last?.event ?? Infinity))
+  if (last === undefined || since.length === 0) return undefined
+  return { episode: { ...last, interrupted: undefined }, loose: since }
 }
 
 export function factsAbout(episode: Episode, facts: readonly Fact[]): readonly Fact[] {
