@@ -45,10 +45,7 @@ async function chainOfSymptom(cluster: Debugger, wanted = '') {
   return chainOf(cluster, shownBranch(cluster.state()), symptom.event, symptom)
 }
 
-// The prepared run of ignoreFormerMembers ends before an invariant breaks.
-const rules = ruleNames.filter(
-  (rule) => ruleWords[rule].protects !== 'liveness' && rule !== 'ignoreFormerMembers',
-)
+const rules = ruleNames.filter((rule) => ruleWords[rule].protects !== 'liveness')
 
 it.each(rules)('the chain of the prepared run without %s ends at that rule', async (rule) => {
   const links = await chainOfSymptom(await ran(ruleScenarios(rule).off), ruleWords[rule].protects)
