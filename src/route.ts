@@ -10,7 +10,7 @@ export type Route = Page & { readonly isPresenting: boolean }
 
 export type Page =
   /** `tour` explains what follows the visitor's first crash. It has the address of `intro`. */
-  | { readonly page: 'intro' | 'tour' | 'sandbox' | 'lessons' | 'wholeCourse' }
+  | { readonly page: 'intro' | 'tour' | 'sandbox' | 'lessons' | 'wholeCourse' | 'demos' }
   /** `link` stays in the address while its run is shown. */
   | { readonly page: 'debug'; readonly tab: DebugTab; readonly link: string | null }
   | LessonPage
@@ -94,7 +94,7 @@ export interface WorkshopPage {
 /** A link that is being opened. The page of its run then takes its place. */
 export interface LinkPage {
   readonly page: 'link'
-  readonly kind: 'run' | 'rule' | 'file' | 'scenario' | 'chaos'
+  readonly kind: 'run' | 'rule' | 'file' | 'scenario' | 'chaos' | 'demo'
   /** The whole fragment. `playground/debug/` reads and writes the fields of its query. */
   readonly link: string
 }
@@ -186,9 +186,14 @@ const pages: {
       return match && tracePage(match[1], query?.get('file'), query?.get('mapping'))
     },
   },
+  demos: {
+    mode: 'sandbox',
+    parse: ({ path }) => (/^demos?$/u.test(path) ? { page: 'demos' } : null),
+  },
   link: {
     mode: 'debug',
     parse({ fragment, path, query }) {
+      if (demoIn(fragment) !== null) return { page: 'link', kind: 'demo', link: fragment }
       if (query === null) return null
       if (path === 'scenario' || path === 'chaos')
         return { page: 'link', kind: path, link: fragment }
@@ -259,6 +264,7 @@ export function modeOf({ page }: Page): Mode {
 /** The links of the header, and their addresses. */
 export const sections = {
   Learn: '#/learn',
+  Demos: '#/demos',
   Sandbox: '#/sandbox',
   Workshop: '#/learn/workshop',
   Check: '#/check',
@@ -276,6 +282,10 @@ export function sectionOf(route: Page): Section | null {
       return 'Workshop'
     case 'trace':
       return 'Check'
+    case 'demos':
+      return 'Demos'
+    case 'debug':
+      return demoIn(route.link ?? '') === null ? 'Sandbox' : 'Demos'
     default:
       return modeOf(route) === 'learn' ? 'Learn' : 'Sandbox'
   }
@@ -306,6 +316,8 @@ export function formatRoute(route: Page): string {
       return '#/sandbox'
     case 'lessons':
       return '#/learn'
+    case 'demos':
+      return sections.Demos
     case 'wholeCourse':
       return '#/learn/all'
     case 'figure2':
@@ -455,6 +467,15 @@ export function lessonLink(name: string, step: StepLabel | null = null): string 
 /** The link that shows what breaks without a rule. */
 export function ruleLink(rule: string): string {
   return formatLink('run', `rule=${rule}`)
+}
+
+export function demoLink(name: string): string {
+  return `#/demo/${name}`
+}
+
+/** The name of the demo that a fragment opens, or null. */
+export function demoIn(fragment: string): string | null {
+  return /^demos?\/([\w-]+)$/u.exec(splitAddress(fragment).path)?.[1]?.toLowerCase() ?? null
 }
 
 /** Whether a lesson is not one of the page's own. */

@@ -1,5 +1,6 @@
-import { formatLink, linkQuery, queryOf } from '../../route'
+import { demoIn, formatLink, linkQuery, queryOf } from '../../route'
 import { readName } from '../../runtime/recording/shared-run'
+import { findDemo } from '../demos/demos'
 
 /** What the person who shares something says about it. */
 export interface LinkWords {
@@ -33,8 +34,10 @@ export function parseScenarioLink(fragment: string): ScenarioLink | null {
   return { text: fields.get('text') ?? '', step, whole }
 }
 
-/** The title and the note of a link to a scenario or a run. */
+/** The title and the note of a link to a scenario, a run or a demo. */
 export function wordsIn(fragment: string): LinkWords {
+  const demo = findDemo(demoIn(fragment))
+  if (demo !== undefined) return { title: demo.title, note: demo.question }
   const fields = queryOf(fragment)
   const read = (name: keyof LinkWords) => readName(fields.get(name), longest[name])
   return { title: read('title'), note: read('note') }

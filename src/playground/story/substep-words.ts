@@ -196,7 +196,9 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const appends = `${appended?.command.server} appends ${name}`
   const isAlone = command.copies?.configuration.voters.length === 1
   const copy = isAlone ? '' : ', and begins to copy it to the followers'
-  add(appended, appends, `${appends} to its own log${copy}.${loss}`)
+  const isRetry = episode.stage === 'sent' && appended?.command.isResent === true
+  const cause = isRetry ? 'The client has sent the same command again. ' : ''
+  add(appended, appends, `${cause}${appends} to its own log${copy}.${loss}`)
   // A commit that does not follow from a majority of copies has its reason in its step.
   if (command.isCommitWeak || command.tooFew !== null || command.inherited !== null) return
 
@@ -206,7 +208,9 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const holders = serversOf(stored)
   const tell = holders.length === 1 ? 'tells' : 'tell'
   const has = `${doing(holders, 'has', 'have')} stored ${name}, and ${tell} ${server} so.`
-  if (command.obstacle === null) add(stored.at(-1), 'The followers store it', has)
+  // A step that ends before the commit counts the copies itself.
+  const goesOn = command.committedAt !== null || episode.event === Infinity
+  if (command.obstacle === null && goesOn) add(stored.at(-1), 'The followers store it', has)
 
   const [committed, learned] = [lastAt(trail, 'committed'), lastAt(trail, 'learned')]
   if (committed === undefined || learned === undefined) return
@@ -305,7 +309,9 @@ function addRepair(trail: readonly Fact[], add: Add): void {
   const entries = `${conflict?.server} sends its entries`
   const other = `to ${conflict?.detail.follower}, which has another one at index ${conflict?.detail.index}`
   add(conflict, entries, `${entries} ${other}.`)
-  const back = detailsIn(trail, 'backtracked').at(-1)
+  const back = detailsIn(trail, 'backtracked').findLast(
+    ({ detail }) => refused === undefined || detail.follower === refused.server,
+  )
   const begins = `It now sends ${back?.detail.follower} the entries from index ${back?.detail.nextIndex} on.`
   add(back, `${back?.server} goes back`, `${back?.server} goes back in its log. ${begins}`)
   const [sent] = detailsIn(trail, 'snapshotSent')

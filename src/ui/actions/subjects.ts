@@ -1,3 +1,4 @@
+import { shownDemo } from '../../playground/demos/shown-demo'
 import { listedBranches } from '../../playground/debug/branches/branch-list'
 import { inPerMille } from '../../core/world/request'
 import type { World } from '../../core/world/world'
@@ -26,6 +27,7 @@ export interface TimeSubject extends Shown {
   readonly branches: number
   readonly isInLesson: boolean
   readonly hasLeftLesson: boolean
+  readonly hasLeftDemo: boolean
   readonly isPresenting: boolean
 }
 
@@ -54,6 +56,7 @@ export function keyStateOf(stores: Stores): KeyState {
     branches: listedBranches(debug).length,
     isInLesson,
     hasLeftLesson: hasLesson(view) && !isInLesson,
+    hasLeftDemo: (shownDemo(debug)?.branch ?? debug.shown) !== debug.shown,
     isPresenting: view.route.isPresenting,
     selection: view.selection,
     world: cluster.world,

@@ -1,8 +1,10 @@
 import { grouped } from '../../core/explain/words'
 import { listedBranches } from '../../playground/debug/branches/branch-list'
 import type { Move } from '../../playground/debug/debugger'
-import { showMode } from '../../playground/store/navigate'
+import { shownDemo } from '../../playground/demos/shown-demo'
+import { navigate, showMode } from '../../playground/store/navigate'
 import { followNewBranch } from '../../playground/store/new-branch'
+import { demoLink, pageOfRun } from '../../route'
 import type { Stores } from '../parts/stores'
 import { plainKey, type Action, type ActionPage } from './action'
 import { goLive } from './playback/live'
@@ -132,6 +134,12 @@ export const timeActions = {
     whyNot: ({ isAway, hasLeftLesson }) => (isAway && hasLeftLesson ? null : 'No lesson was left.'),
     run: ({ viewStore }) => showMode(viewStore, 'learn'),
   },
+  backToDemo: {
+    label: 'Back to the demo',
+    hint: 'Back to where you took over. What you did stays as a branch.',
+    whyNot: ({ hasLeftDemo }) => (hasLeftDemo ? null : 'No demo was left.'),
+    run: backToDemo,
+  },
   nextBranch: {
     label: 'Next branch',
     key: plainKey('B', 'next branch'),
@@ -192,6 +200,15 @@ function whyNotBack({ event, earliest }: TimeSubject): string | null {
 
 function whyNotPresenting({ isPresenting }: TimeSubject): string | null {
   return isPresenting ? null : 'Nothing is being presented.'
+}
+
+async function backToDemo({ cluster, viewStore }: ActionPage): Promise<void> {
+  const place = shownDemo(cluster.state())
+  if (place === null) return
+  await cluster.requestLive({ type: 'pause' })
+  await cluster.goTo(place.event, place.branch)
+  viewStore.setState({ selection: null })
+  navigate(viewStore, pageOfRun(demoLink(place.demo.name)))
 }
 
 async function showNextBranch(page: ActionPage): Promise<void> {

@@ -24,6 +24,7 @@ const LessonEditor = lazy(async () => (await import('../course/editor/LessonEdit
 const Introduction = lazy(async () => (await import('./first-run/Introduction')).Introduction)
 const CheckPage = lazy(async () => (await import('../judge/CheckPage')).CheckPage)
 const WorkshopPage = lazy(async () => (await import('../workshop/WorkshopPage')).WorkshopPage)
+const DemosPage = lazy(async () => (await import('./demos/DemosPage')).DemosPage)
 const LinkPage = lazy(async () => (await import('./sharing/LinkPage')).LinkPage)
 
 interface LazyPart {
@@ -104,6 +105,7 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
     part: Figure2Run,
     draw: ({ line }) => <Figure2Run key={line} line={line} />,
   },
+  demos: { part: DemosPage, next: [LinkPage, Screen], draw: () => <DemosPage /> },
   wholeCourse: { part: WholeCourse, draw: () => <WholeCourse /> },
   solution: {
     part: SolutionPage,

@@ -1,15 +1,8 @@
-import type { RecordedStep } from '../../../runtime/cluster/cluster'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { queueOf } from '../../../runtime/cluster/paused'
 import type { Rules } from '../../../core/raft/index'
-import { parseScenario } from '../../../runtime/scenario/language/parse'
-import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
-import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
-import { complaintAbout } from '../../../runtime/scenario/run/observe'
-import { startScenario } from '../../../runtime/scenario/run/run'
 import { worldHash } from '../../../core/world/hash'
-import type { RunHeader } from '../../../core/world/record'
 import type { SharedRun } from '../../../runtime/recording/shared-run'
+import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
+import { recordScenario } from './record-scenario'
 
 /** What came of a rule's scenario, and the event that shows it. */
 export interface RuleOutcome {
@@ -55,55 +48,4 @@ export async function recordRuleRun(rule: keyof Rules): Promise<RuleRun> {
     off: { sentence: off.sentence, event: off.deciding.event },
     on: { sentence: on.sentence, event: on.last.event },
   }
-}
-
-interface Recording {
-  readonly header: RunHeader
-  readonly steps: readonly RecordedStep[]
-  /** The step from which the scenario's expectations hold until its end. */
-  readonly deciding: RecordedStep
-  readonly last: RecordedStep
-  readonly sentence: string
-}
-
-async function recordScenario(text: string): Promise<Recording> {
-  const parsed = parseScenario(text)
-  if (parsed.type === 'bad') throw errorOf(parsed.errors)
-  const { lines } = parsed.scenario
-  const expectations = lines.flatMap(({ statement }) =>
-    statement?.type === 'expect' ? statement.expectations : [],
-  )
-  const cluster = openSimulatedCluster(scenarioHeader)
-  const running = startScenario(parsed.scenario, cluster)
-  const steps: RecordedStep[] = []
-  let header = scenarioHeader
-  let deciding: RecordedStep | undefined
-  let sentence = ''
-  cluster.subscribe((event) => {
-    if (event.type === 'world') {
-      header = { ...event.world.header, image: event.world }
-      steps.length = 0
-    }
-    const observer = running.observer()
-    if (event.type !== 'records' || observer === null) return
-    for (const step of event.steps) {
-      steps.push(step)
-      const { world } = step.applied
-      const observed = { world, queue: queueOf(world), ...observer.observed() }
-      const holds = expectations.every((each) => complaintAbout(each, observed) === null)
-      deciding = holds ? (deciding ?? step) : undefined
-    }
-  })
-  for (const line of lines) {
-    const { failures } = await running.take(line)
-    if (failures.length > 0) throw errorOf(failures)
-    if (line.statement?.type === 'say') sentence = running.say(line.statement)
-  }
-  const last = steps.at(-1)
-  if (last === undefined) throw new Error('Nothing happens in this scenario.')
-  return { header, steps, deciding: deciding ?? last, last, sentence }
-}
-
-function errorOf(problems: readonly { readonly line: number; readonly sentence: string }[]): Error {
-  return new Error(problems.map(({ line, sentence }) => `Line ${line}: ${sentence}`).join(' '))
 }

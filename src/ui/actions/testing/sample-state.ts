@@ -25,6 +25,7 @@ export function sampleState(): ActionState {
     isBusy: false,
     isInLesson: false,
     hasLeftLesson: false,
+    hasLeftDemo: false,
     isPresenting: false,
     isChaosRunning: false,
     loadRate: 0,

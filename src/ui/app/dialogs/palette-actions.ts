@@ -1,9 +1,10 @@
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { lessonFiles, readLesson } from '../../../course/lesson/course'
+import { lessonFiles, readLesson, type LessonFile } from '../../../course/lesson/course'
+import { demos, type Demo } from '../../../playground/demos/demos'
 import type { SetBreakpoint } from '../../../runtime/recording/breakpoint'
 import { navigate } from '../../../playground/store/navigate'
-import { lessonPage, tracePage, workshopPage, type PageName } from '../../../route'
+import { demoLink, lessonPage, tracePage, workshopPage, type PageName } from '../../../route'
 import { offerOf, type Action, type Offer } from '../../actions/action'
 import { actions } from '../../actions/actions'
 import { lossPercents } from '../../actions/cluster-actions'
@@ -26,7 +27,7 @@ const sandboxPages: readonly PageName[] = ['sandbox', 'debug']
 const presentedPages: readonly PageName[] = [...sandboxPages, 'lesson', 'exam']
 
 /**
- * All actions that apply now: first for time and the page, then for each server, each link, the cluster, each branch and each lesson.
+ * All actions that apply now: first for time and the page, then for each server, each link, the cluster, each branch, each demo and each lesson.
  * Those on the whole cluster are there even if they don't apply, so that the search can say why.
  */
 export function paletteActions(
@@ -56,7 +57,8 @@ export function paletteActions(
     ...ofCluster,
     ...(world === null ? [] : serverAndLinkOffers(world)),
     ...branches.flatMap((branch) => named(actions.branch, branch)),
-    ...onAnyPage(lessonFiles.flatMap((file) => named({ openLesson }, file))),
+    ...onAnyPage(demos.flatMap(demoOffers)),
+    ...onAnyPage(lessonFiles.flatMap(lessonOffers)),
   ].filter((offer) => offer.whyNot === null || ofCluster.includes(offer))
 }
 
@@ -107,6 +109,7 @@ function onAnyPage(offers: readonly NamedOffer[]): readonly NamedOffer[] {
 
 /** Pages and settings that are links or boxes elsewhere, so that the table has no action for them. */
 const searchOnly = {
+  demos: goes('Demos', { page: 'demos' }),
   workshop: goes('Workshop: write your own Raft', workshopPage()),
   check: goes('Check a trace or a history', tracePage()),
   sampleTrace: goes('Check: the sample trace', tracePage('sample')),
@@ -133,9 +136,21 @@ const searchOnlyWords: SearchWords<typeof searchOnly> = {
 }
 
 /** This is not in the table, because every page with keys would then download all lessons. */
-const openLesson: Action<(typeof lessonFiles)[number]> = {
+const openLesson: Action<LessonFile> = {
   label: (file) => `Lesson: ${readLesson(file).title}`,
   run: ({ viewStore }, file) => navigate(viewStore, lessonPage(file.name)),
+}
+
+/** A lesson is also found by the name in its address, by what it is about, and by the titles of its demos. */
+function lessonOffers(file: LessonFile): readonly NamedOffer[] {
+  const titles = demos.filter(({ lesson }) => lesson === file.name).map(({ title }) => title)
+  const words = [file.name.replaceAll('-', ' '), file.name, readLesson(file).about, ...titles]
+  return named({ openLesson }, file, { openLesson: words.join(' ').toLowerCase() })
+}
+
+function demoOffers({ name, title, question }: Demo): readonly NamedOffer[] {
+  const open = goes(`Demo: ${title}`, { page: 'link', kind: 'demo', link: demoLink(name) })
+  return named({ open }, null, { open: `${name} ${question.toLowerCase()}` })
 }
 
 /** Only the inspector reads the event's record, so the search can't offer a replay without it. */

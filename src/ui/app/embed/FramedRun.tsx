@@ -52,8 +52,9 @@ function useStart(start: EmbedOptions['start']): boolean {
   const { cluster, viewStore } = useStores()
   const { run } = useRequest('notice')
   const [first, setFirst] = useState(() => {
-    const isLive = viewStore.getState().route.page === 'sandbox'
-    return start === 'first' && !isLive ? shownStoryOf(cluster.state()).steps[0] : undefined
+    const { route, grain } = viewStore.getState()
+    if (start !== 'first' || route.page === 'sandbox') return undefined
+    return shownStoryOf(cluster.state(), grain === 'substep').steps[0]
   })
   useEffect(() => {
     if (first !== undefined) run(() => cluster.goTo(first.event).finally(() => setFirst(undefined)))

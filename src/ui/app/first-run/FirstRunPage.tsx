@@ -53,6 +53,7 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
         </button>
         <p className={styles.ways}>
           <a href={sections.Learn}>Learn it step by step</a>
+          <a href={sections.Demos}>See the demos</a>
           <a href={sections.Sandbox}>Open the sandbox</a>
         </p>
       </div>

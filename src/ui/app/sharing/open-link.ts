@@ -45,6 +45,9 @@ async function load(
       await openRuleRun(/^\w*/u.exec(fieldOf(link, 'rule') ?? '')?.[0] ?? '', stores)
       return debugPage('branches', link)
     }
+    case 'demo':
+      await (await import('./open-demo')).openDemo(link, stores)
+      return pageOfRun(link)
     case 'file': {
       const { fetchFile } = await import('../../parts/files/fetch-file')
       await openAnyFile(await fetchFile(fieldOf(link, 'file') ?? ''), stores, onProgress)

@@ -46,9 +46,12 @@ interface CardProps {
   readonly about?: string
   readonly isNext?: boolean
   readonly picture?: ReactNode
+  /** Other links and buttons, below the card. */
+  readonly children?: ReactNode
 }
 
-export function Card({ href, mark, note, title, about, isNext = false, picture }: CardProps) {
+export function Card(props: CardProps) {
+  const { href, mark, note, title, about, isNext = false, picture, children } = props
   return (
     <li>
       <a href={href} className={styles.card} data-next={isNext}>
@@ -60,6 +63,7 @@ export function Card({ href, mark, note, title, about, isNext = false, picture }
         <strong>{title}</strong>
         {about !== undefined && <span>{about}</span>}
       </a>
+      {children}
     </li>
   )
 }

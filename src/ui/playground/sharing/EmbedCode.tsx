@@ -1,16 +1,17 @@
 import { useState } from 'react'
 
 import { RequestError } from '../../../core/lib/request-error'
-import { linkQuery } from '../../../route'
+import { demoIn, linkQuery } from '../../../route'
 import { Problem } from '../../parts/Section'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './EmbedCode.module.css'
 
-/** The HTML that shows a lesson or a run in another page, and a button that copies it. */
+/** The HTML that shows a lesson, a demo or a run in another page, and a button that copies it. */
 export function EmbedCode({ fragment }: { readonly fragment: string }) {
   // The author has come to the end of a run, but its reader begins it.
-  const query = linkQuery('run', fragment) === null ? '?embed' : '?embed&start=first&look=sandbox'
+  const isRun = linkQuery('run', fragment) !== null || demoIn(fragment) !== null
+  const query = isRun ? '?embed&start=first&look=sandbox' : '?embed'
   const address = new URL(query + fragment, location.href).href.replaceAll('&', '&amp;')
   const code = `<iframe src="${address}" title="Raft playground" width="800" height="580" allow="fullscreen" style="max-width: 100%"></iframe>`
   const [copied, setCopied] = useState('')

@@ -41,6 +41,7 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
       ways={
         <>
           <WayButton action={timeActions.backToLesson} />
+          <WayButton action={timeActions.backToDemo} />
           <LiveButton />
         </>
       }

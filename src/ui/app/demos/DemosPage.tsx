@@ -1,0 +1,87 @@
+import { useEffect, useState } from 'react'
+
+import type { World } from '../../../core/world/world'
+import { demos, type Demo } from '../../../playground/demos/demos'
+import { recordDemo } from '../../../playground/demos/record-demo'
+import { setPresenting } from '../../../playground/store/navigate'
+import { demoLink, lessonLink } from '../../../route'
+import { Card, ListPage } from '../../course/pages/CourseList'
+import listStyles from '../../course/pages/CourseList.module.css'
+import { MomentPicture } from '../../course/pages/MomentPicture'
+import { useStores } from '../../parts/stores'
+import { useRequest } from '../../parts/use-request'
+import { EmbedCode } from '../../playground/sharing/EmbedCode'
+import styles from './DemosPage.module.css'
+
+/** The list of the demos, each with its lesson, its handout and the code to embed it. */
+export function DemosPage() {
+  const { viewStore } = useStores()
+  // The user may come from a demo, and the next page should not open as a slide.
+  useEffect(() => setPresenting(viewStore, false), [viewStore])
+  return (
+    <ListPage>
+      <h1>Demos</h1>
+      <p className={listStyles.intro}>
+        Each takes a minute or two, with → or a clicker. Take over at any moment to answer “what
+        if?”, and return with one button.
+      </p>
+      <ul className={`${listStyles.cards} ${styles.demos}`}>
+        {demos.map((demo) => (
+          <DemoCard key={demo.name} demo={demo} />
+        ))}
+      </ul>
+    </ListPage>
+  )
+}
+
+function DemoCard({ demo }: { readonly demo: Demo }) {
+  const { run } = useRequest('notice')
+  const [isEmbedding, setEmbedding] = useState(false)
+  const { world, steps } = usePreview(demo)
+  const link = demoLink(demo.name)
+  return (
+    <Card
+      href={link}
+      mark={link}
+      note={steps === null ? 'Demo' : `${steps} steps`}
+      title={demo.title}
+      about={demo.question}
+      picture={<MomentPicture world={world} />}
+    >
+      <div className={styles.ways} role="group" aria-label={demo.title}>
+        <a href={lessonLink(demo.lesson)}>Lesson</a>
+        <button
+          type="button"
+          onClick={() => run(async () => (await import('./print-demo')).printDemo(demo))}
+        >
+          Handout
+        </button>
+        <button
+          type="button"
+          aria-expanded={isEmbedding}
+          onClick={() => setEmbedding(!isEmbedding)}
+        >
+          Embed
+        </button>
+      </div>
+      {isEmbedding && <EmbedCode fragment={link} />}
+    </Card>
+  )
+}
+
+interface Preview {
+  readonly world: World | null
+  readonly steps: number | null
+}
+
+/** The middle of a demo, which doesn't give its answer away, and its length. */
+function usePreview(demo: Demo): Preview {
+  const [preview, setPreview] = useState<Preview>({ world: null, steps: null })
+  useEffect(() => {
+    void recordDemo(demo).then(({ substeps, worldAt }) => {
+      const middle = substeps[Math.floor((substeps.length - 1) / 2)]
+      return setPreview({ world: worldAt(middle?.event ?? 0), steps: substeps.length })
+    })
+  }, [demo])
+  return preview
+}
