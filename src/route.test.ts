@@ -17,6 +17,8 @@ it.each<[string, Page]>([
   ['#/intro', { page: 'intro' }],
   ['#/sandbox', { page: 'sandbox' }],
   ['#/sandbox/', { page: 'sandbox' }],
+  ['#/demos', { page: 'demos' }],
+  ['#/demo/figure-8', { page: 'link', kind: 'demo', link: '#/demo/figure-8' }],
   ['#/debug', debugPage('next')],
   ['#/debug/next', debugPage('next')],
   ['#/debug/branches/', debugPage('branches')],

@@ -7,7 +7,13 @@ import { describe, expect, it } from 'vitest'
 const model = ['core/lib', 'core/raft', 'core/kv', 'core/server', 'core/client', 'core/world']
 const engine = ['core', 'judge', 'runtime']
 const products = [...engine, 'course', 'playground', 'workshop']
-const debugging = ['playground/story', 'playground/debug', 'playground/sharing', 'playground/chaos']
+const debugging = [
+  'playground/story',
+  'playground/debug',
+  'playground/demos',
+  'playground/sharing',
+  'playground/chaos',
+]
 const sharedUi = [...products, 'ui/parts', 'ui/actions', 'ui/picture', 'ui/controls']
 
 /** The folders of `src` that each folder may import. The longest name that matches a file is its layer. */
@@ -35,7 +41,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'workshop/figure-2': [...engine, 'workshop'],
   'playground/story': engine,
   'playground/debug': [...engine, 'playground/story'],
-  'playground/sharing': [...engine, 'playground/story', 'playground/debug'],
+  'playground/demos': [...engine, 'playground/story', 'playground/debug'],
+  'playground/sharing': [...engine, 'playground/story', 'playground/debug', 'playground/demos'],
   'playground/chaos': [...engine, 'playground/debug', 'playground/sharing'],
   'playground/testing': [...engine, 'playground'],
   'playground/store': [...engine, ...debugging],

@@ -2,6 +2,7 @@ import type { Request } from '../../core/world/request'
 import { modeOf } from '../../route'
 import { isPausedRequest } from '../../runtime/cluster/paused'
 import type { Branch, Debugger } from '../debug/debugger'
+import { shownDemo } from '../demos/shown-demo'
 import { addNotice, type ClusterStore } from './cluster-store'
 import type { ViewStore } from './selection-store'
 
@@ -26,7 +27,9 @@ export async function followNewBranch(
   const { branches, live, own } = cluster.state()
   const branch = branches[before.branches.length]
   if (branch?.id !== live || branch.parent === null) return
-  showWhileLive(cluster, clusterStore, branch, branchWords(branch, before.shown === own))
+  // A demo has a button that leads back to it.
+  if (shownDemo(before) === null)
+    showWhileLive(cluster, clusterStore, branch, branchWords(branch, before.shown === own))
   const wantsTime = requests.length > 0 && !requests.some(isPausedRequest)
   if (wantsTime && (isRunning || before.isPausedByMove)) await cluster.request({ type: 'play' })
 }

@@ -140,6 +140,13 @@ export const timeActions = {
     whyNot: ({ hasLeftDemo }) => (hasLeftDemo ? null : 'No demo was left.'),
     run: backToDemo,
   },
+  allDemos: {
+    label: 'All demos',
+    // The search has the page by its name.
+    searchLabel: null,
+    whyNot: ({ hasLeftDemo }) => (hasLeftDemo ? 'Go back to the demo first.' : null),
+    run: ({ viewStore }) => navigate(viewStore, { page: 'demos' }),
+  },
   nextBranch: {
     label: 'Next branch',
     key: plainKey('B', 'next branch'),

@@ -30,6 +30,8 @@ describe('what can be done, by name', () => {
         'Partition: choose sides…',
         'Partition: cut off the leader with a minority',
         'Partition: leader alone',
+        'Demo: A partition',
+        'Lesson: The network splits',
       ],
       why: 'the tools’ menus are found',
     },
@@ -93,7 +95,7 @@ describe('what can be done, by name', () => {
   it('leaves out what the buttons refuse', () => {
     const noLeader = { ...present, world: withoutLeader() }
     expect(words(present, 'remove s2')).toEqual(['Remove S2'])
-    expect(words(noLeader, 'remove')).toEqual([])
+    expect(words(noLeader, 'remove')).toEqual(['Lesson: Removing a server'])
     expect(words(noLeader, 'demote')).toEqual([])
     expect(words(noLeader, 'add learner')).toEqual([])
   })
@@ -192,6 +194,10 @@ describe('every ability and page is found', () => {
     ['trace', 'Check a trace or a history'],
     ['jepsen', 'Check a trace or a history'],
     ['workshop', 'Workshop'],
+    ['split vote', 'Demo: A split vote'],
+    ['stale read', 'Demo: A stale read'],
+    ['lesson split vote', 'Lesson: Two candidates'],
+    ['lesson partition', 'Lesson: The network splits'],
     ['figure 2', 'Figure 2'],
     ['exam', 'The final test'],
     ['print', 'The whole course'],

@@ -141,10 +141,10 @@ const openLesson: Action<LessonFile> = {
   run: ({ viewStore }, file) => navigate(viewStore, lessonPage(file.name)),
 }
 
-/** A lesson is also found by the name in its address, by what it is about, and by the titles of its demos. */
+/** A lesson is also found by the name in its address, and by the titles of its demos. */
 function lessonOffers(file: LessonFile): readonly NamedOffer[] {
   const titles = demos.filter(({ lesson }) => lesson === file.name).map(({ title }) => title)
-  const words = [file.name.replaceAll('-', ' '), file.name, readLesson(file).about, ...titles]
+  const words = [file.name.replaceAll('-', ' '), file.name, ...titles]
   return named({ openLesson }, file, { openLesson: words.join(' ').toLowerCase() })
 }
 

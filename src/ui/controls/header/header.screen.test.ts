@@ -17,6 +17,7 @@ describe('the header', () => {
     ['#/edit', ['Learn'], []],
     ['#/learn/workshop', ['Workshop'], []],
     ['#/workshop', ['Workshop'], []],
+    ['#/demos', ['Demos'], []],
     ['#/check', ['Check'], []],
     ['#/trace', ['Check'], []],
     ['#/trace/sample', ['Check'], []],
@@ -24,7 +25,7 @@ describe('the header', () => {
     await openApp(address)
     await one('main')
     expect(all('header')).toHaveLength(1)
-    expect(textsOf('header nav a')).toEqual(['Learn', 'Sandbox', 'Workshop', 'Check'])
+    expect(textsOf('header nav a')).toEqual(['Learn', 'Demos', 'Sandbox', 'Workshop', 'Check'])
     expect([textsOf(marked), textsOf(buttons)]).toEqual([section, offered])
     // The verdict is about the user's cluster.
     await seesTexts(
@@ -39,6 +40,7 @@ describe('the header', () => {
     for (const [name, address] of [
       ['Workshop', '#/learn/workshop'],
       ['Learn', '#/learn'],
+      ['Demos', '#/demos'],
       ['Sandbox', '#/sandbox'],
       ['Check', '#/check'],
     ] as const) {
@@ -57,7 +59,7 @@ describe('the header', () => {
   it('has its buttons in the menu on a phone', async () => {
     await openApp('#/sandbox', { isPhone: true })
     await one('#menu fieldset')
-    expect(textsOf('header nav a')).toHaveLength(4)
+    expect(textsOf('header nav a')).toHaveLength(5)
     expect(textsOf(buttons)).toEqual([])
     expect(textsOf('#menu > button').slice(0, 2)).toEqual(['Present', 'Share, save and open…'])
   })

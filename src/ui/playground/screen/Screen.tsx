@@ -14,7 +14,7 @@ import { Stage } from '../../picture/stage/world/Stage'
 import { headlineOf } from '../../picture/stage/world/stage-words'
 import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
 import { Tools } from '../sandbox/Tools'
-import { DemoLinks, LinkTitle } from '../sharing/LinkTitle'
+import { DemoLesson, LinkTitle } from '../sharing/LinkTitle'
 import { Transport } from '../transport/Transport'
 import { DebugColumn, useHasDebugColumn } from './DebugColumn'
 import { Panels } from './Panels'
@@ -121,7 +121,7 @@ function PresentCorner() {
     <div className={styles.corner}>
       <div className={styles.about}>
         <LinkTitle />
-        <DemoLinks />
+        <DemoLesson />
         {hasChaos && (
           <Region name="The verdict of chaos" isSmall>
             <ChaosSummary />

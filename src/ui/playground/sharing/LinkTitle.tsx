@@ -1,6 +1,6 @@
 import { findDemo } from '../../../playground/demos/demos'
 import { wordsIn } from '../../../playground/sharing/scenario-link'
-import { demoIn, lessonLink, sections } from '../../../route'
+import { demoIn, lessonLink } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LinkTitle.module.css'
@@ -20,16 +20,15 @@ export function LinkTitle({ className }: { readonly className?: string | undefin
   )
 }
 
-/** The ways on from the demo that is shown. */
-export function DemoLinks() {
+/** The lesson that belongs to the demo that is shown. */
+export function DemoLesson() {
   const demo = useFrameStore(useStores().viewStore, ({ route }) =>
     route.page === 'debug' ? findDemo(demoIn(route.link ?? '')) : undefined,
   )
   if (demo === undefined) return null
   return (
-    <p className={styles.links}>
-      <a href={sections.Demos}>All demos</a>
-      <a href={lessonLink(demo.lesson)}>Go deeper in the lesson</a>
-    </p>
+    <a className={styles.lesson} href={lessonLink(demo.lesson)}>
+      Go deeper in the lesson
+    </a>
   )
 }

@@ -1,3 +1,4 @@
+import { shownDemo } from '../../../playground/demos/shown-demo'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { timeActions } from '../../actions/time-actions'
 import {
@@ -13,6 +14,8 @@ import { StoryLine } from '../../controls/time/StoryLine'
 import { useFollowTime } from '../../controls/time/use-follow-time'
 import { useReplay } from '../../controls/time/use-replay'
 import { Region, lazy } from '../../parts/Region'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
 import { useFirstMistake } from './use-first-mistake'
 
 const RuleBand = lazy(async () => (await import('../debugger/RuleBand')).RuleBand)
@@ -38,13 +41,7 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
       play={<PlayButton />}
       speed={<SpeedMenu />}
       sentence={<ShownSentence />}
-      ways={
-        <>
-          <WayButton action={timeActions.backToLesson} />
-          <WayButton action={timeActions.backToDemo} />
-          <LiveButton />
-        </>
-      }
+      ways={<Ways isPresenting={size === 'present'} />}
       line={<StoryLine hasLanes={!hasDetails} />}
       details={
         <Region name="The details of the time bar" isSmall>
@@ -52,6 +49,18 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
         </Region>
       }
     />
+  )
+}
+
+/** A class that watches a demo needs no way to the teacher's own cluster. */
+function Ways({ isPresenting }: { readonly isPresenting: boolean }) {
+  const isDemo = useFrameStore(useStores().debugStore, (state) => shownDemo(state) !== null)
+  return (
+    <>
+      <WayButton action={timeActions.backToLesson} />
+      <WayButton action={timeActions.backToDemo} />
+      {isDemo && isPresenting ? <WayButton action={timeActions.allDemos} /> : <LiveButton />}
+    </>
   )
 }
 

@@ -1,0 +1,54 @@
+import { Article } from './pages/article'
+import { expect, test } from './pages/test'
+
+test('a clicker goes through a demo, and one button returns from a “what if”', async ({
+  raft,
+  view,
+}) => {
+  await raft.visit('./#/demos')
+  await view.text('A split vote').click()
+  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
+  await expect(view.button('Stop presenting')).toBeVisible()
+  await view.press('PageDown')
+  await expect(view.sentence).toHaveText('S1 and S3 ask the other servers for their votes.')
+
+  await view.actOn('S3', 'Crash')
+  await expect(view.sentence).toHaveText(/^S3 crashes/u)
+  await view.button('Back to the demo').click()
+  await expect(view.sentence).toHaveText('S1 and S3 ask the other servers for their votes.')
+  await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
+  await view.press('PageDown')
+  await expect(view.sentence).toHaveText(/^S2 votes for S1\. S4 votes for S3\./u)
+
+  // A quick click in the same place would count as the second of a double click.
+  await view.button('All demos').press('Enter')
+  await view.pageLink('Sandbox').click()
+  await expect(view.button('Present')).toBeVisible()
+})
+
+test('a demo leads to its lesson, and an unknown one says so', async ({ raft, view, learn }) => {
+  await raft.visit('./#/demo/write')
+  await view.pageLink('Go deeper in the lesson').click()
+  await expect(raft.page).toHaveURL(/#\/learn\/commit/u)
+  await expect(learn.text).toBeVisible()
+  await raft.page.goto('./#/demo/nothing')
+  await expect(view.text(/^There is no demo of this name/u)).toBeVisible()
+})
+
+test('a demo’s handout has a picture for each substep', async ({ raft, view, learn }) => {
+  await raft.visit('./#/demos')
+  const { steps, text } = await learn.print(() => view.button('Handout').nth(2).click())
+  expect(text).toMatch(/^A write\s+When is a write committed\?[^]*so it commits the entry/u)
+  // The first picture is the cluster before the write.
+  expect(steps).toBe(5)
+})
+
+test('an embedded demo begins at its first substep', async ({ page }) => {
+  const article = new Article(page)
+  await article.openOwn('<raft-run src="#/demo/election" start="first"></raft-run>')
+  const demo = article.picture(1)
+  await demo.show('S1 times out.')
+  await demo.press('Next')
+  await demo.expectText('S1 asks the other servers for their votes.')
+  expect(article.problems).toEqual([])
+})

@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest'
+
+import { newWorld } from '../../core/world/new-world'
+import { replayFrom } from '../../core/world/replay'
+import { lessons } from '../../runtime/scenario/testing/scenario-files'
+import { gapsOfStory, nothingToTell } from '../testing/completeness'
+import { checkStory } from '../testing/false-claims'
+import { demos, findDemo } from './demos'
+import { recordDemo } from './record-demo'
+
+const sentencesOf = async (name: string) =>
+  (await recordDemo(findDemo(name) ?? expect.unreachable())).substeps.map((each) => each.sentence)
+
+it.each(demos)('the story of $name is complete and true', async (demo) => {
+  const { run, substeps } = await recordDemo(demo)
+  const first = newWorld(run.header)
+  const steps = [...replayFrom(first, run)]
+  expect(run.moment).toBe(substeps[0]?.event)
+  // The rules of completeness ask nothing of a change of members that succeeds.
+  expect(gapsOfStory(first, steps)).toEqual(demo.name === 'new-member' ? [nothingToTell] : [])
+  expect(checkStory(first, steps).falseOnes).toEqual([])
+  expect(lessons.filter(({ name }) => name.includes(demo.lesson))).not.toEqual([])
+})
+
+it.each([
+  ['election', /S3 .* leads term 2/u],
+  ['split-vote', /The votes split in term 1/u],
+  ['write', /a majority has stored x=2, so it commits/u],
+  ['lost-message', /copy of x=2 for S3 is dropped.*S3 catches up/u],
+  ['leader-crash', /S2 and S3 had newer logs.*x=2 .* S2 commits it/u],
+  ['partition', /S1 and S2 replace x=2 .* never committed/u],
+  ['retry', /sent the same command again.*does not execute it again\.$/u],
+  ['stale-read', /That is stale/u],
+  ['figure-8', /x=2 is in the logs of 4 of 5 servers.* replace x=2 .*no promise is broken\.$/u],
+  ['snapshot', /S3 installs S1’s snapshot/u],
+  ['new-member', /S4 joins as a learner.*S4 becomes a voter/u],
+])('the demo %s answers its question', async (name, answer) => {
+  expect((await sentencesOf(name)).join(' ')).toMatch(answer)
+})
+
+it('a leader goes back for the follower whose refusal was told', async () => {
+  expect((await sentencesOf('leader-crash')).join(' ')).toMatch(
+    /(S\d) refuses S2’s message[^.]*\. S2 goes back in its log\. It now sends \1 /u,
+  )
+})
+
+it('a write that a crash interrupts tells once who has stored it', async () => {
+  expect((await sentencesOf('leader-crash')).filter((each) => /stored x=2/u.test(each))).toEqual([
+    'S2 and S3 have stored x=2, and tell S1 so.',
+  ])
+})
