@@ -24,6 +24,24 @@ test('a clicker goes through a demo, and one button returns from a “what if”
   await view.button('All demos').press('Enter')
   await view.pageLink('Sandbox').click()
   await expect(view.button('Present')).toBeVisible()
+  await expect(view.servers).toHaveCount(5)
+})
+
+test('a demo keeps its step through a reload and the browser’s Back', async ({ raft, view }) => {
+  const second = 'S1 and S3 ask the other servers for their votes.'
+  await raft.open()
+  await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
+  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
+  await view.press('PageDown')
+  await raft.page.waitForFunction(() => history.state.branch?.event === 9)
+  await raft.page.reload()
+  await expect(view.sentence).toHaveText(second)
+  await view.actOn('S3', 'Crash')
+  await expect(raft.page).toHaveURL(/#\/sandbox$/u)
+  await raft.page.goBack()
+  await expect(view.sentence).toHaveText(second)
+  await raft.page.goBack()
+  await expect(view.button('Present')).toBeVisible()
 })
 
 test('a demo leads to its lesson, and an unknown one says so', async ({ raft, view, learn }) => {

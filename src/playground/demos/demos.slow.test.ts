@@ -19,7 +19,9 @@ it.each(demos)('the story of $name is complete and true', async (demo) => {
   // The rules of completeness ask nothing of a change of members that succeeds.
   expect(gapsOfStory(first, steps)).toEqual(demo.name === 'new-member' ? [nothingToTell] : [])
   expect(checkStory(first, steps).falseOnes).toEqual([])
-  expect(lessons.filter(({ name }) => name.includes(demo.lesson))).not.toEqual([])
+  expect(lessons.map(({ name }) => name.replaceAll(/^.*?\d+-|\.raft$/gu, ''))).toContain(
+    demo.lesson,
+  )
 })
 
 it.each([
@@ -29,8 +31,8 @@ it.each([
   ['lost-message', /copy of x=2 for S3 is dropped.*S3 catches up/u],
   ['leader-crash', /S2 and S3 had newer logs.*x=2 .* S2 commits it/u],
   ['partition', /S1 and S2 replace x=2 .* never committed/u],
-  ['retry', /sent the same command again.*does not execute it again\.$/u],
-  ['stale-read', /That is stale/u],
+  ['retry', /sent the same command again(?!.*sent).*does not execute it again\.$/u],
+  ['stale-read', /That is stale.*S1 refuses get x/u],
   ['figure-8', /x=2 is in the logs of 4 of 5 servers.* replace x=2 .*no promise is broken\.$/u],
   ['snapshot', /S3 installs S1’s snapshot/u],
   ['new-member', /S4 joins as a learner.*S4 becomes a voter/u],

@@ -14,19 +14,18 @@ const files = import.meta.glob<string>('./*.raft', {
 })
 
 interface RecordedDemo {
-  /** It opens at its first substep. */
   readonly run: SharedRun
   readonly substeps: readonly StoryStep[]
   readonly worldAt: (event: number) => World
 }
 
-/** Records a demo in the simulator. Throws if one of its expectations fails. */
-export async function recordDemo(demo: Demo): Promise<RecordedDemo> {
+/** Records a demo in the simulator. Its run opens at `event`, or else at its first substep. */
+export async function recordDemo(demo: Demo, event: number | null = null): Promise<RecordedDemo> {
   const { header, first, steps } = await recordScenario(files[`./${demo.name}.raft`] ?? '')
   const substeps = inDetail(storyOf(steps.reduce(extendTimeline, newTimeline(first))))
-  const worldAt = (event: number) =>
-    steps.find((step) => step.event === event)?.applied.world ?? first
-  const moment = substeps[0]?.event ?? first.count
+  const worldAt = (at: number) => steps.find((step) => step.event === at)?.applied.world ?? first
+  // A later release may have a shorter demo than the one that was left.
+  const moment = (steps.find((step) => step.event === event) ?? substeps[0])?.event ?? first.count
   const run: SharedRun = {
     header: { ...header, run: runOfDemo(demo) },
     records: steps.map(({ record }) => record),

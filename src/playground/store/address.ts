@@ -34,8 +34,11 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
     if (!isSame) clearNotices(notices)
     if (page === null && isRouteLike(fragment))
       addNotice(notices, 'This address opens nothing: is it complete?')
+    // The entry's address says whether its page was presented. A demo begins Present by itself.
+    const isPresenting = new URLSearchParams(location.search).has('present')
+    const left = isFirst ? before : { ...before, route: { ...before.route, isPresenting } }
     view.setState({
-      ...(page !== null && !isSame && arrive(before, page)),
+      ...(page !== null && !isSame && arrive(left, page)),
       dialog: isFirst ? null : saved.dialog,
     })
     written = view.getState()

@@ -279,6 +279,11 @@ describe('in detail', () => {
     expect(story.filter(({ kind }) => kind === 'fault')).toHaveLength(1)
   })
 
+  it('a write that is under way keeps the substeps that it has interrupted', async () => {
+    const story = await storyAfter('put A x=1 @S1; deliver AE; put B y=2 @S1')
+    expect(sentences(inDetail(story)).at(-2)).toMatch(/have stored x=1/u)
+  })
+
   it('a server that has its pre-votes is not said to time out again', async () => {
     const story = await storyAfter(
       'crash S1; wait 400; opt prevote=true; timeout S2; crash S5; settle',

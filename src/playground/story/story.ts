@@ -86,8 +86,9 @@ function withStepUnderWay(
 ): readonly StoryStep[] {
   const [last, previous] = [steps.at(-1), steps.at(-2)?.event ?? 0]
   if (last?.key !== episode.key) return steps
-  const substeps = substepsSoFar(episode, loose).filter(({ event }) => event > previous)
-  return substeps.length === 0 ? steps : steps.with(-1, { ...last, substeps, isUnderWay: true })
+  const own = substepsSoFar(episode, loose).filter(({ event }) => event > previous)
+  const substeps = [...interruptedSubsteps(episode), ...own]
+  return own.length === 0 ? steps : steps.with(-1, { ...last, substeps, isUnderWay: true })
 }
 
 const detailedStories = new WeakMap<readonly StoryStep[], readonly StoryStep[]>()
@@ -154,7 +155,7 @@ function stepOf(episode: Episode): StoryStep {
 
 /** The moments of the election, the command or else the repair that was under way before an act. */
 function interruptedSubsteps({ interrupted, from }: Episode): readonly Substep[] {
-  if (interrupted === undefined) return []
+  if (interrupted === null) return []
   const { episode, loose } = interrupted
   const { kind, subject } = stepOf(episode)
   const substeps: readonly Substep[] = isUnderWay(episode)

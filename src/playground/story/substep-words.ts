@@ -12,6 +12,9 @@ import type { Substep } from './story-step'
 /** Adds a substep at the event of a fact, unless the trail lacks that fact. It must say nothing of what comes later. */
 type Add = (fact: Pick<Fact, 'event'> | undefined, title: string, sentence: string) => void
 
+/** Stands for the moment of a step that is still under way. */
+const notEnded = Infinity
+
 /** The moments that show how a step came about, in order. Only a substep that is added for the episode itself replaces the step's sentence. */
 export function substepsOf(episode: Episode): readonly Substep[] {
   return collect(episode, (add) => {
@@ -27,7 +30,7 @@ export function substepsOf(episode: Episode): readonly Substep[] {
 
 /** The substeps of the repairs among some facts, which have no step yet. */
 export function repairSubsteps(facts: readonly Fact[]): readonly Substep[] {
-  return collect({ event: Infinity }, (add) => addRepair(facts, add))
+  return collect({ event: notEnded }, (add) => addRepair(facts, add))
 }
 
 function collect(end: Pick<Episode, 'event'>, addAll: (add: Add) => void): readonly Substep[] {
@@ -43,7 +46,7 @@ function collect(end: Pick<Episode, 'event'>, addAll: (add: Add) => void): reado
 /** The substeps of an episode that is under way, also those that have come since it has last grown. */
 export function substepsSoFar(episode: Episode, loose: readonly Fact[]): readonly Substep[] {
   const trail = [...episode.trail, ...factsAbout(episode, loose)]
-  return substepsOf({ ...episode, trail, event: Infinity })
+  return substepsOf({ ...episode, trail, event: notEnded })
 }
 
 /** Whether an election or a command goes its usual way, and has not ended. */
@@ -199,6 +202,10 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const isRetry = episode.stage === 'sent' && appended?.command.isResent === true
   const cause = isRetry ? 'The client has sent the same command again. ' : ''
   add(appended, appends, `${cause}${appends} to its own log${copy}.${loss}`)
+  if (isRetry && repeat === 'only') {
+    const knows = `${server} knows ${name} from the client’s session`
+    add(episode, `${server} knows the command`, `${knows}, and does not execute it again.`)
+  }
   // A commit that does not follow from a majority of copies has its reason in its step.
   if (command.isCommitWeak || command.tooFew !== null || command.inherited !== null) return
 
@@ -209,7 +216,7 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const tell = holders.length === 1 ? 'tells' : 'tell'
   const has = `${doing(holders, 'has', 'have')} stored ${name}, and ${tell} ${server} so.`
   // A step that ends before the commit counts the copies itself.
-  const goesOn = command.committedAt !== null || episode.event === Infinity
+  const goesOn = command.committedAt !== null || episode.event === notEnded
   if (command.obstacle === null && goesOn) add(stored.at(-1), 'The followers store it', has)
 
   const [committed, learned] = [lastAt(trail, 'committed'), lastAt(trail, 'learned')]

@@ -33,3 +33,11 @@ export function lineOf(
   }
   return line
 }
+
+/** The oldest branch with which a branch shares events. A scenario or a lesson begins anew, and shares none. */
+export function rootOf(
+  branches: readonly Branch[],
+  id: string,
+): ReturnType<typeof lineOf>[number] | undefined {
+  return lineOf(branches, id).findLast(({ until }) => until > 0)
+}

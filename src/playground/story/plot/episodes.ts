@@ -28,7 +28,7 @@ interface Span {
   /** The latest facts that have led to it, oldest first. Its substeps are chosen from them. */
   readonly trail: readonly Fact[]
   /** What was under way when the user acted, so that its substeps stay in the story. */
-  readonly interrupted?: Interrupted | undefined
+  readonly interrupted: Interrupted | null
 }
 
 export interface Interrupted {
@@ -102,7 +102,7 @@ export function begin(episodes: Episodes, { event, isAct }: Fact, content: Conte
   const act = isAct ? event : null
   return shorten([
     ...episodes,
-    { ...content, key, from: event, event, act, trail: [], interrupted: undefined },
+    { ...content, key, from: event, event, act, trail: [], interrupted: null },
   ])
 }
 
@@ -231,6 +231,7 @@ function summed(episodes: Episodes, start: number, end: number): Episodes {
     event: last.event,
     act: null,
     trail: [],
+    interrupted: null,
     counts,
   }
   return episodes.toSpliced(start, end - start, sum)

@@ -41,16 +41,16 @@ function withFact(plot: Plot, fact: Fact): Plot {
   const own = factsAbout(last, all)
   const trail = [...last.trail, ...own].slice(-maxTrail)
   const loose = all.filter((each) => !own.includes(each))
-  const interrupted = last.act === fact.event ? interruptedIn(plot) : undefined
+  const interrupted = last.act === fact.event ? interruptedIn(plot) : null
   const grown = { ...last, trail, interrupted: last.interrupted ?? interrupted }
   return { ...plot, episodes: episodes.with(-1, grown), loose }
 }
 
-function interruptedIn({ episodes, loose }: Plot): Interrupted | undefined {
+function interruptedIn({ episodes, loose }: Plot): Interrupted | null {
   const last = episodes.at(-1)
   const since = loose.filter(({ event }) => event > (last?.event ?? Infinity))
-  if (last === undefined || since.length === 0) return undefined
-  return { episode: { ...last, interrupted: undefined }, loose: since }
+  if (last === undefined || since.length === 0) return null
+  return { episode: { ...last, interrupted: null }, loose: since }
 }
 
 export function factsAbout(episode: Episode, facts: readonly Fact[]): readonly Fact[] {

@@ -1,4 +1,4 @@
-import { lineOf } from '../../../playground/debug/branches/branch-relations'
+import { rootOf } from '../../../playground/debug/branches/branch-relations'
 import { isAtPause, type DebugState } from '../../../playground/debug/debugger'
 import { backToOwn, leaveLink, type Stores } from '../../parts/stores'
 import { backToPresent } from './use-move'
@@ -18,7 +18,7 @@ export function wayToLive(state: DebugState): WayToLive {
 
 /** Whether the shown branch is the own cluster's, or shares events with it. */
 export function isOwnWork(state: DebugState): boolean {
-  return rootOf(state, state.shown) === rootOf(state, state.own)
+  return sharesEventsWith(state, state.own)
 }
 
 /** Goes the way to *Live*. Time runs on if only looking back had paused it. */
@@ -27,13 +27,13 @@ export async function goLive(stores: Stores): Promise<void> {
   const state = cluster.state()
   if (wayToLive(state) === 'own') await backToOwn(stores)
   else {
-    if (rootOf(state, state.shown) !== rootOf(state, state.live)) leaveLink(viewStore)
+    if (!sharesEventsWith(state, state.live)) leaveLink(viewStore)
     await backToPresent(cluster)
   }
   if (state.isPausedByMove && state.pausedAt === null) await cluster.request({ type: 'play' })
 }
 
-/** The oldest branch with which a branch shares events. A scenario or a lesson begins anew, and shares none. */
-function rootOf({ branches }: DebugState, id: string): string {
-  return lineOf(branches, id).findLast(({ until }) => until > 0)?.branch ?? id
+function sharesEventsWith({ branches, shown }: DebugState, other: string): boolean {
+  const [a, b] = [shown, other].map((id) => rootOf(branches, id)?.branch ?? id)
+  return a === b
 }

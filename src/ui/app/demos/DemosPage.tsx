@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import type { World } from '../../../core/world/world'
 import { demos, type Demo } from '../../../playground/demos/demos'
 import { recordDemo } from '../../../playground/demos/record-demo'
+import { shownDemo } from '../../../playground/demos/shown-demo'
 import { setPresenting } from '../../../playground/store/navigate'
 import { demoLink, lessonLink } from '../../../route'
 import { Card, ListPage } from '../../course/pages/CourseList'
@@ -15,14 +16,18 @@ import styles from './DemosPage.module.css'
 
 /** The list of the demos, each with its lesson, its handout and the code to embed it. */
 export function DemosPage() {
-  const { viewStore } = useStores()
-  // The user may come from a demo, and the next page should not open as a slide.
-  useEffect(() => setPresenting(viewStore, false), [viewStore])
+  const { cluster, viewStore } = useStores()
+  const { run } = useRequest('notice')
+  // The user may come from a demo. The sandbox should then open as usual, with the own cluster.
+  useEffect(() => {
+    setPresenting(viewStore, false)
+    if (shownDemo(cluster.state()) !== null) run(() => cluster.backToOwn())
+  }, [cluster, viewStore, run])
   return (
     <ListPage>
       <h1>Demos</h1>
       <p className={listStyles.intro}>
-        Each takes a minute or two, with → or a clicker. Take over at any moment to answer “what
+        Most take a minute or two, with → or a clicker. Take over at any moment to answer “what
         if?”, and return with one button.
       </p>
       <ul className={`${listStyles.cards} ${styles.demos}`}>

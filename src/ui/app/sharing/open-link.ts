@@ -1,7 +1,7 @@
 import { RequestError } from '../../../core/lib/request-error'
 import { wordsIn } from '../../../playground/sharing/scenario-link'
 import { addNotice } from '../../../playground/store/cluster-store'
-import { navigate } from '../../../playground/store/navigate'
+import { navigate, setPresenting } from '../../../playground/store/navigate'
 import { grains } from '../../../playground/store/selection-store'
 import { debugPage, fieldOf, pageOfRun, type LinkPage, type Page } from '../../../route'
 import type { Stores } from '../../parts/stores'
@@ -22,7 +22,10 @@ export async function openLink(
   const { route: now } = viewStore.getState()
   if (now.page === 'link' && now.link === route.link) {
     navigate(viewStore, page)
-    const grain = grains.find((each) => each === fieldOf(route.link, 'by'))
+    const isDemo = route.kind === 'demo'
+    if (isDemo) setPresenting(viewStore, true)
+    const by = fieldOf(route.link, 'by') ?? (isDemo ? 'substep' : null)
+    const grain = grains.find((each) => each === by)
     if (grain !== undefined) viewStore.setState({ grain })
     const { title, note } = wordsIn(route.link)
     const words = [title, note].filter((text) => text !== null).join(': ')

@@ -42,9 +42,11 @@ describe('Present', () => {
     const { viewStore } = await openApp('#/sandbox', { only: createElement(FullScreen) })
     setPresenting(viewStore, true)
     // happy-dom has no full screen.
-    Object.assign(document, { fullscreenElement: null })
     await becomes(() => {
-      document.dispatchEvent(new Event('fullscreenchange'))
+      for (const fullscreenElement of [document.documentElement, null]) {
+        Object.assign(document, { fullscreenElement })
+        document.dispatchEvent(new Event('fullscreenchange'))
+      }
       return viewStore.getState().route.isPresenting
     }, false)
   })

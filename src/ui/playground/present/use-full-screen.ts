@@ -10,8 +10,11 @@ export function useFullScreen(isPresenting: boolean): void {
   useEffect(() => {
     if (!isPresenting) return
     const ignore = () => {}
+    // The page before may still be leaving its full screen.
+    let hasFilled = false
     const onChange = () => {
-      if (document.fullscreenElement === null) setPresenting(viewStore, false)
+      if (document.fullscreenElement !== null) hasFilled = true
+      else if (hasFilled) setPresenting(viewStore, false)
     }
     // Phones may not have it. Refused if no key or button was pressed, as after opening a link.
     const page: Partial<Pick<Element, 'requestFullscreen'>> = document.documentElement
