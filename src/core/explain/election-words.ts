@@ -1,70 +1,54 @@
-import type { Decision, Position, Timer, VoteRefusal, Rules } from '../raft/index'
-import { phrase, positionText, roleName, type Phrase, type SentenceContext } from './phrase'
-
-type DecisionOf<T extends Decision['type']> = Extract<Decision, { readonly type: T }>
-type ElectionDecision = DecisionOf<
-  | 'timedOut'
-  | 'timersRestarted'
-  | 'becamePreCandidate'
-  | 'becameCandidate'
-  | 'becameLeader'
-  | 'becameFollower'
-  | 'voteGranted'
-  | 'voteRefused'
-  | 'voteRequestIgnored'
-  | 'voteCounted'
-  | 'voteIgnored'
-  | 'quorumChecked'
->
+import type { Position, Timer, Rules } from '../raft/index'
+import {
+  phrase,
+  positionText,
+  roleName,
+  type DecisionOf,
+  type DecisionWords,
+  type Phrase,
+  type SentenceContext,
+} from './phrase'
 
 /** Elections, and the rules that prevent unnecessary ones. */
-export function describeElection(decision: ElectionDecision, speaker: SentenceContext): Phrase {
-  switch (decision.type) {
-    case 'timedOut':
-      return phrase(`times out: it has not heard from a leader of term ${decision.term}`, '§5.2')
-    case 'timersRestarted':
-      return phrase(`${timersAnew(decision.timers)} again, because time was paused`, null)
-    case 'becamePreCandidate':
-      return phrase(`asks which servers would vote for it in term ${decision.term}`, 'thesis §9.6')
-    case 'becameCandidate':
-      return phrase(`becomes a candidate in term ${decision.term} and votes for itself`, '§5.2')
-    case 'becameLeader':
-      return speaker.isJoint
-        ? phrase(
-            `leads term ${decision.term} with ${votes(decision)}, ${neededWords(speaker.rules, decision.voters, true)}`,
-            '§6',
-          )
-        : phrase(
-            `leads term ${decision.term} with ${decision.voters === 1 && speaker.isTranscript !== true ? 'the only vote' : votes(decision)}`,
-            '§5.2',
-          )
-    case 'becameFollower':
-      return becameFollower(decision)
-    case 'voteGranted':
-      return voteGranted(decision, speaker)
-    case 'voteRefused':
-      return voteRefused(decision, decision.because, speaker)
-    case 'voteRequestIgnored': {
-      const { from, term, leaderId } = decision
-      const why =
-        leaderId === null
-          ? leaseWait
-          : leaderId === speaker.self
-            ? 'it leads'
-            : `it hears from its leader ${leaderId}`
-      return phrase(`ignores ${from}’s request for votes in term ${term}: ${why}`, '§6')
-    }
-    case 'voteCounted':
-      return voteCounted(decision, speaker)
-    case 'voteIgnored':
-      return voteIgnored(decision)
-    case 'quorumChecked':
-      return phrase(
-        `has heard from ${decision.heard} of ${decision.voters} voters since its last check${decision.isExcused ? ', but gives new members time to answer' : ''}`,
-        'thesis §6.2',
-      )
-  }
-}
+export const electionWords = {
+  timedOut: ({ term }) =>
+    phrase(`times out: it has not heard from a leader of term ${term}`, '§5.2'),
+  timersRestarted: ({ timers }) =>
+    phrase(`${timersAnew(timers)} again, because time was paused`, null),
+  becamePreCandidate: ({ term }) =>
+    phrase(`asks which servers would vote for it in term ${term}`, 'thesis §9.6'),
+  becameCandidate: ({ term }) =>
+    phrase(`becomes a candidate in term ${term} and votes for itself`, '§5.2'),
+  becameLeader: (decision, speaker) =>
+    speaker.isJoint
+      ? phrase(
+          `leads term ${decision.term} with ${votes(decision)}, ${neededWords(speaker.rules, decision.voters, true)}`,
+          '§6',
+        )
+      : phrase(
+          `leads term ${decision.term} with ${decision.voters === 1 && speaker.isTranscript !== true ? 'the only vote' : votes(decision)}`,
+          '§5.2',
+        ),
+  becameFollower,
+  voteGranted,
+  voteRefused,
+  voteRequestIgnored({ from, term, leaderId }, speaker) {
+    const why =
+      leaderId === null
+        ? leaseWait
+        : leaderId === speaker.self
+          ? 'it leads'
+          : `it hears from its leader ${leaderId}`
+    return phrase(`ignores ${from}’s request for votes in term ${term}: ${why}`, '§6')
+  },
+  voteCounted,
+  voteIgnored,
+  quorumChecked: ({ heard, voters, isExcused }) =>
+    phrase(
+      `has heard from ${heard} of ${voters} voters since its last check${isExcused ? ', but gives new members time to answer' : ''}`,
+      'thesis §6.2',
+    ),
+} satisfies Partial<DecisionWords>
 
 function timersAnew(timers: readonly Timer[]): string {
   const names = {
@@ -118,8 +102,7 @@ function voteGranted(
 }
 
 function voteRefused(
-  { to, term, isPreVote }: DecisionOf<'voteRefused'>,
-  because: VoteRefusal,
+  { to, term, isPreVote, because }: DecisionOf<'voteRefused'>,
   { self, isTranscript }: SentenceContext,
 ): Phrase {
   const position = (end: Position) => positionText(end.index, end.term, isTranscript)

@@ -1,60 +1,34 @@
-import {
-  isJoint,
-  type AdminRefusal,
-  type Configuration,
-  type Decision,
-  type AdminRequest,
-} from '../raft/index'
-import { phrase, type Phrase } from './phrase'
-
-export type MemberDecision = Extract<
-  Decision,
-  {
-    readonly type:
-      | 'asked'
-      | 'configurationTaken'
-      | 'transferStarted'
-      | 'timeoutNowSent'
-      | 'transferGivenUp'
-      | 'timeoutNowTaken'
-  }
->
+import { isJoint, type AdminRefusal, type Configuration, type AdminRequest } from '../raft/index'
+import { phrase, type DecisionOf, type DecisionWords, type Phrase } from './phrase'
 
 /** Membership changes, leadership transfers, and admin requests. */
-export function describeMembers(decision: MemberDecision): Phrase {
-  switch (decision.type) {
-    case 'asked': {
-      const { ask, outcome } = decision
-      if (outcome.type === 'ok')
-        return phrase(`agrees to ${describeAdminRequest(ask)}`, sectionOf(ask))
-      const { because } = outcome
-      const why = `is asked to ${describeAdminRequest(ask)} and refuses: ${describeRefusal(because)}`
-      return phrase(
-        why,
-        because === 'noCommittedEntryInTerm' ? 'thesis §4.1, 2015' : sectionOf(ask),
-      )
-    }
-    case 'configurationTaken':
-      return configurationTaken(decision)
-    case 'transferStarted':
-      return phrase(
-        `transfers its leadership to ${decision.to}, which has all entries up to index ${decision.matchIndex}`,
-        'thesis §3.10',
-      )
-    case 'timeoutNowSent':
-      return phrase(
-        `asks ${decision.to} to start an election at once: both logs end at index ${decision.lastIndex}`,
-        'thesis §3.10',
-      )
-    case 'transferGivenUp':
-      return phrase(`gives up transferring its leadership to ${decision.to}`, 'thesis §3.10')
-    case 'timeoutNowTaken':
-      return phrase(
-        `starts an election at once, as ${decision.from}, the leader of term ${decision.term}, has asked`,
-        'thesis §3.10',
-      )
-  }
-}
+export const memberWords = {
+  asked({ ask, outcome }) {
+    if (outcome.type === 'ok')
+      return phrase(`agrees to ${describeAdminRequest(ask)}`, sectionOf(ask))
+    const { because } = outcome
+    const why = `is asked to ${describeAdminRequest(ask)} and refuses: ${describeRefusal(because)}`
+    return phrase(why, because === 'noCommittedEntryInTerm' ? 'thesis §4.1, 2015' : sectionOf(ask))
+  },
+  configurationTaken,
+  transferStarted: ({ to, matchIndex }) =>
+    phrase(
+      `transfers its leadership to ${to}, which has all entries up to index ${matchIndex}`,
+      'thesis §3.10',
+    ),
+  timeoutNowSent: ({ to, lastIndex }) =>
+    phrase(
+      `asks ${to} to start an election at once: both logs end at index ${lastIndex}`,
+      'thesis §3.10',
+    ),
+  transferGivenUp: ({ to }) =>
+    phrase(`gives up transferring its leadership to ${to}`, 'thesis §3.10'),
+  timeoutNowTaken: ({ from, term }) =>
+    phrase(
+      `starts an election at once, as ${from}, the leader of term ${term}, has asked`,
+      'thesis §3.10',
+    ),
+} satisfies Partial<DecisionWords>
 
 /** `S1, S2, S3`; `S3, S4, S5 (new) and S1, S2, S3 (old)`. Learners come last. */
 export function describeConfiguration(configuration: Configuration): string {
@@ -112,7 +86,7 @@ function configurationTaken({
   index,
   configuration,
   because,
-}: Extract<Decision, { readonly type: 'configurationTaken' }>): Phrase {
+}: DecisionOf<'configurationTaken'>): Phrase {
   const deciding = describeConfiguration(configuration)
   switch (because) {
     case 'appended':

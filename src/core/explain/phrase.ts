@@ -1,5 +1,6 @@
 import type { Command } from '../kv/operation'
 import type { Rules, ServerId } from '../raft/index'
+import type { ServerDecision } from '../server/step'
 import { peerName, shortOperation } from './words'
 
 /* Parts of the sentences about a run. They are apart from `words.ts`, because the first page needs none of them. */
@@ -21,6 +22,19 @@ export interface SentenceContext {
   readonly isTranscript?: boolean
   /** Rules that are switched off require fewer votes. */
   readonly rules: Pick<Rules, 'majorityElects' | 'bothHalvesDecide'>
+}
+
+export type DecisionOf<Type extends ServerDecision['type']> = Extract<
+  ServerDecision,
+  { readonly type: Type }
+>
+
+/** One sentence for each type of decision, with the values that were compared. */
+export type DecisionWords = {
+  readonly [Type in ServerDecision['type']]: (
+    decision: DecisionOf<Type>,
+    speaker: SentenceContext,
+  ) => Phrase
 }
 
 export function phrase(text: string, section: string | null): Phrase {

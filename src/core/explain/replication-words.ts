@@ -1,101 +1,64 @@
-import type { AppendRefusal, Decision } from '../raft/index'
 import { neededWords } from './election-words'
 import { count, range } from './words'
-import { phrase, type Phrase, type SentenceContext } from './phrase'
-
-export type ReplicationDecision = Extract<
-  Decision,
-  {
-    readonly type:
-      | 'appended'
-      | 'heartbeatAccepted'
-      | 'truncated'
-      | 'appendRefused'
-      | 'matchAdvanced'
-      | 'backtracked'
-      | 'promiseDoubted'
-      | 'promiseBroken'
-      | 'answerIgnored'
-      | 'committed'
-      | 'commitWaits'
-      | 'commitLearned'
-      | 'proposed'
-      | 'proposalRefused'
-  }
->
+import { phrase, type DecisionOf, type DecisionWords, type Phrase } from './phrase'
 
 /** How entries get into logs and are committed. */
-export function describeReplication(
-  decision: ReplicationDecision,
-  { isTranscript, isJoint, rules }: SentenceContext,
-): Phrase {
-  switch (decision.type) {
-    case 'appended':
-      return appended(decision)
-    case 'heartbeatAccepted':
-      return phrase(
-        decision.prevLogIndex === 0
-          ? `hears from its leader ${decision.from}`
-          : `hears from its leader ${decision.from}: their logs match up to index ${decision.prevLogIndex}`,
-        '§5.2',
-      )
-    case 'truncated':
-      return phrase(
-        `${isTranscript === true ? 'removes' : 'replaces'} ${range(decision.fromIndex, decision.toIndex)}: ` +
-          `term ${decision.oldTerm} here, term ${decision.newTerm} at the leader`,
-        '§5.3',
-      )
-    case 'appendRefused':
-      return appendRefused(decision.from, decision.because)
-    case 'matchAdvanced':
-      return phrase(
-        `knows that ${decision.follower} has all entries up to index ${decision.matchIndex}`,
-        '§5.3',
-      )
-    case 'backtracked':
-      return phrase(
-        `goes back to index ${decision.nextIndex} for ${decision.follower}, which refused entries after index ${decision.refusedAt}` +
-          (decision.conflictTerm === null ? '' : ` with term ${decision.conflictTerm}`),
-        '§5.3',
-      )
-    case 'promiseDoubted':
-      return phrase(
-        `asks ${decision.follower} again: it refuses entries after index ${decision.refusedAt}, but had acknowledged everything up to ${decision.matchIndex}`,
-        '§5.3',
-      )
-    case 'promiseBroken':
-      return phrase(
-        `finds that ${decision.follower} broke its promise: it had acknowledged everything up to index ${decision.matchIndex}, and has lost some of it`,
-        'Figure 2, persistent state',
-      )
-    case 'answerIgnored':
-      return answerIgnored(decision)
-    case 'committed':
-      return phrase(
-        `commits ${range(decision.fromIndex, decision.toIndex)}: stored on ${decision.stored} of ${decision.voters}` +
-          (isJoint ? `, ${neededWords(rules, decision.voters, isJoint)}` : ''),
-        '§5.3',
-      )
-    case 'commitWaits':
-      return phrase(
-        `may not commit index ${decision.index} yet: a majority stores it, but it is of term ${decision.entryTerm}, not ${decision.term}`,
-        '§5.4.2',
-      )
-    case 'commitLearned':
-      return phrase(
-        `learns from ${decision.from} that ${range(decision.fromIndex, decision.toIndex)} ${decision.fromIndex === decision.toIndex ? 'is' : 'are'} committed`,
-        '§5.3',
-      )
-    case 'proposed':
-      return phrase(`adds index ${decision.index} to its log in term ${decision.term}`, '§5.3')
-    case 'proposalRefused':
-      return proposalRefused[decision.because]
-  }
-}
+export const replicationWords = {
+  appended,
+  heartbeatAccepted: ({ prevLogIndex, from }) =>
+    phrase(
+      prevLogIndex === 0
+        ? `hears from its leader ${from}`
+        : `hears from its leader ${from}: their logs match up to index ${prevLogIndex}`,
+      '§5.2',
+    ),
+  truncated: ({ fromIndex, toIndex, oldTerm, newTerm }, { isTranscript }) =>
+    phrase(
+      `${isTranscript === true ? 'removes' : 'replaces'} ${range(fromIndex, toIndex)}: ` +
+        `term ${oldTerm} here, term ${newTerm} at the leader`,
+      '§5.3',
+    ),
+  appendRefused,
+  matchAdvanced: ({ follower, matchIndex }) =>
+    phrase(`knows that ${follower} has all entries up to index ${matchIndex}`, '§5.3'),
+  backtracked: ({ nextIndex, follower, refusedAt, conflictTerm }) =>
+    phrase(
+      `goes back to index ${nextIndex} for ${follower}, which refused entries after index ${refusedAt}` +
+        (conflictTerm === null ? '' : ` with term ${conflictTerm}`),
+      '§5.3',
+    ),
+  promiseDoubted: ({ follower, refusedAt, matchIndex }) =>
+    phrase(
+      `asks ${follower} again: it refuses entries after index ${refusedAt}, but had acknowledged everything up to ${matchIndex}`,
+      '§5.3',
+    ),
+  promiseBroken: ({ follower, matchIndex }) =>
+    phrase(
+      `finds that ${follower} broke its promise: it had acknowledged everything up to index ${matchIndex}, and has lost some of it`,
+      'Figure 2, persistent state',
+    ),
+  answerIgnored,
+  committed: ({ fromIndex, toIndex, stored, voters }, { isJoint, rules }) =>
+    phrase(
+      `commits ${range(fromIndex, toIndex)}: stored on ${stored} of ${voters}` +
+        (isJoint ? `, ${neededWords(rules, voters, isJoint)}` : ''),
+      '§5.3',
+    ),
+  commitWaits: ({ index, entryTerm, term }) =>
+    phrase(
+      `may not commit index ${index} yet: a majority stores it, but it is of term ${entryTerm}, not ${term}`,
+      '§5.4.2',
+    ),
+  commitLearned: ({ from, fromIndex, toIndex }) =>
+    phrase(
+      `learns from ${from} that ${range(fromIndex, toIndex)} ${fromIndex === toIndex ? 'is' : 'are'} committed`,
+      '§5.3',
+    ),
+  proposed: ({ index, term }) => phrase(`adds index ${index} to its log in term ${term}`, '§5.3'),
+  proposalRefused: ({ because }) => proposalRefused[because],
+} satisfies Partial<DecisionWords>
 
-type Of<T extends ReplicationDecision['type']> = Extract<ReplicationDecision, { readonly type: T }>
-
-function appended({ from, added, prevLogIndex, lastIndex }: Of<'appended'>): Phrase {
+function appended({ from, added, prevLogIndex, lastIndex }: DecisionOf<'appended'>): Phrase {
   return added === 0
     ? phrase(`holds ${range(prevLogIndex + 1, lastIndex)} of ${from} already`, '§5.3')
     : phrase(
@@ -104,7 +67,7 @@ function appended({ from, added, prevLogIndex, lastIndex }: Of<'appended'>): Phr
       )
 }
 
-function answerIgnored({ from, because, term, currentTerm }: Of<'answerIgnored'>): Phrase {
+function answerIgnored({ from, because, term, currentTerm }: DecisionOf<'answerIgnored'>): Phrase {
   if (term < currentTerm) {
     return phrase(
       `ignores ${from}’s answer of term ${term}: it is term ${currentTerm} by now`,
@@ -124,7 +87,7 @@ const proposalRefused = {
   transferring: phrase('accepts no command: it is transferring its leadership', 'thesis §3.10'),
 }
 
-function appendRefused(from: string, because: AppendRefusal): Phrase {
+function appendRefused({ from, because }: DecisionOf<'appendRefused'>): Phrase {
   switch (because.type) {
     case 'olderTerm':
       return phrase(

@@ -1,44 +1,33 @@
 import type { Reply } from '../kv/operation'
-import type { Equals } from '../kv/spelling'
-import type { ReadDecision, SnapshotDecision } from '../raft/index'
-import type { ClientRefusal, ServerDecision } from '../server/step'
+import type { ClientRefusal } from '../server/step'
 import { equalsFor } from './operation-words'
 import { count, grouped, peerName, quoted } from './words'
-import { phrase, positionText, type Phrase, type SentenceContext } from './phrase'
-
-type ServiceDecision = Extract<
-  ServerDecision,
-  { readonly type: 'applied' | 'stored' | 'storeFailed' | 'clientRefused' | 'nothingToCompact' }
->
+import {
+  phrase,
+  positionText,
+  type DecisionOf,
+  type DecisionWords,
+  type Phrase,
+  type SentenceContext,
+} from './phrase'
 
 /** What happens around Raft: the store, the disk, the clients. */
-export function describeService(
-  decision: ServiceDecision,
-  { leaderId, isTranscript }: SentenceContext,
-): Phrase {
-  switch (decision.type) {
-    case 'applied':
-      return applied(decision)
-    case 'stored':
-      return phrase(`has write ${decision.serial} on its disk`, null)
-    case 'storeFailed':
-      return phrase(
-        `stops: its disk refused write ${decision.serial} (${decision.reason.replace(/\.$/, '')})`,
-        null,
-      )
-    case 'clientRefused': {
-      const { why, section } = refusals[decision.because]
-      const known =
-        decision.because === 'notLeader' && leaderId !== null ? `, ${leaderId} does` : ''
-      return phrase(`refuses ${peerName(decision.client)}’s request: ${why}${known}`, section)
-    }
-    case 'nothingToCompact':
-      return phrase(
-        `${isTranscript === true ? 'has nothing to compact' : 'takes no snapshot'}: everything applied is already in its snapshot`,
-        '§7',
-      )
-  }
-}
+export const serviceWords = {
+  applied,
+  stored: ({ serial }) => phrase(`has write ${serial} on its disk`, null),
+  storeFailed: ({ serial, reason }) =>
+    phrase(`stops: its disk refused write ${serial} (${reason.replace(/\.$/, '')})`, null),
+  clientRefused({ because, client }, { leaderId }) {
+    const { why, section } = refusals[because]
+    const known = because === 'notLeader' && leaderId !== null ? `, ${leaderId} does` : ''
+    return phrase(`refuses ${peerName(client)}’s request: ${why}${known}`, section)
+  },
+  nothingToCompact: (_, { isTranscript }) =>
+    phrase(
+      `${isTranscript === true ? 'has nothing to compact' : 'takes no snapshot'}: everything applied is already in its snapshot`,
+      '§7',
+    ),
+} satisfies Partial<DecisionWords>
 
 const refusals: Readonly<Record<ClientRefusal, { why: string; section: string | null }>> = {
   notLeader: { why: 'it does not lead', section: '§8' },
@@ -48,13 +37,7 @@ const refusals: Readonly<Record<ClientRefusal, { why: string; section: string | 
   lostLeadership: { why: 'it lost its leadership or its leader', section: 'thesis §6.4' },
 }
 
-function applied({
-  index,
-  client,
-  kind,
-  isRetry,
-  reply,
-}: Extract<ServerDecision, { readonly type: 'applied' }>): Phrase {
+function applied({ index, client, kind, isRetry, reply }: DecisionOf<'applied'>): Phrase {
   if (!isRetry) return phrase(`applies index ${index}${failure(reply)}`, '§5.3')
   return kind === 'register'
     ? phrase(`applies index ${index}: ${peerName(client)} has a session already`, 'thesis §6.3')
@@ -81,48 +64,39 @@ function failure(reply: Reply): string {
   }
 }
 
-type ReadAnswered = Extract<ServerDecision, { readonly type: 'readAnswered' }>
-
 /** Reads that do not go through the log, and what makes them safe (§8; thesis §6.4). */
-export function describeRead(
-  decision: ReadDecision | ReadAnswered,
-  { isTranscript }: SentenceContext,
-): Phrase {
-  switch (decision.type) {
-    case 'readNoted': {
-      const { readIndex, round, from } = decision
-      const read = from === null ? 'a read' : `a read of ${from}`
-      return readIndex === null
-        ? phrase(`keeps ${read} until it has committed an entry of its own term`, '§8')
-        : phrase(`notes ${read} at index ${readIndex}, to be confirmed by round ${round}`, '§8')
-    }
-    case 'readForwarded':
-      return phrase(`asks ${decision.to} up to which index a read must wait`, 'thesis §6.4')
-    case 'readConfirmed':
-      return phrase(
-        `knows from heartbeat round ${decision.round} that it leads: a read may use entries up to index ${decision.readIndex}`,
-        '§8',
-      )
-    case 'leaseRead': {
-      const left = (decision.leaseEnd - decision.now) / 1000
-      return phrase(
-        `trusts its lease for ${left} ms more: a read may use entries up to index ${decision.readIndex}`,
-        'thesis §6.4.1',
-      )
-    }
-    case 'readRefused':
-      return decision.because === 'notLeader'
-        ? phrase('cannot confirm a read: it does not lead', 'thesis §6.4')
-        : phrase('cannot confirm a read: it lost its leadership', 'thesis §6.4')
-    case 'readAnswered':
-      return readAnswered(decision, equalsFor(isTranscript === true))
-  }
-}
+export const readingWords = {
+  readNoted({ readIndex, round, from }) {
+    const read = from === null ? 'a read' : `a read of ${from}`
+    return readIndex === null
+      ? phrase(`keeps ${read} until it has committed an entry of its own term`, '§8')
+      : phrase(`notes ${read} at index ${readIndex}, to be confirmed by round ${round}`, '§8')
+  },
+  readForwarded: ({ to }) => phrase(`asks ${to} up to which index a read must wait`, 'thesis §6.4'),
+  readConfirmed: ({ round, readIndex }) =>
+    phrase(
+      `knows from heartbeat round ${round} that it leads: a read may use entries up to index ${readIndex}`,
+      '§8',
+    ),
+  leaseRead({ leaseEnd, now, readIndex }) {
+    const left = (leaseEnd - now) / 1000
+    return phrase(
+      `trusts its lease for ${left} ms more: a read may use entries up to index ${readIndex}`,
+      'thesis §6.4.1',
+    )
+  },
+  readRefused: ({ because }) =>
+    because === 'notLeader'
+      ? phrase('cannot confirm a read: it does not lead', 'thesis §6.4')
+      : phrase('cannot confirm a read: it lost its leadership', 'thesis §6.4'),
+  readAnswered,
+} satisfies Partial<DecisionWords>
 
 function readAnswered(
-  { client, key, mode, readIndex, value }: ReadAnswered,
-  equals: Equals,
+  { client, key, mode, readIndex, value }: DecisionOf<'readAnswered'>,
+  { isTranscript = false }: SentenceContext,
 ): Phrase {
+  const equals = equalsFor(isTranscript)
   const found =
     value === null ? `${quoted(key)} is absent` : `${quoted(key)}${equals}${quoted(value)}`
   return mode === 'local' || readIndex === null
@@ -137,37 +111,24 @@ function readAnswered(
 }
 
 /** Log compaction, and the transfer of snapshots (§7). */
-export function describeSnapshot(
-  decision: SnapshotDecision,
-  { isTranscript }: SentenceContext,
-): Phrase {
-  switch (decision.type) {
-    case 'compacted':
-      return phrase(compacted(decision, isTranscript), '§7')
-    case 'snapshotSent':
-      return phrase(sent(decision), '§7')
-    case 'snapshotPieceTaken':
-      return phrase(
-        `has ${characters(decision.nextOffset)} of ${decision.from}’s snapshot of all up to index ${decision.lastIncludedIndex}`,
-        '§7',
-      )
-    case 'snapshotInstalled':
-      return phrase(
-        `installs ${decision.from}’s snapshot: its log starts after ${positionText(decision.lastIncludedIndex, decision.lastIncludedTerm, isTranscript)}`,
-        '§7',
-      )
-    case 'snapshotNotInstalled':
-      return notInstalled(decision)
-  }
-}
+export const snapshotWords = {
+  compacted: (decision, { isTranscript }) => phrase(compacted(decision, isTranscript), '§7'),
+  snapshotSent: (decision) => phrase(sent(decision), '§7'),
+  snapshotPieceTaken: ({ nextOffset, from, lastIncludedIndex }) =>
+    phrase(
+      `has ${characters(nextOffset)} of ${from}’s snapshot of all up to index ${lastIncludedIndex}`,
+      '§7',
+    ),
+  snapshotInstalled: ({ from, lastIncludedIndex, lastIncludedTerm }, { isTranscript }) =>
+    phrase(
+      `installs ${from}’s snapshot: its log starts after ${positionText(lastIncludedIndex, lastIncludedTerm, isTranscript)}`,
+      '§7',
+    ),
+  snapshotNotInstalled,
+} satisfies Partial<DecisionWords>
 
 function compacted(
-  {
-    lastIncludedIndex,
-    lastIncludedTerm,
-    baseIndex,
-    length,
-  }: Extract<SnapshotDecision, { readonly type: 'compacted' }>,
+  { lastIncludedIndex, lastIncludedTerm, baseIndex, length }: DecisionOf<'compacted'>,
   isTranscript: SentenceContext['isTranscript'],
 ): string {
   const all = `everything up to ${positionText(lastIncludedIndex, lastIncludedTerm, isTranscript)}`
@@ -177,22 +138,17 @@ function compacted(
   return `saves ${all} in ${snapshot}. Its log keeps the entries from index ${baseIndex + 1} on (option “Keep entries”), so a follower that lacks only those gets them and no snapshot`
 }
 
-function sent({
-  to,
-  lastIncludedIndex,
-  offset,
-  done,
-}: Extract<SnapshotDecision, { readonly type: 'snapshotSent' }>): string {
+function sent({ to, lastIncludedIndex, offset, done }: DecisionOf<'snapshotSent'>): string {
   const snapshot = `its snapshot of all up to index ${lastIncludedIndex}`
   if (done && offset === 0) return `sends ${to} ${snapshot}`
   return `sends ${to} ${done ? 'the last piece' : 'a piece'} of ${snapshot}, from character ${grouped(offset)} on`
 }
 
-function notInstalled({
+function snapshotNotInstalled({
   from,
   lastIncludedIndex,
   because,
-}: Extract<SnapshotDecision, { readonly type: 'snapshotNotInstalled' }>): Phrase {
+}: DecisionOf<'snapshotNotInstalled'>): Phrase {
   switch (because) {
     case 'committed':
       return phrase(

@@ -170,7 +170,7 @@ export type StepDown = 'higherTerm' | 'leaderOfTerm' | 'quorumLost' | 'removed'
 /**
  * A follower refused entries after `refusedAt`, although it had acknowledged everything up to `matchIndex`.
  */
-interface Denial {
+export interface Denial {
   readonly follower: ServerId
   readonly matchIndex: LogIndex
   readonly refusedAt: LogIndex
