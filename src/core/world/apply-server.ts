@@ -205,7 +205,7 @@ function slotAfter(slot: ServerSlot, server: Server, disk: Disk, writing: Disk |
 }
 
 /** The inputs of a recorded step, with the messages that it received. */
-function inputsOf({ inputs }: StepReport, taken: readonly InFlight[]): readonly Input[] {
+export function inputsOf({ inputs }: StepReport, taken: readonly InFlight[]): readonly Input[] {
   const messages = taken.values()
   return inputs.map((input) => {
     if (input.type !== 'receive') return input

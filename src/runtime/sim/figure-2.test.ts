@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { figure2, inputsOf, substepsIn } from '../../core/explain/figure-2/figure-2'
+import { figure2, substepsIn } from '../../core/explain/figure-2/figure-2'
 import type { LineState, RuleLine } from '../../core/explain/figure-2/rule-box'
 import { digest } from '../../core/lib/digest'
 import {
@@ -13,6 +13,7 @@ import {
 import type { Message } from '../../core/server/messages'
 import type { Server } from '../../core/server/server'
 import type { Applied } from '../../core/world/apply'
+import { inputsOf } from '../../core/world/apply-server'
 import { toldRun, type ToldStep } from './testing/told-run'
 
 /** A step of a server, and what it is checked against. */
@@ -156,7 +157,7 @@ function wrongStages({ step, before, after }: Case): readonly string[] {
   const { record, applied } = step
   if (record.type !== 'step' || applied.decisions.some(({ type }) => type === 'compacted'))
     return []
-  const inputs = inputsOf(record, applied.taken) ?? []
+  const inputs = inputsOf(record, applied.taken)
   const last = substepsIn(record, before, inputs).at(-1)
   return digest(last?.after) === digest(after.raft) ? [] : ['the substeps end in another node']
 }

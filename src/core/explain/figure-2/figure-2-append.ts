@@ -6,17 +6,17 @@ import {
   type AppendRefusal,
   type Substep,
 } from '../../raft/index'
-import { termInForce } from './figure-2-terms'
+import { olderLeader } from './figure-2-terms'
 import {
   compared,
+  decisionIn,
   done,
   fails,
   holds,
-  notReached,
+  indexes,
   printed,
   switchedOff,
-  decisionIn,
-  indexes,
+  withNotReached,
   type RuleBox,
   type RuleLine,
 } from './rule-box'
@@ -49,27 +49,16 @@ export function appendEntries(substep: Substep, message: AppendEntries): RuleBox
     title: 'AppendEntries RPC',
     source: 'Figure 2, receiver implementation',
     about: `from ${message.from}, term ${message.term}${isEmpty ? ', a heartbeat' : ''}`,
-    lines: evaluated(substep, message),
+    lines: withNotReached(evaluated(substep, message), lines),
   }
 }
 
 function evaluated(substep: Substep, message: AppendEntries): readonly RuleLine[] {
-  const { currentTerm, rules } = substep.before
-  const words = compared(message.term, '<', termInForce(substep, message))
-  const isOlder = message.term < currentTerm
-  if (isOlder && rules.refuseOlderTerms) {
-    const answer = rules.answerOlderTerms
-      ? `the answer carries term ${currentTerm}`
-      : 'not answered, which is switched off'
-    const [, ...rest] = lines
-    const refused = holds(older, `${words}: refused, ${answer}`, true)
-    return [refused, ...rest.map((line) => notReached(line))]
-  }
-  const first = isOlder ? switchedOff(older, words) : fails(older, words)
+  const first = olderLeader(older, substep, message)
+  if (first.state === 'true') return [first]
   const because = decisionIn(substep, 'appendRefused')?.because ?? null
   if (because !== null) {
-    const refused = holds(matches, `${refusal(because)}: refused`, true)
-    return [first, refused, notReached(conflict), notReached(append), notReached(commit)]
+    return [first, holds(matches, `${refusal(because)}: refused`, true)]
   }
   return [first, matched(substep, message), ...stored(substep, message)]
 }

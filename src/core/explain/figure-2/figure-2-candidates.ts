@@ -9,17 +9,19 @@ import {
 import { neededWords } from '../election-words'
 import { elapsed } from './figure-2-terms'
 import {
+  decisionIn,
   done,
   fails,
   holds,
-  notReached,
-  printed,
-  test,
-  decisionIn,
   messagesIn,
   ms,
   newTimer,
+  notReached,
   place,
+  printed,
+  ruleBox,
+  rulesFor,
+  test,
   type RuleBox,
   type RuleLine,
 } from './rule-box'
@@ -43,8 +45,12 @@ const again = printed(
 )
 
 /** The rules for candidates (Figure 2, Rules for Servers, Candidates), as far as the server got. */
-export function candidates(substep: Substep): RuleBox | null {
-  return box([...timesOutAgain(substep), ...conversion(substep), ...gaveUp(substep)])
+export function candidates(substep: Substep): RuleBox {
+  return rulesFor('Candidates', [
+    ...timesOutAgain(substep),
+    ...conversion(substep),
+    ...gaveUp(substep),
+  ])
 }
 
 function timesOutAgain(substep: Substep): readonly RuleLine[] {
@@ -83,11 +89,11 @@ function gaveUp(substep: Substep): readonly RuleLine[] {
 /** A response to RequestVote was counted. */
 export function voteCounted(substep: Substep, message: RequestVoteResponse): RuleBox | null {
   const counted = decisionIn(substep, 'voteCounted')
-  if (counted !== null) return box([elected(substep, counted)])
+  if (counted !== null) return rulesFor('Candidates', [elected(substep, counted)])
   const ignored = decisionIn(substep, 'voteIgnored')
   return ignored === null
     ? null
-    : box([notReached(wins, notCounted(substep, message, ignored.because))])
+    : rulesFor('Candidates', [notReached(wins, notCounted(substep, message, ignored.because))])
 }
 
 interface Tally {
@@ -158,10 +164,5 @@ export function preVoteCounted(substep: Substep, message: PreVoteResponse): Rule
 }
 
 function preVoteBox(lines: readonly RuleLine[]): RuleBox {
-  return { title: 'PreVote', source: 'thesis §9.6, sender', about: null, lines }
-}
-
-function box(lines: readonly RuleLine[]): RuleBox | null {
-  if (lines.length === 0) return null
-  return { title: 'Candidates', source: 'Figure 2, Rules for Servers', about: null, lines }
+  return ruleBox('PreVote', 'thesis §9.6, sender', lines)
 }

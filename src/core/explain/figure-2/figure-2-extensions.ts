@@ -8,15 +8,16 @@ import {
 import { describeAdminRequest, describeConfiguration, describeRefusal } from '../member-words'
 import {
   boxes,
+  decisionIn,
+  decisionsIn,
   done,
   fails,
   holds,
+  ms,
   notReached,
   printed,
+  ruleBox,
   test,
-  decisionIn,
-  decisionsIn,
-  ms,
   type RuleBox,
   type RuleLine,
 } from './rule-box'
@@ -39,7 +40,7 @@ const endsTransfer = printed(
 )
 
 /** Leadership transfer. */
-function transfers(substep: Substep): RuleBox | null {
+function transfers(substep: Substep): RuleBox {
   const { input } = substep
   const started = decisionIn(substep, 'transferStarted')
   const sent = decisionIn(substep, 'timeoutNowSent')
@@ -55,9 +56,7 @@ function transfers(substep: Substep): RuleBox | null {
   if (sent !== null)
     lines.push(holds(lets, `${sent.to} has all through index ${sent.lastIndex}: asked`, true))
   if (given !== null) lines.push(holds(endsTransfer, `${given.to} does not lead: given up`, true))
-  return lines.length === 0
-    ? null
-    : { title: 'Leadership transfer', source: 'thesis §3.10', about: null, lines }
+  return ruleBox('Leadership transfer', 'thesis §3.10', lines)
 }
 
 function wake(substep: Substep, { from, term }: RaftMessage): readonly RuleLine[] {
@@ -84,7 +83,7 @@ function quorumCheck(substep: Substep): RuleBox | null {
     ...test(counts, isLost, isLost ? `${words}: it steps down` : words),
     decides: true,
   }
-  return { title: 'Check quorum', source: 'thesis §6.2', about: null, lines: [line] }
+  return ruleBox('Check quorum', 'thesis §6.2', [line])
 }
 
 const waits = printed('Read 1', 'Wait until an entry of the own term is committed', '§8')
@@ -99,7 +98,7 @@ const forwards = printed('Read 0', 'A follower asks the leader for the readIndex
 const onlyLeaders = printed('Read 4', 'Only the leader can say what is committed', 'thesis §6.4')
 
 /** Linearizable reads that do not go through the log. */
-function reads(substep: Substep): RuleBox | null {
+function reads(substep: Substep): RuleBox {
   const lines: RuleLine[] = []
   for (const { to } of decisionsIn(substep, 'readForwarded'))
     lines.push(done(forwards, `${to} leads: asked`, true))
@@ -133,9 +132,7 @@ function reads(substep: Substep): RuleBox | null {
         : 'it leads no more: the read fails'
     lines.push(fails(onlyLeaders, words, true))
   }
-  return lines.length === 0
-    ? null
-    : { title: 'Linearizable read', source: '§8; thesis §6.4', about: null, lines }
+  return ruleBox('Linearizable read', '§8; thesis §6.4', lines)
 }
 
 const asked = printed(
@@ -156,7 +153,7 @@ const removed = printed(
 )
 
 /** Membership changes. */
-function membership(substep: Substep): RuleBox | null {
+function membership(substep: Substep): RuleBox {
   const lines: RuleLine[] = []
   for (const { ask, outcome } of decisionsIn(substep, 'asked')) {
     if (ask.type === 'transfer') {
@@ -192,9 +189,7 @@ function membership(substep: Substep): RuleBox | null {
   if (decisionIn(substep, 'becameFollower')?.because === 'removed') {
     lines.push(holds(removed, `${substep.before.id} does not vote in it`, true))
   }
-  return lines.length === 0
-    ? null
-    : { title: 'Cluster membership', source: '§6; thesis §4', about: null, lines }
+  return ruleBox('Cluster membership', '§6; thesis §4', lines)
 }
 
 /** All extensions from the thesis that took part in a transition. */

@@ -12,15 +12,16 @@ import {
 import { neededWords } from '../election-words'
 import {
   compared,
+  decisionIn,
+  decisionsIn,
   done,
   fails,
   holds,
-  notReached,
-  printed,
-  decisionIn,
-  decisionsIn,
   indexes,
   messagesIn,
+  notReached,
+  printed,
+  rulesFor,
   type RuleBox,
   type RuleLine,
 } from './rule-box'
@@ -171,7 +172,7 @@ function committed(substep: Substep): readonly RuleLine[] {
 }
 
 /** Clients’ commands arrived at a server, which may not be the leader. */
-export function commandsCame(substep: Substep): RuleBox | null {
+export function commandsCame(substep: Substep): RuleBox {
   const taken = decisionsIn(substep, 'proposed')
   const refused = decisionsIn(substep, 'proposalRefused')
   const first = taken[0]
@@ -208,7 +209,7 @@ export function electedLeader(substep: Substep): RuleBox | null {
 }
 
 /** What the leader sends after all inputs are handled. */
-export function leaderSends(substep: Substep): RuleBox | null {
+export function leaderSends(substep: Substep): RuleBox {
   const all = messagesIn(substep, 'AppendEntries')
   const empty = all.filter(({ entries }) => entries.length === 0)
   const full = all.filter(({ entries }) => entries.length > 0)
@@ -230,7 +231,7 @@ export function leaderSends(substep: Substep): RuleBox | null {
     )
   }
   if (empty.length > 0)
-    lines.push(done(heartbeats, `to ${listed(unique(empty.map(({ to }) => to)))}`))
+    lines.push(done(heartbeats, `to ${listed([...new Set(empty.map(({ to }) => to))])}`))
   lines.push(...snapshots(substep))
   if (!substep.before.rules.countOwnCopyWhenDurable) lines.unshift(...committed(substep))
   return box(lines)
@@ -245,7 +246,7 @@ function snapshots(substep: Substep): readonly RuleLine[] {
   )
 }
 
-export function ownCopyStored(substep: Substep): RuleBox | null {
+export function ownCopyStored(substep: Substep): RuleBox {
   return box(committed(substep))
 }
 
@@ -253,11 +254,6 @@ function progressOf({ role }: RaftNode, id: ServerId) {
   return role.type === 'leader' ? role.progress[id] : undefined
 }
 
-function unique(names: readonly string[]): readonly string[] {
-  return [...new Set(names)]
-}
-
-function box(lines: readonly RuleLine[]): RuleBox | null {
-  if (lines.length === 0) return null
-  return { title: 'Leaders', source: 'Figure 2, Rules for Servers', about: null, lines }
+function box(lines: readonly RuleLine[]): RuleBox {
+  return rulesFor('Leaders', lines)
 }

@@ -1,14 +1,14 @@
 import { lastIndex, termAt, type InstallSnapshot, type Substep } from '../../raft/index'
-import { termInForce } from './figure-2-terms'
+import { olderLeader } from './figure-2-terms'
 import {
   compared,
+  decisionIn,
   done,
   fails,
   holds,
-  notReached,
   printed,
   switchedOff,
-  decisionIn,
+  withNotReached,
   type RuleBox,
   type RuleLine,
 } from './rule-box'
@@ -43,29 +43,20 @@ const [older, committed, held, write, wait, save, discard, reset] = lines
 
 /** InstallSnapshot RPC, receiver implementation (Figure 13), in this implementation's order. */
 export function installSnapshot(substep: Substep, message: InstallSnapshot): RuleBox {
-  const reached = evaluated(substep, message)
-  const rest = lines.slice(reached.length)
   return {
     title: 'InstallSnapshot RPC',
     source: 'Figure 13, receiver implementation',
     about: `from ${message.from}, of all through index ${message.lastIncludedIndex}`,
-    lines: [...reached, ...rest.map((line) => notReached(line))],
+    lines: withNotReached(evaluated(substep, message), lines),
   }
 }
 
 function evaluated(substep: Substep, message: InstallSnapshot): readonly RuleLine[] {
   const { before } = substep
-  const { currentTerm, rules, commitIndex } = before
+  const { commitIndex } = before
   const { lastIncludedIndex, lastIncludedTerm } = message
-  const words = compared(message.term, '<', termInForce(substep, message))
-  const isOlder = message.term < currentTerm
-  if (isOlder && rules.refuseOlderTerms) {
-    const answer = rules.answerOlderTerms
-      ? `the answer carries term ${currentTerm}`
-      : 'not answered, which is switched off'
-    return [holds(older, `${words}: refused, ${answer}`, true)]
-  }
-  const first = isOlder ? switchedOff(older, words) : fails(older, words)
+  const first = olderLeader(older, substep, message)
+  if (first.state === 'true') return [first]
   const declined = decisionIn(substep, 'snapshotNotInstalled')?.because ?? null
   const known = compared(commitIndex, '≥', lastIncludedIndex)
   if (declined === 'committed') return [first, holds(committed, `${known}: not needed`, true)]

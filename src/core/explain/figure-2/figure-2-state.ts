@@ -9,8 +9,10 @@ import {
   done,
   fails,
   holds,
-  printed,
   indexes,
+  printed,
+  ruleBox,
+  rulesFor,
   type RuleBox,
   type RuleLine,
 } from './rule-box'
@@ -39,10 +41,10 @@ export function aroundRaft(
   decisions: readonly ServerDecision[],
 ): readonly RuleBox[] {
   return boxes(
-    box('All Servers', 'Figure 2, Rules for Servers', applied(before, after)),
-    box('Linearizable read', '§8; thesis §6.4', readAnswers(decisions)),
-    box('Log compaction', '§7', compaction(decisions)),
-    box('State', 'Figure 2, State', persistent(before, after, decisions)),
+    rulesFor('All Servers', applied(before, after)),
+    ruleBox('Linearizable read', '§8; thesis §6.4', readAnswers(decisions)),
+    ruleBox('Log compaction', '§7', compaction(decisions)),
+    ruleBox('State', 'Figure 2, State', persistent(before, after, decisions)),
   )
 }
 
@@ -150,7 +152,7 @@ export function startsUp(
   const { currentTerm, votedFor, log, commitIndex, role, snapshot } = server.raft
   const held = snapshot === null ? '' : ', all of its snapshot'
   return boxes(
-    box('State', 'Figure 2, State', [
+    ruleBox('State', 'Figure 2, State', [
       done(
         fromDisk,
         `currentTerm = ${currentTerm}, votedFor = ${votedFor ?? 'null'}, log ends at ${lastIndex(log)}`,
@@ -160,8 +162,4 @@ export function startsUp(
       ...(role.type === 'follower' ? [done(begins, 'it is a follower and knows no leader')] : []),
     ]),
   )
-}
-
-function box(title: string, source: string, lines: readonly RuleLine[]): RuleBox {
-  return { title, source, about: null, lines }
 }

@@ -1,14 +1,17 @@
 import type { RaftMessage, Substep } from '../../raft/index'
 import {
   compared,
+  decisionIn,
+  done,
   fails,
   holds,
-  notReached,
-  printed,
-  done,
-  decisionIn,
   ms,
   newTimer,
+  notReached,
+  printed,
+  rulesFor,
+  switchedOff,
+  type PrintedLine,
   type RuleBox,
   type RuleLine,
 } from './rule-box'
@@ -16,17 +19,8 @@ import { roleName } from '../phrase'
 
 /** The rules that apply to every message first (Figure 2, Rules for Servers, All Servers). */
 export function allServers(substep: Substep, message: RaftMessage): RuleBox {
-  return {
-    ...allServersBox,
-    about: null,
-    lines: [higherTerm(substep, message), ...stale(substep, message)],
-  }
+  return rulesFor('All Servers', [higherTerm(substep, message), ...stale(substep, message)])
 }
-
-const allServersBox = {
-  title: 'All Servers',
-  source: 'Figure 2, Rules for Servers',
-} as const
 
 const line = printed(
   'All 2',
@@ -70,6 +64,18 @@ export function termInForce({ before }: Substep, { type, term }: RaftMessage): n
   return type === 'PreVote' ? before.currentTerm : Math.max(before.currentTerm, term)
 }
 
+/** The first line of AppendEntries and of InstallSnapshot. It holds if the message is refused. */
+export function olderLeader(line: PrintedLine, substep: Substep, message: RaftMessage): RuleLine {
+  const { currentTerm, rules } = substep.before
+  const words = compared(message.term, '<', termInForce(substep, message))
+  if (message.term >= currentTerm) return fails(line, words)
+  if (!rules.refuseOlderTerms) return switchedOff(line, words)
+  const answer = rules.answerOlderTerms
+    ? `the answer carries term ${currentTerm}`
+    : 'not answered, which is switched off'
+  return holds(line, `${words}: refused, ${answer}`, true)
+}
+
 const responds = printed(
   'Followers 1',
   'A follower answers what candidates and leaders ask',
@@ -86,7 +92,7 @@ export function followerAnswers(substep: Substep, message: RaftMessage): RuleBox
   const { after, messages } = substep
   if (after.role.type !== 'follower') return null
   const answer = messages.some(({ to }) => to === message.from)
-  return followers([
+  return rulesFor('Followers', [
     answer
       ? done(responds, `answers ${message.from}`)
       : notReached(responds, `${message.from} gets no answer`),
@@ -111,7 +117,7 @@ export function followerTimesOut(substep: Substep): RuleBox | null {
     role.heardAt === null || role.leaderId === null
       ? 'it knows no leader'
       : `it heard ${role.leaderId} ${ms(now - role.heardAt)} ago`
-  return followers([holds(timesOut, `${elapsed(substep)}; ${heard}`, true)])
+  return rulesFor('Followers', [holds(timesOut, `${elapsed(substep)}; ${heard}`, true)])
 }
 
 /** Why the election timer fired. */
@@ -132,9 +138,5 @@ export function timerForNothing(substep: Substep): RuleBox | null {
     before.role.type === 'leader'
       ? 'it leads, and has no such timer'
       : 'it has no vote, and does not campaign'
-  return followers([notReached(timesOut, why)])
-}
-
-function followers(lines: readonly RuleLine[]): RuleBox {
-  return { title: 'Followers', source: 'Figure 2, Rules for Servers', about: null, lines }
+  return rulesFor('Followers', [notReached(timesOut, why)])
 }

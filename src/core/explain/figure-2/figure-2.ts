@@ -3,8 +3,9 @@ import type { StepReport } from '../../server/report'
 import type { Server } from '../../server/server'
 import type { Input } from '../../server/step'
 import { takeInputs } from '../../server/take-inputs'
+import { inputsOf } from '../../world/apply-server'
 import type { AppliedRecord } from '../../world/recorded-step'
-import type { InFlight, World } from '../../world/world'
+import type { World } from '../../world/world'
 import { appendEntries } from './figure-2-append'
 import { candidates, preCandidates, preVoteCounted, voteCounted } from './figure-2-candidates'
 import { extensions } from './figure-2-extensions'
@@ -34,11 +35,11 @@ export function figure2(step: AppliedRecord, before: World | null): readonly Rul
   if (record.type !== 'step' || before === null || applied.divergence !== null) return []
   const server = before.servers[record.server]?.server ?? null
   const after = applied.world.servers[record.server]?.server ?? null
-  const inputs = inputsOf(record, applied.taken)
-  if (server === null || after === null || inputs === null) return []
+  if (server === null || after === null) return []
   if (after.n !== record.n || server.incarnation !== record.incarnation) return []
   const around = aroundRaft(server, after, applied.decisions)
   if (after.failure !== null) return around.filter(({ title }) => title === 'State')
+  const inputs = inputsOf(record, applied.taken)
   return [...substepsIn(record, server, inputs).flatMap(boxesOf), ...around]
 }
 
@@ -49,21 +50,6 @@ export function substepsIn(
   inputs: readonly Input[],
 ): readonly Substep[] {
   return substepsOf(server.raft, now, takeInputs(server, now, inputs).raftInputs)
-}
-
-/** The inputs of a step, with the content of its messages; null if one is not known. */
-export function inputsOf(record: StepReport, taken: readonly InFlight[]): readonly Input[] | null {
-  let next = 0
-  const inputs: Input[] = []
-  for (const input of record.inputs) {
-    if (input.type !== 'receive') inputs.push(input)
-    else {
-      const message = taken[next++]?.message
-      if (message === undefined) return null
-      inputs.push({ type: 'receive', message })
-    }
-  }
-  return inputs
 }
 
 function boxesOf(substep: Substep): readonly RuleBox[] {

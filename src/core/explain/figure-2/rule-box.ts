@@ -1,4 +1,6 @@
 import type { Decision, LogIndex, Micros, Position, RaftMessage, Substep } from '../../raft/index'
+import type { MessageOf } from '../messages'
+import type { DecisionOf } from '../phrase'
 
 /**
  * The result of a line of Figure 2: its condition was true or false, it was done, or the server did
@@ -31,7 +33,7 @@ export interface RuleBox {
 }
 
 /** A line before its result is known. */
-interface PrintedLine {
+export interface PrintedLine {
   readonly rule: string
   readonly text: string
   readonly section: string | null
@@ -57,6 +59,14 @@ export function notReached(line: PrintedLine, evaluated: string | null = null): 
   return { ...line, state: 'notReached', evaluated, decides: false }
 }
 
+/** The lines that the server got to, followed by the rest of the box. */
+export function withNotReached(
+  reached: readonly RuleLine[],
+  all: readonly PrintedLine[],
+): readonly RuleLine[] {
+  return [...reached, ...all.slice(reached.length).map((line) => notReached(line))]
+}
+
 /** A rule that the user has switched off has no effect, whatever its condition. */
 export function switchedOff(line: PrintedLine, what: string): RuleLine {
   return notReached(line, `${what}, but this rule is switched off`)
@@ -72,12 +82,23 @@ export function compared(a: number, by: '<' | '>' | '≥', b: number): string {
   return `${a} ${by} ${b} is ${isTrue}`
 }
 
+/** A box that is not about one message. */
+export function ruleBox(title: string, source: string, lines: readonly RuleLine[]): RuleBox {
+  return { title, source, about: null, lines }
+}
+
+/** One of the four boxes under Rules for Servers. */
+export function rulesFor(
+  who: 'All Servers' | 'Followers' | 'Candidates' | 'Leaders',
+  lines: readonly RuleLine[],
+): RuleBox {
+  return ruleBox(who, 'Figure 2, Rules for Servers', lines)
+}
+
 /** The boxes that took part. A box without lines did not. */
 export function boxes(...all: readonly (RuleBox | null)[]): readonly RuleBox[] {
   return all.filter((box): box is RuleBox => box !== null && box.lines.length > 0)
 }
-
-type DecisionOf<T extends Decision['type']> = Extract<Decision, { readonly type: T }>
 
 /** The first decision of a type in a transition, or null. */
 export function decisionIn<T extends Decision['type']>(
@@ -93,8 +114,6 @@ export function decisionsIn<T extends Decision['type']>(
 ): readonly DecisionOf<T>[] {
   return decisions.filter((each): each is DecisionOf<T> => each.type === type)
 }
-
-type MessageOf<T extends RaftMessage['type']> = Extract<RaftMessage, { readonly type: T }>
 
 export function messagesIn<T extends RaftMessage['type']>(
   { messages }: Pick<Substep, 'messages'>,
