@@ -29,32 +29,19 @@ export function stateChanges(step: AppliedRecord, before: World | null): readonl
   const was = server === null ? undefined : before?.servers[server]
   const is = server === null ? undefined : step.applied.world.servers[server]
   if (was === undefined || is === undefined) return []
-  return fieldsOf(is)
-    .flatMap(([name, after, compare]): readonly Change[] => {
-      const old = fieldsOf(was).find((field) => field[0] === name)
-      if (old === undefined) return isNews(after) ? [{ name, before: '–', after }] : []
-      if (compare === old[2] && after === old[1]) return []
-      // A log that was rebuilt may have the same content.
-      const change = changed(name, old[1], after, was, is)
-      return change.before === change.after ? [] : [change]
-    })
-    .concat(goneOf(was, is))
+  const [old, now] = [new Map(fieldsOf(was)), new Map(fieldsOf(is))]
+  // The text of a log tells only where it begins and ends, so a cut is named.
+  const cut = was.server && is.server && cutFrom(was.server.raft.log, is.server.raft.log)
+  if (cut !== null) old.set('log', `${old.get('log')}, cut from ${cut}`)
+  return [...new Set([...now.keys(), ...old.keys()])].flatMap((name) => {
+    const [from, to] = [old.get(name), now.get(name)]
+    // A field comes and goes with the server's role, and with its memory in a crash.
+    const isShown = from === undefined || to === undefined ? isNews(from ?? to) : from !== to
+    return isShown ? [{ name, before: from ?? '–', after: to ?? '–' }] : []
+  })
 }
 
-/** If both texts are equal, a changed log is described by what happened to it. */
-function changed(
-  name: string,
-  before: string,
-  after: string,
-  was: ServerSlot,
-  is: ServerSlot,
-): Change {
-  if (name !== 'log' || was.server === null || is.server === null) return { name, before, after }
-  const cut = cutFrom(was.server.raft.log, is.server.raft.log)
-  return { name, before: cut === null ? before : `${before}, cut from ${cut}`, after }
-}
-
-type Field = readonly [name: string, text: string, compare: unknown]
+type Field = readonly [name: string, text: string]
 
 const statusWords: Readonly<Record<ServerSlot['status'], string>> = {
   starting: 'starting',
@@ -68,13 +55,13 @@ function fieldsOf(slot: ServerSlot): readonly Field[] {
   const { status, server, failure } = slot
   const disk = diskOf(slot)
   // The disk of a server is known from its first start on.
-  if (slot.incarnation === 0) return [field('status', statusWords[status])]
+  if (slot.incarnation === 0) return [['status', statusWords[status]]]
   return [
-    field('status', statusWords[status]),
+    ['status', statusWords[status]],
     ...(server === null ? ofPersistent(disk) : ofServer(server)),
-    field('members', describeConfiguration(placedOf(slot).configuration)),
-    field('on disk', disk.serial === 0 ? 'nothing' : `write ${disk.serial}`),
-    ...(failure === null ? [] : [field('failure', failure)]),
+    ['members', describeConfiguration(placedOf(slot).configuration)],
+    ['on disk', disk.serial === 0 ? 'nothing' : `write ${disk.serial}`],
+    ...(failure === null ? [] : [['failure', failure] as const]),
   ]
 }
 
@@ -84,59 +71,55 @@ function ofPersistent(
 ): readonly Field[] {
   const { currentTerm, votedFor, log, snapshot } = state
   return [
-    field('currentTerm', `${currentTerm}`),
-    field('votedFor', votedFor ?? 'null'),
-    ['log', logText(log), log.entries],
-    field('snapshot', snapshot === null ? 'none' : `through ${snapshot.lastIncludedIndex}`),
+    ['currentTerm', `${currentTerm}`],
+    ['votedFor', votedFor ?? 'null'],
+    ['log', logText(log)],
+    ['snapshot', snapshot === null ? 'none' : `through ${snapshot.lastIncludedIndex}`],
   ]
 }
 
 function ofServer(server: Server): readonly Field[] {
   const { raft } = server
   return [
-    field('role', roleName(raft.role.type)),
+    ['role', roleName(raft.role.type)],
     ...ofPersistent(raft),
-    field('commitIndex', `${raft.commitIndex}`),
-    field('lastApplied', `${server.lastApplied}`),
+    ['commitIndex', `${raft.commitIndex}`],
+    ['lastApplied', `${server.lastApplied}`],
     ...ofRole(raft),
-    field('being written', server.writing === null ? 'nothing' : `write ${server.writing.serial}`),
-    field('reads that wait', `${server.reads.length}`),
-    field('clients that wait', `${server.waiting.length}`),
+    ['being written', server.writing === null ? 'nothing' : `write ${server.writing.serial}`],
+    ['reads that wait', `${server.reads.length}`],
+    ['clients that wait', `${server.waiting.length}`],
   ]
 }
 
 function ofRole({ role, id }: RaftNode): readonly Field[] {
   switch (role.type) {
     case 'follower':
-      return [field('leader', role.leaderId ?? 'unknown'), timer(role.electionDeadline)]
+      return [['leader', role.leaderId ?? 'unknown'], timer(role.electionDeadline)]
     case 'preCandidate':
     case 'candidate': {
       const votes = Object.entries(role.votes).flatMap(([voter, isFor]) => (isFor ? [voter] : []))
-      return [field('votes', votes.join(', ')), timer(role.electionDeadline)]
+      return [['votes', votes.join(', ')], timer(role.electionDeadline)]
     }
     case 'leader':
       return [
-        field('leader', id),
-        ...Object.entries(role.progress).flatMap(([follower, progress]) => [
-          field(`nextIndex[${follower}]`, `${progress.nextIndex}`),
-          field(`matchIndex[${follower}]`, `${progress.matchIndex}`),
-          field(`progress[${follower}]`, progress.state),
+        ['leader', id],
+        ...Object.entries(role.progress).flatMap(([follower, progress]): readonly Field[] => [
+          [`nextIndex[${follower}]`, `${progress.nextIndex}`],
+          [`matchIndex[${follower}]`, `${progress.matchIndex}`],
+          [`progress[${follower}]`, progress.state],
         ]),
-        field('round', `${role.round}`),
+        ['round', `${role.round}`],
       ]
   }
 }
 
 /** When a timer fires, on the server’s own clock. */
 function timer(deadline: number): Field {
-  return field(
+  return [
     'timer ends',
     `at ${(deadline / 1000).toLocaleString('en', { maximumFractionDigits: 1 })} ms`,
-  )
-}
-
-function field(name: string, text: string): Field {
-  return [name, text, text]
+  ]
 }
 
 function logText(log: Log): string {
@@ -154,15 +137,7 @@ function cutFrom(before: Log, after: Log): number | null {
   return kept < before.entries.size ? logIndex(before.baseIndex + kept + 1) : null
 }
 
-/** Whether a new field is worth showing: empty values are not. */
-function isNews(text: string): boolean {
+/** Whether a field that came or went is worth showing: empty values are not. */
+function isNews(text: string | undefined): boolean {
   return text !== 'nothing' && text !== '0'
-}
-
-/** What the server lost: its memory after a crash, or the state of its former role. */
-function goneOf(was: ServerSlot, is: ServerSlot): readonly Change[] {
-  const kept = new Set(fieldsOf(is).map(([name]) => name))
-  return fieldsOf(was).flatMap(([name, before]) =>
-    kept.has(name) || !isNews(before) ? [] : [{ name, before, after: '–' }],
-  )
 }
