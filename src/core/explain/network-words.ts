@@ -9,6 +9,7 @@ import type { Sentence } from '../world/recorded-step'
 import type { InFlight } from '../world/world'
 import { messageName } from './messages'
 import { capital, peerName } from './words'
+import { sentence } from './phrase'
 
 /** What happens to messages between servers: losses, cuts, and the user's actions on them. */
 export function describeDiscard(
@@ -162,16 +163,10 @@ function ofMessage(
   kind: Sentence['kind'],
   isMilestone: boolean,
 ): Sentence {
-  return {
-    subject: `${capital(name)} from ${peerName(from)} to ${peerName(to)}`,
-    text,
-    section: null,
-    about: { type: 'link', a: from, b: to },
-    kind,
-    isMilestone,
-  }
+  const subject = `${capital(name)} from ${peerName(from)} to ${peerName(to)}`
+  return sentence(subject, text, { about: { type: 'link', a: from, b: to }, kind, isMilestone })
 }
 
 export function network(subject: string, text: string): Sentence {
-  return { subject, text, section: null, about: null, kind: 'other', isMilestone: true }
+  return sentence(subject, text, { isMilestone: true })
 }

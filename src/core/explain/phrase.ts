@@ -1,6 +1,7 @@
 import type { Command } from '../kv/operation'
 import type { Rules, ServerId } from '../raft/index'
 import type { ServerDecision } from '../server/step'
+import type { Sentence } from '../world/recorded-step'
 import { peerName, shortOperation } from './words'
 
 /* Parts of the sentences about a run. They are apart from `words.ts`, because the first page needs none of them. */
@@ -39,6 +40,11 @@ export type DecisionWords = {
 
 export function phrase(text: string, section: string | null): Phrase {
   return { text, section }
+}
+
+/** A sentence that is no milestone and names no section, unless `more` says so. */
+export function sentence(subject: string, text: string, more: Partial<Sentence> = {}): Sentence {
+  return { subject, text, section: null, about: null, kind: 'other', isMilestone: false, ...more }
 }
 
 /** The place of an entry: `index 9 in term 3`. */

@@ -10,11 +10,11 @@ import {
 import type { ClientRead, ClientRequest, ClientResponse, Message } from '../server/messages'
 import type { RecordedInput, StepReport } from '../server/report'
 import type { Applied } from '../world/apply'
-import type { About, Sentence, AppliedRecord } from '../world/recorded-step'
+import type { Sentence, AppliedRecord } from '../world/recorded-step'
 import { messageName } from './messages'
 import { describeCommand, equalsFor } from './operation-words'
 import { count, peerName, quoted } from './words'
-import { phrase, type Phrase } from './phrase'
+import { phrase, sentence, type Phrase } from './phrase'
 
 /**
  * The sentence for a record without a decision: a heartbeat is sent, an answer has nothing new, a
@@ -23,32 +23,24 @@ import { phrase, type Phrase } from './phrase'
  */
 export function quietSentence({ record, applied, isTranscript = false }: AppliedRecord): Sentence {
   switch (record.type) {
-    case 'step':
-      return sentence(
-        record.server,
-        { type: 'server', server: record.server },
-        ofStep(record, applied, isTranscript),
-      )
+    case 'step': {
+      const { server } = record
+      const { text, section } = ofStep(record, applied, isTranscript)
+      return sentence(server, text, { section, about: { type: 'server', server } })
+    }
     case 'clientStep': {
-      const about = { type: 'client', client: record.client } as const
-      return sentence(
-        peerName(record.client),
-        about,
-        ofClient(record, applied, equalsFor(isTranscript)),
-      )
+      const { client } = record
+      const { text, section } = ofClient(record, applied, equalsFor(isTranscript))
+      return sentence(peerName(client), text, { section, about: { type: 'client', client } })
     }
     case 'discard':
     case 'hold':
     case 'release':
     case 'duplicate':
-      return sentence(`Message ${record.message}`, null, phrase('is not in flight', null))
+      return sentence(`Message ${record.message}`, 'is not in flight')
     default:
-      return sentence('The world', null, phrase('goes on', null))
+      return sentence('The world', 'goes on')
   }
-}
-
-function sentence(subject: string, about: About | null, phrase: Phrase): Sentence {
-  return { subject, ...phrase, about, kind: 'other', isMilestone: false }
 }
 
 function ofStep({ inputs, server }: StepReport, applied: Applied, isTranscript: boolean): Phrase {

@@ -12,6 +12,7 @@ import type { Sentence } from '../world/recorded-step'
 import { describeDiscard, describeHandled, describeLinks, network } from './network-words'
 import { describeOperation, describeResult, equalsFor } from './operation-words'
 import { count, peerName, speed } from './words'
+import { sentence } from './phrase'
 
 /** Records that are not steps of servers: faults, starts, clients, the network. */
 export function describeRecord(
@@ -64,7 +65,7 @@ export function describeRecord(
     case 'skip':
     case 'speed':
       // Each step by hand advances the time, and the event after it matters more.
-      return [{ ...network('Time', timeWords(record)), isMilestone: false }]
+      return [sentence('Time', timeWords(record))]
     case 'setDisk':
       return [
         network(
@@ -174,23 +175,9 @@ function withoutStop(reason: string): string {
 }
 
 function ofServer(server: ServerId, text: string, isMilestone = false): Sentence {
-  return {
-    subject: server,
-    text,
-    section: null,
-    about: { type: 'server', server },
-    kind: 'other',
-    isMilestone,
-  }
+  return sentence(server, text, { about: { type: 'server', server }, isMilestone })
 }
 
 function ofClient(client: ClientId, text: string): Sentence {
-  return {
-    subject: peerName(client),
-    text,
-    section: null,
-    about: { type: 'client', client },
-    kind: 'other',
-    isMilestone: false,
-  }
+  return sentence(peerName(client), text, { about: { type: 'client', client } })
 }

@@ -14,6 +14,7 @@ import { describeEntry, equalsFor } from './operation-words'
 import { quietSentence } from './quiet-words'
 import { describeRecord } from './record-words'
 import { count } from './words'
+import { sentence } from './phrase'
 
 export function sentenceText({ subject, text, section }: Sentence): string {
   return `${subject} ${text}${section === null ? '' : ` (${section})`}.`
@@ -45,14 +46,7 @@ export function sentencesOf(step: AppliedRecord): readonly Sentence[] {
       const verb = first.type === 'applied' ? 'applies' : 'adds to its log'
       const last = first.index + run.length - 1
       const text = `${verb} ${count(run.length, 'entry', 'entries')}, index ${first.index} to ${last}`
-      return {
-        subject: server,
-        text,
-        section: '§5.3',
-        about: aboutOf(server, first),
-        kind: 'other',
-        isMilestone,
-      }
+      return sentence(server, text, { section: '§5.3', about: aboutOf(server, first), isMilestone })
     }
     const isJointThen =
       raft !== undefined && isJoint(configurationAt(raft, applied.decisions, first))

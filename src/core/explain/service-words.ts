@@ -38,7 +38,7 @@ const refusals: Readonly<Record<ClientRefusal, { why: string; section: string | 
 }
 
 function applied({ index, client, kind, isRetry, reply }: DecisionOf<'applied'>): Phrase {
-  if (!isRetry) return phrase(`applies index ${index}${failure(reply)}`, '§5.3')
+  if (!isRetry) return phrase(`applies index ${index}${failures[reply.type]}`, '§5.3')
   return kind === 'register'
     ? phrase(`applies index ${index}: ${peerName(client)} has a session already`, 'thesis §6.3')
     : phrase(
@@ -47,21 +47,13 @@ function applied({ index, client, kind, isRetry, reply }: DecisionOf<'applied'>)
       )
 }
 
-function failure(reply: Reply): string {
-  switch (reply.type) {
-    case 'ok':
-      return ''
-    case 'mismatch':
-      return ': the key holds something else, nothing changes'
-    case 'notANumber':
-      return ': the value is not a whole number, nothing changes'
-    case 'tooLong':
-      return ': the value would be too long, nothing changes'
-    case 'forgotten':
-      return ': its answer is no longer stored, nothing changes'
-    case 'expired':
-      return ': its client has no session, nothing changes'
-  }
+const failures: Readonly<Record<Reply['type'], string>> = {
+  ok: '',
+  mismatch: ': the key holds something else, nothing changes',
+  notANumber: ': the value is not a whole number, nothing changes',
+  tooLong: ': the value would be too long, nothing changes',
+  forgotten: ': its answer is no longer stored, nothing changes',
+  expired: ': its client has no session, nothing changes',
 }
 
 /** Reads that do not go through the log, and what makes them safe (§8; thesis §6.4). */
