@@ -8,7 +8,6 @@ import { parseScenario } from '../language/parse'
 import { kinds } from '../testing/scenario-files'
 import { scenarioHeader } from './first-world'
 import { runScenario } from './run'
-import { exactTranscript } from './transcript'
 
 function scenarioIn(text: string) {
   const parsed = parseScenario(text)
@@ -34,7 +33,7 @@ describe('a scenario comes to the same in real workers as in the simulator', () 
         const simulated = await runScenario(scenario, openSimulatedCluster(scenarioHeader))
         const real = await runScenario(scenario, live)
         expect(real.failures).toEqual([])
-        expect(exactTranscript(real.transcript)).toBe(exactTranscript(simulated.transcript))
+        expect(real.transcript).toEqual(simulated.transcript)
         const { divergence } = await live.verify()
         expect(divergence).toBeNull()
       })

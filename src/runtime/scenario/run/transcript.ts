@@ -27,24 +27,10 @@ export function transcriptOf(line: ScenarioLine, steps: readonly RecordedStep[])
 
 /** The transcript as text: each line of the scenario, and its effects below it. */
 export function transcriptText(lines: readonly TranscriptLine[]): string {
-  return textOf(lines, ({ says }) => (says === '' ? null : says))
-}
-
-/** The same with the digest of every state: equal texts mean equal runs. */
-export function exactTranscript(lines: readonly TranscriptLine[]): string {
-  return textOf(lines, ({ says, state }) =>
-    state === null ? says : `${says} #${state.toString(16)}`,
-  )
-}
-
-function textOf(
-  lines: readonly TranscriptLine[],
-  write: (followed: Followed) => string | null,
-): string {
   return lines
     .flatMap(({ line, followed }) => [
       line,
-      ...followed.map(write).flatMap((text) => (text === null ? [] : [`    ${text}`])),
+      ...followed.filter(({ says }) => says !== '').map(({ says }) => `    ${says}`),
     ])
     .join('\n')
 }
