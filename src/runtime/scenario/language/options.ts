@@ -1,3 +1,4 @@
+import { optionNames } from '../../../core/explain/option-names'
 import {
   allRules,
   optionList,
@@ -77,28 +78,15 @@ const renamed: Readonly<Record<string, string>> = {
 /** The names that the page and `window.raft` have for options, where `opt` has another one. */
 export const optionAliases: Readonly<Record<string, string>> = {
   ...renamed,
-  'Election from': 'electionTimeoutMin',
-  'Election to': 'electionTimeoutMax',
-  Heartbeat: 'heartbeatInterval',
-  'Check quorum': 'checkQuorum',
-  'Leader stickiness': 'sticky',
-  'No-op on election': 'noop',
-  'Read mode': 'reads',
-  'Safe leases': 'safeLeases',
-  'Follower reads': 'forward',
-  Backtracking: 'backtrack',
-  'Flow control': 'flow',
-  Window: 'maxInflight',
-  'Window, bytes': 'maxInflightBytes',
-  Batch: 'maxEntries',
-  'Batch, bytes': 'maxAppendBytes',
-  'Uncommitted entries': 'maxUncommittedBytes',
+  ...Object.fromEntries(
+    optionList
+      // `Pre-vote` is a spelling of `prevote` already.
+      .filter(([name]) => name !== 'preVote')
+      .map(([name]) => [optionNames[name], renamed[name] ?? name]),
+  ),
+  // Labels that the page no longer shows.
   'Compact after': 'snapshotThreshold',
   'Compact after, bytes': 'snapshotThresholdBytes',
-  'Snapshot after': 'snapshotThreshold',
-  'Snapshot after, bytes': 'snapshotThresholdBytes',
-  'Keep entries': 'tail',
-  'Snapshot piece': 'maxSnapshotPiece',
 }
 
 /** The values that a key of `opt` takes, and what they stand for. */
