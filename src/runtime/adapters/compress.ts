@@ -23,41 +23,34 @@ export async function unpack(text: string, maxBytes: number): Promise<Unpacked> 
   const packed = fromBase64(text)
   if (packed === null) return { type: 'foreign' }
   const stream = new DecompressionStream('deflate-raw')
-  const [{ end, pieces, length }] = await Promise.all([
+  const [unpacked] = await Promise.all([
     readAll(stream.readable.getReader(), maxBytes),
     writeAll(stream.writable.getWriter(), packed),
   ])
-  if (end === 'tooMuch') return { type: 'tooMuch' }
-  if (end === 'broken' && length === 0) return { type: 'foreign' }
-  return { type: 'ok', bytes: joined(pieces, length), isCutOff: end === 'broken' }
-}
-
-interface Pieces {
-  readonly end: 'whole' | 'broken' | 'tooMuch'
-  readonly pieces: readonly Uint8Array[]
-  readonly length: number
+  return unpacked
 }
 
 async function readAll(
   reader: ReadableStreamDefaultReader<Uint8Array>,
   maxBytes: number,
-): Promise<Pieces> {
-  const pieces: Uint8Array[] = []
+): Promise<Unpacked> {
+  const bytes = new Uint8Array(maxBytes)
   let length = 0
   try {
     for (;;) {
       const { done, value } = await reader.read()
-      if (done) return { end: 'whole', pieces, length }
+      if (done) return { type: 'ok', bytes: bytes.slice(0, length), isCutOff: false }
+      if (length + value.length > maxBytes) break
+      bytes.set(value, length)
       length += value.length
-      if (length > maxBytes) break
-      pieces.push(value)
     }
   } catch {
     // The data is not deflate data, or is cut off.
-    return { end: 'broken', pieces, length }
+    if (length === 0) return { type: 'foreign' }
+    return { type: 'ok', bytes: bytes.slice(0, length), isCutOff: true }
   }
   await reader.cancel()
-  return { end: 'tooMuch', pieces: [], length }
+  return { type: 'tooMuch' }
 }
 
 /**
@@ -83,16 +76,6 @@ async function writeAll(
 
 /** Bytes given to the decompressor at a time. They can expand a thousandfold. */
 const maxAtOnce = 1024
-
-function joined(pieces: readonly Uint8Array[], length: number): Uint8Array<ArrayBuffer> {
-  const all = new Uint8Array(length)
-  let at = 0
-  for (const piece of pieces) {
-    all.set(piece, at)
-    at += piece.length
-  }
-  return all
-}
 
 function toBase64(bytes: Uint8Array): string {
   let text = ''
