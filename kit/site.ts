@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import {
   createServer,
   type IncomingMessage,
@@ -16,16 +17,11 @@ export interface Site {
   close(): Promise<void>
 }
 
-/** Serves the page of this package. Without a port, a free one is chosen. */
-export function serveSite(port = 0, host = '127.0.0.1'): Promise<Site> {
-  return serveSiteWith(new Map(), port, host)
-}
-
-/** Serves the page, and further paths beside it. */
-export async function serveSiteWith(
-  routes: ReadonlyMap<string, RequestListener>,
-  port: number,
-  host: string,
+/** Serves the page of this package, and `routes` beside it. Without a port, a free one is chosen. */
+export async function serveSite(
+  port = 0,
+  host = '127.0.0.1',
+  routes: ReadonlyMap<string, RequestListener> = new Map(),
 ): Promise<Site> {
   const serve = sirv(fileURLToPath(new URL('../dist/', import.meta.url)))
   const server = createServer((request, response) => {
@@ -37,10 +33,7 @@ export async function serveSiteWith(
       response.end('There is no such page.')
     })
   })
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject)
-    server.listen(port, host, resolve)
-  })
+  await once(server.listen(port, host), 'listening')
   const { port: own } = server.address() as AddressInfo
   return {
     address: `http://${host}:${own}/`,

@@ -10,7 +10,7 @@ import { formatLink, formatRoute, tracePage, workshopPage } from '../../src/rout
 import type { Stage } from '../../src/workshop/protocol'
 import type { Outcome } from '../../src/workshop/reports'
 import { stages } from '../../src/workshop/stages'
-import { serveSiteWith } from '../site'
+import { serveSite } from '../site'
 import type { Command } from './command'
 import { readChunks } from './input'
 import { printError, printJson } from './output'
@@ -71,7 +71,7 @@ async function showFile(
     response.writeHead(200, { 'Content-Type': 'text/plain', 'Cache-Control': 'no-store' })
     pipeline(read(), response, () => {})
   }
-  const site = await serveSiteWith(new Map([[`/${file}`, sendFile]]), 0, '127.0.0.1')
+  const site = await serveSite(0, '127.0.0.1', new Map([[`/${file}`, sendFile]]))
   const address = site.address + fragmentOf(file)
   printError(`The run is at ${address}\nCtrl C ends the server.`)
   openBrowser(address)
