@@ -2,6 +2,7 @@ import { emptyMap } from '../lib/persistent-map'
 import { emptyLog, micros, term, serverId, type ServerId } from '../raft/index'
 import { persistOf, type Disk } from '../server/disk'
 import { noteCommitted, nothingCommitted } from './committed'
+import { maxServers } from './bounds'
 import { worldHash } from './hash'
 import { writtenBy } from './last-write'
 import type { RunHeader } from './record'
@@ -75,9 +76,6 @@ export function newSlot(id: ServerId, voters: readonly ServerId[]): ServerSlot {
   }
 }
 
-/** The most servers in a cluster. */
-const most = 9
-
 type NextServer =
   | { readonly type: 'some'; readonly server: ServerId }
   | { readonly type: 'none'; readonly why: string }
@@ -89,7 +87,8 @@ export function nextServer({ servers }: Pick<World, 'servers'>): NextServer {
 
 /** The same, from the names alone. */
 export function nextAfter(names: readonly string[]): NextServer {
-  if (names.length >= most) return { type: 'none', why: 'A cluster has nine servers at most.' }
+  if (names.length >= maxServers)
+    return { type: 'none', why: 'A cluster has nine servers at most.' }
   const server = serverId(`S${names.length + 1}`)
   if (!names.includes(server)) return { type: 'some', server }
   return { type: 'none', why: `The next server would be called ${server}, and there is one.` }
