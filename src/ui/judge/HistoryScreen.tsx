@@ -83,7 +83,7 @@ function FirstValue({ value, onChange }: FirstValueProps) {
     >
       <label>
         First value of every key
-        <input name="value" defaultValue={value} placeholder="absent" />
+        <input className="field" name="value" defaultValue={value} placeholder="absent" />
       </label>
       <button type="submit" className="btn">
         Check again

@@ -47,6 +47,7 @@ export function TraceSpaceTime({ cursor }: CursorProps) {
         isAtEnd={from + columns >= points.length}
       >
         <select
+          className="field"
           aria-label="Messages shown"
           value={filter}
           onChange={({ target }) => setFilter(target.value as TraceFilter)}

@@ -43,7 +43,12 @@ export function MoveList({ cursor }: { readonly cursor: MoveCursor }) {
           from + i === failure.moves && failure.isLocated ? 'mistake' : isHarm ? 'harm' : null
         return (
           <li key={first} aria-current={isCurrent} data-mark={tag && 'forbidden'}>
-            <button type="button" tabIndex={isCurrent ? 0 : -1} onClick={() => goTo(first)}>
+            <button
+              type="button"
+              className="row-button"
+              tabIndex={isCurrent ? 0 : -1}
+              onClick={() => goTo(first)}
+            >
               <b>{from + i}</b>{' '}
               <span>
                 {text} {tag !== null && <strong>{tag}</strong>}

@@ -61,7 +61,7 @@ export function HistoryPanel(props: HistoryPanelProps) {
   }
 
   return (
-    <section className={styles.panel} aria-label="History">
+    <section className="fill" aria-label="History">
       <VerdictLine history={history} onShowError={showError} />
       <div
         ref={plot}
@@ -172,6 +172,7 @@ function KeyFilter({ history: { operations, contradiction }, filter, onChange }:
   }, [operations, filter])
   return (
     <select
+      className="field"
       aria-label="Filter by key"
       value={filter}
       onChange={({ target }) => onChange(target.value as HistoryFilter)}

@@ -133,6 +133,7 @@ function Result({ result }: { readonly result: ChaosResult }) {
           <button
             key={fromMs}
             type="button"
+            className="row-button"
             title="Go to this fault. The time is the longest that a command waited."
             onClick={() => run(() => goToTime((fromMs + toMs) / 2))}
           >

@@ -128,19 +128,24 @@ const Cell = memo(function Cell({ step, type, side, branch, name, isHere, onGo }
       ) : (
         <button
           type="button"
+          className="row-button"
           data-event={step.event}
           aria-current={isHere ? 'step' : undefined}
           onClick={() => onGo(step.event, branch)}
         >
           <span className={styles.number}>
             {step.event}
-            <small className={styles.whose}>{type === 'both' ? 'both' : name}</small>
+            <small className={`fine-print ${styles.whose}`}>
+              {type === 'both' ? 'both' : name}
+            </small>
           </span>
           <span>
             {type !== 'both' && <Diamond />}
             {type === 'both' ? describeContent(step) : describeStep(step)}
-            {type === 'differs' && <small> different result</small>}
-            {(type === 'onlyA' || type === 'onlyB') && <small> only here</small>}
+            {type === 'differs' && <small className="fine-print"> different result</small>}
+            {(type === 'onlyA' || type === 'onlyB') && (
+              <small className="fine-print"> only here</small>
+            )}
           </span>
         </button>
       )}

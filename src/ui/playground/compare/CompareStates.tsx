@@ -30,10 +30,10 @@ export function CompareStates({ compared, names }: CompareStatesProps) {
               <span className="vh">server</span>
             </th>
             <th scope="col" data-side="a">
-              {names.a} <small>after event {ends.a}</small>
+              {names.a} <small className="fine-print">after event {ends.a}</small>
             </th>
             <th scope="col" data-side="b">
-              {names.b} <small>after event {ends.b}</small>
+              {names.b} <small className="fine-print">after event {ends.b}</small>
             </th>
           </tr>
         </thead>

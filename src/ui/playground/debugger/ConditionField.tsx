@@ -24,10 +24,12 @@ export function ConditionField({ text, onChange }: ConditionFieldProps) {
   return (
     <>
       <div className={styles.wide}>
-        <label htmlFor="stop-condition">Condition</label>
+        <label className="kicker" htmlFor="stop-condition">
+          Condition
+        </label>
         <textarea
           id="stop-condition"
-          className={controls.select}
+          className="field"
           rows={2}
           spellCheck={false}
           autoComplete="off"

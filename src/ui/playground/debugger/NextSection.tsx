@@ -217,6 +217,7 @@ function NextRow({ choice, world, isNext, isOpen, onOpen, act }: NextRowProps) {
     >
       <button
         type="button"
+        className="row-button"
         aria-expanded={isOpen}
         aria-label={`${spoken.join(', ')}${isNext ? ', the next step' : ''}`}
         onClick={onOpen}
@@ -314,7 +315,7 @@ function NextActions({ choice, world, act }: Pick<NextRowProps, 'choice' | 'worl
   const foreseen = useForeseen(choice, world)
   return (
     <div className={styles.opened}>
-      <div className={styles.actions}>
+      <div className={controls.row}>
         {nextEventOffers(choice, world).map((offer, i) => (
           <ActionButton
             key={offer.label}

@@ -145,7 +145,7 @@ function StopField({ name, field, draft, onChange }: StopFieldProps) {
         </label>
         <input
           id="stop-number"
-          className={controls.select}
+          className="field"
           inputMode="numeric"
           autoComplete="off"
           value={draft.number}
@@ -192,7 +192,7 @@ function ChoiceField<T>({ label, choices, chosen, wordsOf, onChoose }: ChoiceFie
       </label>
       <select
         id={id}
-        className={controls.select}
+        className="field"
         value={choices.indexOf(chosen)}
         onChange={({ target }) => {
           const choice = choices[Number(target.value)]

@@ -60,7 +60,11 @@ export function HttpDialog({ isOpen, onClose }: DialogState) {
         <ul className={styles.endpoints}>
           {endpoints.map((endpoint) => (
             <li key={`${endpoint.method} ${endpoint.path}`}>
-              <button type="button" onClick={() => setAsked(exampleOf(endpoint))}>
+              <button
+                type="button"
+                className="row-button"
+                onClick={() => setAsked(exampleOf(endpoint))}
+              >
                 <code>
                   {endpoint.method} {endpoint.path.replace('{key}', 'KEY')}
                 </code>

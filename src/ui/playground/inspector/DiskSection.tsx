@@ -36,7 +36,7 @@ function Database({ slot }: { readonly slot: ServerSlot }) {
     <Section
       title="Database"
       note={
-        <button type="button" onClick={readAgain}>
+        <button type="button" className="link" onClick={readAgain}>
           Refresh
         </button>
       }

@@ -100,7 +100,8 @@ function Sentences({ seen: { step } }: { readonly seen: SeenEvent }) {
       {allSentencesOf(step).map(({ subject, text, section, about }, i) => {
         const content = (
           <>
-            <b>{subject}</b> {text}. {section !== null && <small>{section}</small>}
+            <b>{subject}</b> {text}.{' '}
+            {section !== null && <small className="fine-print">{section}</small>}
           </>
         )
         return (

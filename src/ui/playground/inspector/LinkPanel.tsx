@@ -28,7 +28,7 @@ export function LinkPanel({ a, b }: { readonly a: Peer; readonly b: Peer }) {
     return (
       <Section
         title={`${peerName(from)} → ${peerName(to)}${isOwn ? ', own settings' : ''}`}
-        note={<ActionButton className="" offer={cutOrHeal} perform={perform} />}
+        note={<ActionButton className="link" offer={cutOrHeal} perform={perform} />}
       >
         <RuleDials
           rule={ruleOf(links, from, to)}

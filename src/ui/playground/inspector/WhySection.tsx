@@ -22,7 +22,7 @@ export function WhySection({ boxes }: { readonly boxes: readonly RuleBox[] }) {
       ))}
       {folded.length > 0 && (
         <details className={styles.more}>
-          <summary>
+          <summary className="kicker">
             {folded.length} {folded.length === 1 ? 'box that decided' : 'boxes that decided'}{' '}
             nothing
           </summary>
@@ -76,7 +76,7 @@ function RuleRow({ line }: { readonly line: RuleLine }) {
     <li data-state={state} data-decides={decides}>
       <p>
         {decides && <span className="vh">Deciding rule: </span>}
-        {text} {section !== null && <small>({section})</small>}
+        {text} {section !== null && <small className="fine-print">({section})</small>}
       </p>
       <p className={styles.evaluated}>
         {signs[state]}

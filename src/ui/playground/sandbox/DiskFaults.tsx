@@ -30,7 +30,7 @@ export function DiskFaults({ slot, perform }: DiskFaultsProps) {
     <Section title="Disk faults" note={faultText(slot)}>
       <div className={controls.row}>
         <select
-          className={controls.select}
+          className="field"
           aria-label="Disk fault"
           value={kind}
           onChange={(event) =>

@@ -60,7 +60,7 @@ function DiskForm({ onClose }: FormProps) {
       <label className={controls.row}>
         The disk of
         <select
-          className={controls.select}
+          className="field"
           value={slot.id}
           onChange={({ target }) => setChosen(serverId(target.value))}
         >

@@ -72,7 +72,7 @@ const examples = chapters.map(({ title, files }) => ({
 function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
   return (
     <select
-      className={`${controls.select} ${styles.examples}`}
+      className={`field ${styles.examples}`}
       aria-label="Open an example"
       value=""
       onChange={({ currentTarget: { value } }) => {

@@ -15,7 +15,7 @@ export function ScenarioHelp() {
         if (currentTarget.open) setOpened(true)
       }}
     >
-      <summary>Scenario language</summary>
+      <summary className="kicker">Scenario language</summary>
       {wasOpened && (
         <Region name="The language" loading={<p>Loading…</p>}>
           <ScenarioLanguage />

@@ -29,7 +29,9 @@ export function Complaints({ title, complaints, onGo }: ComplaintsProps) {
           </li>
         ))}
       </ul>
-      {complaints.length > mostComplaints && <p>And {complaints.length - mostComplaints} more.</p>}
+      {complaints.length > mostComplaints && (
+        <p className="kicker">And {complaints.length - mostComplaints} more.</p>
+      )}
     </section>
   )
 }

@@ -46,12 +46,18 @@ export function EventList(props: EventListProps) {
             >
               <span className={styles.event}>{event}</span>
               <span>
-                {!isOfOne && <b>{subject}</b>} {text} {section !== null && <small>{section}</small>}{' '}
-                {more > 0 && <small>and {more} like it before</small>}
+                {!isOfOne && <b>{subject}</b>} {text}{' '}
+                {section !== null && <small className="fine-print">{section}</small>}{' '}
+                {more > 0 && <small className="fine-print">and {more} like it before</small>}
               </span>
             </button>
             {row === current && event <= (cursor ?? 0) && (
-              <button type="button" tabIndex={-1} onClick={() => lookAtEvent(viewStore, event)}>
+              <button
+                type="button"
+                className={styles.why}
+                tabIndex={-1}
+                onClick={() => lookAtEvent(viewStore, event)}
+              >
                 Why
               </button>
             )}
