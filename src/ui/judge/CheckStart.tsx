@@ -1,9 +1,9 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 
 import { grouped } from '../../core/explain/words'
 import { pageLimits } from '../../judge/trace-run/read-trace'
 import { formatRoute, tracePage } from '../../route'
-import type { KeptBranch } from '../../runtime/adapters/branches-indexeddb'
+import { useAsync } from '../parts/use-async'
 import styles from './Trace.module.css'
 import { storedTraces } from './trace-source'
 
@@ -96,8 +96,7 @@ function OwnInput({ onOpen, onPick }: Omit<CheckStartProps, 'problem'>) {
 }
 
 function OpenedBefore() {
-  const [stored, setStored] = useState<readonly KeptBranch[]>([])
-  useEffect(() => void storedTraces().then(setStored), [])
+  const stored = useAsync([], storedTraces) ?? []
   return (
     <>
       {stored.length > 0 && <h2>Opened before</h2>}

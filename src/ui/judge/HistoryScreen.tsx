@@ -1,15 +1,15 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 
 import {
   describeCalls,
   headlineOf,
   sentenceWithAdvice,
-  type ExplainedHistory,
 } from '../../judge/linearizability/explain-history'
 import type { CheckProgress } from '../../runtime/cluster/live/checker-service'
 import { explainFileInWorker } from '../../runtime/cluster/live/checker-thread'
 import { reasonOf } from '../../core/lib/reason-of'
 import { sections } from '../../route'
+import { useAsync } from '../parts/use-async'
 import { useSpoken } from '../parts/use-spoken'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
 import { useIsPresenting } from '../playground/present/use-full-screen'
@@ -21,20 +21,14 @@ import styles from './Trace.module.css'
 export function HistoryScreen({ file }: { readonly file: File }) {
   const [initial, setInitial] = useState('')
   const [progress, setProgress] = useState<CheckProgress>({ activity: 'Reading', percent: 0 })
-  const [done, setDone] = useState<{ initial: string; result: ExplainedHistory | string }>()
-  useEffect(() => {
-    const controller = new AbortController()
-    void explainFileInWorker(file, initial || undefined, setProgress, controller.signal)
-      .catch(reasonOf)
-      .then((result) => controller.signal.aborted || setDone({ initial, result }))
-    return () => controller.abort()
-  }, [file, initial])
-  const result = done?.initial === initial ? done.result : null
-  const history = typeof result === 'string' ? null : result
+  const result = useAsync([file, initial], (signal) =>
+    explainFileInWorker(file, initial || undefined, setProgress, signal).catch(reasonOf),
+  )
+  const history = typeof result === 'object' ? result : null
   useSpoken(history === null ? '' : headlineOf(history) + sentenceWithAdvice(history, 'page'))
   usePageKeys()
   const body =
-    result === null ? (
+    result === undefined ? (
       <div className={styles.buttons}>
         <label>
           {progress.activity}… <progress max={100} value={progress.percent} />

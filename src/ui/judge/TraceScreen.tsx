@@ -1,10 +1,11 @@
-import { useEffect, useState, type ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 
 import type { ExplainedHistory } from '../../judge/linearizability/explain-history'
 import { explainInWorker } from '../../runtime/cluster/live/checker-thread'
 import { hasNoHistory, noHistory } from '../../judge/trace-run/trace-result'
 import type { TraceRun, TraceStep } from '../../judge/trace-run/trace-run'
 import { reasonOf } from '../../core/lib/reason-of'
+import { useAsync } from '../parts/use-async'
 import historyStyles from '../picture/history/History.module.css'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
 import paneStyles from '../parts/Panes.module.css'
@@ -150,12 +151,12 @@ function Tabbed({ panels }: { readonly panels: Readonly<Record<Tab, ReactNode>> 
 /** Null while the check runs. */
 function useExplained({ clients }: TraceRun): ExplainedHistory | null {
   const isEmpty = hasNoHistory(clients)
-  const [history, setHistory] = useState(isEmpty ? noHistory : null)
-  useEffect(() => {
-    if (isEmpty) return
-    explainInWorker(clients).then(setHistory, (error: unknown) =>
-      setHistory({ ...noHistory, verdict: 'unknown', sentence: `Not known: ${reasonOf(error)}` }),
-    )
-  }, [clients, isEmpty])
-  return history
+  const history = useAsync<ExplainedHistory>(isEmpty ? null : [clients], () =>
+    explainInWorker(clients).catch((error: unknown) => ({
+      ...noHistory,
+      verdict: 'unknown',
+      sentence: `Not known: ${reasonOf(error)}`,
+    })),
+  )
+  return isEmpty ? noHistory : (history ?? null)
 }

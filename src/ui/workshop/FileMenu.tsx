@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import { useStore } from 'zustand'
 
 import { navigate } from '../../playground/store/navigate'
@@ -7,6 +7,7 @@ import menuStyles from '../parts/menu/Menu.module.css'
 import { CopyLink } from '../parts/CopyLink'
 import { saveFile } from '../parts/files/save-file'
 import { useStores } from '../parts/stores'
+import { useAsync } from '../parts/use-async'
 import { useRequest } from '../parts/use-request'
 import styles from './Workshop.module.css'
 import { packCode } from './code-transfer'
@@ -99,11 +100,8 @@ const timeFormat = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyl
 
 /** The link to the code. It is made before the click, because Safari lets a page copy only during a click. */
 function useLink(task: string, text: string | null): string | null {
-  const [packed, setPacked] = useState({ text: '', code: '' })
-  useEffect(() => {
-    if (text !== null) void packCode(text).then((code) => setPacked({ text, code }))
-  }, [text])
-  if (packed.text !== text || packed.code === '') return null
+  const code = useAsync(text === null ? null : [text], () => packCode(text ?? ''))
+  if (code === undefined) return null
   const site = location.href.split(/[?#]/u)[0]
-  return new URL(formatRoute(workshopPage(task, null, packed.code)), site).href
+  return new URL(formatRoute(workshopPage(task, null, code)), site).href
 }

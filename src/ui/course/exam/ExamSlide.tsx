@@ -1,11 +1,10 @@
-import { useEffect, useState } from 'react'
-
 import type { ExamQuestion } from '../../../course/lesson/exam'
 import type { Answer, Lesson } from '../../../course/lesson/lesson'
 import { whatIfTexts } from '../../../course/what-if/what-if'
 import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../route'
 import { select } from '../../../playground/store/selection-store'
+import { useAsync } from '../../parts/use-async'
 import { QuestionForm } from '../lesson/QuestionForm'
 import { rehearse, type RehearsedStep } from '../player/rehearsal'
 import { StepCode, StepText } from '../lesson/StepText'
@@ -95,18 +94,12 @@ interface FirstPicture {
 
 function useFirstPicture(lesson: Lesson): FirstPicture {
   const { viewStore } = useStores()
-  const [loaded, setLoaded] = useState<FirstPicture & { readonly lesson: Lesson }>()
-  useEffect(() => {
-    let isStale = false
+  const loaded = useAsync<FirstPicture>([viewStore, lesson], () => {
     select(viewStore, null)
-    rehearse(lesson)(0).then(
-      (picture) => isStale || setLoaded({ lesson, picture, problem: null }),
-      (error: unknown) =>
-        isStale || setLoaded({ lesson, picture: null, problem: problemText(error) }),
+    return rehearse(lesson)(0).then(
+      (picture) => ({ picture, problem: null }),
+      (error: unknown) => ({ picture: null, problem: problemText(error) }),
     )
-    return () => {
-      isStale = true
-    }
-  }, [viewStore, lesson])
-  return loaded?.lesson === lesson ? loaded : { picture: null, problem: null }
+  })
+  return loaded ?? { picture: null, problem: null }
 }

@@ -1,11 +1,10 @@
-import { useEffect, useEffectEvent, useState } from 'react'
-
 import type { Debugger } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { newWorld } from '../../../core/world/new-world'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
+import { useAsync } from '../../parts/use-async'
 import { useFrameStore } from '../../parts/use-frame-store'
 
 /** An event of the shown branch, and the world before it. */
@@ -32,21 +31,7 @@ export function useReadInBranch<T>(
   read: () => Promise<T | null>,
 ): T | null | undefined {
   const branch = useFrameStore(useStores().debugStore, (state) => state.shown)
-  const wanted = key === null ? null : `${branch} ${key}`
-  const [last, setLast] = useState<{ readonly key: string; readonly value: T | null } | null>(null)
-  const readNow = useEffectEvent(read)
-  useEffect(() => {
-    if (wanted === null) return
-    let isWanted = true
-    const settle = (value: T | null) => {
-      if (isWanted) setLast({ key: wanted, value })
-    }
-    readNow().then(settle, () => settle(null))
-    return () => {
-      isWanted = false
-    }
-  }, [wanted])
-  return last?.key === wanted ? last.value : undefined
+  return useAsync(key === null ? null : [branch, key], () => read().catch(() => null))
 }
 
 async function readEvent(
