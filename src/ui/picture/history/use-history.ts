@@ -9,7 +9,6 @@ import {
 import { flatHistory, type HistoryOperation } from '../../../judge/linearizability/history'
 import { kindOf } from '../../../judge/linearizability/kv-model'
 import { explainInWorker } from '../../../runtime/cluster/live/checker-thread'
-import { afterMs } from '../../../runtime/cluster/task-queue'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { firstEventOf } from '../../../runtime/recording/shared-run'
 import {
@@ -20,6 +19,7 @@ import {
 import { emptyMap } from '../../../core/lib/persistent-map'
 import { reasonOf } from '../../../core/lib/reason-of'
 import type { World } from '../../../core/world/world'
+import { followCluster } from '../../parts/follow-cluster'
 import { IsPrintingContext } from '../../parts/printing-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -51,24 +51,7 @@ export function useHistory(extent: Extent, until: World | null = null): BranchHi
       void read().then((history) => flushSync(() => setResult(history)))
       return
     }
-    const loop = { isDirty: false, isRunning: false, isStopped: false }
-    async function refresh(): Promise<void> {
-      loop.isRunning = true
-      while (loop.isDirty && !loop.isStopped) {
-        loop.isDirty = false
-        setResult(await read())
-        await afterMs(restMs)
-      }
-      loop.isRunning = false
-    }
-    const unsubscribe = cluster.watch(() => {
-      loop.isDirty = true
-      if (!loop.isRunning) void refresh()
-    })
-    return () => {
-      loop.isStopped = true
-      unsubscribe()
-    }
+    return followCluster(cluster, restMs, read, setResult)
   }, [cluster, extent, until, isPrinting])
   return result?.branch === shown ? result : null
 }

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import { listedBranches, nearestTo } from '../../../playground/debug/branches/branch-list'
 import type { DebugState } from '../../../playground/debug/debugger'
 import type { ViewState } from '../../../playground/store/selection-store'
+import { followCluster } from '../../parts/follow-cluster'
 import { useStores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
 import type { Both } from './differences'
@@ -17,25 +18,14 @@ export function useComparison(a: string, b: string, wantsEnds: boolean): Compare
   const [compared, setCompared] = useState<Compared | string | null>(null)
   useEffect(() => {
     const read = comparisonReader(cluster, { a, b }, wantsEnds)
-    let isStopped = false
-    let timer: ReturnType<typeof setTimeout> | undefined
     let ends = ''
-    async function look(): Promise<void> {
+    async function readIfGrown(): Promise<Compared | null> {
       const before = ends
       ends = `${endOf(cluster, a)} ${endOf(cluster, b)}`
-      const found = ends === before ? null : await read()
-      if (isStopped) return
-      if (found !== null) setCompared(found)
-      timer = setTimeout(start, restMs)
+      return ends === before ? null : read()
     }
-    function start(): void {
-      look().catch((error: unknown) => setCompared(problemText(error)))
-    }
-    start()
-    return () => {
-      isStopped = true
-      clearTimeout(timer)
-    }
+    const look = () => readIfGrown().catch(problemText)
+    return followCluster(cluster, restMs, look, (found) => found !== null && setCompared(found))
   }, [cluster, a, b, wantsEnds])
   return compared
 }

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { grouped } from '../../../core/explain/words'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { useShown } from '../../actions/playback/use-shown'
+import { followCluster } from '../../parts/follow-cluster'
 import { TermChip } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -170,27 +171,15 @@ function useFate(tracked: TrackedEntry): Fate {
   const [problem, setProblem] = useState<string | null>(null)
   useEffect(() => {
     const sampler = (current.current = openFateSampler(cluster, tracked))
-    const loop = { isBusy: false, isStale: false, isClosed: false }
     const preview = (first: Samples) =>
       setResult((old) => (old?.branch === first.branch ? old : first))
-    async function refresh(): Promise<void> {
-      loop.isStale = true
-      if (loop.isBusy) return
-      loop.isBusy = true
-      while (loop.isStale && !loop.isClosed) {
-        loop.isStale = false
-        const next = await sampler.sample(preview).catch(problemText)
-        if (loop.isClosed) return
-        setProblem(typeof next === 'string' ? next : null)
-        setResult(typeof next === 'string' ? null : next)
-        await new Promise((resolve) => setTimeout(resolve, throttleMs))
-      }
-      loop.isBusy = false
-    }
-    const unsubscribe = cluster.watch(() => void refresh())
+    const sample = () => sampler.sample(preview).catch(problemText)
+    const stop = followCluster(cluster, throttleMs, sample, (next) => {
+      setProblem(typeof next === 'string' ? next : null)
+      setResult(typeof next === 'string' ? null : next)
+    })
     return () => {
-      loop.isClosed = true
-      unsubscribe()
+      stop()
       sampler.close()
     }
   }, [cluster, tracked])
