@@ -26,10 +26,16 @@ export function Section({ title, note, children }: SectionProps) {
   )
 }
 
+interface FieldsProps {
+  readonly of: readonly (readonly [string, ReactNode])[]
+  /** By default, it looks as in a panel. */
+  readonly className?: string | undefined
+}
+
 /** A list of names and values. */
-export function Fields({ of }: { readonly of: readonly (readonly [string, ReactNode])[] }) {
+export function Fields({ of, className = styles.fields }: FieldsProps) {
   return (
-    <dl className={styles.fields}>
+    <dl className={className}>
       {of.map(([name, value]) => (
         <div key={name}>
           <dt>{name}</dt>

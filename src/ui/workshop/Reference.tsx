@@ -4,6 +4,7 @@ import { figure2 } from '../../course/lesson/figure-2'
 import { limits } from '../../workshop/limits'
 import type { Stage } from '../../workshop/protocol'
 import { stages } from '../../workshop/stages'
+import { Fields } from '../parts/Section'
 import styles from './Workshop.module.css'
 import type { Task } from './tasks'
 
@@ -148,14 +149,7 @@ export function Api() {
       {Object.entries(sections).map(([title, rows]) => (
         <section key={title}>
           <h2>{title}</h2>
-          <dl>
-            {rows.map(([code, meaning]) => (
-              <div key={code}>
-                <dt>{code}</dt>
-                <dd>{meaning}</dd>
-              </div>
-            ))}
-          </dl>
+          <Fields className="" of={rows} />
         </section>
       ))}
       <section>

@@ -3,6 +3,7 @@ import { describeEntry } from '../../../core/explain/operation-words'
 import { grouped } from '../../../core/explain/words'
 import type { Entry } from '../../../core/raft/index'
 import type { Message } from '../../../core/server/messages'
+import { Fields } from '../../parts/Section'
 import { EntryCell } from '../logs/EntryCell'
 import { cellText, isQuiet } from '../logs/log-texts'
 import { Icon } from '../../parts/Icon'
@@ -33,14 +34,7 @@ export function MessageBody({ message, receiver, inLesson }: MessageBodyProps) {
   return (
     <div className={styles.body} data-lesson={inLesson !== undefined}>
       {compared?.result == null && !isAsking && <p>{messagePurpose(message)}</p>}
-      <dl className={styles.fields}>
-        {fields.map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
-      </dl>
+      <Fields className={styles.fields} of={fields} />
       {comparison !== null && comparison.columns.length > 0 && (
         <Cells message={message} receiver={receiver} comparison={comparison} isPast={isPast} />
       )}

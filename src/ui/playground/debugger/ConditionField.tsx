@@ -3,6 +3,7 @@ import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
 import type { World } from '../../../core/world/world'
 import controls from '../../parts/Controls.module.css'
 import panel from '../../parts/Panel.module.css'
+import { Fields } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useSpoken } from '../../parts/use-spoken'
@@ -95,14 +96,7 @@ function ConditionHelp() {
   return (
     <details className={controls.folded}>
       <summary>Syntax</summary>
-      <dl className={styles.help}>
-        {rows.map(([sign, words]) => (
-          <div key={sign}>
-            <dt>{sign}</dt>
-            <dd className="kicker">{words}</dd>
-          </div>
-        ))}
-      </dl>
+      <Fields className={styles.help} of={rows} />
       <p className={controls.say}>
         The names of Figure 2 are known too: S1.currentTerm, S1.votedFor, S1.commitIndex,
         S1.nextIndex.S3.

@@ -14,7 +14,7 @@ import { offerOf } from '../../actions/action'
 import { eventActions, eventMessageActions } from '../../actions/event-actions'
 import { usePerform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
-import { PanelHead, Problem, Section, TermChip } from '../../parts/Section'
+import { Fields, PanelHead, Problem, Section, TermChip } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { MessageBody } from '../../picture/message-card/MessageBody'
@@ -138,18 +138,15 @@ function ChangesSection({ seen: { step, before: world } }: { readonly seen: Seen
             : 'The state before this event is no longer stored.'}
         </p>
       ) : (
-        <table className={styles.changes}>
-          <tbody>
-            {changes.map(({ name, before, after }) => (
-              <tr key={name}>
-                <th scope="row">{name}</th>
-                <td>
-                  <del>{before}</del> <span aria-label="becomes">→</span> <ins>{after}</ins>
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Fields
+          className={`${panel.fields} ${styles.changes}`}
+          of={changes.map(({ name, before, after }) => [
+            name,
+            <>
+              <del>{before}</del> <span aria-label="becomes">→</span> <ins>{after}</ins>
+            </>,
+          ])}
+        />
       )}
     </Section>
   )

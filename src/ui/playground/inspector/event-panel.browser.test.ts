@@ -87,7 +87,7 @@ describe('the panel of an event', () => {
     expect(decided).toContain('The candidate gets the vote')
     expect(decided).toContain('votedFor is null; both logs end at (0, term 0): granted')
     expect(rows('li[data-state="false"]')[0]).toContain('1 < 1 is false')
-    expect(rows('table tr').map((row) => row.replace(/\s+/g, ' '))).toContain('votedFornull → S1')
+    expect(rows('dl > div').map((row) => row.replace(/\s+/g, ' '))).toContain('votedFornull → S1')
     expect(rows('h3').join(' ')).toContain('RequestVote from S1')
   })
 

@@ -12,7 +12,7 @@ import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { isDown, serverActions } from '../../actions/server-actions'
 import { usePerform } from '../../actions/use-perform'
-import { Problem, TermChip } from '../../parts/Section'
+import { Fields, Problem, TermChip } from '../../parts/Section'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
 import { drawnRole, roleWord } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
@@ -106,20 +106,14 @@ function Crashed({ world, slot }: SlotProps) {
 function Numbers({ slot }: { readonly slot: ServerSlot }) {
   const raft = slot.server?.raft
   return (
-    <dl className={styles.numbers}>
-      <div>
-        <dt>voted for</dt>
-        <dd>{raft?.votedFor ?? '–'}</dd>
-      </div>
-      <div>
-        <dt>log ends at</dt>
-        <dd>{lastIndex(logOf(slot))}</dd>
-      </div>
-      <div>
-        <dt>commit index</dt>
-        <dd>{raft?.commitIndex ?? 0}</dd>
-      </div>
-    </dl>
+    <Fields
+      className={styles.numbers}
+      of={[
+        ['voted for', raft?.votedFor ?? '–'],
+        ['log ends at', lastIndex(logOf(slot))],
+        ['commit index', raft?.commitIndex ?? 0],
+      ]}
+    />
   )
 }
 
