@@ -1,5 +1,6 @@
 import type { EditorView } from '@codemirror/view'
-import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
@@ -44,7 +45,7 @@ interface LessonEditorProps {
 export function LessonEditor({ name, step }: LessonEditorProps) {
   const { viewStore } = useStores()
   const [editor, setEditor] = useState<EditorView | null>(null)
-  const { text } = useSyncExternalStore(scenarioStore.subscribe, scenarioStore.getState)
+  const { text } = useStore(scenarioStore)
   const original = useOriginal(name)
   const [position] = useState(() => createStore(() => firstPosition))
   const { valid, errors } = useParsed(text, editor, position, step)

@@ -13,7 +13,7 @@ import {
   headerWords,
   replayWords,
   safetyWords,
-  type VerdictWords,
+  type ReplayVerdict,
 } from './verdict-words'
 import styles from './Verdicts.module.css'
 
@@ -46,7 +46,7 @@ export function Verdicts() {
       {replay.state === 'bad' && (
         <li data-state="bad" title={replay.detail}>
           <Icon name="bad" />
-          <span>{replay.text}</span>
+          <span>replay differs</span>
         </li>
       )}
     </ul>
@@ -125,7 +125,7 @@ function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
   )
 }
 
-export function useReplayWords(): VerdictWords {
+export function useReplayWords(): ReplayVerdict {
   const { clusterStore, debugStore } = useStores()
   const branch = useFrameStore(debugStore, (state) => {
     const { id, divergence, isCompared } = shownBranch(state)

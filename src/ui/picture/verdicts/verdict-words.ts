@@ -90,18 +90,16 @@ export function divergedSentence(found: string | undefined): string {
   return found === undefined ? sentence : `${sentence} In the replay: ${found}`
 }
 
+/** Only a replay that differs is shown, so only that has words. */
+export type ReplayVerdict = Pick<VerdictWords, 'state'> & { readonly detail?: string }
+
 /** Whether replaying the recording gives the servers' states. `audit` is that of the branch, if its servers run. */
 export function replayWords(
   { divergence, isCompared }: Pick<Branch, 'divergence' | 'isCompared'>,
   audit: Pick<Audit, 'divergence' | 'hashesCompared'> | null,
-): VerdictWords {
+): ReplayVerdict {
   const why = divergence?.sentence ?? audit?.divergence ?? null
-  if (why !== null) return { state: 'bad', text: 'replay differs', detail: why, event: null }
-  if (audit === null ? !isCompared : audit.hashesCompared === 0) {
-    const detail = 'No state of the replay has been compared with the run.'
-    const text = `replay not checked${audit === null ? '' : ' yet'}`
-    return { state: 'open', text, detail, event: null }
-  }
-  const detail = 'Replaying the recording gives the same states as the servers had.'
-  return { state: 'ok', text: 'replay matches', detail, event: null }
+  if (why !== null) return { state: 'bad', detail: why }
+  const isChecked = audit === null ? isCompared : audit.hashesCompared > 0
+  return { state: isChecked ? 'ok' : 'open' }
 }

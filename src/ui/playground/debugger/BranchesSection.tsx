@@ -1,6 +1,7 @@
-import { useCallback, useRef, useState, useSyncExternalStore, type KeyboardEvent } from 'react'
+import { useCallback, useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
+import { useStore } from 'zustand'
 import { count, grouped } from '../../../core/explain/words'
 import {
   listedBranches,
@@ -46,10 +47,7 @@ export function BranchesSection() {
   const list = useRef<HTMLUListElement>(null)
   const [chosen, setChosen] = useState<string | null>(null)
   // Read without waiting for the next frame, so that the focus can move at once.
-  const renamed = useSyncExternalStore(
-    viewStore.subscribe,
-    () => viewStore.getState().renamedBranch,
-  )
+  const renamed = useStore(viewStore, (state) => state.renamedBranch)
   const setRenamed = (renamedBranch: string | null) => viewStore.setState({ renamedBranch })
   const { perform } = usePerform('notice')
   const branches = useDataStore(debugStore, (state) => listedBranches(state).map(outlineOf))

@@ -19,7 +19,7 @@ import { Problem } from '../../parts/Section'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { isQuiet } from '../../picture/layout/detail'
+import { isDead, isQuiet } from '../../picture/layout/detail'
 import { MessageShape } from '../../picture/links/MessageShape'
 import styles from './NextSection.module.css'
 import { eventWords, untilWords } from './next-words'
@@ -87,7 +87,7 @@ function NextList({ world, isPast, perform }: NextListProps) {
     [world],
   )
   const [isLostShown, setLostShown] = useState(false)
-  const lost = all.filter((choice) => isToCrashedServer(choice, world))
+  const lost = all.filter(({ flying }) => flying !== null && isDead(flying, world))
   const others = all.filter((choice) => !lost.includes(choice))
   const choices = isLostShown ? [...others, ...lost] : others
   const next = others.find(({ blocked }) => blocked === null) ?? null
@@ -180,10 +180,6 @@ function useKeptFocus(world: World, perform: Perform) {
     perform(offer)
   }
   return { list, act }
-}
-
-function isToCrashedServer({ flying }: NextEvent, { servers }: World): boolean {
-  return flying !== null && isServer(flying.to) && servers[flying.to]?.server === null
 }
 
 function selectionOf({ peer, flying }: NextEvent): Selection {

@@ -1,5 +1,6 @@
-import { useRef, useState, useSyncExternalStore } from 'react'
+import { useRef, useState } from 'react'
 
+import { useStore } from 'zustand'
 import {
   breakpointText,
   type Breakpoint,
@@ -29,10 +30,7 @@ const StopForm = lazy(async () => (await import('./StopForm')).StopForm)
 export function StopWhen() {
   const { cluster, debugStore } = useStores()
   // Read without waiting for the next frame, or a ticked box would flicker.
-  const breakpoints = useSyncExternalStore(
-    debugStore.subscribe,
-    () => debugStore.getState().breakpoints,
-  )
+  const breakpoints = useStore(debugStore, (state) => state.breakpoints)
   const isBusy = useFrameStore(debugStore, (state) => state.work !== null)
   const [isAdding, setAdding] = useState(false)
   const until = useRunUntil()

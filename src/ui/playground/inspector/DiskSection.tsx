@@ -9,6 +9,7 @@ import { Section, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
+import { sizeText } from './server-words'
 
 const most = 6
 
@@ -88,14 +89,7 @@ function nameOf(store: DiskRow['store'], key: DiskRow['key']): string {
 function summary({ name, rows, bytes }: DiskDump): string {
   const damaged = rows.filter(({ isIntact }) => !isIntact).length
   const crc = damaged === 0 ? 'CRC ok' : `${count(damaged, 'record')} damaged`
-  return `${name}: ${count(rows.length, 'record')}, ${size(bytes)}, ${crc}`
-}
-
-function size(bytes: number): string {
-  if (bytes < 1000) return `${bytes} B`
-  return bytes < 1_000_000
-    ? `${(bytes / 1000).toFixed(1)} kB`
-    : `${(bytes / 1_000_000).toFixed(1)} MB`
+  return `${name}: ${count(rows.length, 'record')}, ${sizeText(bytes)}, ${crc}`
 }
 
 /** A larger database is read only on request, because reading all of it takes a while. */

@@ -27,7 +27,7 @@ import { DiskSection } from './DiskSection'
 import { HealthSection } from './HealthSection'
 import { MoreActions, ServerActions } from './ServerActions'
 import { LeaderSection, ConfigurationSection, ValuesSection, VotesSection } from './ServerSections'
-import { electionTimerText, ms, serverWhy } from './server-words'
+import { sizeText, electionTimerText, ms, serverWhy } from './server-words'
 import { panelRestMs, useSteadyWorld } from './use-steady-world'
 
 /** One server: its state as in Figure 2, persistent and volatile parts apart, and its real database. */
@@ -147,11 +147,6 @@ function logText(log: Log): string {
 
 function snapshotText({ lastIncludedIndex, lastIncludedTerm, data }: Snapshot): string {
   return `through (${lastIncludedIndex}, term ${lastIncludedTerm}), ${sizeText(data.length)}`
-}
-
-/** Takes each character for a byte, which is close enough for plain text. */
-function sizeText(units: number): string {
-  return units < 1000 ? `${units} B` : `${(units / 1000).toFixed(1)} kB`
 }
 
 function memoryFields(

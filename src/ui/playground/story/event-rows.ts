@@ -1,3 +1,5 @@
+import { shallow } from 'zustand/vanilla/shallow'
+
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import { describeLosses } from '../../../core/explain/network-words'
 import { sentencesOf } from '../../../core/explain/sentences'
@@ -63,21 +65,8 @@ export function isAbout(selection: Selection): (sentence: Sentence) => boolean {
 }
 
 export function isSelected(about: About | null, selection: Selection | null): boolean {
-  if (about === null || selection === null || about.type !== selection.type) return false
-  switch (about.type) {
-    case 'server':
-      return selection.type === 'server' && about.server === selection.server
-    case 'client':
-      return selection.type === 'client' && about.client === selection.client
-    case 'entry':
-      return (
-        selection.type === 'entry' &&
-        about.server === selection.server &&
-        about.index === selection.index
-      )
-    case 'link':
-      return selection.type === 'link' && isOn(about, selection)
-  }
+  if (about?.type === 'link' && selection?.type === 'link') return isOn(about, selection)
+  return about !== null && shallow<Selection | null>(about, selection)
 }
 
 interface Ends {
