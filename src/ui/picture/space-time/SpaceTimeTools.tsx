@@ -27,7 +27,7 @@ export function SpaceTimeTools(props: ToolsProps) {
   )
   return (
     <div className={`${toolStyles.tools} ${styles.tools}`}>
-      <p>{summary}</p>
+      <p className="ellipsis">{summary}</p>
       {children}
       {button('Zoom in', '+', !space.canZoom(-1), () => space.zoom(-1))}
       {button('Zoom out', '−', !space.canZoom(1), () => space.zoom(1))}

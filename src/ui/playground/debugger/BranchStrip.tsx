@@ -28,6 +28,7 @@ export function BranchStrip() {
           <li key={id}>
             <button
               type="button"
+              className="ellipsis"
               aria-current={id === shown ? 'true' : undefined}
               title={parent === null ? name : `${name}, from event ${parent.event}`}
               onClick={() => go(() => showBranch(stores, id))}

@@ -71,7 +71,7 @@ export function BranchesSection() {
     onRenamed: endNaming,
   }
   return (
-    <div className={styles.branches}>
+    <div>
       <Section title="Branches" note={count(branches.length, 'branch', 'branches')}>
         <ul
           ref={list}

@@ -15,6 +15,7 @@ import { isTimePaused } from '../../actions/paused'
 import { isPast as isPastShown } from '../../actions/playback/use-shown'
 import { usePerform, type Perform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
+import panel from '../../parts/Panel.module.css'
 import { Problem } from '../../parts/Section'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
 import { useStores } from '../../parts/stores'
@@ -35,7 +36,7 @@ export function NextSection() {
   const world = useFrameStore(clusterStore, (state) => (isTimePaused(state) ? state.world : null))
   const { perform, problem } = usePerform()
   return (
-    <section className={styles.next} aria-labelledby="next-title">
+    <section aria-labelledby="next-title">
       <h2 id="next-title" className="vh">
         Next events
       </h2>
@@ -47,7 +48,7 @@ export function NextSection() {
       )}
       {world === null ? (
         <>
-          <p className={styles.say}>Pause the cluster to run its events one by one.</p>
+          <p className={panel.why}>Pause the cluster to run its events one by one.</p>
           <ActionButton offer={offerOf(debuggerActions.pause, null)} perform={perform} />
         </>
       ) : (

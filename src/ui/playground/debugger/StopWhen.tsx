@@ -162,7 +162,7 @@ function StopProgress({ hasOwnStop }: StopProgressProps) {
   const work = useFrameStore(debugStore, (state) => state.work, 100)
   if (work === null) return null
   return (
-    <p className={`kicker ${styles.progress}`}>
+    <p className={`kicker ${controls.row} ${styles.progress}`}>
       <span>
         {work.what}: {grouped(work.done)}
         {work.of === null ? '' : ` of ${grouped(work.of)}`} events

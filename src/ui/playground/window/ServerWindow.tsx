@@ -126,7 +126,9 @@ function Latest({ id }: { readonly id: ServerId }) {
   return (
     <ol className={styles.latest} aria-label="What it did last">
       {rows.map(({ key, sentence }) => (
-        <li key={key}>{sentence.text}</li>
+        <li key={key} className="ellipsis">
+          {sentence.text}
+        </li>
       ))}
     </ol>
   )
