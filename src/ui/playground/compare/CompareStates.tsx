@@ -39,7 +39,7 @@ export function CompareStates({ compared, names }: CompareStatesProps) {
         </thead>
         <tbody>
           {states.map((state) => (
-            <tr key={state.server} data-server={state.server} data-same={state.isSame}>
+            <tr key={state.server} data-server={state.server}>
               <th scope="row">
                 {!state.isSame && <Diamond />}
                 <span className="vh">{state.server}</span>

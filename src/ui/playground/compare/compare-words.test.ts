@@ -24,8 +24,7 @@ it.each([
   (a, b, index, columns) => {
     const endingAt = (last: number | null) => (last === null ? null : logOf([], last))
     const logs = { a: endingAt(a), b: endingAt(b) }
-    const log = index === null ? null : { index }
-    expect(columnsOf({ logs, log } as ServerDifference)).toEqual(columns)
+    expect(columnsOf({ logs, firstDifference: index } as ServerDifference)).toEqual(columns)
   },
 )
 

@@ -37,13 +37,13 @@ const mostColumns = 9
 const lettersInCell = 12
 
 /** The indexes to draw: around the first entry that differs, or else the end of the logs. */
-export function columnsOf({ logs, log }: ServerDifference): readonly number[] {
+export function columnsOf({ logs, firstDifference }: ServerDifference): readonly number[] {
   const last = Math.max(
     logs.a === null ? 0 : lastIndex(logs.a),
     logs.b === null ? 0 : lastIndex(logs.b),
   )
   const newest = Math.max(1, last - mostColumns + 1)
-  const first = log === null ? newest : Math.min(newest, Math.max(1, log.index - 3))
+  const first = Math.min(newest, Math.max(1, (firstDifference ?? Infinity) - 3))
   return Array.from({ length: Math.min(mostColumns, last - first + 1) }, (_, i) => first + i)
 }
 

@@ -6,7 +6,6 @@ import {
   firstIndex,
   lastIndex,
   logIndex,
-  type Entry,
   type Log,
   type LogIndex,
   type ServerId,
@@ -29,7 +28,7 @@ export interface ServerDifference {
   /** How far each log is committed, even if the server is down or doesn't know it. */
   readonly committed: Both<number>
   /** Where the logs begin to differ, or null if they are equal. */
-  readonly log: LogDifference | null
+  readonly firstDifference: LogIndex | null
   /** The keys whose values differ in the two key-value stores, in order. */
   readonly values: readonly ValueDifference[]
   readonly isSame: boolean
@@ -41,13 +40,6 @@ export interface FieldPair {
   readonly a: string
   readonly b: string
   readonly isSame: boolean
-}
-
-interface LogDifference {
-  readonly index: LogIndex
-  /** null: the log has no entry at this index. */
-  readonly a: Entry | null
-  readonly b: Entry | null
 }
 
 interface ValueDifference {
@@ -69,11 +61,12 @@ export function stateDifferences(a: World, b: World): readonly ServerDifference[
     const fields = pairsOf(one, other)
     const logs = { a: one && logOf(one), b: other && logOf(other) }
     const committed = { a: committedIn(a, logs.a), b: committedIn(b, logs.b) }
-    const log = logDifference(logs.a, logs.b)
+    const firstDifference = firstDifferenceOf(logs.a, logs.b)
     const values = valueDifferences(one?.server?.store.values, other?.server?.store.values)
-    const isSame = log === null && values.length === 0 && fields.every((field) => field.isSame)
+    const isSame =
+      firstDifference === null && values.length === 0 && fields.every((field) => field.isSame)
     const views = { a: serverView(a, server), b: serverView(b, server) }
-    return { server, views, fields, logs, committed, log, values, isSame }
+    return { server, views, fields, logs, committed, firstDifference, values, isSame }
   })
 }
 
@@ -103,7 +96,7 @@ function textsOf(slot: ServerSlot | null) {
 }
 
 /** Skips entries that either log has compacted. */
-function logDifference(a: Log | null, b: Log | null): LogDifference | null {
+function firstDifferenceOf(a: Log | null, b: Log | null): LogIndex | null {
   if (a === null || b === null) return null
   const isOneList = a.baseIndex === b.baseIndex
   const shared = isOneList ? commonPrefix(a.entries, b.entries) : 0
@@ -111,7 +104,7 @@ function logDifference(a: Log | null, b: Log | null): LogDifference | null {
   const last = Math.max(lastIndex(a), lastIndex(b))
   for (let index = logIndex(first); index <= last; index = logIndex(index + 1)) {
     const [one, other] = [entryAt(a, index) ?? null, entryAt(b, index) ?? null]
-    if (digest(one) !== digest(other)) return { index, a: one, b: other }
+    if (digest(one) !== digest(other)) return index
   }
   return null
 }

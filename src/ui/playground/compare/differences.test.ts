@@ -69,8 +69,8 @@ describe('two branches beside each other', () => {
 
   it.each([1, 2, 3])('a branch beside itself has no differences: seed %i', (seed) => {
     const a = stepsOf(seed, 1500)
-    const { firstDifference, counts } = compare(a, a)
-    expect(firstDifference).toBeNull()
+    const { rows, counts } = compare(a, a)
+    expect(rows.filter(({ type }) => type !== 'both')).toEqual([])
     expect(counts).toMatchObject({ differs: 0, onlyA: 0, onlyB: 0 })
     const world = a.at(-1)?.applied.world
     if (world === undefined) throw new Error('a run has events')

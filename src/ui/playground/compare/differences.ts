@@ -8,8 +8,6 @@ export type Both<T> = Readonly<Record<Side, T>>
 /** The comparison of two branches, event by event. */
 export interface Comparison {
   readonly rows: readonly ComparedRow[]
-  /** The index of the first row that is not the same in both, or null if there is none. */
-  readonly firstDifference: number | null
   readonly counts: Readonly<Record<ComparedRow['type'], number>>
   /** Whether a branch has more events than are compared. */
   readonly isCut: Both<boolean>
@@ -36,15 +34,9 @@ export function compare(a: readonly RecordedStep[], b: readonly RecordedStep[]):
   const right = countedOf(b)
   pairUp(left.events, right.events)
   const rows = inRows(left.events, right.events)
-  const first = rows.findIndex(({ type }) => type !== 'both')
   const counts = { both: 0, differs: 0, onlyA: 0, onlyB: 0 }
   for (const { type } of rows) counts[type]++
-  return {
-    rows,
-    firstDifference: first < 0 ? null : first,
-    counts,
-    isCut: { a: left.isCut, b: right.isCut },
-  }
+  return { rows, counts, isCut: { a: left.isCut, b: right.isCut } }
 }
 
 interface Counted extends EventContent {

@@ -4,7 +4,14 @@ import { beforeAll, describe, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { describeStep } from '../../../core/explain/sentences'
-import { entriesBetween, firstIndex, lastIndex, serverId } from '../../../core/raft/index'
+import {
+  entriesBetween,
+  entryAt,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  serverId,
+} from '../../../core/raft/index'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
@@ -82,12 +89,13 @@ describe('Figure 8, (d) and (e) from one mark', () => {
   }
 
   it('have all in common up to the mark, and part there', () => {
-    const { rows, firstDifference, isCut } = compare(d, e)
-    const before = rows.slice(0, firstDifference ?? 0)
+    const { rows, isCut } = compare(d, e)
+    const firstDifference = rows.findIndex(({ type }) => type !== 'both')
+    const before = rows.slice(0, firstDifference)
     expect(before.length).toBeGreaterThan(20)
     expect(before.every((row) => row.type === 'both' && row.a === row.b)).toBe(true)
     expect(before.every((row) => 'a' in row && row.a.event <= mark)).toBe(true)
-    const behind = rows.slice(firstDifference ?? 0)
+    const behind = rows.slice(firstDifference)
     expect(behind.every((row) => ('a' in row ? row.a.event : row.b.event) > mark)).toBe(true)
     expect(behind.length).toBeGreaterThan(20)
     expect(isCut).toEqual({ a: false, b: false })
@@ -119,9 +127,10 @@ describe('Figure 8, (d) and (e) from one mark', () => {
     for (const id of ['S1', 'S3', 'S4', 'S5']) expect(termsOf(inE, id)).toBe('1,2,4')
     const differences = stateDifferences(inD, inE)
     expect(differences.map(({ server }) => server)).toEqual(['S1', 'S2', 'S3', 'S4', 'S5'])
-    for (const { log, isSame } of differences) {
+    for (const { firstDifference, logs, isSame } of differences) {
       expect(isSame).toBe(false)
-      expect(log).toMatchObject({ index: 2, a: { term: 3 }, b: { term: 2 } })
+      expect(firstDifference).toBe(2)
+      expect([logs.a, logs.b].map((log) => log && entryAt(log, logIndex(2))?.term)).toEqual([3, 2])
     }
     const fieldsOf = (id: string) =>
       differences
@@ -136,8 +145,7 @@ describe('Figure 8, (d) and (e) from one mark', () => {
 
   it('a branch beside itself has no differences', () => {
     for (const branch of [d, e]) {
-      const { rows, firstDifference, counts } = compare(branch, branch)
-      expect(firstDifference).toBeNull()
+      const { rows, counts } = compare(branch, branch)
       expect(counts).toEqual({ both: rows.length, differs: 0, onlyA: 0, onlyB: 0 })
       expect(rows.every((row) => row.type === 'both' && row.a === row.b)).toBe(true)
       expect(stateDifferences(end(branch), end(branch)).every(({ isSame }) => isSame)).toBe(true)
@@ -150,8 +158,8 @@ describe('Figure 8, (d) and (e) from one mark', () => {
     expect(there.rows.map(numbers).toSorted()).toEqual(back.rows.map(mirrored).toSorted())
     const states = stateDifferences(end(d), end(e))
     const statesBack = stateDifferences(end(e), end(d))
-    expect(states.map(({ log }) => log)).toEqual(
-      statesBack.map(({ log }) => log && { ...log, a: log.b, b: log.a }),
+    expect(states.map(({ firstDifference }) => firstDifference)).toEqual(
+      statesBack.map(({ firstDifference }) => firstDifference),
     )
   })
 
