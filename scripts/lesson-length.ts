@@ -1,5 +1,6 @@
 import { chapters, readLesson } from '../src/course/lesson/course'
 import { courseText } from '../src/course/lesson/course-text'
+import { requiredPart } from '../src/course/lesson/outline'
 import {
   measureLesson,
   median,
@@ -9,7 +10,7 @@ import {
 
 /**
  * `node scripts/run-typescript.mjs scripts/lesson-length.ts [LESSON…]` prints the words, the played events and the
- * minutes of each core lesson, or of each step of the named lessons.
+ * minutes of each lesson on the path, or of each step of the named lessons.
  */
 const named = process.argv.slice(2)
 const core = chapters.filter(({ isCore }) => isCore).flatMap(({ files }) => files)
@@ -20,7 +21,7 @@ for (const name of named.length > 0 ? named : core.map((file) => file.name)) {
   if (text === undefined) throw new Error(`There is no lesson ${name}.`)
   const lesson = readLesson({ name, text })
   if (lesson.goal !== null && named.length === 0) continue
-  const steps = await measureLesson(lesson)
+  const steps = await measureLesson(named.length > 0 ? lesson : requiredPart(name, lesson))
   all.push(...steps)
   console.log(`${name.padEnd(20)} ${summary(steps)} (it says ${lesson.minutes})`)
   if (named.length > 0)

@@ -93,6 +93,10 @@ describe.each(exercises)('$name', (exercise) => {
     expect(`${name} ${lesson.title} ${lesson.about}`).not.toMatch(giveaway)
   })
 
+  it('shows the old rule above the new one', () => {
+    expect(lesson.steps[0]?.code.map((line) => line[0])).toEqual(['-', '+'])
+  })
+
   it('argues from a promise, and its reasons name no server of the run', () => {
     const answers = lesson.steps[0]?.question?.answers ?? []
     expect(answers.find(({ isRight }) => isRight)?.why).toMatch(/promise.* rel(y|ies) /u)

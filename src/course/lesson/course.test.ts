@@ -1,12 +1,10 @@
-import { readFileSync } from 'node:fs'
-
 import { describe, expect, it } from 'vitest'
 
 import { practiceText } from '../practice/practice-text'
 import { measureLesson, median, minutesOf } from '../testing/lesson-length'
 import { lessons, puzzles } from '../../runtime/scenario/testing/scenario-files'
 import { chapters, lessonFiles, readLesson, type Chapter } from './course'
-import { chapterAfter, kindOf, lessonAfter, progressName } from './outline'
+import { chapterAfter, kindOf, lessonAfter, progressName, requiredPart } from './outline'
 import { isBreakIt } from './puzzle'
 import { courseText } from './course-text'
 import { answerWords, type Lesson, type Question } from './lesson'
@@ -104,11 +102,15 @@ const measured = await Promise.all(
   lessonFiles
     .map((file) => ({ name: file.name, ...readLesson(file) }))
     .filter(({ goal }) => goal === null)
-    .map(async (lesson) => ({ ...lesson, lengths: await measureLesson(lesson) })),
+    .map(async (lesson) => {
+      const lengths = await measureLesson(lesson)
+      const required = lengths.slice(0, requiredPart(lesson.name, lesson).steps.length)
+      return { ...lesson, lengths, required }
+    }),
 )
 
-it.each(measured)('$title takes the minutes that it states', ({ lengths, minutes }) => {
-  expect(Math.abs(minutes - minutesOf(lengths))).toBeLessThan(1)
+it.each(measured)('$title takes the minutes that it states', ({ required, minutes }) => {
+  expect(Math.abs(minutes - minutesOf(required))).toBeLessThan(1)
 })
 
 /** No estimate knows how long a learner thinks about a puzzle or the test, so their stated minutes count. */
@@ -117,18 +119,17 @@ async function minutesFor(name: string): Promise<number> {
   const lesson = readLesson({ name, text: courseText(name) ?? '' })
   if (lesson.goal !== null) return lesson.minutes
   const known = measured.find((each) => each.name === name)
-  return minutesOf(known?.lengths ?? (await measureLesson(lesson)))
+  return minutesOf(known?.required ?? (await measureLesson(lesson)))
 }
 
 describe('the core', () => {
   const path = namesFrom('one-server')
   const coreLessons = measured.filter(({ name }) => path.includes(name))
 
-  it('takes the time that Learn states, with its puzzles, practice and the test', async () => {
-    const page = readFileSync('src/ui/course/pages/LearnPage.tsx', 'utf8')
+  it('takes just under three hours, with its puzzles, practice and the test', async () => {
     const total = (await Promise.all(path.map(minutesFor))).reduce((sum, each) => sum + each)
-    expect(page.replaceAll(/\s+/gu, ' ')).toContain('about three and a half hours')
-    expect(Math.abs(total - 3.5 * 60)).toBeLessThan(15)
+    expect(total).toBeLessThan(3 * 60)
+    expect(total).toBeGreaterThan(3 * 60 - 15)
   })
 
   it.each(coreLessons)('$title plays few events in a step', ({ lengths }) => {

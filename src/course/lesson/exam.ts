@@ -58,7 +58,7 @@ const changes = [
  */
 const unseenChanges: readonly Readonly<Record<string, string>>[] = [
   {
-    'half-commits': 'safety-argument',
+    'half-commits': 'failover',
     'half-elects': 'split-vote',
     'silent-check': 'next-index',
     'silent-repeat': 'reordered',
@@ -73,7 +73,7 @@ const unseenChanges: readonly Readonly<Record<string, string>>[] = [
   {
     'snapshot-without-sessions': 'sessions',
     'snapshot-without-members': 'one-at-a-time',
-    'switch-off-early': 'remove-server',
+    'switch-off-early': 'one-at-a-time',
   },
 ]
 

@@ -20,10 +20,12 @@ it('every line links to a step of the course', () => {
   expect(figure2Lines.filter(({ lesson }) => !addresses.includes(lesson))).toEqual([])
 })
 
-it('a folded answer links to an exercise on the course’s path', () => {
-  const path = chapters.flatMap(({ files }) => files.map(({ name }) => name))
+it('a folded answer links to an exercise of the course', () => {
+  const names = chapters.flatMap(({ files, extras }) =>
+    [...files, ...extras].map(({ name }) => name),
+  )
   const exercises = figure2Lines.flatMap(({ claim }) => claim.askedIn ?? [])
-  expect(exercises.filter((name) => path.includes(name))).toEqual([
+  expect(exercises.filter((name) => names.includes(name))).toEqual([
     'forget-vote',
     'old-votes',
     'one-by-one',

@@ -34,7 +34,7 @@ export interface Claim {
   readonly withLaterRules?: Damage
   /** Takes the place of a story, where a story would show nothing of interest. */
   readonly reason?: string
-  /** The exercise on the course's path that asks about this change. The page then folds the answer away. */
+  /** The exercise that asks about this change. The page then folds the answer away. */
   readonly askedIn?: string
 }
 

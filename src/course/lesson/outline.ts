@@ -15,11 +15,11 @@ export interface ChapterOutline<File = string> {
   readonly about: string
   /** Core chapters build on each other. The others are optional, and build only on the core. */
   readonly isCore: boolean
-  /** Whether this is a good place for a break. The core takes three sittings of a little over an hour, and the test ends the last. */
+  /** Whether this is a good place for a break. The core takes three sittings of about an hour, and the test ends the last. */
   readonly endsSitting: boolean
   /** The path that Next follows. */
   readonly files: readonly File[]
-  /** Further puzzles, beside the path. */
+  /** Further lessons and puzzles, beside the path. */
   readonly extras: readonly File[]
   /** The kinds of generated questions that close the chapter. */
   readonly practice: readonly Practice['kind'][]
@@ -48,7 +48,7 @@ export const outline: readonly ChapterOutline[] = [
       'State machines that apply the same commands in the same order hold the same values. So the servers only have to agree on a log.',
       'Any two majorities share a server. A cluster works while a majority runs, so five servers can do without two.',
       'Raft copes with crashes, and with messages that are lost, late, repeated or out of order. It assumes that no server lies.',
-      'When a rule changes, ask: Which promise does this line keep? Who relies on it? What is the shortest run in which that matters?',
+      'When a rule changes, ask: Which promise does the old rule keep? Who relies on it? What is the shortest run in which that matters?',
     ],
   },
   {
@@ -56,8 +56,8 @@ export const outline: readonly ChapterOutline[] = [
     about: 'How do servers choose a leader without any help?',
     isCore: true,
     endsSitting: false,
-    files: namesIn('first-leader elect-s2 terms two-leaders split-vote old-votes vote-back timing'),
-    extras: namesIn('depose no-winner many-votes'),
+    files: namesIn('first-leader elect-s2 terms split-vote old-votes timing'),
+    extras: namesIn('two-leaders vote-back depose no-winner many-votes'),
     practice: ['vote'],
     summary: [
       'A follower whose timer runs out becomes a candidate. It raises its term, votes for itself and sends RequestVote.',
@@ -72,8 +72,10 @@ export const outline: readonly ChapterOutline[] = [
     about: 'How does a write get from the leader to every server?',
     isCore: true,
     endsSitting: true,
-    files: namesIn('commit stored-everywhere consistency-check next-index reordered whole-log'),
-    extras: namesIn('two-crashed fewer-copies no-check always-delete trust-commit'),
+    files: namesIn('commit consistency-check next-index reordered whole-log'),
+    extras: namesIn(
+      'stored-everywhere two-crashed fewer-copies no-check always-delete trust-commit',
+    ),
     practice: ['append'],
     summary: [
       'The leader appends an entry and sends it in AppendEntries. When a majority has stored the entry, the leader raises commitIndex, applies the entry and answers the client. Its next message tells the followers.',
@@ -87,8 +89,8 @@ export const outline: readonly ChapterOutline[] = [
     about: 'After a crash the logs differ. Who may take over?',
     isCore: true,
     endsSitting: false,
-    files: namesIn('failover conflict-repair figure-7 better-log'),
-    extras: namesIn('any-log lost-write shorter-log jump-back'),
+    files: namesIn('failover conflict-repair better-log'),
+    extras: namesIn('figure-7 any-log lost-write shorter-log jump-back'),
     practice: ['election'],
     summary: [
       'A server votes only for a candidate whose log is at least as up-to-date as its own. This keeps a server that lacks a committed entry from winning.',
@@ -115,8 +117,8 @@ export const outline: readonly ChapterOutline[] = [
     about: 'What can never happen, and what does that depend on?',
     isCore: true,
     endsSitting: true,
-    files: namesIn('five-properties safety-argument possible-logs forget-vote lost-vote two-saves'),
-    extras: namesIn('forget-term three-histories same-term'),
+    files: namesIn('five-properties possible-logs forget-vote lost-vote two-saves'),
+    extras: namesIn('safety-argument forget-term three-histories same-term'),
     practice: ['logs'],
     summary: [
       'Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety hold at every moment, however slow servers and messages are.',
@@ -130,17 +132,14 @@ export const outline: readonly ChapterOutline[] = [
     about: 'Clients that read and retry, servers that join and leave, and logs that grow.',
     isCore: true,
     endsSitting: false,
-    files: namesIn(
-      'minority-leader sessions answer-by-index readindex one-at-a-time remove-server no-refusal snapshot late-snapshot',
-    ),
-    extras: namesIn('stale-leader no-serials two-at-once'),
+    files: namesIn('minority-leader sessions readindex one-at-a-time snapshot late-snapshot'),
+    extras: namesIn('answer-by-index remove-server no-refusal stale-leader no-serials two-at-once'),
     practice: ['service', 'history'],
     summary: [
-      'A client that gets no answer sends its command again with the same serial number. The client’s session makes sure that the command runs only once.',
+      'A client has one command outstanding. If it gets no answer, it sends the command again with the same serial number. The client’s session makes sure that the command runs only once.',
       'Before a leader answers a read, it must have committed an entry of its own term. It must also hear from a majority again, because another server may lead by now.',
       'A server uses a configuration as soon as it is in its log. A leader changes one member at a time, after the previous change and an entry of its own term are committed.',
-      'A leader that removes itself steps down when that change is committed. A server that hears from a leader ignores RequestVote, so that removed servers can’t disturb it.',
-      'A snapshot replaces entries that are applied. If a follower needs one of those entries, the leader sends InstallSnapshot.',
+      'Every server takes its own snapshots, which replace entries that it has applied. If a follower needs one of those entries, the leader sends InstallSnapshot.',
     ],
   },
   {
@@ -162,6 +161,18 @@ export const outline: readonly ChapterOutline[] = [
     files: namesIn('cloudflare-2020 membership-2015'),
   },
 ]
+
+/** The step at which a lesson's optional end begins. Those steps stay in their lesson, because addresses name them. */
+const optionalFrom = new Map([
+  ['timing', 'sliders'],
+  ['one-at-a-time', 'hidden-change'],
+])
+
+/** A lesson without its optional end. */
+export function requiredPart(name: string, lesson: Lesson): Lesson {
+  const end = lesson.steps.findIndex((step) => step.name === optionalFrom.get(name))
+  return end < 0 ? lesson : { ...lesson, steps: lesson.steps.slice(0, end) }
+}
 
 export function nameOfFile(path: string): string {
   return path.replaceAll(/^.*\/\d*-?|\.raft$/gu, '')

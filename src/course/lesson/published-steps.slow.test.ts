@@ -61,6 +61,7 @@ const laterSteps = {
   'five-properties': 'election-safety append-only log-matching leader-completeness state-machine-safety no-restriction',
   'possible-logs': 'messy terms-never-fall never-agree-again could-be-elected',
   'one-at-a-time': 'disjoint-majorities learner promote committed',
+  'two-saves': 'predict promise higher-term between two-leaders one-step',
 }
 
 it.each(Object.entries(laterSteps))('each number of %s leads to its step', (name, steps) => {

@@ -56,7 +56,7 @@ it.each(puzzles.filter(({ goal }) => goal.lost.length > 0))(
       const { start, steps } = trial
       const { lost, beforeLoss } = progressIn(endless, start, steps)
       if (beforeLoss === null) continue
-      // The board stops at the goal, so only a dead end before the goal is ever announced.
+      // A run that reaches the goal first is solved, so only a dead end before the goal counts.
       const announced = steps.findIndex(
         (step, i) =>
           step.event > beforeLoss &&

@@ -7,6 +7,7 @@ import { puzzles } from '../../runtime/scenario/testing/scenario-files'
 import { chapters, fileText, readLesson } from './course'
 import { parseLesson } from './lesson'
 import { boardMoves, numberWrite } from './puzzle-moves'
+import { progressIn } from './puzzle'
 import { startAttempt } from './puzzle-solution'
 
 /** Begins a puzzle. `play` carries out lines and returns how far they lead. */
@@ -124,11 +125,38 @@ it.each([
   ['09-better-log', 'hb S1, settle, timeout S3, drop RV S3>S1, settle', 'no leader', 'crash S1'],
   ['17-no-refusal', 'crash S3, put a x=2 @S1, drop AE', 'however many heartbeats follow', 'timeout S2, settle'],
   ['17-no-refusal', 'timeout S2 S3, put a x=2 @S1, settle', 'exactly two running servers', 'crash S3'],
-])('%s is nearly solved by %s, and its goal names what is missing: %s', async (name, moves, words, rest) => {
+])('%s is nearly solved by %s, and its goal or a hint names what is missing: %s', async (name, moves, words, rest) => {
   expect(await progressAfter(name, moves)).toMatchObject({ isReached: false, lost: null })
-  expect(goals.get(name)?.text).toContain(words)
+  const { text, hints } = goals.get(name) ?? expect.fail(name)
+  expect([text, ...hints].join(' ')).toContain(words)
   expect(await progressAfter(name, `${moves}, ${rest}`)).toMatchObject({ isReached: true })
 }) // prettier-ignore
+
+it.each([
+  ['stored-everywhere', 'put a x=2 @S1, settle', false],
+  ['one-by-one', 'timeout S1, settle', false],
+  ['count-old-copies', 'timeout S1, settle, restart S3, timeout S3 S3, settle', true],
+])(
+  '%s passes its goal in %s; judged at the end, it is solved: %s',
+  async (name, moves, isSolved) => {
+    const opening = fileText(name)?.split('\nsay ')[0]
+    const lesson = readLesson({
+      name: 'puzzle',
+      text: [opening, 'say "Go."', ...moves.split(', ')].join('\n'),
+    })
+    const goal = lesson.goal ?? expect.fail()
+    const { run, start, steps, progress } = await startAttempt(lesson, goal)
+    for (const line of lesson.steps.flatMap(({ lines }) => lines)) await run.take(line)
+    expect(progress().isReached).toBe(true)
+    expect(progressIn(goal, start, steps, steps.length - 1).isReached).toBe(isSolved)
+  },
+)
+
+it('a goal is one sentence', () => {
+  expect([...goals.values()].map(({ text }) => text).filter((text) => text.includes('. '))).toEqual(
+    [],
+  )
+})
 
 it('forget-term asks for a later term, so a second leader of the same term is not enough', async () => {
   const moves =

@@ -25,14 +25,16 @@ export interface Progress {
 /**
  * Counts the moves in a run, given the world in which the puzzle begins and the steps since then. They are read
  * from the recording, so it doesn't matter how they were made, and going back in time takes them back.
+ * The goal counts only from the step at `firstJudged` on, or once safety is broken, because that harm stays done.
  */
 export function progressIn(
   { condition, lost, mostMoves }: Goal,
   start: World,
   steps: readonly RecordedStep[],
+  firstJudged = 0,
 ): Progress {
   const requestsIn = requestReader()
-  const { add, holds } = followRun(start)
+  const { add, holds, violated } = followRun(start)
   let progress: Progress = {
     moves: 0,
     isReached: false,
@@ -43,7 +45,7 @@ export function progressIn(
   let last: Request['type'] | null = null
   let before = start
   let beforeAction: number | null = null
-  for (const step of steps) {
+  for (const [i, step] of steps.entries()) {
     for (const { type } of requestsIn(step, before).filter(isMove)) {
       if (type !== last || !together.has(type))
         progress = { ...progress, moves: progress.moves + 1, before: step.event - 1 }
@@ -53,7 +55,8 @@ export function progressIn(
     before = step.applied.world
     add(step)
     if (isMidAction(before)) continue
-    if (progress.moves <= mostMoves && holds(condition))
+    const isJudged = i >= firstJudged || violated.size > 0
+    if (isJudged && progress.moves <= mostMoves && holds(condition))
       return { ...progress, isReached: true, lost: null, beforeLoss: null }
     if (progress.lost !== null) continue
     const why = lost.find((each) => holds(each.condition))
@@ -87,6 +90,7 @@ export function hasHeld(
 }
 
 interface FollowedRun {
+  readonly violated: ReadonlySet<string>
   readonly add: (step: RecordedStep) => void
   /** Judges the world after the steps so far. A violation still counts after its servers have crashed. */
   readonly holds: (condition: Predicate) => boolean
@@ -103,6 +107,7 @@ function followRun(start: World): FollowedRun {
   }
   for (const { initial } of checkers) note(initial)
   return {
+    violated,
     add(step) {
       world = step.applied.world
       for (const check of checkers) note(check(step))

@@ -17,6 +17,7 @@ const publishedSteps: Readonly<Record<string, number>> = {
   'safe-to-run': 3, 'same-term': 4, sessions: 6, 'shorter-log': 3, snapshot: 6, 'split-vote': 6,
   'stale-leader': 3, 'stale-reads-2014': 5, 'stored-everywhere': 3, terms: 5, 'three-histories': 4, timing: 4,
   'torn-write': 7, transfer: 6, 'two-crashed': 3, 'two-leaders': 3, 'unsaved-vote-2019': 5, 'remove-server': 7,
+  'two-saves': 6,
 }
 
 const lessonOf = (text: string) => readLesson({ name: 'the lesson', text })

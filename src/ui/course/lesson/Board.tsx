@@ -3,7 +3,6 @@ import { useLayoutEffect, useRef, type ReactNode } from 'react'
 import { queueOf } from '../../../runtime/cluster/paused'
 import type { Debugger } from '../../../playground/debug/debugger'
 import type { Lesson } from '../../../course/lesson/lesson'
-import { progressIn } from '../../../course/lesson/puzzle'
 import {
   boardMessages,
   messageLabel,
@@ -35,7 +34,7 @@ import styles from './Puzzle.module.css'
 import { pointShown } from '../player/lesson-run'
 import { restBefore, restMs, type MotionClock } from '../player/pace'
 import type { QueuedMove } from '../player/use-move-queue'
-import { readRun } from '../player/puzzle-attempt'
+import { boardProgress, readRun } from '../player/puzzle-attempt'
 
 interface BoardProps {
   readonly puzzle: PuzzleState
@@ -153,7 +152,7 @@ interface MovesProps {
 /** The actions of the server or message that is selected, in the picture or in the list. */
 function Moves({ puzzle, world }: MovesProps) {
   const { lesson } = puzzle.player
-  const { waiting } = puzzle.queue
+  const waiting = puzzle.queue.waiting.at(-1)
   const { cluster, clusterStore, viewStore } = useStores()
   const selected = useFrameStore(viewStore, ({ selection }) => JSON.stringify(selection))
   const { run, problem } = useRequest()
@@ -224,7 +223,7 @@ function moveOf(request: Request, { player, goal }: PuzzleState, cluster: Debugg
   return async (begin, clock) => {
     await restBefore(request, 0, clock)
     const played = await readRun(player, cluster)
-    if (played !== null && !progressIn(goal, played.start, played.steps).isReached && begin())
+    if (played !== null && !boardProgress(goal, played).isReached && begin())
       await cluster.request(numberWrite(request, player.lesson, played))
   }
 }
@@ -273,7 +272,7 @@ function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly wo
   return <p>{useForeseen(choice, world)?.replace('If it runs', 'If its timer runs') ?? ' '}</p>
 }
 
-/** Delivers the oldest message until none is left, the goal is reached, or the learner goes elsewhere. */
+/** Delivers the oldest message until none is left, or the learner goes elsewhere. */
 async function deliverAll(
   cluster: Debugger,
   { getState }: ClusterStore,
@@ -281,16 +280,17 @@ async function deliverAll(
   begin: () => boolean,
   clock: MotionClock,
 ): Promise<void> {
+  const played = await readRun(player, cluster)
+  if (played === null || boardProgress(goal, played).isReached) return
   const from = pointShown(cluster).event
   let last = -1
   let branch: string | null = null
   for (;;) {
-    const played = await readRun(player, cluster)
+    if ((await readRun(player, cluster)) === null) return
     const { world } = getState()
     // Going back in time leads to an earlier event. The first delivery may begin a branch.
     if (world === null || world.count <= last) return
     if (branch !== null && cluster.state().live !== branch) return
-    if (played === null || progressIn(goal, played.start, played.steps).isReached) return
     const next = queueOf(world).find((flying) => whyNotDelivered(flying, world) === null)
     if (next === undefined || !begin()) return
     last = world.count

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { count } from '../../../core/explain/words'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import type { Lesson } from '../../../course/lesson/lesson'
 import { kindOf, outline } from '../../../course/lesson/outline'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
@@ -19,13 +20,15 @@ import { usePlayerState } from '../player/use-player'
 
 interface EndingTextProps {
   readonly player: LessonPlayer
+  /** The part of the lesson whose questions count. */
+  readonly lesson: Lesson
   readonly solved: readonly number[]
   readonly isBusy: boolean
   readonly onEnter: () => void
 }
 
 /** The closing slide: what is left to answer, and where to read more. */
-export function EndingText({ player, solved, isBusy, onEnter }: EndingTextProps) {
+export function EndingText({ player, lesson, solved, isBusy, onEnter }: EndingTextProps) {
   const { viewStore } = useStores()
   const isPresenting = useFrameStore(viewStore, (state) => state.route.isPresenting)
   // The test has asked this question, and keeps the score.
@@ -33,7 +36,6 @@ export function EndingText({ player, solved, isBusy, onEnter }: EndingTextProps)
     viewStore,
     ({ route }) => route.page === 'lesson' && route.name.startsWith('what-if-'),
   )
-  const { lesson } = player
   const { title, source } = lesson
   const open = unsolvedSteps(lesson, solved)
   const questions = unsolvedSteps(lesson, []).length

@@ -1,13 +1,19 @@
 import { useEffect, useMemo, useState } from 'react'
 
-import { chapterAfter, lessonAfter, outline, readLesson } from '../../../course/lesson/outline'
-import type { Lesson } from '../../../course/lesson/lesson'
+import {
+  chapterAfter,
+  lessonAfter,
+  outline,
+  readLesson,
+  requiredPart,
+} from '../../../course/lesson/outline'
+import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
 import { publishedPuzzle } from '../../../course/lesson/published-goals'
 import { practiceOf } from '../../../course/practice/practice'
 import { parseScenarioLink } from '../../../playground/sharing/scenario-link'
 import { saveInEntry, savedInEntry } from '../../../playground/store/address'
 import { navigate } from '../../../playground/store/navigate'
-import { ending, formatRoute, parseRoute, sections, type Page } from '../../../route'
+import { ending, formatRoute, lessonLink, parseRoute, sections, type Page } from '../../../route'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useIsPresenting } from '../../playground/present/use-full-screen'
 import { SlidePage } from '../../playground/present/SlidePage'
@@ -87,10 +93,12 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
   const isPresenting = useIsPresenting()
   const { step, solved: solvedNow, phase } = usePlayerState(player)
   const test = useAskingTest(name)
-  const isPractice = practiceOf(name) !== null
   const after = lessonAfter(name)
   // Practice has no closing slide.
-  const another = isPractice ? after : undefined
+  const another = practiceOf(name) === null ? undefined : after
+  const required = requiredPart(name, lesson)
+  // A clicker can't choose, so a lecture goes through the optional steps too.
+  const isAtOptional = !isPresenting && required !== lesson && step === required.steps.length
   function next(): void {
     const isInHall = stores.viewStore.getState().route.isPresenting
     const { step: now } = position.getState()
@@ -100,7 +108,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
     if (lesson.goal !== null && now === 1 && !isInHall) return
     // In a lecture hall, the first press shows the answer and the next one goes on.
     if (isInHall && player.reveal()) return
-    if (player.nextOrReveal()) return
+    if (!isAtOptional && player.nextOrReveal()) return
     if (another === undefined) position.setState({ step: ending })
     else openLesson(another.name)
   }
@@ -110,10 +118,17 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
   const solved = useLessonProgress(name, lesson, { step, solved: solvedNow, isPuzzleSolved })
   useEffect(() => returnToOwnAfterLessons(stores), [stores])
   const closing = step === ending && {
-    text: <EndingText player={player} solved={solved} isBusy={phase !== 'ready'} onEnter={next} />,
+    text: (
+      <EndingText
+        player={player}
+        lesson={required}
+        solved={solved}
+        isBusy={phase !== 'ready'}
+        onEnter={next}
+      />
+    ),
     task: chapterSummary(name),
   }
-  const skipLabel = isPractice ? 'Show me' : 'Just show me'
   return (
     <SlidePage
       {...content}
@@ -130,18 +145,40 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
       ) : puzzle !== null ? (
         <PuzzleButtons puzzle={puzzle} after={after} />
       ) : (
-        <StepButtons
-          player={player}
-          onNext={next}
-          skipLabel={isPresenting ? 'Show the answer' : skipLabel}
-          playsAnswer={isPractice}
-          lastLabel={another?.label ?? 'Finish'}
-        >
-          {step > 1 && <NextChapter name={name} />}
-          <ResumeButton player={player} />
-        </StepButtons>
+        <LessonButtons {...{ name, player, isAtOptional }} onNext={next} />
       )}
     </SlidePage>
+  )
+}
+
+interface LessonButtonsProps extends LessonSlidePageProps {
+  /** Whether only optional steps follow this one. */
+  readonly isAtOptional: boolean
+  readonly onNext: () => void
+}
+
+function LessonButtons({ name, player, isAtOptional, onNext }: LessonButtonsProps) {
+  const { step } = usePlayerState(player)
+  const isPractice = practiceOf(name) !== null
+  const skipLabel = isPractice ? 'Show me' : 'Just show me'
+  return (
+    <StepButtons
+      player={player}
+      onNext={onNext}
+      skipLabel={useIsPresenting() ? 'Show the answer' : skipLabel}
+      playsAnswer={isPractice}
+      lastLabel={(isPractice ? lessonAfter(name)?.label : undefined) ?? 'Finish'}
+      isLast={isAtOptional}
+      link={lessonLink(name, stepLabel(player.lesson, step))}
+    >
+      {isAtOptional && (
+        <button type="button" className="btn" onClick={() => player.next()}>
+          Go deeper
+        </button>
+      )}
+      {step > 1 && <NextChapter name={name} />}
+      <ResumeButton player={player} />
+    </StepButtons>
   )
 }
 

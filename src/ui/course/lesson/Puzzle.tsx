@@ -2,17 +2,19 @@ import { useState } from 'react'
 
 import { count } from '../../../core/explain/words'
 import type { Goal } from '../../../course/lesson/lesson'
-import { actionsIn, isBreakIt, progressIn } from '../../../course/lesson/puzzle'
+import { actionsIn, isBreakIt } from '../../../course/lesson/puzzle'
 import type { PlayedRun } from '../../../course/lesson/puzzle-moves'
 import { select } from '../../../playground/store/selection-store'
 import type { Overwrites } from '../../parts/picture-context'
 import { useOpenLesson, useStores, type Stores } from '../../parts/stores'
+import { MethodNotes } from './Method'
 import styles from './Puzzle.module.css'
 import type { LessonPlayer } from '../player/lesson-player'
 import { pointShown } from '../player/lesson-run'
 import { useMoveQueue, type MoveQueue } from '../player/use-move-queue'
 import { usePlayerState } from '../player/use-player'
 import {
+  boardProgress,
   keepUpTo,
   leadsTo,
   readRun,
@@ -59,7 +61,8 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   const { index, phase, text, moves: saved } = usePlayerState(player)
   const goal = index === 0 && text !== '' ? player.lesson.goal : null
   const kept = useKeptMoves(player)
-  const progress = useProgress(player, phase === 'ready' ? goal : null, kept)
+  const isDelivering = queue.waiting.includes('all')
+  const progress = useProgress(player, phase === 'ready' ? goal : null, kept, isDelivering)
   const [hints, setHints] = useState(0)
   const [hasBoard, setHasBoard] = useState(!isBreakIt(player.lesson))
   // A solution has given the prediction away.
@@ -104,7 +107,7 @@ function travelIn(
     const from = how === 'look' ? pointShown(cluster) : endOfMoves()
     const run = await readRun(player, cluster, from)
     if (run === null) return
-    const { beforeLoss } = progressIn(goal, run.start, run.steps)
+    const { beforeLoss } = boardProgress(goal, run)
     const { deliveredAll } = player.playback.getState()
     let event = eventsBeforeActions(run).at(-1)
     if (how === 'undoLoss') event = beforeLoss ?? event
@@ -149,26 +152,14 @@ const unmoved = {
 
 /** The goal and the latest hint. A *Break it* also asks the questions of the course's method. */
 export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
-  const { goal, state, moves, hints, player, shown, showSolved } = puzzle
-  if (state === 'predicting')
-    return (
-      <p className={`${styles.goal} ${styles.note}`}>
-        Which promise does this line keep? Who relies on it? What is the shortest run in which that
-        matters?
-      </p>
-    )
-  const isFirstTry = state === 'open' && showSolved === null
+  const { goal, state, moves, hints, shown, showSolved } = puzzle
+  if (state === 'predicting') return <MethodNotes />
   const hint = state === 'solved' ? undefined : goal.hints[hints - 1]
   return (
     <section className={styles.goal} aria-label="Goal" data-moves={moves}>
       <p>
         <b>Your goal: {goal.text}</b>
       </p>
-      {isFirstTry && hint === undefined && isBreakIt(player.lesson) && (
-        <p className={`${styles.note} ${styles.reminder}`}>
-          Think of the line’s promise. What is the shortest run in which that matters?
-        </p>
-      )}
       {goal.par !== undefined && (
         <p className={styles.note}>
           It can be done in {count(goal.par, 'move')}. You have made {moves}.
@@ -212,7 +203,7 @@ export function PuzzleButtons({ puzzle, after }: PuzzleButtonsProps) {
       </button>
     )
   const isLooking = puzzle.shown !== 'attempt'
-  const hasMove = moves > 0 || puzzle.queue.waiting !== undefined
+  const hasMove = moves > 0 || puzzle.queue.waiting.length > 0
   const hasHint = hints < goal.hints.length && state !== 'solved'
   return (
     <>

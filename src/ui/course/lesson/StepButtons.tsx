@@ -1,6 +1,9 @@
 import { useEffect, useState, type ReactNode } from 'react'
 
+import { addNotice } from '../../../playground/store/cluster-store'
 import { Icon } from '../../parts/Icon'
+import { useStores } from '../../parts/stores'
+import styles from './Lesson.module.css'
 import { BackAndNext } from '../../controls/time/BackAndNext'
 import { isMoving, isPausable, type LessonPlayer, type Playable } from '../player/lesson-player'
 import { usePlayerState } from '../player/use-player'
@@ -14,6 +17,10 @@ interface StepButtonsProps {
   readonly playsAnswer?: boolean
   /** The label of Next at the last step, if it leads anywhere. */
   readonly lastLabel?: string
+  /** Whether Next ends the lesson here, although optional steps follow. */
+  readonly isLast?: boolean
+  /** The step's address, which its number copies. */
+  readonly link?: string
   /** A button that plays the whole lesson. With it, the motion's button only replays. */
   readonly play?: ReactNode
   readonly children?: ReactNode
@@ -27,7 +34,9 @@ export function StepButtons(props: StepButtonsProps) {
   const canPause = !hasOwnPause && hasMotion && isPausable({ phase, isAhead })
   const motion = !canPause ? 'replay' : isPaused ? 'play' : 'pause'
   const { steps, goal } = player.lesson
-  const isLast = index === steps.length - 1
+  const isLast = props.isLast === true || index === steps.length - 1
+  const number =
+    goal === null ? `${index + 1} of ${steps.length}` : `Solution, ${index} of ${steps.length - 1}`
   const isGuarded = useHasJustEnded(isAsking && isMoving({ phase })) && isAsking
   function label(): string | undefined {
     if (problem !== null) return 'Try again'
@@ -62,11 +71,32 @@ export function StepButtons(props: StepButtonsProps) {
       {hasOwnPause && motionButton}
       {props.children}
       <span>
-        {goal === null
-          ? `${index + 1} of ${steps.length}`
-          : `Solution, ${index} of ${steps.length - 1}`}
+        {props.link === undefined ? number : <StepLink link={props.link} text={number} />}
       </span>
     </>
+  )
+}
+
+/** A number in an address may be one of an earlier release, so the number on the screen copies the step's own link. */
+function StepLink({ link, text }: { readonly link: string; readonly text: string }) {
+  const { clusterStore } = useStores()
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(location.origin + location.pathname + link)
+      addNotice(clusterStore, 'The link to this step is copied.', 'info')
+    } catch {
+      addNotice(clusterStore, 'The browser blocked copying. The link is in the address bar.')
+    }
+  }
+  return (
+    <button
+      type="button"
+      className={styles.link}
+      title="Copy the link to this step"
+      onClick={() => void copy()}
+    >
+      {text}
+    </button>
   )
 }
 

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent } from 'react'
 
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
-import { outline, progressName } from '../../../course/lesson/outline'
+import { outline, progressName, requiredPart } from '../../../course/lesson/outline'
 import { isLinked, type LessonPosition } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -22,11 +22,14 @@ export function useLessonProgress(
   const solved = lesson.steps
     .map((_, i) => i + 1)
     .filter((step) => now.solved.includes(step) || stored.includes(markOf(step)))
-  const isSolved = unsolvedSteps(lesson, solved).length === 0
-  const isAtEnd = now.step >= lesson.steps.length
+  const required = requiredPart(name, lesson)
+  const isSolved = unsolvedSteps(required, solved).length === 0
+  const isAtEnd = now.step >= required.steps.length
   const isFinished = isSolved && (isAtEnd || stored.includes(readMark))
   const isDone = lesson.goal === null ? isFinished : now.isPuzzleSolved
-  const keepsSteps = lesson.goal === null && outline.some(({ files }) => files.includes(name))
+  const keepsSteps =
+    lesson.goal === null &&
+    outline.some(({ files, extras }) => [...files, ...extras].includes(name))
   useProgressMarks([
     ...(keepsSteps ? now.solved.map(markOf) : []),
     ...(keepsSteps && isAtEnd && !isSolved ? [readMark] : []),

@@ -332,6 +332,40 @@ describe('the course', () => {
     await waitFor(() => expect(app.viewStore.getState().lessonsDone).toContain('one-server'))
   })
 
+  it('fills in a row of the method with each right answer', async () => {
+    const app = await openSlides('#/learn/reply-first/relies')
+    const rows = () => textsOf('[aria-label=Method] span')
+    const promise = '“I will have the entry after a crash.”'
+    await waitFor(() => expect(rows()).toEqual([promise, '', '']))
+    await app.press('The leader, when it picks an index')
+    await sees('Not quite.')
+    expect(rows()).toEqual([promise, '', ''])
+    await app.press('The leader, when it counts copies')
+    await waitFor(() => expect(rows()).toEqual([promise, 'The leader, when it counts copies', '']))
+  })
+
+  it('is done before its optional steps, which “Go deeper” opens', async () => {
+    let app = await openSlides('#/learn/timing/longer-timeout')
+    app.viewStore.setState({ lessonsDone: ['timing/slow-network'] })
+    await says(/^If S2 waits longer/u)
+    await app.press('Finish')
+    await sees('You solved 1 of 1 question.')
+    expect(app.viewStore.getState().lessonsDone).toContain('timing')
+    app.close()
+    app = await openSlides('#/learn/timing/longer-timeout')
+    await app.press('Go deeper')
+    await arrivesAt('#/learn/timing/sliders')
+  })
+
+  it('copies the link of the step whose number is pressed', async () => {
+    const app = await openSlides('#/learn/figure-8/7')
+    await app.press('12 of 17')
+    await sees('The link to this step is copied.')
+    expect(await navigator.clipboard.readText()).toBe(
+      `${location.origin}/#/learn/figure-8/write-lost`,
+    )
+  })
+
   it('closes a chapter with what to remember', async () => {
     const app = await openLesson('reply-first', Infinity)
     await sees(/To remember from this chapter State machines that apply the same commands/u)

@@ -57,13 +57,13 @@ describe('a puzzle', () => {
     expect(stepRow()).toBe('Undo | Start again | Show a solution | Next lesson')
     await waitFor(() => expect(app.viewStore.getState().lessonsDone).toEqual(['elect-s2']))
     expect(controls('Your solution')[0]?.getAttribute('href')).toBe(
-      `${location.origin}/${solutionLink('elect-s2', ['t2', 'd21', 'd23', 'd12'])}`,
+      `${location.origin}/${solutionLink('elect-s2', 't2 d21 d23 d12 d32 d21 d23 d12 d32'.split(' '))}`,
     )
     await app.press('Next lesson')
     await arrivesAt('#/learn/terms')
   })
 
-  it('counts two leaders of one term in turn, and stops delivering at the second', async () => {
+  it('counts two leaders of one term in turn', async () => {
     const app = await openSlides('#/learn/forget-vote')
     await app.press('Skip the prediction')
     await move(app, 'S1, leader', 'Crash S1')
@@ -72,8 +72,22 @@ describe('a puzzle', () => {
     await pressWhenFree(app, 'Deliver everything (2)')
     await sees('Solved.')
     expect(controls('Your solution')[0]?.getAttribute('href')).toContain(
-      'moves=c1-r1-t3-d31-d32-d13&',
+      'moves=c1-r1-t3-d31-d32-d13-d23-d31-d32-d13-d23&',
     )
+  })
+
+  it('is not solved by a moment that “Deliver everything” only passes', async () => {
+    const app = await openSlides('#/learn/stored-everywhere')
+    await move(app, 'S1, leader', 'Put to S1')
+    await pressWhenFree(app, 'Deliver everything (2)')
+    await waitFor(() => expect(find('#log-S1-2').getAttribute('aria-label')).toContain('applied'))
+    await waitFor(() => expect(pieces()).toHaveLength(3))
+    await app.press('Undo')
+    await move(app, 'S1→S2 AppendEntries with entry 2, term 1', 'Deliver S1→S2')
+    await hasMade(2)
+    expect(app.viewStore.getState().lessonsDone).toEqual([])
+    await move(app, 'S1→S3 AppendEntries with entry 2, term 1', 'Deliver S1→S3')
+    await sees('Solved.')
   })
 
   it('keeps its moves for the next visit, also those of a solution, until the learner starts again', async () => {
@@ -117,7 +131,10 @@ describe('a puzzle', () => {
     await app.press('Skip the prediction')
     await move(app, 'S1, follower', 'Time out S1')
     await move(app, 'S2, follower', 'Time out S2')
-    await pressWhenFree(app, 'Deliver everything (4)')
+    for (const link of ['S1→S2', 'S1→S3', 'S2→S1', 'S2→S3', 'S2→S1', 'S3→S1', 'S1→S2']) {
+      await waitFor(() => expect(pieces()[3]).toMatch(link))
+      await move(app, pieces()[3] ?? '', `Deliver ${link}`)
+    }
     await sees('Solved.')
     const label = () => find('button[data-server=S2]').getAttribute('aria-label')
     await waitFor(() => expect(label()).toContain('leader'))
@@ -258,7 +275,13 @@ describe('a puzzle', () => {
     await says(/^The change:/u)
     expect(textOf(find('legend', questionForm()))).toBe('What can go wrong now?')
     expect(textOf()).not.toContain('Your goal')
-    await sees('Which promise does this line keep? Who relies on it?')
+    expect(textsOf('pre > *')).toEqual([
+      '- A server votes for at most one candidate in a term.',
+      '+ A server votes for every candidate that asks.',
+    ])
+    expect(textsOf('[aria-label=Method] label')).toEqual(['Promise', 'Who relies', 'Shortest run'])
+    await app.user.type(find('[aria-label=Method] input'), 'ask once')
+    expect(find('[aria-label=Method] input')).toHaveProperty('value', 'ask once')
     expect(stepRow()).toBe('Skip the prediction')
     await app.press(/^Two servers can lead/u)
     await app.press('Build the run')
@@ -288,7 +311,7 @@ describe('the learner’s work in a puzzle', () => {
     await app.user.keyboard(key)
     await sees(note)
     expect(stepRow()).toBe('(Undo) | Start again | Resume puzzle')
-    expect(attempts.read('elect-s2')).toHaveLength(4)
+    expect(attempts.read('elect-s2')).toHaveLength(9)
     await app.press('Stop inspecting')
     await sees('Your solution')
   })
@@ -456,7 +479,7 @@ describe('the learner’s work in a puzzle', () => {
     await app.press('Resume puzzle')
     await hasMade(1)
     expect(attempts.read('elect-s2')).toEqual([timeout('S1')])
-    expect(openStored(storageKeys.puzzleSolution).read('elect-s2')).toHaveLength(4)
+    expect(openStored(storageKeys.puzzleSolution).read('elect-s2')).toHaveLength(9)
   })
 
   it.each([

@@ -14,6 +14,7 @@ import { useIsPresenting } from '../../playground/present/use-full-screen'
 import type { SlideContent } from '../../picture/slide/Slide'
 import { hasEntries, viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
+import { MethodRows } from './Method'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
 import { QuestionForm } from './QuestionForm'
 import { Interlude, StepCode, StepText } from './StepText'
@@ -64,6 +65,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
         )}
       </StepText>
       {text !== '' && <StepCode step={lesson.steps[index]} />}
+      {text !== '' && <MethodRows lesson={lesson} index={index} isAsking={isAsking} />}
       {puzzle !== null && <GoalStatus puzzle={puzzle} />}
       <Problem text={problem} />
     </>

@@ -53,6 +53,8 @@ describe('the list of lessons', () => {
       `)
     expect(linksIn(find('[aria-label=Elections] ol + p'))).toMatchInlineSnapshot(`
       [
+        "Puzzle: Two leaders at once → #/learn/two-leaders",
+        "Break it: Take your own vote back → #/learn/vote-back",
         "Puzzle: Make a leader step down → #/learn/depose",
         "Puzzle: An election without a winner → #/learn/no-winner",
         "Break it: Vote for all who ask → #/learn/many-votes",
@@ -102,7 +104,7 @@ describe('the list of lessons', () => {
       [
         "Continue the course",
         "Glossary",
-        "2 of 29 lessons finished",
+        "2 of 25 lessons finished",
       ]
     `)
     const marks = all('span').filter((span) => textOf(span) === 'done')

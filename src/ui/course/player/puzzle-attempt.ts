@@ -44,6 +44,7 @@ export function useProgress(
   player: LessonPlayer,
   goal: Goal | null,
   kept: KeptMoves,
+  isDelivering: boolean,
 ): ShownProgress {
   const { cluster, debugStore } = useStores()
   const point = useFrameStore(debugStore, () => pointShown(cluster))
@@ -66,14 +67,14 @@ export function useProgress(
       if (run === null) return setProgress('elsewhere')
       const moves = movesIn(run, player)
       const shown = shownRun(player, moves, attempt && movesIn(attempt, player))
-      const reached = progressOf(player.lesson, goal, run)
+      const reached = progressOf(player.lesson, isDelivering ? withoutEnd(goal) : goal, run)
       if (moves !== null && shown === 'attempt' && reached.isReached) kept.setSolution(moves)
       setProgress({ ...reached, shown })
     })
     return () => {
       isStale = true
     }
-  }, [goal, player, cluster, kept, end, point, isWorking])
+  }, [goal, player, cluster, kept, end, point, isWorking, isDelivering])
   return progress
 }
 
@@ -151,8 +152,19 @@ function movesIn({ start, steps }: PlayedRun, player: LessonPlayer): readonly Re
   return requests.filter(({ type }) => type !== 'pause' && type !== 'setSpeed')
 }
 
-function progressOf(lesson: Lesson, goal: Goal, { start: world, steps }: PlayedRun): BoardProgress {
-  const progress = progressIn(goal, world, steps)
+/** *Deliver everything* is one action, so the moments on its way neither solve nor lose a puzzle. */
+function withoutEnd(goal: Goal): Goal {
+  return { ...goal, condition: { type: 'boolean', value: false }, lost: [] }
+}
+
+/** On the board, the goal must hold where the learner has stopped. */
+export function boardProgress(goal: Goal, { start, steps }: PlayedRun): Progress {
+  return progressIn(goal, start, steps, steps.length - 1)
+}
+
+function progressOf(lesson: Lesson, goal: Goal, run: PlayedRun): BoardProgress {
+  const { start: world, steps } = run
+  const progress = boardProgress(goal, run)
   const codes = progress.isReached ? codesIn(lesson, world, steps) : null
   const stepBefore = steps.find((step) => step.event === progress.before)
   const worldBefore = progress.before === null ? null : (stepBefore?.applied.world ?? world)

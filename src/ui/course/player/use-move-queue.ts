@@ -9,8 +9,8 @@ import { MotionClock } from './pace'
 export type QueuedMove = (begin: () => boolean, clock: MotionClock) => Promise<void>
 
 export interface MoveQueue {
-  /** The button of the latest move that is not finished. */
-  readonly waiting: string | undefined
+  /** The buttons of the moves that are not finished, the latest last. */
+  readonly waiting: readonly string[]
   /** A double click is one press. */
   readonly press: (button: string, move: QueuedMove) => Promise<void>
   /** Runs a task after the moves that wait. */
@@ -57,5 +57,6 @@ export function useMoveQueue(player: LessonPlayer): MoveQueue {
     run(() => queue.run(async () => isTheirTurn() && task()))
   }
 
-  return { waiting: last?.button, press, after, cancel: () => last?.cancel() ?? false }
+  const waiting = presses.map(({ button }) => button)
+  return { waiting, press, after, cancel: () => last?.cancel() ?? false }
 }
