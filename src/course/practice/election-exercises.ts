@@ -107,11 +107,13 @@ export function electionExercise(random: Random, variant: number): Exercise | nu
     const loser = elections.find(({ id, hasWon }) => !hasWon && set.includes(id))
     if (loser !== undefined) wrong.set(listed(set), { text: listed(set), why: loser.result })
   }
+  const start = `No server leads${down === null ? '' : `, and ${down} stays down`}.`
   const question = 'Which servers would win if they were the first?'
   const votes = elections.map(({ id, voters }) => `${id} gets ${voters.length}`)
   return {
     opening: cluster.lines,
-    situation: `No server leads${down === null ? '' : `, and ${down} stays down`}. One of them will time out first, and no message will be lost.`,
+    situation: `${start} One of them will time out first, and no message will be lost.`,
+    pickSituation: `${start} One server will time out first, and no message will be lost.`,
     ask: askLines(
       question,
       {

@@ -6,6 +6,8 @@ export interface Exercise {
   readonly opening: readonly string[]
   /** Its words decide the order of the answers, and so the letters on a printed key. */
   readonly situation: string
+  /** Takes its place in the built form, whose answers are in the order of their numbers. */
+  readonly pickSituation?: string
   /** The form in which one answer is chosen. */
   readonly ask?: readonly string[]
   /** The form in which the answer is built. */

@@ -40,6 +40,7 @@ export function practiceText({ kind, seed }: Practice, preferred: 'ask' | 'pick'
     kind === 'mixed' || kind === 'service' ? inTurn<SingleKind>(mixes[kind].kinds, seed) : kind
   const { source, generate, hide } = kinds[name]
   const exercise = firstExercise(generate, seedOf(seed, name))
+  const situation = preferred === 'pick' ? exercise.pickSituation : undefined
   return [
     `title "${practiceTitle(name)}"`,
     `about "Practice question ${seed}."`,
@@ -48,7 +49,7 @@ export function practiceText({ kind, seed }: Practice, preferred: 'ask' | 'pick'
     `source "${source}"`,
     `hide ${hide}`,
     ...exercise.opening,
-    `say "${exercise.situation}"`,
+    `say "${situation ?? exercise.situation}"`,
     ...(exercise[preferred] ?? exercise.ask ?? exercise.pick ?? []),
     ...exercise.solution,
     '',
