@@ -343,7 +343,9 @@ test('a puzzle is solved in the picture, over a reload, and remembered', async (
   await expect(view.caption).toContainText('Solved.')
   expect(await view.axe()).toEqual([])
   await learn.all.click()
-  await expect(learn.card(lessonFile('two-leaders').title)).toContainText('done')
+  await expect(
+    raft.page.getByRole('link', { name: lessonFile('two-leaders').title }).locator('..'),
+  ).toContainText('done')
 })
 
 test('a puzzle takes a move during a motion, and returns to its moves after time has run', async ({
