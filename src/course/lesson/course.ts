@@ -1,4 +1,4 @@
-import { nameOfFile, outline, type ChapterOutline, type LessonFile } from './outline'
+import { nameOfFile, outline, shortLesson, type ChapterOutline, type LessonFile } from './outline'
 
 export { readLesson, type LessonFile } from './outline'
 
@@ -21,11 +21,11 @@ export const chapters: readonly Chapter[] = outline.map((chapter) => ({
   extras: chapter.extras.map(fileOf),
 }))
 
-/** All lessons and puzzles, in the order of the course. */
-export const lessonFiles: readonly LessonFile[] = chapters.flatMap(({ files, extras }) => [
-  ...files,
-  ...extras,
-])
+/** All lessons and puzzles, in the order of the course, and then the short lesson. */
+export const lessonFiles: readonly LessonFile[] = [
+  ...chapters.flatMap(({ files, extras }) => [...files, ...extras]),
+  fileOf(shortLesson),
+]
 
 /** The text of a lesson or a puzzle. */
 export function fileText(name: string): string | undefined {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { lessons } from '../../runtime/scenario/testing/scenario-files'
 import { findStep, linesTo, parseLesson, type Lesson } from './lesson'
+import { nameOfFile, shortLesson } from './outline'
 
 function lessonIn(text: string): Lesson {
   const lesson = parseLesson(text)
@@ -10,12 +11,13 @@ function lessonIn(text: string): Lesson {
 }
 
 describe('the lessons of the page', () => {
-  it.each(lessons)('$name says what it is, and asks what comes next', ({ text }) => {
+  it.each(lessons)('$name says what it is, and asks what comes next', ({ name, text }) => {
     const { title, about, source, steps } = lessonIn(text)
     for (const words of [title, about, source]) expect(words).not.toBe('')
     expect(steps.length).toBeGreaterThan(2)
     const questions = steps.flatMap(({ question }) => (question === null ? [] : [question]))
-    expect(questions.length).toBeGreaterThan(0)
+    // Only the short lesson is a story without questions.
+    expect(questions.length === 0).toBe(nameOfFile(`/${name}`) === shortLesson)
     for (const { answers, isBuilt } of questions) {
       const right = answers.filter(({ isRight }) => isRight).length
       expect(isBuilt ? right > 0 : right === 1).toBe(true)

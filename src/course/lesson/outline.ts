@@ -33,6 +33,9 @@ const paths = new Map(
   ),
 )
 
+/** The whole idea as one story. It stands before the course, in no chapter. */
+export const shortLesson = 'in-15-minutes'
+
 const optional = { isCore: false, endsSitting: false, extras: [], practice: [], summary: [] }
 
 export const outline: readonly ChapterOutline[] = [
@@ -200,6 +203,7 @@ export function lessonAfter(name: string): NextLesson | undefined {
       label: 'Another question',
     }
   if (name.startsWith('what-if-')) return { name: 'test', label: 'Back to the test' }
+  if (name === shortLesson) return { name: 'one-server', label: 'Start the course' }
   const chapter = chapterOf(name)
   if (chapter === undefined) return undefined
   const row = chapter.extras.includes(name) ? chapter.extras : chapter.files
