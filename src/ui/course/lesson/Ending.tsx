@@ -7,6 +7,7 @@ import type { Lesson } from '../../../course/lesson/lesson'
 import { kindOf, outline } from '../../../course/lesson/outline'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { sections } from '../../../route'
 import { Source } from './Glossary'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -84,6 +85,26 @@ export function chapterSummary(name: string): ReactNode {
   )
 }
 
+/** The closing slide of the short lesson has these in place of a summary. */
+export function WaysOn() {
+  return (
+    <div className={styles.summary}>
+      <h2>Where to go next</h2>
+      <ul>
+        <li>
+          <a href={sections.Learn}>The course</a> explains every rule, with puzzles.
+        </li>
+        <li>
+          <a href={sections.Demos}>The demos</a> show more cases, such as a split vote.
+        </li>
+        <li>
+          <a href={sections.Sandbox}>The sandbox</a> has servers of your own to break.
+        </li>
+      </ul>
+    </div>
+  )
+}
+
 interface EndingButtonsProps {
   readonly player: LessonPlayer
   /** Undefined if no lesson follows. */
@@ -92,6 +113,22 @@ interface EndingButtonsProps {
 }
 
 export function EndingButtons({ player, label = 'More lessons', onNext }: EndingButtonsProps) {
+  return (
+    <>
+      <BackAndNext onBack={() => player.previous()} onNext={onNext} label={label} />
+      <TryItButton player={player} label="Try it yourself" />
+    </>
+  )
+}
+
+/** Takes the servers to the sandbox, from where “Back to the lesson” leads to the same step. A puzzle begins again. */
+export function TryItButton({
+  player,
+  label,
+}: {
+  readonly player: LessonPlayer
+  readonly label: string
+}) {
   const { clusterStore, viewStore } = useStores()
   const { send: ask } = useRequest('notice')
   const { phase } = usePlayerState(player)
@@ -105,12 +142,9 @@ export function EndingButtons({ player, label = 'More lessons', onNext }: Ending
     ask({ type: 'play' })
   }
   return (
-    <>
-      <BackAndNext onBack={() => player.previous()} onNext={onNext} label={label} />
-      <button type="button" className="btn" disabled={phase !== 'ready'} onClick={tryIt}>
-        Try it yourself
-      </button>
-    </>
+    <button type="button" className="btn" disabled={phase !== 'ready'} onClick={tryIt}>
+      {label}
+    </button>
   )
 }
 

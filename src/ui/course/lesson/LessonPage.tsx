@@ -6,6 +6,7 @@ import {
   outline,
   readLesson,
   requiredPart,
+  shortLesson,
 } from '../../../course/lesson/outline'
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
 import { publishedPuzzle } from '../../../course/lesson/published-goals'
@@ -17,7 +18,7 @@ import { ending, formatRoute, lessonLink, parseRoute, sections, type Page } from
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useIsPresenting } from '../../playground/present/use-full-screen'
 import { SlidePage } from '../../playground/present/SlidePage'
-import { EndingButtons, EndingText, chapterSummary } from './Ending'
+import { EndingButtons, EndingText, TryItButton, WaysOn, chapterSummary } from './Ending'
 import { LessonMenu } from './LessonMenu'
 import { PuzzleButtons, ResumeButton } from './Puzzle'
 import { StepButtons } from './StepButtons'
@@ -127,7 +128,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
         onEnter={next}
       />
     ),
-    task: chapterSummary(name),
+    task: name === shortLesson ? <WaysOn /> : chapterSummary(name),
   }
   return (
     <SlidePage
@@ -178,6 +179,7 @@ function LessonButtons({ name, player, isAtOptional, onNext }: LessonButtonsProp
       )}
       {step > 1 && <NextChapter name={name} />}
       <ResumeButton player={player} />
+      {name === shortLesson && <TryItButton player={player} label="Try it" />}
     </StepButtons>
   )
 }
