@@ -7,6 +7,8 @@ export class Learn {
   private readonly page: Page
   /** The sentences of the step that is shown. */
   readonly text: Locator
+  /** The picture, the sentences and the buttons. */
+  readonly slide: Locator
   /** Why the chosen answer is right or wrong. */
   readonly reason: Locator
   /** The list below “All reasons”. */
@@ -22,6 +24,7 @@ export class Learn {
   constructor(page: Page) {
     this.page = page
     this.text = page.getByTestId('lesson-text')
+    this.slide = page.getByRole('main')
     this.reason = page.getByRole('group').getByRole('status')
     this.reasons = page.locator('[data-feedback] ul')
     this.missing = page.getByText(/^There is no lesson/)

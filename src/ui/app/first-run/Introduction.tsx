@@ -1,9 +1,8 @@
 import { useMemo } from 'react'
 
-import { navigate } from '../../../playground/store/navigate'
 import type { World } from '../../../core/world/world'
 import { PageBar } from '../../controls/header/PageBar'
-import { useStores } from '../../parts/stores'
+import { useOpenLesson, useStores } from '../../parts/stores'
 import { WorldColours } from '../../parts/TermColours'
 import { usePolled } from '../../parts/use-polled'
 import { LogGrid } from '../../picture/logs/world/LogGrid'
@@ -77,19 +76,18 @@ export function Introduction({ firstRun }: { readonly firstRun: FirstRun }) {
 }
 
 function Ways({ firstRun: { state, story, send } }: { readonly firstRun: FirstRun }) {
-  const { viewStore } = useStores()
+  const openLesson = useOpenLesson()
   const way = (label: string, act: () => void, isMain = false) => (
     <button type="button" className={isMain ? 'btn ink' : 'btn'} onClick={act}>
       {label}
     </button>
   )
-  const learn = () => navigate(viewStore, { page: 'lessons' })
   const heal = story.crashed === null ? 'Heal the network' : `Heal, and restart ${story.crashed}`
   return (
     <nav className={styles.tools} aria-label="Steps">
       {state === 'settled' && way(`Cut ${story.leader} off`, () => send({ type: 'split' }), true)}
       {state === 'rivals' && way(heal, () => send({ type: 'heal' }), true)}
-      {state === 'healed' && way('Learn it step by step', learn, true)}
+      {state === 'healed' && way('Raft in 15 minutes', () => openLesson('in-15-minutes'), true)}
       {state === 'healed' && way('Open the sandbox', () => send({ type: 'end' }))}
     </nav>
   )

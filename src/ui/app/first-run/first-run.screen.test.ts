@@ -121,7 +121,7 @@ const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
     await app.press(`Heal, and restart ${crashed?.id}`)
     await sees('The network is whole again')
     await runUntilSaid(app, 'entries in place of x=2')
-    expect(stepRow()).toBe('Learn it step by step | Open the sandbox')
+    expect(stepRow()).toBe('Raft in 15 minutes | Open the sandbox')
   },
 ]
 
@@ -133,6 +133,14 @@ describe('the introduction', () => {
     await arrivesAt('#/sandbox')
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
     expect(speedOf(app)).toBe(0.05)
+  })
+
+  it('leads on to Raft in 15 minutes', async () => {
+    const { app } = await openWithLeader()
+    for (const part of parts) await part(app)
+    await app.press('Raft in 15 minutes')
+    await arrivesAt('#/learn/in-15-minutes')
+    await sees('These five circles are servers')
   })
 
   it('goes on to its end if the first winner is replaced at once', async () => {

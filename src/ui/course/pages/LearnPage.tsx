@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 
 import { formatRoute, lessonLink } from '../../../route'
 import { chapters, readLesson, type Chapter } from '../../../course/lesson/course'
-import { kindOf, progressName } from '../../../course/lesson/outline'
+import { kindOf, progressName, shortLesson } from '../../../course/lesson/outline'
 import { practiceName, practiceTitle, type Practice } from '../../../course/practice/practice'
 import { useOpenLesson } from '../../parts/stores'
 import styles from './CourseList.module.css'
@@ -16,7 +16,6 @@ const breaks = chapters.flatMap(({ endsSitting }, i) => (endsSitting ? [i + 1] :
 /** The first page of Learn: the course in chapters. */
 export function LearnPage() {
   const [hasGlossary, setHasGlossary] = useState(false)
-  const openLesson = useOpenLesson()
   const done = useDone()
   const core = chapters
     .flatMap(({ isCore, files }) => (isCore ? files : []))
@@ -34,17 +33,14 @@ export function LearnPage() {
     <ListPage>
       <h1>Learn how Raft works</h1>
       <p className={styles.intro}>
-        Raft lets several computers act as one that doesn’t fail when one of them does. The numbered
-        chapters start from nothing, and take about three and a half hours with their puzzles,
-        practice and the test. Plan three sittings, with breaks after chapters{' '}
-        {breaks.join(' and ')}. You predict what happens, then watch real servers do it.
+        Raft lets several computers act as one that doesn’t fail when one of them does. One short
+        story gives you the idea. The numbered chapters start from nothing, and take about three and
+        a half hours with their puzzles, practice and the test. Plan three sittings, with breaks
+        after chapters {breaks.join(' and ')}. You predict what happens, then watch real servers do
+        it.
       </p>
       <div className={styles.actions}>
-        {next !== undefined && (
-          <button type="button" className="btn ink" onClick={() => openLesson(next)}>
-            {finished === 0 ? 'Start the course' : 'Continue the course'}
-          </button>
-        )}
+        <StartButtons isNew={finished === 0} next={next} />
         <button type="button" className="btn" onClick={() => setHasGlossary(true)}>
           Glossary
         </button>
@@ -77,6 +73,29 @@ export function LearnPage() {
         {workshopPages.map(pageCard)}
       </ListSection>
     </ListPage>
+  )
+}
+
+/** The dark button is the short lesson for a newcomer, and the course for a learner who has begun it. */
+function StartButtons({
+  isNew,
+  next,
+}: {
+  readonly isNew: boolean
+  readonly next: string | undefined
+}) {
+  const openLesson = useOpenLesson()
+  const button = (label: string, name: string, isMain: boolean) => (
+    <button type="button" className={isMain ? 'btn ink' : 'btn'} onClick={() => openLesson(name)}>
+      {label}
+    </button>
+  )
+  return (
+    <>
+      {button('Raft in 15 minutes', shortLesson, isNew)}
+      {next !== undefined &&
+        button(isNew ? 'Start the course' : 'Continue the course', next, !isNew)}
+    </>
   )
 }
 

@@ -38,7 +38,7 @@ describe('the list of lessons', () => {
         "For programmers: The workshop",
       ]
     `)
-    expect(actions()).toEqual(['Start the course', 'Glossary'])
+    expect(actions()).toEqual(['Raft in 15 minutes', 'Start the course', 'Glossary'])
     expect(textsOf('[aria-label="The problem"] li > a, [aria-label="The problem"] summary'))
       .toMatchInlineSnapshot(`
         [
@@ -75,6 +75,8 @@ describe('the list of lessons', () => {
       expect(states()).toEqual(['leader', 'follower', 'follower', 'down', 'down']),
     )
 
+    await app.press('Raft in 15 minutes')
+    await arrivesAt('#/learn/in-15-minutes')
     await app.press('Start the course')
     await arrivesAt('#/learn/one-server')
     await app.user.click(find('a', card))
@@ -102,6 +104,7 @@ describe('the list of lessons', () => {
     ])
     expect(actions()).toMatchInlineSnapshot(`
       [
+        "Raft in 15 minutes",
         "Continue the course",
         "Glossary",
         "2 of 25 lessons finished",

@@ -1,0 +1,64 @@
+import { lessonFile } from './pages/lesson-file'
+import { expect, test } from './pages/test'
+
+const story = lessonFile('in-15-minutes')
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+])
+  test.describe(`Raft in 15 minutes, ${viewport.width} pixels wide`, () => {
+    test.use({ viewport })
+
+    test('Next alone leads from Learn through the story, without jargon, to the course', async ({
+      raft,
+      learn,
+      view,
+    }) => {
+      await raft.visit('./#/learn')
+      await view.button('Raft in 15 minutes').click()
+      expect(story.questions).toEqual([])
+      for (let step = 1; step <= story.steps; step++) {
+        await learn.expectStep(story.say(step))
+        expect(await learn.slide.innerText()).not.toMatch(
+          /[a-z](Index|Term|Id)\b|no-op|session|[Cc]hapter/u,
+        )
+        for (const part of [learn.text, learn.next, view.button('Try it')])
+          await expect(part).toBeInViewport({ ratio: 0.99 })
+        await learn.next.press('Enter')
+      }
+      await learn.expectStep('The end.')
+      const ways = { course: '#/learn', demos: '#/demos', sandbox: '#/sandbox' }
+      for (const [name, address] of Object.entries(ways)) {
+        const link = view.pageLink(`The ${name}`)
+        await expect(link).toHaveAttribute('href', address)
+        await expect(link).toBeInViewport({ ratio: 0.99 })
+      }
+      expect(await view.axe()).toEqual([])
+      await view.button('Start the course').click()
+      await expect(raft.page).toHaveURL(/#\/learn\/one-server$/)
+    })
+
+    test('the learner plays with the servers of a step, and comes back to that step', async ({
+      raft,
+      learn,
+      view,
+    }) => {
+      const step = story.position('catch-up')
+      await raft.visit('./?speed=1#/learn/in-15-minutes/catch-up')
+      await learn.expectStep(story.say(step))
+      await view.button('Try it').click()
+      await view.command('put x 7')
+      await expect(view.commandResult).toContainText('committed')
+      await expect(view.server('S1')).toHaveAttribute('data-role', 'down')
+      await raft.crash('S2')
+      await view.button('Back to the lesson').click()
+      await learn.expectStep(story.say(step))
+      await expect(view.server('S2')).toHaveAttribute('data-role', 'leader')
+      await expect(learn.slide).not.toContainText('x=7')
+      await learn.next.click()
+      await learn.expectStep(story.say(step + 1))
+    })
+  })
