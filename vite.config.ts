@@ -23,16 +23,8 @@ export default defineConfig({
   build: {
     target: 'es2022',
     sourcemap: true,
-    manifest: true,
-    modulePreload: {
-      polyfill: false,
-      // These have arrived before any lazy part is asked for.
-      resolveDependencies: (_, files, { hostType }) =>
-        hostType === 'html'
-          ? files
-          : files.filter((file) => !/\/(start|rolldown-runtime)-/u.test(file)),
-    },
-    // `scripts/size.mjs` checks the size.
+    modulePreload: { polyfill: false },
+    // `npm run size` checks the size.
     reportCompressedSize: false,
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {

@@ -62,7 +62,7 @@ test('a part that does not arrive says so and can be tried again, while the rest
   raft,
   hosting,
 }) => {
-  const bringBack = await hosting.remove('**/dialogs-*.js')
+  const bringBack = await hosting.remove('**/HelpDialog-*.js')
   await raft.openWithLeader()
   await hosting.openHelp(raft.page)
   await expect(raft.screen.text('This dialog could not be loaded.')).toBeVisible()

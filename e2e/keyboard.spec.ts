@@ -51,7 +51,7 @@ test('what is typed before the list of commands is there goes into it, and does 
   raft,
   view,
 }) => {
-  const letArrive = await view.holdBack('dialogs')
+  const letArrive = await view.holdBack('ActionPalette')
   const leader = await raft.openWithLeader()
   // Once the page reacts to clicks, it also handles keys.
   await view.server(leader.id).click()

@@ -220,7 +220,7 @@ test('a lesson’s link opens although its early picture never arrives', async (
 test('a frame reports a player that can’t be loaded, and still opens another address', async ({
   page,
 }) => {
-  await page.route('**/assets/framed-run-*.js', (route) => route.abort())
+  await page.route('**/assets/FramedRun-*.js', (route) => route.abort())
   const body = `<script>onmessage = ({ data }) => (document.title += ' ' + data.raft + (data.text ?? ''))</script><iframe src="./?embed#/scenario?text=cluster%20S1%0Atimeout%20S1"></iframe>`
   await page.route('**/article.html', (route) => route.fulfill({ contentType: 'text/html', body }))
   await page.goto('./article.html')

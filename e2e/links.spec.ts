@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs'
 
+import type { Hosting } from './pages/hosting'
+import type { RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
 
 const splitVote = encodeURIComponent(`cluster S1 S2 S3 S4
@@ -51,6 +53,76 @@ test('an error in the text of a link is named with its place, and the page goes 
     /^The scenario of this link has an error in line 6, column 1: Unknown word `timeuot`\. Did you mean `timeout`\?$/,
   ])
   await expect(scenario.errors).toHaveCount(1)
+  await raft.openedWithLeader()
+})
+
+const storedLink = readFileSync('src/playground/testing/stale-read.link.txt', 'utf8').trim()
+const shownRuns = {
+  'a shared run': storedLink.slice(storedLink.indexOf('#')),
+  'a demo': '#/demo/election',
+  'a rule’s run': '#/run?rule=oneVotePerTerm',
+}
+
+/** Opens the address in a page that loads anew, and waits until it has also loaded the rest of the site. */
+async function openAnew(raft: RaftPage, hosting: Hosting, hash: string): Promise<void> {
+  await raft.page.goto('about:blank')
+  await raft.page.goto(`./${hash}`)
+  await expect(raft.share.review).toBeVisible()
+  await hosting.untilAllIsLoaded(raft.page)
+  await raft.untilApi()
+}
+
+async function serverThreads({ page }: RaftPage): Promise<number> {
+  const names = page.workers().map((worker) => worker.evaluate(() => self.name).catch(() => ''))
+  return (await Promise.all(names)).filter((name) => name.startsWith('raft-server')).length
+}
+
+for (const [name, hash] of Object.entries(shownRuns))
+  test(`${name} is shown without servers, which start when the visitor takes over`, async ({
+    raft,
+    hosting,
+  }) => {
+    await raft.openWithLeader()
+    await raft.put('mine', '1')
+    await openAnew(raft, hosting, hash)
+    const { event } = await raft.debug.where()
+    await raft.page.keyboard.press(name === 'a demo' ? 'ArrowRight' : 'ArrowLeft')
+    await expect.poll(async () => (await raft.debug.where()).event).not.toBe(event)
+    expect(await serverThreads(raft)).toBe(0)
+
+    await raft.crash('S2')
+    await raft.until(({ mode, servers }) => mode === 'paused' && servers[1]?.isUp === false)
+    expect(await serverThreads(raft)).toBeGreaterThan(0)
+
+    await raft.page.evaluate(() => window.raft.backToOwn())
+    await raft.setSpeed(1)
+    await raft.untilLeader()
+    expect(await raft.get('mine')).toMatchObject({ reply: { value: '1' } })
+  })
+
+test('Live leads from a link to the own cluster, which no other tab has taken meanwhile', async ({
+  raft,
+  otherTab,
+  hosting,
+  debug,
+}) => {
+  await raft.openWithLeader()
+  await raft.put('mine', '1')
+  await openAnew(raft, hosting, shownRuns['a shared run'])
+  await otherTab.visit()
+  await expect(otherTab.screen.text('This cluster runs in another tab.')).toBeVisible()
+  await otherTab.close()
+
+  await debug.liveToOwn.click()
+  await raft.until(({ mode, servers }) => mode === 'live' && servers.every(({ isUp }) => isUp))
+  await raft.setSpeed(1)
+  await raft.untilLeader()
+  expect(await raft.get('mine')).toMatchObject({ reply: { value: '1' } })
+})
+
+test('the sandbox starts its servers after a broken link', async ({ raft, share }) => {
+  await raft.page.goto('./?speed=1#/demo/no-such-demo')
+  await share.leaveBrokenLink('There is no demo of this name.')
   await raft.openedWithLeader()
 })
 

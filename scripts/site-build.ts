@@ -6,6 +6,7 @@ import { Worker } from 'node:worker_threads'
 
 import type { CSSOptions, HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
 
+import { moduleId, pages } from './bundles.ts'
 import { root, temporaryFolder } from './install.mjs'
 import { buildScript, sideBuild } from './side-build.mjs'
 
@@ -149,7 +150,7 @@ function stylesFor(files: Files, bundle: Rolldown.OutputBundle): string {
   const classesIn = (text: string) => text.match(/_[a-z]+_[\w-]{6}/giu) ?? []
   const used = new Set(Object.values(files).flatMap(classesIn))
   const scripts = Object.values(bundle).filter((file) => file.type === 'chunk')
-  const lesson = scripts.filter(({ name }) => name === 'lesson')
+  const lesson = scriptsOf('lesson', scripts)
   return withImports([...lesson, ...scripts], scripts)
     .filter((file) => file.endsWith('.css') && !file.includes('/start-'))
     .map((file) => textOf(bundle[file]))
@@ -195,14 +196,12 @@ const headOfSite: Plugin = {
       const scripts = files.filter((file) => file.type === 'chunk')
       const sheets = files.filter((file) => file.type === 'asset' && file.fileName.endsWith('.css'))
       const isNamed = ({ fileName }: { readonly fileName: string }) => html.includes(fileName)
-      const addressOf = (part: string) => {
-        const file = files.find(
-          ({ fileName }) => fileName.includes(part) && !fileName.endsWith('.map'),
-        )
-        if (file === undefined) throw new Error(`None of the built files is ${part}.`)
+      const addressOf = (wanted: string) => {
+        const file = files.find(({ name }) => name === wanted)
+        if (file === undefined) throw new Error(`None of the built files is ${wanted}.`)
         return `./${file.fileName}`
       }
-      const script = textOf(bundle[addressOf('/first-script-').slice(2)])
+      const script = textOf(bundle[addressOf('first-script.js').slice(2)])
       const inPage = sheets.filter(isNamed)
       const styles = inPage.map(textOf).join('')
       // Of the page's own script, nothing is left but the import of the app.
@@ -210,10 +209,14 @@ const headOfSite: Plugin = {
       const notInPage = (needed: readonly string[]) =>
         needed.filter((file) => !html.includes(file)).map((file) => `./${file}`)
       // Few visitors open the workshop. The service worker keeps it for them.
-      const usual = lazyScripts.filter(({ name }) => name !== 'workshop')
+      const usual = lazyScripts.filter(({ name }) => name !== 'WorkshopPage')
       const later = notInPage(withImports(usual, scripts))
-      const lesson = lazyScripts.filter(({ name }) => name === 'lesson')
-      const lessonFiles = notInPage(withImports(lesson, scripts))
+      // These lists hold places in `later`, because the files' names don't compress.
+      const pageFiles = Object.keys(pages).map((page) => {
+        const needed = notInPage(withImports(scriptsOf(page, scripts), scripts))
+        const content = needed.map((file) => later.indexOf(file)).join(' ')
+        return inHead('meta', { name: `files-${page}`, content })
+      })
       const policy = securityPolicy(script, styles)
       const tags: HtmlTagDescriptor[] = [
         { tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: policy } },
@@ -226,14 +229,14 @@ const headOfSite: Plugin = {
         inHead('link', {
           rel: 'modulepreload',
           crossorigin: true,
-          href: addressOf('/rolldown-runtime-'),
+          href: addressOf('rolldown-runtime'),
         }),
         inHead('meta', { name: 'later', content: later.join(' ') }),
-        inHead('meta', { name: 'lesson-files', content: lessonFiles.join(' ') }),
-        inHead('script', { defer: true, src: addressOf('/first-script-') }),
+        ...pageFiles,
+        inHead('script', { defer: true, src: addressOf('first-script.js') }),
         {
           tag: 'script',
-          attrs: { 'data-app': addressOf('/start-') },
+          attrs: { 'data-app': addressOf('start') },
           children: script,
           injectTo: 'body',
         },
@@ -242,6 +245,15 @@ const headOfSite: Plugin = {
       return { html: html.replaceAll(viteTags, ''), tags }
     },
   },
+}
+
+/** The scripts that hold the files which `bundles.ts` names for a page. */
+function scriptsOf(page: string, scripts: readonly Rolldown.OutputChunk[]): Rolldown.OutputChunk[] {
+  return (pages[page] ?? []).map((file) => {
+    const script = scripts.find(({ moduleIds }) => moduleIds.includes(moduleId(file)))
+    if (script !== undefined) return script
+    throw new Error(`scripts/bundles.ts names ${file}, which the site does not import.`)
+  })
 }
 
 /**

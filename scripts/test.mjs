@@ -28,7 +28,10 @@ const quick = [
   ],
   vitest(['unit', 'screen']),
   chromium,
-  { ...command('size', '..', 'scripts/size.mjs', []), needs: [build.name] },
+  {
+    ...command('size', '..', 'scripts/run-typescript.mjs', ['scripts/bench/size.ts']),
+    needs: site,
+  },
   { ...playwright('journeys', ['--grep', '@journey', ...specsWithJourneys()]), needs: site },
 ]
 

@@ -10,7 +10,10 @@ it.each([
     line: 'run-typescript.mjs scripts/bench/site.ts no-such-part',
     says: /^There is no part no-such-part: /,
   },
-  { line: 'size.mjs no-such-folder', says: /^No site was built into no-such-folder: / },
+  {
+    line: 'run-typescript.mjs scripts/bench/size.ts no-such-folder',
+    says: /^No site was built into no-such-folder: /,
+  },
 ])('scripts/$line ends with one sentence', ({ line, says }) => {
   const [script, ...args] = line.split(' ')
   const ended = spawnSync(process.execPath, [`scripts/${script}`, ...args], { encoding: 'utf8' })

@@ -5,16 +5,18 @@ import './ui/parts/tokens.css'
 import './ui/parts/base.css'
 import { keepOffline, loadRest, trustOwnScripts } from './hosting'
 import { reasonOf } from './core/lib/reason-of'
-import type { Cluster } from './runtime/cluster/cluster'
-import { pendingCluster } from './runtime/cluster/pending-cluster'
 import { openCluster, type Opened } from './runtime/cluster/open-cluster'
+import { afterMs } from './runtime/cluster/task-queue'
 import { followAddress } from './playground/store/address'
-import { addNotice, windowsStore } from './playground/store/cluster-store'
-import { parseRoute, type LessonPage } from './route'
+import { addNotice, windowsStore, type ClusterState } from './playground/store/cluster-store'
+import { keepScenario } from './playground/store/scenario-store'
+import type { ViewState } from './playground/store/selection-store'
+import { until } from './playground/store/until'
+import { parseRoute } from './route'
 import { keepMoved, keepView, recallPage, recallView } from './playground/store/view-memory'
 import { isGreeted, nextFrame } from './ui/app/first-run/first-frame'
-import { App, preloadPage } from './ui/app/App'
-import { viewOf } from './ui/app/pages'
+import { App } from './ui/app/App'
+import { partOf, viewOf } from './ui/app/pages'
 import { PlainPage, type Way } from './ui/parts/PlainPage'
 import { loadFonts } from './ui/app/load-fonts'
 import { Region, delayLazyParts } from './ui/parts/Region'
@@ -23,6 +25,7 @@ import { StoresContext, openStores, type Stores } from './ui/parts/stores'
 const address = new URL(location.href)
 /** The page that the address names, or null. */
 const named = parseRoute(address.hash)
+const needsOwnCluster = named === null || viewOf(named.page).needsOwnCluster === true
 const isPresenting = address.searchParams.has('present')
 const root = document.getElementById('root') ?? document.body
 start().catch((error: unknown) => refuse('The page could not start.', reasonOf(error)))
@@ -47,61 +50,71 @@ async function start(): Promise<void> {
   } else if (import.meta.env.DEV && address.searchParams.has('preview')) {
     const { preview } = await import('./ui/app/preview')
     preview(root)
-  } else await (named?.page === 'lesson' ? openLessonFirst(named) : openClusterFirst())
+  } else await openApp()
 }
 
-async function openClusterFirst(): Promise<void> {
+async function openApp(): Promise<void> {
   const isLanding = document.querySelector('#first-frame:not([hidden], [data-returning])') !== null
-  const page = isLanding ? null : preloadPage(named ?? { page: 'sandbox' })
-  const opened = await openCluster(address)
+  const code = isLanding ? null : partOf(named ?? { page: 'sandbox' })?.preload()
+  // On a slow network the app is drawn first, so that it can say that it is loading.
+  const page = Promise.race([code, afterMs(1000)])
+  const opened = await openCluster(address, !needsOwnCluster)
   if (opened.type !== 'open') return explainRefusal(opened)
   const route = { ...recallPage(opened.site, isGreeted(address)), isPresenting }
   const stores = openStores(opened.cluster, { ...recallView(opened.site), route })
-  followAddress(stores.viewStore, stores.clusterStore)
-  // The lesson editor looks for the user's draft when it is first drawn.
-  if (stores.viewStore.getState().route.page === 'edit') await keepScenario(opened)
+  const { viewStore, clusterStore } = stores
+  followAddress(viewStore, clusterStore)
+  keepScenario(opened.site, opened.name)
+  keepView(viewStore, opened.site)
+  keepMoved(viewStore, opened.site, opened.name)
+  if (opened.problem !== null) addNotice(clusterStore, opened.problem)
   await page
-  draw(stores)
-  startServices(stores, opened)
-}
-
-/** A lesson's first picture comes from its rehearsal, so it needn't wait for threads and databases. */
-async function openLessonFirst(lesson: LessonPage): Promise<void> {
-  let provide: (cluster: Cluster) => void = () => {}
-  const cluster = pendingCluster(new Promise((resolve) => (provide = resolve)))
-  // The first script has applied the stored theme.
-  const { theme } = document.documentElement.dataset
-  const stores = openStores(cluster, {
-    route: { page: 'lessons', isPresenting },
-    theme: theme === 'light' || theme === 'dark' ? theme : 'auto',
-  })
-  followAddress(stores.viewStore, stores.clusterStore)
-  await preloadPage(lesson)
   const drawn = nextFrame()
   delayLazyParts(drawn)
-  const remove = flushSync(() => draw(stores))
+  flushSync(() => draw(stores))
   await drawn
-  const opened = await openCluster(new URL(location.href))
-  if (opened.type !== 'open') {
-    remove()
-    return explainRefusal(opened)
-  }
-  provide(opened.cluster)
+  if (named?.page === 'link') preloadNext(stores)
+  startServersWhenShown(stores)
+  await untilPageWorks(stores)
   startServices(stores, opened)
 }
 
-/** Starts what the first picture doesn't need: saving, `window.raft`, windows for servers, and offline use. */
+/** A link's run is shown without threads. A request or a fork starts them by itself, and this does if the user only looks. */
+function startServersWhenShown({ cluster, debugStore, viewStore }: Stores): void {
+  const stops = [debugStore.subscribe(check), viewStore.subscribe(check)]
+  check()
+  function check(): void {
+    const { shown, own } = cluster.state()
+    if (shown !== own || viewStore.getState().route.page === 'link') return
+    for (const stop of stops) stop()
+    void cluster.caughtUp()
+  }
+}
+
+/** Resolves once the user can act. A link may be broken and servers may not start, so these two have a time limit. */
+async function untilPageWorks({ clusterStore, viewStore }: Stores): Promise<void> {
+  const haveStarted = ({ world }: ClusterState) =>
+    Object.values(world?.servers ?? {}).every(({ status }) => status !== 'starting')
+  const isLinkOpen = ({ route }: ViewState) => route.page !== 'link'
+  const begun = needsOwnCluster ? until(clusterStore, haveStarted) : until(viewStore, isLinkOpen)
+  await Promise.race([begun, afterMs(5000)])
+  await partOf(viewStore.getState().route)?.preload()
+  await nextFrame()
+}
+
+/** Loads the code of the pages that the user will probably open next. */
+function preloadNext({ viewStore }: Stores): void {
+  for (const part of viewOf(viewStore.getState().route.page).next ?? []) void part.preload()
+}
+
+/** Starts what the page works without: the rest of the site, `window.raft`, stored branches, windows, and offline use. */
 function startServices(stores: Stores, opened: OpenCluster): void {
-  keepView(stores.viewStore, opened.site)
-  keepMoved(stores.viewStore, opened.site, opened.name)
-  // The lesson editor must find the user's drafts when it opens.
-  if (stores.viewStore.getState().route.page !== 'intro') void keepScenario(opened)
-  if (opened.problem !== null) addNotice(stores.clusterStore, opened.problem)
+  preloadNext(stores)
+  stores.viewStore.subscribe(() => preloadNext(stores))
   whenIdle(loadRest)
   // On a busy machine the browser may never be idle.
   whenIdle(() => {
     void giveApi(stores)
-    void keepScenario(opened)
     keepBranches(stores, opened).catch(unlessKept)
   }, 1000)
   whenIdle(() => {
@@ -119,8 +132,7 @@ function startServices(stores: Stores, opened: OpenCluster): void {
 function explainRefusal(opened: Exclude<Opened, OpenCluster>): void {
   switch (opened.type) {
     case 'taken':
-      if (named !== null && viewOf(named.page).needsOwnCluster !== true)
-        return location.replace(opened.ownAddress)
+      if (!needsOwnCluster) return location.replace(opened.ownAddress)
       // Another page may not need this cluster.
       addEventListener('hashchange', () => location.reload())
       return refuse(
@@ -154,17 +166,14 @@ function whenIdle(act: () => void, mostMs = 0): void {
   else setTimeout(act, 1000)
 }
 
-/** Draws the whole page. Returns a function that removes it. */
-function draw(stores: Stores): () => void {
-  const drawn = createRoot(root)
-  drawn.render(
+function draw(stores: Stores): void {
+  createRoot(root).render(
     <StoresContext value={stores}>
       <Region name="The page">
         <App />
       </Region>
     </StoresContext>,
   )
-  return () => drawn.unmount()
 }
 
 /** Adds `window.raft` and the HTTP interface for the console and tests. The page doesn't wait for it. */
@@ -182,20 +191,9 @@ async function offerWindows({ cluster, threads, site, name }: OpenCluster): Prom
 }
 
 type OpenCluster = Extract<Opened, { readonly type: 'open' }>
-type ClusterNames = Pick<OpenCluster, 'site' | 'name'>
-
-let scenarioRestored: Promise<void> | undefined
-
-/** Restores the text of the scenario editor, and saves it from now on. Only the first call does anything. */
-function keepScenario({ site, name }: ClusterNames): Promise<void> {
-  scenarioRestored ??= import('./playground/store/scenario-store')
-    .then((store) => store.keepScenario(site, name))
-    .catch(unlessKept)
-  return scenarioRestored
-}
 
 /** Shows the branch that was open before a reload, and saves branches from now on. */
-async function keepBranches(stores: Stores, { site, name }: ClusterNames): Promise<void> {
+async function keepBranches(stores: Stores, { site, name }: OpenCluster): Promise<void> {
   const { keepRuns } = await import('./playground/store/keep-runs')
   // A script that reloads the page expects its own cluster.
   await keepRuns(stores, `${site}${name}`, address.searchParams.get('greeting') !== 'off')

@@ -1,4 +1,4 @@
-import { parseRoute, type LessonPage } from './route'
+import { parseRoute, type LessonPage, type Page } from './route'
 import { isOtherPage, nextFrame, showFirstFrame } from './ui/app/first-run/first-frame'
 import type * as Still from './ui/app/lesson-still/show-still'
 
@@ -47,7 +47,7 @@ async function start(file: string): Promise<void> {
     ])
   // Not in the HTML: there, the browser would read the app before it draws.
   void addLink('modulepreload', app)
-  if (route?.page === 'lesson') preloadLesson()
+  preloadPage(route)
   await drawn
   await import(/* @vite-ignore */ app)
 }
@@ -93,9 +93,15 @@ function showSentence(text: string): void {
   document.body.style.padding = '2em'
 }
 
-/** Requests the files of a lesson's page together with the app, which would ask for them only once it runs. */
-function preloadLesson(): void {
-  for (const file of metaContent('lesson-files').split(' ')) {
+/** Requests the files of a page together with the app, which would ask for them in several rounds once it runs. */
+function preloadPage(route: Page | null): void {
+  const isLanding = document.querySelector('#first-frame:not([hidden], [data-returning])') !== null
+  const page = route?.page === 'link' ? route.kind : (route?.page ?? 'sandbox')
+  const frame = page === 'lesson' ? 'framed-lesson' : 'framed-run'
+  const name = new URL(location.href).searchParams.has('embed') ? frame : isLanding ? 'intro' : page
+  const later = metaContent('later').split(' ')
+  for (const place of metaContent(`files-${name}`).match(/\d+/gu) ?? []) {
+    const file = later[Number(place)] ?? ''
     if (file.endsWith('.js')) void addLink('modulepreload', file)
     else void addLink('preload', file, { as: 'style', crossOrigin: '' })
   }

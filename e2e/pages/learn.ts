@@ -170,16 +170,14 @@ export class Learn {
     return release
   }
 
-  /** Keeps pages opened from now on waiting for their cluster's lock. Returns a function that lets the page go on. */
+  /** Holds the scripts of the cluster's threads back. Returns a function that lets them arrive. */
   async delayCluster(): Promise<() => Promise<void>> {
-    await this.page.addInitScript(() => {
-      const released = new Promise((resolve) => addEventListener('release', resolve))
-      const request = navigator.locks.request.bind(navigator.locks)
-      Object.assign(navigator.locks, {
-        request: (...all: Parameters<typeof request>) => released.then(() => request(...all)),
-      })
-    })
-    return () => this.page.evaluate(() => void dispatchEvent(new Event('release')))
+    let release = () => {}
+    const released = new Promise<void>((resolve) => (release = resolve))
+    await this.page
+      .context()
+      .route('**/assets/*.worker-*.js', (route) => released.then(() => route.continue()))
+    return async () => release()
   }
 
   /** Expects at most 15 controls outside the picture. */

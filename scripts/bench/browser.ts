@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,7 +10,7 @@ import { build, preview } from 'vite'
 
 import type { RaftApi } from '../../src/playground/api/window-raft'
 import { ensureChromium, launchOptions } from '../chromium.mjs'
-import { root } from '../install.mjs'
+import { root, temporaryFolder } from '../install.mjs'
 import { listen } from '../tour/host.mjs'
 
 declare global {
@@ -48,12 +48,14 @@ export async function serveSite(): Promise<string> {
   return resolvedUrls?.local[0] ?? ''
 }
 
-/** Serves the site as a static host does: compressed beforehand, and for the browser to keep. */
-export async function hostSite(): Promise<string> {
-  for (const file of readdirSync(await builtSite(), { recursive: true, encoding: 'utf8' }))
+/** Serves a built site as a static host does: compressed beforehand, and for the browser to keep. Returns its address. */
+export async function hostSite(folder: string): Promise<string> {
+  const copy = temporaryFolder()
+  cpSync(folder, copy, { recursive: true, filter: (file) => !file.endsWith('.map') })
+  for (const file of readdirSync(copy, { recursive: true, encoding: 'utf8' }))
     if (/\.(html|js|css|json)$/.test(file))
-      writeFileSync(join(dist, `${file}.gz`), gzipSync(readFileSync(join(dist, file))))
-  const server = createServer(sirv(dist, { gzip: true, maxAge: 600 }))
+      writeFileSync(join(copy, `${file}.gz`), gzipSync(readFileSync(join(copy, file))))
+  const server = createServer(sirv(copy, { gzip: true, maxAge: 600 }))
   return `http://127.0.0.1:${await listen(server.unref())}/`
 }
 

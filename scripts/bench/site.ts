@@ -1,19 +1,19 @@
 import type { Page } from 'playwright'
 
 import type { Report } from '../../src/bench/report'
-import { run } from '../install.mjs'
 import { builtSite, serveSite, withNewBrowser } from './browser'
 import { frames, framesUnderLoad, scrolling } from './frames'
 import { idle } from './idle'
 import { memory } from './memory'
-import { exactly, runParts, type Part, type Result } from './runner'
-import { slowLesson, start } from './start'
+import { runParts, type Part, type Result } from './runner'
+import { start } from './start'
 import { trace } from './trace'
+import { measureVisits } from './visits'
 
 /* `npm run bench -- [PART…]` measures the built site in a real browser. */
 const parts = {
   start,
-  lesson: slowLesson,
+  lesson: async () => measureVisits([await builtSite()], ['lesson']),
   commits3: inBrowser((page, address) => commits(page, address, 3)),
   commits5: inBrowser((page, address) => commits(page, address, 5)),
   frames: inBrowser(frames),
@@ -22,7 +22,7 @@ const parts = {
   idle: inBrowser(idle),
   trace: inBrowser(trace),
   memory,
-  size,
+  size: async () => measureVisits([await builtSite()]),
 }
 await runParts(parts, process.argv.slice(2))
 
@@ -39,9 +39,4 @@ async function commits(page: Page, address: string, servers: number): Promise<Re
   await page.waitForFunction(() => 'bench' in window)
   const { lines, findings } = await page.evaluate<Report>(`bench.commits(${servers})`)
   return [...lines, ...findings]
-}
-
-async function size(): Promise<Result[]> {
-  const isSmall = (await run('..', 'scripts/size.mjs', [await builtSite()])) === 0
-  return [exactly('each page is within its budget', isSmall, true)]
 }

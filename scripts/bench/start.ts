@@ -5,11 +5,11 @@ import type { Page } from 'playwright'
 
 import { median } from '../../src/bench/closed-loop'
 import { table } from '../../src/bench/report'
-import { builtSite, hostSite, serveSite, withNewBrowser } from './browser'
+import { builtSite, serveSite, withNewBrowser } from './browser'
 import { atMost, repeat, type Result } from './runner'
 
 /** Milliseconds after the navigation began. */
-type Seen = Record<'servers' | 'leader' | 'lesson' | 'picture' | 'app', number>
+type Seen = Record<'servers' | 'leader' | 'app', number>
 
 declare global {
   interface Window {
@@ -32,8 +32,8 @@ const floorsFirst = 5
 const pictureAtMs = [100, 250, 500, 1000]
 
 /**
- * Measures when five servers are drawn for a new and for a returning visitor, when one of them leads at full speed, and
- * when a lesson's link shows its first sentence and picture. Each visit has a new browser profile.
+ * Measures when five servers are drawn for a new and for a returning visitor, and when one of them leads at full speed.
+ * Each visit has a new browser profile.
  */
 export async function* start(): AsyncGenerator<Result> {
   const address = await serveSite()
@@ -43,22 +43,11 @@ export async function* start(): AsyncGenerator<Result> {
     servers: { what: 'five servers, new visitor', maxRatio: 2.5 },
     returning: { what: 'five servers, returning visitor', maxRatio: 2.5 },
     app: { what: 'the whole screen, returning visitor' },
-    lesson: { what: 'a lesson’s first sentence and picture' },
     leader: { what: 'a leader at full speed, new visitor' },
   })
   const folder = join(await builtSite(), '..', 'bench-start')
   await withNewBrowser((page) => takePictures(page, address, folder))
   yield `Pictures after ${pictureAtMs.join(', ')} ms: ${folder}`
-}
-
-/** A lesson's link in a classroom: 150 ms and 1.6 Mbit/s to a host that compresses, and a processor four times as slow. */
-export async function* slowLesson(): AsyncGenerator<Result> {
-  const address = await hostSite()
-  const rounds = await repeat(3, () => withNewBrowser((page) => visitSlowly(page, address)))
-  yield* summary(rounds, {
-    picture: { what: 'sentence and picture', maxRatio: 4 },
-    lesson: { what: 'the buttons work' },
-  })
 }
 
 /** A table of the rounds' times, whose keys are those of `rows`, and their aims. */
@@ -81,30 +70,7 @@ function* summary(
     if (maxRatio !== undefined) yield atMost(what, ratioOf(key), maxRatio, 'times the floor')
 }
 
-async function visitSlowly(page: Page, address: string): Promise<Round> {
-  await openFloor(page, address)
-  const browser = await page.context().newCDPSession(page)
-  await browser.send('Network.enable')
-  await browser.send('Network.clearBrowserCache')
-  await browser.send('Emulation.setCPUThrottlingRate', { rate: 4 })
-  await browser.send('Network.emulateNetworkConditions', {
-    offline: false,
-    latency: 150,
-    downloadThroughput: 200_000,
-    uploadThroughput: 100_000,
-  })
-  await page.goto(`${address}floor.html`)
-  const { servers: floor } = await untilSeen(page, 'servers')
-  await page.goto(`${address}#/learn/figure-8/4`, { waitUntil: 'commit' })
-  return { ...(await untilSeen(page, 'lesson')), floor }
-}
-
 async function visitAll(address: string): Promise<Round> {
-  const { lesson } = await withNewBrowser(async (page) => {
-    await openFloor(page, address)
-    await page.goto(`${address}#/learn/figure-8`)
-    return untilSeen(page, 'lesson')
-  })
   return withNewBrowser(async (page) => {
     const floor = await openFloor(page, address)
     await page.goto(`${address}?speed=1`)
@@ -115,7 +81,7 @@ async function visitAll(address: string): Promise<Round> {
     await page.evaluate(() => localStorage.setItem('raft-view/view', '{"hasStarted":true}'))
     await page.goto(address)
     const { servers: returning, app } = await untilSeen(page, 'app')
-    return { floor, servers, returning, app, lesson, leader }
+    return { floor, servers, returning, app, leader }
   })
 }
 
@@ -135,16 +101,8 @@ function watch(): void {
     const drawn = [...document.querySelectorAll('button[data-server], circle[data-server]')]
     const hasServers =
       drawn.filter((each) => each.checkVisibility({ visibilityProperty: true })).length === 5
-    // A still lets clicks through while it fades.
-    const cover = document.querySelector('#first-frame, #lesson-frame:not([inert])')
-    const hasApp = hasServers && cover === null
     note('servers', hasServers)
-    note('app', hasApp)
-    note(
-      'lesson',
-      hasApp && Boolean(document.querySelector('[data-testid=lesson-text]')?.textContent),
-    )
-    note('picture', hasServers && document.querySelector('[data-sentence]:not(:empty)') !== null)
+    note('app', hasServers && document.querySelector('#first-frame') === null)
     note('leader', document.querySelector('button[data-role=leader]') !== null)
     requestAnimationFrame(look)
   }

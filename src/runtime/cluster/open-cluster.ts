@@ -34,8 +34,9 @@ export type Opened =
 /**
  * Opens the cluster that the address names with `?cluster=`, once this tab holds its lock.
  * `?speed=` sets the initial speed, where 1 is real time and 0 pauses time.
+ * With `isDeferred`, the threads start when they are first needed.
  */
-export async function openCluster(address: URL): Promise<Opened> {
+export async function openCluster(address: URL, isDeferred: boolean): Promise<Opened> {
   const name = address.searchParams.get('cluster') ?? 'main'
   const missing = ['Worker', 'BroadcastChannel', 'MessageChannel'].find(
     (api) => !(api in globalThis),
@@ -56,7 +57,7 @@ export async function openCluster(address: URL): Promise<Opened> {
   // A frame with an opaque origin can start workers only from copies.
   if (origin === 'null') await keepThreadScripts()
   // They start while the databases open. Most clusters have this many servers.
-  threads.prepare(clusterFromSettings(name, defaultSettings).servers)
+  if (!isDeferred) threads.prepare(clusterFromSettings(name, defaultSettings).servers)
   const named = await nameSite(new URL('.', address).pathname)
   const site = named ?? ''
   const cluster = `${site}${name}`
@@ -94,6 +95,7 @@ export async function openCluster(address: URL): Promise<Opened> {
     disks,
     perMille,
     isPaused,
+    isDeferred,
     build: version,
     saveSettings: (changed) => settings.write(name, changed),
   })

@@ -1,8 +1,7 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useCallback, useState } from 'react'
 import { useStore } from 'zustand'
 
 import type { DialogName } from '../../playground/store/selection-store'
-import type { Page } from '../../route'
 import type { FirstRun } from './first-run/use-first-run'
 import { DialogContext } from '../parts/Dialog'
 import { Region, lazy } from '../parts/Region'
@@ -10,21 +9,16 @@ import { useStores } from '../parts/stores'
 import styles from './App.module.css'
 import { Header } from '../controls/header/Header'
 import { useTheme } from '../parts/use-theme'
-import { partOf, viewOf } from './pages'
+import { Announcer } from './Announcer'
+import { Overlays } from './Overlays'
+import { viewOf } from './pages'
+import { OpenRun } from './sharing/OpenRun'
 
 const FirstRunProgress = lazy(
   async () => (await import('./first-run/use-first-run')).FirstRunProgress,
 )
-const OpenRun = lazy(async () => (await import('./sharing/OpenRun')).OpenRun)
+// Lazy, so that the first frame in the HTML has no alert: a lesson's still would make way for it.
 const Notices = lazy(async () => (await import('./Notices')).Notices)
-const Announcer = lazy(async () => (await import('./Announcer')).Announcer)
-const Overlays = lazy(async () => (await import('./Overlays')).Overlays)
-
-/** Loads the code of a page. On a slow network it resolves first, so that the app can say that it is loading. */
-export async function preloadPage(page: Page): Promise<void> {
-  const loaded = Promise.all([partOf(page)?.preload(), Overlays.preload()])
-  await Promise.race([loaded, new Promise((resolve) => setTimeout(resolve, 1000))])
-}
 
 /** The page of the place where the user is, with what all pages share. */
 export function App() {
@@ -37,9 +31,6 @@ export function App() {
   const landings = useLandings(route.page === 'intro')
   const [firstPage] = useState(route.page)
   const [firstRun, setFirstRun] = useState<FirstRun | null>(null)
-  useEffect(() => {
-    for (const part of view.next ?? []) void part.preload()
-  }, [view])
   const open = useCallback((name: DialogName) => viewStore.setState({ dialog: name }), [viewStore])
   useTheme()
   return (

@@ -22,7 +22,7 @@ export interface FoldedRun {
   readonly queue: TaskQueue
   /** The page's world, which is a little behind the run. */
   world(): World
-  /** Tells the subscribers about the new run, and starts its servers. */
+  /** Starts the run's servers. */
   open(): void
   /** The image's state for the first start of a server; afterwards it starts from its disk. */
   firstStart(server: ServerId): HostStart
@@ -95,7 +95,6 @@ export function startFoldedRun(
     queue: createTaskQueue(),
     world: () => world,
     open() {
-      subscribers.tell({ type: 'world', world, isNewRun: true })
       for (const slot of Object.values(world.servers)) start(slot)
     },
     firstStart: (server) => takeStart(starts, server),

@@ -1,8 +1,9 @@
 import { reasonOf } from '../../../core/lib/reason-of'
+import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/record'
 import { inPerMille, type Request } from '../../../core/world/request'
 import type { ServerSlot, World } from '../../../core/world/world'
-import type { Audit, Cluster, RequestResult } from '../cluster'
+import type { Audit, Cluster, ClusterEvent, RequestResult } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { createClusterStorage, type ClusterStorageOptions } from '../reload/cluster-storage'
 import { headerAfter, newHeader, newRunName } from '../reload/settings'
@@ -18,6 +19,8 @@ export interface LiveClusterOptions extends ClusterStorageOptions {
   readonly perMille: number
   /** Whether the cluster starts with paused time. */
   readonly isPaused?: boolean
+  /** Whether the threads start only at the first call that needs them. A pause and a subscription don't. */
+  readonly isDeferred?: boolean
   /** The version of the build, for the recording's header. */
   readonly build: string
 }
@@ -27,41 +30,56 @@ export interface LiveClusterOptions extends ClusterStorageOptions {
  * every server twice.
  */
 export function openLiveCluster(opened: LiveClusterOptions): Cluster {
-  const cluster = newState(opened)
-  const { clusterStorage, subscribers, threads } = cluster
-  cluster.current.open()
-  sweep(cluster).catch(ignoreEndedRun)
+  const clusterStorage = createClusterStorage(opened)
+  const { threads = createThreads() } = opened
+  const subscribers = createSubscribers()
+  const header = newHeader(opened.build, newRunName(), clusterStorage.living())
+  const world = newWorld(header)
+  /** Subscribers learn from records that time is paused, and there are none before the start. */
+  const pausedBeforeStart: ClusterEvent = { type: 'records', steps: [], world }
+  let startsPaused = opened.isPaused === true
+  let state: State | null = null
+  const started = (): State =>
+    (state ??= start({ opened, clusterStorage, threads, subscribers }, header, startsPaused))
+  if (opened.isDeferred !== true) started()
   return {
-    request: (asked) => request(cluster, asked),
+    async request(asked) {
+      if (state !== null || asked?.type !== 'pause') return request(started(), asked)
+      startsPaused = true
+      subscribers.tell(pausedBeforeStart)
+      return { type: 'accepted' }
+    },
     subscribe(listener) {
       const unsubscribe = subscribers.add(listener)
       listener({ type: 'storage', kind: opened.storage })
-      listener({ type: 'world', world: cluster.current.world(), isNewRun: true })
+      listener({ type: 'world', world: state?.current.world() ?? world, isNewRun: true })
+      if (state === null && startsPaused) listener(pausedBeforeStart)
       return unsubscribe
     },
     async load(image, isOwn = false) {
-      await continueFromImage(cluster, image, (name) => clusterStorage.leaveFor(image, name))
+      await continueFromImage(started(), image, (name) => clusterStorage.leaveFor(image, name))
       if (isOwn) await clusterStorage.makeOwn()
     },
     async backToOwn() {
+      const cluster = started()
       if (cluster.left === null || clusterStorage.isOwn()) return
       const { world: image, wasPaused } = cluster.left
       await continueFromImage(cluster, image, clusterStorage.returnToOwn)
       if (!wasPaused) await request(cluster, { type: 'play' })
     },
-    readRecords: (name, first, count) =>
-      cluster.current.run.recorder.readRecords(name, first, count),
-    worldNow: () => cluster.current.run.now(),
+    readRecords: async (name, first, count) =>
+      state?.current.run.recorder.readRecords(name, first, count) ?? [],
+    worldNow: () => state?.current.run.now() ?? world.at,
     async readDisk(server) {
-      if (opened.storage === 'memory') return cluster.current.run.recorder.readDisk(server)
+      if (opened.storage === 'memory') return started().current.run.recorder.readDisk(server)
       const { readDatabase } = await import('../../adapters/disk/disk-indexeddb')
       return readDatabase(clusterStorage.living().disks, server)
     },
     // A subscriber to a run that has ended gets the next run's first world instead.
-    caughtUp: () => cluster.current.waits.caughtUp().catch(ignoreEndedRun),
-    verify: () => verify(cluster),
+    caughtUp: () => started().current.waits.caughtUp().catch(ignoreEndedRun),
+    verify: () => verify(started()),
     async close() {
-      end(cluster, 'The cluster is closed.')
+      end(started(), 'The cluster is closed.')
       threads.end()
       clusterStorage.close()
     },
@@ -88,13 +106,14 @@ interface State extends FoldedRunPorts {
 
 const startingOver = 'The cluster is starting over.'
 
-function newState(opened: LiveClusterOptions): State {
-  const clusterStorage = createClusterStorage(opened)
-  const { threads = createThreads() } = opened
-  const ports = { opened, clusterStorage, threads, subscribers: createSubscribers() }
-  const header = newHeader(opened.build, newRunName(), clusterStorage.living())
-  const { perMille, isPaused = false } = opened
-  return {
+/** Starts the threads of the first run. */
+function start(
+  ports: FoldedRunPorts & Pick<State, 'opened'>,
+  header: RunHeader,
+  isPaused: boolean,
+): State {
+  const { perMille } = ports.opened
+  const cluster: State = {
     ...ports,
     current: startFoldedRun(header, isPaused ? 0 : perMille, ports),
     playPerMille: perMille,
@@ -104,6 +123,9 @@ function newState(opened: LiveClusterOptions): State {
     whyClosed: null,
     left: null,
   }
+  cluster.current.open()
+  sweep(cluster).catch(ignoreEndedRun)
+  return cluster
 }
 
 function begin(cluster: State, header: RunHeader): void {
@@ -112,6 +134,7 @@ function begin(cluster: State, header: RunHeader): void {
   cluster.whyClosed = null
   cluster.settled = Promise.resolve()
   cluster.current = startFoldedRun(header, isPaused ? 0 : cluster.playPerMille, cluster)
+  cluster.subscribers.tell({ type: 'world', world: cluster.current.world(), isNewRun: true })
   cluster.current.open()
 }
 
