@@ -243,8 +243,7 @@ describe('a long run', () => {
     expect(writesIn(story())).toBe(done())
     expect(story().length).toBeLessThanOrEqual(120)
     expect(story()[0]?.title).toMatch(/^[\d,]+ writes committed, \d+ elections, \d+ faults$/u)
-    const { state } = timeline().plot
-    expect(state.type === 'folded' ? state.versions.size : Infinity).toBeLessThanOrEqual(4096)
+    expect(timeline().plot.size).toBeLessThanOrEqual(4096)
   })
 
   it('tells once that a server cannot win, however often it tries', () => {

@@ -5,8 +5,6 @@ import { worldHash } from '../../../core/world/hash'
 import type { RunHeader, WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import type { Branch, DiskChange } from '../debugger'
-import { loadOnce } from '../../../runtime/cluster/task-queue'
-import type { LazyPlot } from '../../story/timeline/lazy-plot'
 import type { MistakeMark } from '../../story/timeline/mark'
 import {
   extendTimeline,
@@ -140,7 +138,6 @@ export class BranchTree {
       const sentence = step.applied.divergence
       if (sentence !== null) divergence ??= { event: step.event, sentence }
     }
-    freeWaitingEvents(timeline.plot)
     const length = target.log.last().count
     const added = steps.flatMap((step) => diskChangeIn(step, target.branch.id) ?? [])
     const diskChanges = [...target.branch.diskChanges, ...added]
@@ -280,17 +277,4 @@ function diskChangeIn({ record, event, applied }: RecordedStep, branch: string):
   const { header, servers } = applied.world
   const incarnation = servers[record.server]?.incarnation
   return { branch, event: event - 1, request, run: header.run, incarnation }
-}
-
-/** How many events may wait for a reader of the story before the code that folds them is loaded. */
-const patientEvents = 256
-let foldPlot: ((plot: LazyPlot) => unknown) | null = null
-const loadFold = loadOnce(async () => {
-  foldPlot = (await import('../../story/timeline/fold-plot')).foldPlot
-})
-
-/** An event that waits keeps its whole world in memory. */
-function freeWaitingEvents(plot: LazyPlot): void {
-  if (foldPlot !== null) foldPlot(plot)
-  else if (plot.waiting > patientEvents) loadFold().catch(() => undefined)
 }

@@ -1,63 +1,68 @@
-import { emptyList, type List } from '../../../core/lib/persistent-list'
+import { append, emptyList, slice, type List } from '../../../core/lib/persistent-list'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
-import type { Plot } from '../plot/plot'
-import { through } from './event-list'
+import { observe, observeJump, observeStart } from '../facts/observe'
+import { emptyPlot, extendPlot, type Plot } from '../plot/plot'
+import { lastOf, through } from './event-list'
 
-/**
- * The plot of a run up to an event. Events wait here until `foldPlot` has folded them, so that the first page need not
- * load the code that does it. Folding replaces `state` and changes nothing that a reader sees.
- */
-export interface LazyPlot {
-  readonly event: number
-  /** The number of events that waited when this one was added. */
-  readonly waiting: number
-  state:
-    | { readonly type: 'folded'; readonly versions: List<PlotVersion> }
-    | { readonly type: 'start'; readonly world: World }
-    | { readonly type: 'step'; readonly before: LazyPlot; readonly step: RecordedStep }
-    | { readonly type: 'jump'; readonly before: LazyPlot; readonly world: World }
-}
+/** The plot of a run, as it was after each event that changed it. A branch continues from the version at its event. */
+export type PlotVersions = List<PlotVersion>
 
-/** The plot as it was from an event on. A branch that begins there continues from it. */
-export interface PlotVersion {
+interface PlotVersion {
   readonly event: number
   readonly plot: Plot
   /** Keeps the list from hashing the plot. */
   readonly digest: 0
 }
 
-/** For a timeline that has no story. */
-export const noPlot: LazyPlot = {
-  event: 0,
-  waiting: 0,
-  state: { type: 'folded', versions: emptyList() },
+/** For a timeline that has no story. It stays empty. */
+export const noPlot: PlotVersions = emptyList()
+
+const maxVersions = 4096
+
+export function plotFrom(world: World): PlotVersions {
+  return addVersion(noPlot, world.count, extendPlot(emptyPlot, world, observeStart))
 }
 
-/** If nothing folds the plot, because its code can't be loaded, it begins again after this many events. */
-const maxWaiting = 50_000
-
-export function plotFrom(world: World): LazyPlot {
-  return { event: world.count, waiting: 0, state: { type: 'start', world } }
+export function plotWithStep(before: PlotVersions, step: RecordedStep): PlotVersions {
+  return extend(before, step.applied.world, (observer) => observe(observer, step))
 }
 
-export function plotWithStep(before: LazyPlot, step: RecordedStep): LazyPlot {
-  if (before === noPlot) return before
-  const { world } = step.applied
-  const waiting = before.state.type === 'folded' ? 1 : before.waiting + 1
-  if (waiting > maxWaiting) return plotFrom(world)
-  return { event: world.count, waiting, state: { type: 'step', before, step } }
-}
-
-export function plotWithJump(before: LazyPlot, world: World): LazyPlot {
-  return { event: world.count, waiting: before.waiting + 1, state: { type: 'jump', before, world } }
+/** Continues at a later world, after `skipped` unknown events. */
+export function plotWithJump(before: PlotVersions, world: World, skipped: number): PlotVersions {
+  // A story that has not begun has no gap.
+  const gap = lastOf(before)?.plot.episodes.length === 0 ? 0 : skipped
+  return extend(before, world, (observer) => observeJump(observer, gap))
 }
 
 /** The part up to an event. */
-export function plotUntil(whole: LazyPlot, event: number): LazyPlot {
-  let plot = whole
-  while (plot.event > event && 'before' in plot.state) plot = plot.state.before
-  if (plot.event <= event || plot.state.type !== 'folded') return plot
-  const versions = through(plot.state.versions, event)
-  return { event, waiting: 0, state: { type: 'folded', versions } }
+export function plotUntil(whole: PlotVersions, event: number): PlotVersions {
+  return through(whole, event)
+}
+
+function extend(
+  versions: PlotVersions,
+  world: World,
+  look: Parameters<typeof extendPlot>[2],
+): PlotVersions {
+  const before = lastOf(versions)?.plot
+  if (before === undefined) return versions
+  const plot = extendPlot(before, world, look)
+  return plot === before ? versions : addVersion(versions, world.count, plot)
+}
+
+/**
+ * If there are too many versions, some of the older half are dropped: first those that only add to a sum. A branch from
+ * there then begins with a slightly older plot.
+ */
+function addVersion(before: PlotVersions, event: number, plot: Plot): PlotVersions {
+  const versions = append(before, [{ event, plot, digest: 0 as const }])
+  if (versions.size <= maxVersions) return versions
+  const all = slice(versions, 0, versions.size)
+  const older = all.slice(0, all.length >>> 1)
+  const latest = (i: number) => all[i]?.plot.episodes.at(-1)
+  const onlyAdds = (i: number) => latest(i)?.type === 'sum' && latest(i)?.key === latest(i - 1)?.key
+  const lean = older.filter((_, i) => i % 2 === 0 || !onlyAdds(i))
+  const kept = lean.length < older.length * 0.9 ? lean : older.filter((_, i) => i % 2 === 0)
+  return append(append(emptyList<PlotVersion>(), kept), all.slice(older.length))
 }

@@ -1,5 +1,5 @@
 import type { List } from '../../../core/lib/persistent-list'
-import type { LazyPlot } from './lazy-plot'
+import type { PlotVersions } from './lazy-plot'
 import type { MistakeMark, Stretch, TimelineMark, Violation } from './mark'
 
 /**
@@ -29,7 +29,7 @@ export interface Timeline {
   /** Those that a search has found so far. */
   readonly mistakes: readonly MistakeMark[]
   /** The facts that the story is told from. */
-  readonly plot: LazyPlot
+  readonly plot: PlotVersions
   /** The world time at regular intervals of events. */
   readonly samples: List<EventTime>
   readonly sampledEvery: number

@@ -4,7 +4,7 @@ import type { WorldRecord } from '../../../core/world/record'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { addBounded, lastOf, through } from './event-list'
-import { plotFrom, plotUntil, plotWithJump, plotWithStep, type LazyPlot } from './lazy-plot'
+import { plotFrom, plotUntil, plotWithJump, plotWithStep, type PlotVersions } from './lazy-plot'
 import type { TimelineMark, Stretch } from './mark'
 import { endQuiet } from './quiet'
 import type { Timeline, EventTime, Thinned } from './timeline-data'
@@ -75,10 +75,11 @@ export function extendTimeline(before: Timeline, step: RecordedStep): Timeline {
 
 /** Continues at a later world. The events in between are unknown. */
 export function jumpTo(before: Timeline, world: World): Timeline {
-  return withStateOf(before, world, plotWithJump(before.plot, world))
+  const skipped = world.count - before.last.event
+  return withStateOf(before, world, plotWithJump(before.plot, world, skipped))
 }
 
-function withStateOf(before: Timeline, world: World, plot: LazyPlot): Timeline {
+function withStateOf(before: Timeline, world: World, plot: PlotVersions): Timeline {
   return Object.values(world.servers).reduce(
     (timeline, { id }) => addStretch(timeline, world, id, 'found'),
     addCuts(withLastEvent(before, eventTimeOf(world), plot), world, 'found'),
@@ -134,7 +135,7 @@ export function eventTimeOf({ count, at: time }: World): EventTime {
  * The fields are written out because this runs at every event, and V8 creates a literal ten times
  * as fast as a spread.
  */
-function withLastEvent(before: Timeline, last: EventTime, plot: LazyPlot): Timeline {
+function withLastEvent(before: Timeline, last: EventTime, plot: PlotVersions): Timeline {
   const { first, lanes, cuts, marks, commits, asked, answered } = before
   const { quiets, violations, mistakes, thinned } = before
   let { samples, sampledEvery } = before
