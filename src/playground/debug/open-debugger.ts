@@ -5,7 +5,6 @@ import type {
   RecordedStep,
   RequestResult,
 } from '../../runtime/cluster/cluster'
-import { loadOnce } from '../../runtime/cluster/task-queue'
 import type { Request } from '../../core/world/request'
 import { givenName, nextName } from './branches/branch-names'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
@@ -13,7 +12,7 @@ import type { Breakpoint } from '../../runtime/recording/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
 import type { Debugger, Moment, OpenedBranches } from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
-import type { Moves } from './moves/moves'
+import { createMoves, type Moves } from './moves/moves'
 import type { SharedRun } from '../../runtime/recording/shared-run'
 
 /**
@@ -25,38 +24,31 @@ export function openDebugger(cluster: Cluster): Debugger {
   const context = createDebuggerContext(cluster)
   const { tree } = context
   const runs = newClusterRuns()
-  const loadMoves = loadOnce(async () => (await import('./moves/moves')).createMoves(context, runs))
-  const stopper = createTimeStopper(context, loadMoves)
-  const parts: Parts = {
-    context,
-    runs,
-    stopper,
-    loadMoves,
-    latest: new Map(),
-    isHeld: false,
-    lessonActs: 0,
-  }
+  const moves = createMoves(context, runs)
+  const stopper = createTimeStopper(context, moves)
+  const latest: Parts['latest'] = new Map()
+  const parts: Parts = { context, runs, stopper, moves, latest, isHeld: false, lessonActs: 0 }
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
 
   return {
     request: (asked) => carryOut(parts, asked, 'shown'),
     requestLive: (asked) => carryOut(parts, asked, 'live'),
     diskChanges: (id) => tree.branch(id).diskChanges,
-    move: async (to) => (await loadMoves()).move(to),
-    playNextStep: async (to) => (await loadMoves()).playNextStep(to),
-    forkAsOwn: async () => (await loadMoves()).forkAsOwn(),
-    settled: async () => (await loadMoves()).settled(),
-    fork: async () => (await loadMoves()).fork(),
-    replayWithout: async (...given) => (await loadMoves()).replayWithout(...given),
+    move: moves.move,
+    playNextStep: moves.playNextStep,
+    forkAsOwn: moves.forkAsOwn,
+    settled: moves.settled,
+    fork: moves.fork,
+    replayWithout: moves.replayWithout,
     state: context.state,
     watch: context.watch,
     subscribe: (listener) => subscribe(parts, listener),
-    goTo: async (...moment) => (await loadMoves()).goTo(...moment),
-    backToPresent: async () => (await loadMoves()).backToPresent(),
-    pauseAt: async (event) => (await loadMoves()).pauseAt(event),
-    resume: async () => (await loadMoves()).resume(),
+    goTo: moves.goTo,
+    backToPresent: async () => moves.backToPresent(),
+    pauseAt: moves.pauseAt,
+    resume: moves.resume,
     runUntil: (breakpoint) => runUntil(parts, breakpoint),
-    runBackUntil: async (breakpoint) => (await loadMoves()).runBackUntil(breakpoint),
+    runBackUntil: moves.runBackUntil,
     stopRunning: context.abort,
     events: (from, to, branch = context.state().shown) => tree.events(branch, from, to),
     recording: async (until, branch = context.state().shown, most = Infinity) =>
@@ -108,8 +100,7 @@ interface Parts {
   readonly context: DebuggerContext
   readonly runs: ClusterRuns
   readonly stopper: TimeStopper
-  /** The moves are loaded when the first one is made. */
-  readonly loadMoves: () => Promise<Moves>
+  readonly moves: Moves
   /** The latest audit and storage events, for new subscribers. */
   readonly latest: Map<ClusterEvent['type'], ClusterEvent>
   /** The own cluster was paused because a run was opened, and not by the user. */
@@ -231,7 +222,7 @@ function subscribe(
 type Target = 'shown' | 'live'
 
 async function carryOut(parts: Parts, asked: Request, target: Target): Promise<RequestResult> {
-  const { context, loadMoves } = parts
+  const { context, moves } = parts
   notePause(context, asked)
   if (asked?.type === 'setSpeed') {
     parts.requestedSpeed = asked.speed
@@ -247,7 +238,7 @@ async function carryOut(parts: Parts, asked: Request, target: Target): Promise<R
   if (type === 'play') context.change({ pausedAt: null, isPausedByMove: false })
   if (target === 'live' || context.state().moment === null || ofThePresent.has(type))
     return context.cluster.request(asked)
-  return (await loadMoves()).requestInPast(asked)
+  return moves.requestInPast(asked)
 }
 
 function notePause(context: Parts['context'], asked: Request): void {
@@ -257,12 +248,8 @@ function notePause(context: Parts['context'], asked: Request): void {
   if (context.state().isJustPaused !== isPause) context.change({ isJustPaused: isPause })
 }
 
-async function runUntil(
-  { context, stopper, loadMoves }: Parts,
-  breakpoint: Breakpoint,
-): Promise<void> {
+async function runUntil({ context, stopper, moves }: Parts, breakpoint: Breakpoint): Promise<void> {
   const { stop } = context.state()
-  const moves = await loadMoves()
   await moves.ensurePaused()
   await stopper.settled()
   // Events that the page skipped may contain a hit, and come first.
@@ -271,7 +258,7 @@ async function runUntil(
 }
 
 async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
-  const { context, runs, stopper, loadMoves } = parts
+  const { context, runs, stopper, moves } = parts
   const { cluster, tree } = context
   const { openRun } = await import('./branches/open-branches')
   return context.work('Opening', async (report) => {
@@ -282,19 +269,18 @@ async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
       parts.isHeld = context.live() === runs.own
     }
     if (run.breakpoints.length > 0) stopper.setBreakpoints(run.breakpoints)
-    const { goTo } = await loadMoves()
-    await goTo(run.moment, (run.beside?.isShown ? opened.beside : null) ?? opened.branch)
+    await moves.goTo(run.moment, (run.beside?.isShown ? opened.beside : null) ?? opened.branch)
     return opened
   })
 }
 
 async function backToOwn(parts: Parts): Promise<void> {
-  const { context, runs, loadMoves } = parts
+  const { context, runs, moves } = parts
   const { cluster } = context
   runs.isGoingBack = true
   try {
     if (context.live() !== runs.own) await cluster.backToOwn()
-    else (await loadMoves()).backToPresent()
+    else moves.backToPresent()
   } finally {
     runs.isGoingBack = false
   }

@@ -2,6 +2,7 @@ import { shownName } from '../../../core/invariants/shown-name'
 import type { Audit, RecordedStep } from '../../../runtime/cluster/cluster'
 import type { World } from '../../../core/world/world'
 import type { Breakpoint, SetBreakpoint } from '../../../runtime/recording/breakpoint'
+import { hitBy } from './hits'
 
 /** The breakpoints, and what they have seen of the run. */
 export interface BreakpointState {
@@ -15,9 +16,6 @@ export interface BreakpointState {
   arm(breakpoint: Breakpoint, at: number): () => void
   /** Starts again for another run, whose events are numbered anew. */
   begin(): void
-  /** Loads the code that checks breakpoints, which most visitors don't need. */
-  load(): Promise<void>
-  isLoaded(): boolean
   /** Whether there are breakpoints that must check every event. */
   isLooking(): boolean
   /** The first breakpoint hit by a past event; `before` is the world it happened to. */
@@ -38,8 +36,6 @@ export interface Hit {
   readonly breakpoint: Breakpoint
 }
 
-type HitBy = (breakpoint: Breakpoint, before: World, step: RecordedStep) => string | null
-
 /** A breakpoint that is on, and the event after which it looks. */
 interface Looked {
   readonly breakpoint: Breakpoint
@@ -50,7 +46,6 @@ export function createBreakpointState(): BreakpointState {
   let set: readonly SetBreakpoint[] = [{ id: 1, breakpoint: { type: 'violation' }, isOn: true }]
   let on: readonly Looked[] = set.map(({ breakpoint }) => ({ breakpoint, after: 0 }))
   let armed: Looked | null = null
-  let hitBy: HitBy | null = null
   let reported = { run: '', count: 0 }
 
   function all(): readonly Looked[] {
@@ -63,7 +58,7 @@ export function createBreakpointState(): BreakpointState {
 
   function first(those: readonly Looked[], before: World, step: RecordedStep): Hit | null {
     for (const { breakpoint } of those) {
-      const sentence = hitBy?.(breakpoint, before, step) ?? null
+      const sentence = hitBy(breakpoint, before, step)
       if (sentence !== null) return { sentence, breakpoint }
     }
     return null
@@ -90,10 +85,6 @@ export function createBreakpointState(): BreakpointState {
       on = on.map(({ breakpoint }) => ({ breakpoint, after: 0 }))
       if (armed !== null) armed = { ...armed, after: 0 }
     },
-    async load() {
-      ;({ hitBy } = await import('./hits'))
-    },
-    isLoaded: () => hitBy !== null,
     isLooking: () => looked().length > 0,
     broken(violations, event) {
       const violation = violations.find((each) => each.event === event)

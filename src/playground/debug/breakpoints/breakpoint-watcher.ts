@@ -1,6 +1,6 @@
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import type { World } from '../../../core/world/world'
-import type { UncheckedEvents } from './breakpoint-catch-up'
+import { checkWaiting, type UncheckedEvents } from './breakpoint-catch-up'
 import type { Hit } from './breakpoint-state'
 import type { DebuggerContext } from '../debugger-context'
 
@@ -10,8 +10,6 @@ import type { DebuggerContext } from '../debugger-context'
  * ones wait behind them, so that the first hit is the earliest.
  */
 export interface BreakpointWatcher {
-  /** Loads all the code it may need, since the user may be offline later. */
-  load(): Promise<unknown>
   /** New events, and the world before them. */
   onSteps(before: World, steps: readonly RecordedStep[]): void
   /** The page skipped the events between these two worlds. */
@@ -40,10 +38,9 @@ export function createBreakpointWatcher(
   const backlog: Backlog = { context, stopAt, waiting: [], checking: null, nextReport: 0 }
   const { waiting } = backlog
   return {
-    load: () => load(context),
     onSteps(before, steps) {
       if (!breakpointState.isLooking()) return
-      if (backlog.checking !== null || !breakpointState.isLoaded()) {
+      if (backlog.checking !== null) {
         const isTooMuch = heldOf(waiting) + steps.length > maxHeld
         const until = before.count + steps.length
         return wait(backlog, { before, until, steps: isTooMuch ? null : steps })
@@ -84,10 +81,6 @@ interface Backlog {
   nextReport: number
 }
 
-function load({ breakpointState }: DebuggerContext) {
-  return Promise.all([import('./breakpoint-catch-up'), breakpointState.load()])
-}
-
 function check({ context, stopAt }: Backlog, before: World, step: RecordedStep): void {
   const hit = context.breakpointState.hitNow(before, step)
   if (hit !== null) stopAt(step.event, hit)
@@ -121,7 +114,6 @@ async function catchUp(backlog: Backlog): Promise<void> {
   const { context, waiting } = backlog
   backlog.nextReport = performance.now() + reportMs
   try {
-    const [{ checkWaiting }] = await load(context)
     await checkWaiting({
       context,
       waiting,

@@ -6,12 +6,11 @@ import type { DebuggerContext } from '../debugger-context'
 import { actInPast, fork, move } from './act-in-past'
 import { createTravel, type Travel } from './go-to'
 import { pauseAt, rewindIfAtPause } from './pause-at'
+import { runBackUntil } from './run-back'
 import { resume, runUntil } from './run-until'
 import { nextStep, previousStep, type Playing } from './story-moves'
 
-/**
- * All moves through time. Loaded at the first one, since most of a visit happens in the present.
- */
+/** All moves through time. */
 export interface Moves
   extends
     Omit<Travel, 'hold'>,
@@ -99,8 +98,7 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     resume: () => run(() => resume(context, travel)),
     settled: () => queue.run(async () => {}),
     runUntil: (breakpoint) => run(() => runUntil(context, travel, breakpoint)),
-    runBackUntil: (breakpoint) =>
-      run(async () => (await import('./run-back')).runBackUntil(context, travel, breakpoint)),
+    runBackUntil: (breakpoint) => run(() => runBackUntil(context, travel, breakpoint)),
   }
 }
 

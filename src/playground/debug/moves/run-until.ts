@@ -22,7 +22,6 @@ export async function runUntil(
   const why = whyNever(breakpoint)
   if (why !== null) throw new RequestError(why)
   await travel.ensurePaused()
-  await breakpointState.load()
   const disarm = breakpointState.arm(breakpoint, context.tree.last(context.live()).count)
   try {
     await context.work('Running on', async (report) => {

@@ -22,11 +22,7 @@ export interface TimeStopper {
   settled(): Promise<void>
 }
 
-/** `loadMoves` loads the code that shows a past moment. */
-export function createTimeStopper(
-  context: DebuggerContext,
-  loadMoves: () => Promise<Moves>,
-): TimeStopper {
+export function createTimeStopper(context: DebuggerContext, moves: Moves): TimeStopper {
   const { cluster, tree, breakpointState } = context
   const watcher = createBreakpointWatcher(context, stopAt)
   /**
@@ -57,11 +53,10 @@ export function createTimeStopper(
   async function showMoment(stop: Stop, isPresent: boolean): Promise<void> {
     const live = context.live()
     if (context.isRunning()) await cluster.request({ type: 'pause' })
-    const { goTo } = await loadMoves()
     // The user may have moved on in the meantime, or an earlier hit was found.
     if (context.state().stop !== stop) return
     context.change({ pausedAt: isPresent ? stop.event : null })
-    await goTo(stop.event, live)
+    await moves.goTo(stop.event, live)
   }
 
   return {
@@ -86,16 +81,11 @@ export function createTimeStopper(
     setBreakpoints(breakpoints) {
       breakpointState.set(breakpoints, tree.last(context.live()).count)
       if (!breakpointState.isLooking()) watcher.forget()
-      if (breakpoints.some(({ breakpoint }) => breakpoint.type !== 'violation'))
-        watcher.load().catch(ignoreLoadError)
       context.change({ breakpoints, unread: 0 })
     },
     settled: watcher.settled,
   }
 }
-
-/** It is loaded again when it is needed. */
-function ignoreLoadError(): void {}
 
 /** The run ended in the meantime. */
 function ignoreEndedRun(): void {}

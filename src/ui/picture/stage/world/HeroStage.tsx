@@ -3,19 +3,15 @@ import { useMemo } from 'react'
 import { serverId } from '../../../../core/raft/index'
 import { Notes } from '../../layout/Notes'
 import { Links } from '../../links/Links'
-import { Region, lazy } from '../../../parts/Region'
 import { roleWord, serverView } from '../../../parts/server/server-view'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { ServerLabel } from '../server/ServerLabel'
 import { FixedServers } from '../server/ServerNode'
 import { StageFrame } from '../StageFrame'
+import { MiniLog } from './MiniLog'
+import { BusyLinks, HeroFlights } from './Traffic'
 import { worldRing } from './world-ring'
-
-// No message is sent before the first election timeout, and no command either.
-const BusyLinks = lazy(async () => (await import('./Traffic')).BusyLinks)
-const Flights = lazy(async () => (await import('./Traffic')).HeroFlights)
-const MiniLog = lazy(async () => (await import('./MiniLog')).MiniLog)
 
 /** The stage of the first page: the cluster as a picture, without anything to move. It does without React Flow. */
 export function HeroStage() {
@@ -24,9 +20,7 @@ export function HeroStage() {
   const servers = useFrameStore(ring, (model) => model.servers)
   return (
     <StageFrame ring={ring} isOnSlide={false}>
-      <Region name="The traffic" isSmall>
-        <BusyLinks />
-      </Region>
+      <BusyLinks />
       <Links />
       <FixedServers />
       <Notes>
@@ -34,9 +28,7 @@ export function HeroStage() {
           <Label key={id} id={id} />
         ))}
       </Notes>
-      <Region name="The messages" isSmall>
-        <Flights />
-      </Region>
+      <HeroFlights />
     </StageFrame>
   )
 }
@@ -49,9 +41,7 @@ function Label({ id }: { readonly id: string }) {
   })
   return (
     <ServerLabel id={id} word={word}>
-      <Region name="The log" isSmall>
-        <MiniLog server={id} />
-      </Region>
+      <MiniLog server={id} />
     </ServerLabel>
   )
 }
