@@ -23,7 +23,7 @@ for (const viewport of [
       for (let step = 1; step <= story.steps; step++) {
         await learn.expectStep(story.say(step))
         expect(await learn.slide.innerText()).not.toMatch(
-          /[a-z](Index|Term|Id)\b|no-op|session|[Cc]hapter/u,
+          /AppendEntries|RequestVote|[a-z](Index|Term|Id)\b|no-op|session|[Cc]hapter/u,
         )
         for (const part of [learn.text, learn.next, view.button('Try it')])
           await expect(part).toBeInViewport({ ratio: 0.99 })

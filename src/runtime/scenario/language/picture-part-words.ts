@@ -9,6 +9,7 @@ export const picturePartWords: Readonly<Record<PicturePart, string>> = {
   timers: 'the election timers',
   links: 'the links between the servers',
   messages: 'the messages that are still in flight when the step has been played',
+  names: 'the names of messages, such as RequestVote; without them, messages have plain words',
   commit: 'which entries are committed',
   values: 'the values in the state machines',
   members: 'the voters',

@@ -6,6 +6,7 @@ const usual = [
   'timers',
   'links',
   'messages',
+  'names',
   'commit',
   'values',
   'members',

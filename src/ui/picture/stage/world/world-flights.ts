@@ -73,8 +73,8 @@ export function createTraffic(
       const flights = drawnFlights(world, perMille)
       const most = size.height < lowStage ? maxNamed.onLowStage : maxNamed.usual
       // A lesson that was made from a run has the sandbox's plain words.
-      const isNamed =
-        isOnSlide && spec.kind !== 'recordedLesson' && perMille === 0 && flights.length <= most
+      const hasNames = spec.parts.has('names') && spec.kind !== 'recordedLesson'
+      const isNamed = isOnSlide && hasNames && perMille === 0 && flights.length <= most
       for (const id of quiet.keys()) if (!flights.some((each) => each.id === id)) quiet.delete(id)
       return flights.map((flight) => {
         if (!quiet.has(flight.id)) quiet.set(flight.id, isQuiet(flight, world))
