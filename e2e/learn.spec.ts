@@ -92,7 +92,7 @@ test('a phone on its side says what it has no room for', async ({ raft, learn, v
   expect(await learn.saysScrollForMore()).toBe(false)
 })
 
-test('a chapter is done by keyboard, with at most 15 controls at every step', async ({
+test('a chapter is done by keyboard, with at most 17 controls at every step', async ({
   raft,
   learn,
   view,

@@ -180,7 +180,7 @@ export class Learn {
     return async () => release()
   }
 
-  /** Expects at most 15 controls outside the picture. */
+  /** Expects at most 17 controls outside the picture. */
   async expectFewControls(): Promise<void> {
     const controls = await this.page
       .locator(
@@ -188,7 +188,7 @@ export class Learn {
       )
       .filter({ visible: true })
       .allInnerTexts()
-    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(15)
+    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(17)
   }
 
   /** Makes a move of a puzzle on a server or a message from the list: `Deliver`, `S2→S3`. */

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+
 import { describe, expect, it } from 'vitest'
 
 import { practiceText } from '../practice/practice-text'
@@ -128,6 +130,8 @@ describe('the core', () => {
 
   it('takes just under three hours, with its puzzles, practice and the test', async () => {
     const total = (await Promise.all(path.map(minutesFor))).reduce((sum, each) => sum + each)
+    const page = readFileSync('src/ui/course/pages/LearnPage.tsx', 'utf8')
+    expect(page.replaceAll(/\s+/gu, ' ')).toContain('just under three hours')
     expect(total).toBeLessThan(3 * 60)
     expect(total).toBeGreaterThan(3 * 60 - 15)
   })

@@ -21,7 +21,7 @@ import { createSimulation, headerOf } from '../../runtime/sim/simulation'
 import { loadPut } from './facts/load-put'
 import { drawnRun } from '../testing/drawn-run'
 import { checkStory } from '../testing/false-claims'
-import { foldPlot } from './timeline/fold-plot'
+import { lastPlot } from './timeline/read-plot'
 import { extendTimeline, newTimeline } from './timeline/timeline'
 import { storyOf } from './story'
 import type { StoryStep } from './story-step'
@@ -46,7 +46,7 @@ function simulate(change: Partial<RaftOptions> = {}, keepsSteps = false) {
       const recorded = { ...step, event: step.applied.world.count }
       if (keepsSteps) steps.push(recorded)
       timeline = extendTimeline(timeline, recorded)
-      foldPlot(timeline.plot)
+      lastPlot(timeline.plot)
     },
   })
   /** Sends two writes a second. */

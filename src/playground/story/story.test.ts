@@ -16,7 +16,7 @@ import { openDebugger } from '../debug/open-debugger'
 import { countsOf, total } from './plot/episodes'
 import { openLink } from '../sharing/share-run'
 import { linkedRun } from '../testing/linked-run'
-import { foldPlot } from './timeline/fold-plot'
+import { lastPlot } from './timeline/read-plot'
 import {
   eventTimeOf,
   extendTimeline,
@@ -108,7 +108,7 @@ describe('the story of a partition with a write on each side', () => {
   it('is the same array through heartbeats and retries', () => {
     expect(storyAt(1225)).toBe(storyAt(623))
     expect(storyAt(-1)).toBe(storyAt(1253))
-    expect(foldPlot(at(timelines, 1800).plot) === foldPlot(at(timelines, 1300).plot)).toBe(true)
+    expect(lastPlot(at(timelines, 1800).plot) === lastPlot(at(timelines, 1300).plot)).toBe(true)
   })
 
   it('is the same in a branch, wherever that begins', () => {
@@ -791,7 +791,7 @@ settle`)
       'S2 restarts',
       'S3 is removed',
     ])
-    expect(total(foldPlot(timeline.plot).episodes.map(countsOf)).changes).toBe(1)
+    expect(total(lastPlot(timeline.plot).episodes.map(countsOf)).changes).toBe(1)
   })
 
   it.each(['', '; remove S4; settle'])(

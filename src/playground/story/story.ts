@@ -1,7 +1,7 @@
 import { count } from '../../core/explain/words'
 import type { Fact } from './facts/fact'
 import type { Episode, Episodes } from './plot/episodes'
-import { foldPlot } from './timeline/fold-plot'
+import { lastPlot } from './timeline/read-plot'
 import type { Violation } from './timeline/mark'
 import type { Timeline } from './timeline/timeline-data'
 import { commandWords, sumWords } from './command-words'
@@ -55,7 +55,7 @@ export function storyOf({
   violations,
   mistakes,
 }: Pick<Timeline, 'plot' | 'violations' | 'mistakes'>): readonly StoryStep[] {
-  const { episodes, loose: allLoose } = foldPlot(plot)
+  const { episodes, loose: allLoose } = lastPlot(plot)
   const last = episodes.at(-1)
   const loose = last !== undefined && isUnderWay(last) ? allLoose : null
   const cached = stories.get(episodes)

@@ -1,6 +1,6 @@
 import { append, emptyList } from '../../core/lib/persistent-list'
 import type { Stretch, TimelineMark } from '../../playground/story/timeline/mark'
-import { noPlot } from '../../playground/story/timeline/lazy-plot'
+import { noPlot } from '../../playground/story/timeline/plot-versions'
 import type { Timeline } from '../../playground/story/timeline/timeline-data'
 import { unobserved, type TraceRun } from '../../judge/trace-run/trace-run'
 

@@ -3,7 +3,7 @@ import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import type { Selection } from '../../../runtime/recording/shared-run'
 import type { Fact } from '../../story/facts/fact'
-import { lastFact } from '../../story/timeline/fold-plot'
+import { lastFact } from '../../story/timeline/read-plot'
 import type { Timeline } from '../../story/timeline/timeline-data'
 
 /** The event at which something that is selected became what it is in a world. Null if the story has no fact about it. */

@@ -14,7 +14,6 @@ import { isTooLong } from '../../../runtime/scenario/language/words'
 import { recordingLines, replayTo } from '../../../runtime/scenario/run/recording'
 import { inDetail, storyOf } from '../../story/story'
 import type { StoryStep } from '../../story/story-step'
-import { foldPlot } from '../../story/timeline/fold-plot'
 import { extendTimeline, newTimeline, withViolation } from '../../story/timeline/timeline'
 import type { Timeline } from '../../story/timeline/timeline-data'
 import { headLines, openingLine, sayLine, stepLines } from './lesson-lines'
@@ -83,8 +82,6 @@ export function* storyOfRun(
   let timeline = newTimeline(fold.world())
   for (const [i, record] of run.records.entries()) {
     timeline = extendTimeline(timeline, fold.add(record))
-    // Otherwise the story would fold all events at once, and keep their worlds until then.
-    foldPlot(timeline.plot)
     yield i / run.records.length
   }
   for (const violation of fold.violations())

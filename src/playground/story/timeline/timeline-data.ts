@@ -1,5 +1,5 @@
 import type { List } from '../../../core/lib/persistent-list'
-import type { PlotVersions } from './lazy-plot'
+import type { PlotVersions } from './plot-versions'
 import type { MistakeMark, Stretch, TimelineMark, Violation } from './mark'
 
 /**

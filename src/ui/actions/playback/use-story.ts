@@ -1,7 +1,7 @@
 import type { DebugState } from '../../../playground/debug/debugger'
 import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
 import type { StoryStep, Subject } from '../../../playground/story/story-step'
-import { plotUntil } from '../../../playground/story/timeline/lazy-plot'
+import { plotUntil } from '../../../playground/story/timeline/plot-versions'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'

@@ -34,8 +34,8 @@ export function LearnPage() {
       <h1>Learn how Raft works</h1>
       <p className={styles.intro}>
         Raft lets several computers act as one that doesn’t fail when one of them does. One short
-        story gives you the idea. The numbered chapters start from nothing, and take about three and
-        a half hours with their puzzles, practice and the test. Plan three sittings, with breaks
+        story gives you the idea. The numbered chapters start from nothing, and take just under
+        three hours with their puzzles, practice and the test. Plan three sittings, with breaks
         after chapters {breaks.join(' and ')}. You predict what happens, then watch real servers do
         it.
       </p>

@@ -11,7 +11,7 @@ import {
   type ExplainedHistory,
 } from '../../../judge/linearizability/explain-history'
 import { flatHistory } from '../../../judge/linearizability/history'
-import { noPlot } from '../../../playground/story/timeline/lazy-plot'
+import { noPlot } from '../../../playground/story/timeline/plot-versions'
 import { extendTimeline, newTimeline } from '../../../playground/story/timeline/timeline'
 import { count } from '../../../core/explain/words'
 import { emptyMap } from '../../../core/lib/persistent-map'

@@ -2,10 +2,10 @@ import { at } from '../../../core/lib/persistent-list'
 import type { Fact } from '../facts/fact'
 import { emptyPlot, type Plot } from '../plot/plot'
 import { between, countThrough, lastOf } from './event-list'
-import type { PlotVersions } from './lazy-plot'
+import type { PlotVersions } from './plot-versions'
 
 /** The plot after the last event. */
-export function foldPlot(versions: PlotVersions): Plot {
+export function lastPlot(versions: PlotVersions): Plot {
   return lastOf(versions)?.plot ?? emptyPlot
 }
 
