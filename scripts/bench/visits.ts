@@ -12,7 +12,11 @@ const pastRun = ['[data-testid=playback][data-state=past]', 'button[data-server]
 /** The user can act once the app has drawn all that `ready` selects. */
 const visits = {
   'first page': { hash: '', ready: ['button[data-status=up]'], budgetKb: 430 },
-  demo: { hash: '#/demo/election', ready: pastRun, budgetKb: 510 },
+  demo: {
+    hash: '#/demo/election',
+    ready: ['[data-link-title]', '[data-testid=sentence]', 'button[data-server]'],
+    budgetKb: 510,
+  },
   lesson: {
     hash: '#/learn/figure-8/4',
     ready: ['[data-testid=lesson-text]:not(:empty)', 'button[data-server]'],
