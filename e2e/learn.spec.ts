@@ -343,9 +343,7 @@ test('a puzzle is solved in the picture, over a reload, and remembered', async (
   await expect(view.caption).toContainText('Solved.')
   expect(await view.axe()).toEqual([])
   await learn.all.click()
-  await expect(
-    raft.page.getByRole('link', { name: lessonFile('two-leaders').title }).locator('..'),
-  ).toContainText('done')
+  await expect(learn.extra(lessonFile('two-leaders').title)).toContainText('done')
 })
 
 test('a puzzle takes a move during a motion, and returns to its moves after time has run', async ({

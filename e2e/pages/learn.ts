@@ -180,6 +180,11 @@ export class Learn {
     return async () => release()
   }
 
+  /** A lesson beside the path, with its mark. */
+  extra(title: string): Locator {
+    return this.page.getByRole('link', { name: title }).locator('..')
+  }
+
   /** Expects at most 17 controls outside the picture. */
   async expectFewControls(): Promise<void> {
     const controls = await this.page

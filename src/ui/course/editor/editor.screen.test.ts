@@ -22,14 +22,14 @@ const canPlay = () => controls('Play as a lesson')[0]?.matches(':disabled') === 
 describe('the editor of lessons', () => {
   it('previews the step of its address, and keeps the last good text while there is an error', async () => {
     const app = await openSlides('#/edit/one-server/log')
-    await says(/^A writes x=2\./u)
+    await says(/^Client A writes x=2\./u)
     expect(editor().state.doc.toString()).toBe(courseText('one-server'))
     expect(state()).toBe('The preview shows the step that you type in.')
     expect([canPlay(), controls('Show the original').length]).toEqual([true, 0])
 
     type('cluster S1\nsya "Hello."')
     await sees('The text has 1 error. The preview waits.')
-    await says(/^A writes x=2\./u)
+    await says(/^Client A writes x=2\./u)
     expect(canPlay()).toBe(false)
     await app.press('Show the original')
     await waitFor(() => expect(editor().state.doc.toString()).toBe(courseText('one-server')))
@@ -39,7 +39,7 @@ describe('the editor of lessons', () => {
 
   it('folds a recording away until it is asked for, and shows its events', async () => {
     await openSlides('#/edit/one-server/log')
-    await says(/^A writes x=2\./u)
+    await says(/^Client A writes x=2\./u)
     const pieces = [
       'Y2ZgLGJkZGRkgABWNgYWZ0O9IvFqpaLU9MziktSi',
       'YtfEopxKJauSotLUWgYGmEp1VQZlBg5tAA',
