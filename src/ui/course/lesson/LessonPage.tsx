@@ -110,7 +110,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
     // In a lecture hall, the first press shows the answer and the next one goes on.
     if (isInHall && player.reveal()) return
     if (!isAtOptional && player.nextOrReveal()) return
-    if (another === undefined) position.setState({ step: ending })
+    if (another === undefined) player.finish()
     else openLesson(another.name)
   }
   const { content, puzzle, slidePlayer } = useLessonSlide(player, next)

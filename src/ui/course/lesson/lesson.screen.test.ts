@@ -351,6 +351,8 @@ describe('the course', () => {
     await app.press('Finish')
     await sees('You solved 1 of 1 question.')
     expect(app.viewStore.getState().lessonsDone).toContain('timing')
+    await app.press('Back')
+    await arrivesAt('#/learn/timing/longer-timeout')
     app.close()
     app = await openSlides('#/learn/timing/longer-timeout')
     await app.press('Go deeper')

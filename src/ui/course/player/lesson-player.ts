@@ -61,6 +61,8 @@ export class LessonPlayer<Played extends Playable = Lesson> {
   private clock: MotionClock | null = null
   /** Identifies the learner's turn at the servers. Null while the player moves them. */
   private turn: symbol | null = null
+  /** The step whose picture the closing slide has. The learner may finish before the optional steps. */
+  private lastStep: number | null = null
 
   constructor(lesson: Played, position: PositionStore, rehearsed: Rehearsal) {
     this.lesson = lesson
@@ -105,6 +107,12 @@ export class LessonPlayer<Played extends Playable = Lesson> {
   /** The same, but at the last step it shows the answer first. Returns false if nothing is left. */
   nextOrReveal(): boolean {
     return this.next() || this.reveal()
+  }
+
+  /** Goes from the step that is shown to the closing slide. */
+  finish(): void {
+    this.lastStep = this.index() + 1
+    this.position.setState({ step: ending })
   }
 
   previous(): void {
@@ -171,7 +179,9 @@ export class LessonPlayer<Played extends Playable = Lesson> {
   }
 
   private index(): number {
-    return Math.min(this.position.getState().step, this.lesson.steps.length) - 1
+    const { step } = this.position.getState()
+    const wanted = step === ending ? (this.lastStep ?? step) : step
+    return Math.min(wanted, this.lesson.steps.length) - 1
   }
 
   private supersede(clock: MotionClock | null): void {
