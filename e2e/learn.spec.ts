@@ -310,7 +310,7 @@ test('a slide announces another ending, and names the rules that it breaks', asy
   await expect(learn.text).toContainText('Back in time')
   await expect(view.text('Broken: Leader Completeness')).toBeInViewport()
   await learn.pressUntil('PageDown', 'The end.')
-  await learn.press('PageDown', lessonFile('safety-argument').say(1))
+  await learn.press('PageDown', lessonFile('possible-logs').say(1))
 })
 
 test('a puzzle is solved in the picture, over a reload, and remembered', async ({

@@ -133,6 +133,8 @@ export const test = base.extend<Options & Fixtures & Opened>({
   },
 
   hosting: async ({ context, baseURL }, provide) => {
+    // By default a page lists only 250 of the files that it has loaded.
+    await context.addInitScript(() => performance.setResourceTimingBufferSize(2000))
     await provide(new Hosting(context, baseURL ?? ''))
     // Requests may still be pending when a test ends.
     await context.unrouteAll({ behavior: 'ignoreErrors' })

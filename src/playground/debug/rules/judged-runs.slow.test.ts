@@ -4,7 +4,7 @@ import { rules } from '../../../judge/traces/rule-table'
 import type { RuleName } from '../../../judge/traces/verdict'
 import { createDice } from '../../../core/lib/dice'
 import type { Rules } from '../../../core/raft/index'
-import { chapters } from '../../../course/lesson/course'
+import { lessonFiles } from '../../../course/lesson/course'
 import {
   fuzzerTraces,
   raftMessagesIn,
@@ -98,6 +98,6 @@ describe('the judge notices a rule that is switched off', () => {
 })
 
 it("each of the judge's rules names a lesson of the course", () => {
-  const lessons = chapters.flatMap(({ files }) => files.map(({ name }) => name))
+  const lessons = lessonFiles.map(({ name }) => name)
   expect(Object.values(rules).filter(({ lesson }) => !lessons.includes(lesson))).toEqual([])
 })

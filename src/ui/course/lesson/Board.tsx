@@ -34,7 +34,7 @@ import styles from './Puzzle.module.css'
 import { pointShown } from '../player/lesson-run'
 import { restBefore, restMs, type MotionClock } from '../player/pace'
 import type { QueuedMove } from '../player/use-move-queue'
-import { boardProgress, readRun } from '../player/puzzle-attempt'
+import { boardProgress, isHarmDone, readRun } from '../player/puzzle-attempt'
 
 interface BoardProps {
   readonly puzzle: PuzzleState
@@ -272,7 +272,7 @@ function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly wo
   return <p>{useForeseen(choice, world)?.replace('If it runs', 'If its timer runs') ?? ' '}</p>
 }
 
-/** Delivers the oldest message until none is left, or the learner goes elsewhere. */
+/** Delivers the oldest message until none is left, or the learner goes elsewhere. Like the sandbox, it stops at broken safety. */
 async function deliverAll(
   cluster: Debugger,
   { getState }: ClusterStore,
@@ -286,7 +286,8 @@ async function deliverAll(
   let last = -1
   let branch: string | null = null
   for (;;) {
-    if ((await readRun(player, cluster)) === null) return
+    const run = await readRun(player, cluster)
+    if (run === null || isHarmDone(goal, run)) return
     const { world } = getState()
     // Going back in time leads to an earlier event. The first delivery may begin a branch.
     if (world === null || world.count <= last) return

@@ -162,6 +162,11 @@ export function boardProgress(goal: Goal, { start, steps }: PlayedRun): Progress
   return progressIn(goal, start, steps, steps.length - 1)
 }
 
+/** Whether the goal is reached with safety broken, which no later move can undo. */
+export function isHarmDone(goal: Goal, { start, steps }: PlayedRun): boolean {
+  return progressIn(goal, start, steps, Infinity).isReached
+}
+
 function progressOf(lesson: Lesson, goal: Goal, run: PlayedRun): BoardProgress {
   const { start: world, steps } = run
   const progress = boardProgress(goal, run)
