@@ -279,6 +279,11 @@ describe('in detail', () => {
     expect(story.filter(({ kind }) => kind === 'fault')).toHaveLength(1)
   })
 
+  it('an interrupted election tells once that its candidate asks for votes', async () => {
+    const story = await storyAfter('crash S1; timeout S2; crash S5')
+    expect(sentences(inDetail(story)).filter((each) => each.includes('asks'))).toHaveLength(1)
+  })
+
   it('a write that is under way keeps the substeps that it has interrupted', async () => {
     const story = await storyAfter('put A x=1 @S1; deliver AE; put B y=2 @S1')
     expect(sentences(inDetail(story)).at(-2)).toMatch(/have stored x=1/u)

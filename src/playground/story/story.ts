@@ -158,8 +158,10 @@ function interruptedSubsteps({ interrupted, from }: Episode): readonly Substep[]
   if (interrupted === null) return []
   const { episode, loose } = interrupted
   const { kind, subject } = stepOf(episode)
+  // An election's own sentence has said that its candidates ask for votes.
+  const news = loose.filter((fact) => fact.type !== 'detail' || fact.detail.type !== 'requestsSent')
   const substeps: readonly Substep[] = isUnderWay(episode)
-    ? substepsSoFar(episode, loose).map((each) => ({ ...each, kind, subject }))
+    ? substepsSoFar(episode, news).map((each) => ({ ...each, kind, subject }))
     : repairSubsteps(loose).map((each) => ({ ...each, kind: 'repair', subject: undefined }))
   return substeps.filter(({ event }) => episode.event < event && event < from)
 }
