@@ -72,7 +72,7 @@ describe('a puzzle', () => {
     await pressWhenFree(app, 'Deliver everything (2)')
     await sees('Solved.')
     expect(controls('Your solution')[0]?.getAttribute('href')).toContain(
-      'moves=c1-r1-t3-d31-d32-d13-d23-d31-d32-d13-d23&',
+      'moves=c1-r1-t3-d31-d32-d13&',
     )
   })
 
