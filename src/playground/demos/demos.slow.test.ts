@@ -48,6 +48,6 @@ it('a leader goes back for the follower whose refusal was told', async () => {
 
 it('a write that a crash interrupts tells once who has stored it', async () => {
   expect((await sentencesOf('leader-crash')).filter((each) => /stored x=2/u.test(each))).toEqual([
-    'S2 and S3 have stored x=2, and tell S1 so.',
+    'S2 and S3 have x=2 on disk, and tell S1 so.',
   ])
 })

@@ -214,7 +214,7 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   )
   const holders = serversOf(stored)
   const tell = holders.length === 1 ? 'tells' : 'tell'
-  const has = `${doing(holders, 'has', 'have')} stored ${name}, and ${tell} ${server} so.`
+  const has = `${doing(holders, 'has', 'have')} ${name} on disk, and ${tell} ${server} so.`
   // A step that ends before the commit counts the copies itself.
   const goesOn = command.committedAt !== null || episode.event === notEnded
   if (command.obstacle === null && goesOn) add(stored.at(-1), 'The followers store it', has)

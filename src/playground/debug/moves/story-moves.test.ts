@@ -18,6 +18,8 @@ function branch(): Branch {
 
 const story = () => storyOf(branch().timeline)
 const shown = () => debug.state().moment?.event ?? branch().length
+const shownTitle = () => inDetail(story()).findLast(({ event }) => event <= shown())?.title
+const client = { client: 'A', serial: 1 }
 
 async function steps(count: number): Promise<void> {
   for (let i = 0; i < count; i++) await debug.request({ type: 'step' })
@@ -64,26 +66,33 @@ describe('after the last step', () => {
     expect(debug.state()).toMatchObject({ moment: null, ranOn: { hasStep: true } })
   })
 
-  it('runs on in detail through the copies of a write, and never goes back', async () => {
-    const put = { type: 'put', key: 'y', value: '2', server: s1, mode: null } as const
-    await debug.request({ ...put, as: { client: 'A', serial: 1 } })
-    await debug.move('nextSubstep')
-    expect(debug.state().moment).toBeNull()
-    expect(story().at(-1)?.sentence).toMatch(/^y=2 is in the logs of 2 of 3 servers/u)
-    expect(inDetail(story()).at(-1)?.title).toBe('The followers store it')
-  })
-
-  it('runs on in detail through the substeps of an election, and never goes back', async () => {
-    await debug.request({ type: 'crash', server: s1, fault: null })
-    const told = []
-    for (let presses = 0; presses < 3; presses++) {
-      await debug.move('nextSubstep')
-      expect(debug.state().moment).toBeNull()
-      told.push(inDetail(story()).at(-1))
-    }
-    const titles = told.map((each) => each?.title)
-    expect(told[0]?.sentence).toMatch(/^S2 times out\. It begins term 2/u)
-    expect(titles).toEqual(['S2 asks for votes', 'The voters answer', 'S2 has a majority'])
+  describe.each([
+    {
+      name: 'a write',
+      request: { type: 'put', key: 'y', value: '2', server: s1, mode: null, as: client },
+      // This client has no session.
+      titles: ['The followers store it', 'put y=2 is committed, but not executed'],
+    },
+    {
+      name: 'an election',
+      request: { type: 'crash', server: s1, fault: null },
+      titles: ['S2 begins term 2', 'S2 asks for votes', 'The voters answer', 'S2 has a majority'],
+    },
+  ] as const)('in $name', ({ request, titles }) => {
+    it('runs on in detail to each substep once, and Back stops at the same events', async () => {
+      await debug.request(request)
+      const stops = []
+      while (stops.length < titles.length) {
+        await debug.move('nextSubstep')
+        stops.push({ event: shown(), title: shownTitle() })
+      }
+      expect(stops.map(({ title }) => title)).toEqual(titles)
+      for (const stop of stops.slice(0, -1).toReversed()) {
+        await debug.move('previousSubstep')
+        expect({ event: shown(), title: shownTitle() }).toEqual(stop)
+      }
+      expect(debug.state().branches).toHaveLength(1)
+    })
   })
 
   it('tells a leader’s end with the votes, and does not tell the timeout again', async () => {
@@ -99,8 +108,6 @@ describe('after the last step', () => {
   })
 
   describe('in a repair, whose substeps are known only with its step,', () => {
-    const shownTitle = () => inDetail(story()).findLast(({ event }) => event <= shown())?.title
-
     beforeEach(async () => {
       const put = { type: 'put', key: 'y', value: '2', server: s1, mode: null } as const
       await debug.request({ type: 'crash', server: s2, fault: null })

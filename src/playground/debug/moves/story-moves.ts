@@ -34,32 +34,37 @@ export async function nextStep(
 ): Promise<void> {
   const { count } = context.shownWorld()
   const step = shownStory(context, isDetailed).find(({ event }) => event > count)
-  if (step !== undefined) return goToStep(context, travel, step, playing)
-  if (context.state().shown !== context.live()) return
-  travel.backToPresent()
-  // The user has looked back while time went on.
-  if (context.isRunning()) return
-  await (isDetailed ? runOnToSubstep(context, travel, playing) : runOn(context, false))
+  const isLive = context.state().shown === context.live()
+  if (step === undefined && isLive) travel.backToPresent()
+  // If time goes on, the user has only looked back.
+  const canRunOn = isLive && !context.isRunning()
+  if (canRunOn && isDetailed && (step === undefined || mayStillGrow(context, count)))
+    await runOnToSubstep(context, travel, playing)
+  else if (step !== undefined) await goToStep(context, travel, step, playing)
+  else if (canRunOn) await runOn(context, false)
+}
+
+/** Whether the first substep after an event is the latest of a step under way. More voters or followers may join it. */
+function mayStillGrow(context: DebuggerContext, after: number): boolean {
+  const isUnderWay = shownStory(context, false).at(-1)?.isUnderWay === true
+  return isUnderWay && shownStory(context, true).filter(({ event }) => event > after).length < 2
 }
 
 /**
- * Some substeps are known only with their step, such as those of a repair. So the view stays while the servers run on,
- * and then goes to the first new one. A request there drops the events after it.
+ * A substep is complete only once the next one has begun, and those of a repair are known only with their step. So the
+ * view stays while the servers run on, and then goes to the first new one. A request there drops the events after it.
  */
 async function runOnToSubstep(
   context: DebuggerContext,
   travel: Travel,
   playing: Playing | null,
 ): Promise<void> {
-  await travel.hold()
+  if (context.state().moment === null) await travel.hold()
   const { count } = context.shownWorld()
   await runOn(context, true)
   const { moment, stop } = context.state()
   if (moment?.event !== count) return
-  const news = shownStory(context, true).filter(({ event }) => event > count)
-  // The latest substep of a step that is under way tells all that has happened with it.
-  const isUnderWay = shownStory(context, false).at(-1)?.isUnderWay === true
-  const [next, ...later] = isUnderWay ? news.slice(-1) : news
+  const [next, ...later] = shownStory(context, true).filter(({ event }) => event > count)
   if (stop === null && next !== undefined) await goToStep(context, travel, next, playing)
   if (playing?.cut !== 'leave' && (stop !== null || later.length === 0)) travel.backToPresent()
 }
@@ -144,6 +149,7 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
   const told = shownStory(context, isDetailed).at(-1)
   // A step that only grows, such as an election with one more vote, is not new until it says something else.
   const hasStep = () => {
+    if (isDetailed && mayStillGrow(context, start.count)) return false
     const last = shownStory(context, isDetailed).at(-1)
     return last?.key !== told?.key || last?.title !== told?.title
   }
