@@ -47,7 +47,13 @@ it('a leader goes back for the follower whose refusal was told', async () => {
 })
 
 it('a write that a crash interrupts tells once who has stored it', async () => {
-  expect((await sentencesOf('leader-crash')).filter((each) => /stored x=2/u.test(each))).toEqual([
+  expect((await sentencesOf('leader-crash')).filter((each) => /x=2 on disk/u.test(each))).toEqual([
     'S2 and S3 have x=2 on disk, and tell S1 so.',
   ])
+})
+
+it('a write that begins before an earlier step has ended is told from its beginning', async () => {
+  expect((await sentencesOf('leader-crash')).join(' ')).toMatch(
+    /S2 appends y=3 .* together with a newer entry\./u,
+  )
 })

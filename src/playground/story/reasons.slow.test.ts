@@ -286,7 +286,7 @@ describe('in detail', () => {
 
   it('a write that is under way keeps the substeps that it has interrupted', async () => {
     const story = await storyAfter('put A x=1 @S1; deliver AE; put B y=2 @S1')
-    expect(sentences(inDetail(story)).at(-2)).toMatch(/have stored x=1/u)
+    expect(sentences(inDetail(story)).at(-2)).toMatch(/have x=1 on disk/u)
   })
 
   it('a server that has its pre-votes is not said to time out again', async () => {

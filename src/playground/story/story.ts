@@ -72,10 +72,23 @@ export function storyOf({
     const marks = step.kind === 'replacement' && { changesFrom: step.from }
     return { ...step, ...marks, from: earliest }
   })
-  const marked = mistakes.reduce(withMistake, told)
+  const marked = mistakes.reduce<readonly StoryStep[]>(withMistake, told.map(withOverlap))
   const steps = last && loose ? withStepUnderWay(marked, last, loose) : marked
   stories.set(episodes, { violations, mistakes, loose, steps })
   return steps
+}
+
+/** A step also has the substeps of the next one that come before its own moment, as when two writes overlap. */
+function withOverlap(step: StoryStep, i: number, steps: readonly StoryStep[]): StoryStep {
+  const next = steps[i + 1]
+  // A heal is told at the step-down that follows it, and its other effects must not come first.
+  if (next === undefined || step.kind === 'repair') return step
+  const own = step.substeps ?? []
+  const earlier = (next.substeps ?? [])
+    .filter(({ event }) => event < step.event && own.every((each) => each.event !== event))
+    .map((each) => ({ kind: next.kind, subject: next.subject, ...each }))
+  if (earlier.length === 0) return step
+  return { ...step, substeps: [...own, ...earlier].toSorted((a, b) => a.event - b.event) }
 }
 
 /** Gives the last step the substeps that it has so far, so that Next tells them while they happen. */
