@@ -93,8 +93,8 @@ export interface Mistake {
 /** The result of replaying a run without one of its inputs. */
 export interface ReplayReport {
   readonly without: string
-  /** Whether the event was a mistake, and was repeated without it. */
-  readonly isMended?: true
+  /** If the event was a mistake, and was repeated without it: what has happened in its place. */
+  readonly instead: string | null
   readonly replayed: number
   /** One sentence for each thing that could not be repeated. */
   readonly skipped: readonly string[]

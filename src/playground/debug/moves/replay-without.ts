@@ -3,9 +3,9 @@ import { entries } from '../../../core/lib/persistent-map'
 import { isServer, lossOnDelivery } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
 import { micros, type Micros } from '../../../core/raft/index'
-import { apply } from '../../../core/world/apply'
 import type { WorldRecord } from '../../../core/world/record'
-import type { RecordedStep } from '../../../core/world/recorded-step'
+import { ruleWords } from '../../../core/raft/rule-table'
+import { recordedStep, type RecordedStep } from '../../../core/world/recorded-step'
 import type { ReplayedStep } from '../../../core/world/replay'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
@@ -42,13 +42,17 @@ export function* replayWithout(orders: ReplayOrders): Generator<number, Replayed
   const { left, later, before, mistake, isStopped } = orders
   const records: WorldRecord[] = []
   const skipped: string[] = []
+  /** What has come of the mistake's own event. */
+  const mended: RecordedStep[] = []
   let world = before
   let replayed = 0
   const skippedTime = left.record.type === 'advance' ? left.applied.world.at - before.at : 0
 
-  function add(record: WorldRecord): void {
+  function add(record: WorldRecord): RecordedStep {
+    const added = recordedStep(world, record)
     records.push(record)
-    world = apply(world, record).world
+    world = added.applied.world
+    return added
   }
 
   function repeat(step: ReplayedStep, recordsOf: typeof repeatRecord): void {
@@ -62,7 +66,8 @@ export function* replayWithout(orders: ReplayOrders): Generator<number, Replayed
     const { perMille } = applied.world
     // A fork pauses time without a record.
     if (record.type !== 'speed' && perMille !== world.perMille) add({ type: 'speed', perMille, at })
-    for (const each of recordsOf({ step, world, at, skip })) add(each)
+    const repeated = recordsOf({ step, world, at, skip }).map(add)
+    if (event === mistake?.event) mended.push(...repeated)
     if (step.event > left.event && skipped.length === known && choicesIn(step).length > 0)
       replayed++
     for (;;) {
@@ -100,11 +105,16 @@ export function* replayWithout(orders: ReplayOrders): Generator<number, Replayed
   }
   const told = later.find(({ event }) => event === mistake?.event) ?? left
   const without = describeStep(told) || `Event ${told.event}.`
-  return {
-    records,
-    world,
-    report: { without, replayed, skipped, ...(mistake && { isMended: true }) },
-  }
+  const instead = mistake === undefined ? null : insteadText(mistake, without, mended)
+  return { records, world, report: { without, instead, replayed, skipped } }
+}
+
+/** Some rules change nothing that a sentence tells, such as when an answer leaves. Then the rule is quoted. */
+function insteadText({ rule }: Mistake, without: string, mended: readonly RecordedStep[]): string {
+  const told = mended.map(describeStep).join(' ') || 'This event does not happen.'
+  return told === without && rule !== null
+    ? `${told} It follows the rule “${ruleWords[rule].text}”.`
+    : told
 }
 
 /** The end of a write, or the crash after a failed one, for which the first run has no record. */

@@ -78,6 +78,17 @@ describe('Figure 8 without its rule', () => {
   })
 })
 
+it.each(rules)('a replay with %s on is safe, and says what happens instead', async (rule) => {
+  const cluster = await ran(ruleScenarios(rule).off)
+  const links = await chainOfSymptom(cluster, ruleWords[rule].protects)
+  const mistake = links.at(-1)?.mistake ?? expect.unreachable()
+  await cluster.replayWithout(mistake.from, mistake)
+  const { without, instead } = cluster.state().report ?? expect.unreachable()
+  expect(shownBranch(cluster.state()).violations).toEqual([])
+  expect(instead).toMatch(/^S\d /u)
+  expect(instead).not.toBe(without)
+})
+
 const elected = 'cluster S1 S2 S3\nready\ntimeout S1\n'
 
 it('a rule that is off is no mistake if the symptom does not depend on it', async () => {

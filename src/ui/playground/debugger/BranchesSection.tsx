@@ -211,11 +211,17 @@ function ReplayReportSection() {
   const { debugStore } = useStores()
   const report = useFrameStore(debugStore, (state) => state.report)
   if (report === null) return null
-  const { without, replayed, skipped } = report
+  const { without, instead, replayed, skipped } = report
   return (
     <Section title="Replay" note={`${replayed} done, ${skipped.length} skipped`}>
+      {instead !== null && (
+        <>
+          <p className="kicker">In this replay:</p>
+          <p className={styles.without}>{instead}</p>
+        </>
+      )}
       <p className="kicker">
-        {report.isMended ? 'Replayed without this mistake:' : 'The event to leave out:'}
+        {instead === null ? 'The event to leave out:' : 'In the first run, by mistake:'}
       </p>
       <p className={styles.without}>{without}</p>
       {skipped.length > 0 && <p className="kicker">First skipped: {skipped[0]}</p>}

@@ -111,7 +111,12 @@ describe('the panel of branches', () => {
   it('reports what a replay had to skip', async () => {
     const app = await open()
     app.debugStore.setState({
-      report: { without: 'S1 crashes.', replayed: 4, skipped: ['Restart S1.', 'Cut.', 'Stopped.'] },
+      report: {
+        without: 'S1 crashes.',
+        instead: null,
+        replayed: 4,
+        skipped: ['Restart S1.', 'Cut.', 'Stopped.'],
+      },
     })
     await sees(
       'Replay 4 done, 3 skipped The event to leave out: S1 crashes. First skipped: Restart S1. Last: Stopped.',

@@ -27,7 +27,9 @@ it('one click on the verdict leads to the mistake, and a replay with its rule is
   await becomes(() => mistake.getAttribute('aria-current'), 'step')
   await sees('Shown now')
   await user.click(replay ?? expect.unreachable())
-  await becomes(() => cluster.state().report?.isMended, true)
+  await sees(
+    'In this replay: S1 knows that S3 has all entries up to index 2 (§5.3). S1 may not commit index 2 yet',
+  )
   expect(shownBranch(cluster.state()).parent?.event).toBeGreaterThan(0)
   expect(shownBranch(cluster.state()).violations).toEqual([])
 })
