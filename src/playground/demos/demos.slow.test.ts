@@ -57,3 +57,16 @@ it('a write that begins before an earlier step has ended is told from its beginn
     /S2 appends y=3 .* together with a newer entry\./u,
   )
 })
+
+it.each(demos)(
+  'after a takeover in $name, the followers do not time out together',
+  async (demo) => {
+    const { substeps, worldAt } = await recordDemo(demo)
+    for (const { event } of substeps) {
+      const deadlines = Object.values(worldAt(event).servers).flatMap(({ server }) =>
+        server?.raft.role.type === 'follower' ? [server.raft.role.electionDeadline] : [],
+      )
+      expect(new Set(deadlines).size).toBe(deadlines.length)
+    }
+  },
+)
