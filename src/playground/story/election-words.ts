@@ -28,7 +28,9 @@ function outsidersText({ shown, end }: Election): string {
 function momentWords(election: Election): Words {
   const { end, candidacies } = election
   const term = Math.max(election.firstTerm, ...candidacies.map((each) => each.term))
-  const latest = candidacies.filter((each) => each.term === term)
+  const ofTerm = candidacies.filter((each) => each.term === term)
+  // A rival that has crashed asks no more.
+  const latest = ofTerm.filter(({ server }) => ofTerm.at(-1)?.ballots[server]?.type !== 'down')
   const isPreVote = latest.every((each) => each.isPreVote)
   const askers = latest.filter((each) => each.isPreVote === isPreVote)
   const servers = askers.map(({ server }) => server)

@@ -19,7 +19,7 @@ import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
 export function crashWords(episode: EpisodeOf<'crash'>): StepWords {
-  const { servers, leader, failure, fault } = episode
+  const { servers, leader, failure, fault, unsavedTerm } = episode
   const kind = 'fault'
   const crashes = doing(servers, 'crashes', 'crash')
   const subject = servers.length === 1 && leader !== null ? `The leader ${crashes}` : crashes
@@ -30,7 +30,11 @@ export function crashWords(episode: EpisodeOf<'crash'>): StepWords {
     const title = isHarmless ? crashes : `${crashes} with ${damage}`
     return { kind, title, sentence: `${subject}, and its disk ${damageText(fault)}.` }
   }
-  return { kind, title: subject, sentence: `${subject}. ${runningText(episode)}` }
+  const unsaved =
+    unsavedTerm === null || servers.length > 1
+      ? ''
+      : ` It had not finished writing term ${unsavedTerm} to its disk.`
+  return { kind, title: subject, sentence: `${subject}.${unsaved} ${runningText(episode)}` }
 }
 
 function runningText({ running, connected, areDisksWhole }: EpisodeOf<'crash'>): string {

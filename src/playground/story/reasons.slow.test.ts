@@ -38,6 +38,14 @@ it('a dropped copy is named, and so is its second sending', async () => {
   expect(story.at(-1)).toBe('S5 catches up: S1 sends it x=1, which it lacked.')
 })
 
+it('a candidate that crashes during its write loses its term, and asks no more', async () => {
+  const story = await told('crash S1; opt disk=hand; timeout S4; crash S4; timeout S2')
+  expect(story.slice(-2)).toEqual([
+    'S4 crashes. It had not finished writing term 2 to its disk. 3 of 5 servers still run, which is a majority.',
+    'S2 times out and asks for votes in term 2.',
+  ])
+})
+
 describe('a change of members', () => {
   it('is only in a log until it is committed', async () => {
     expect(await told('remove S4; part S1|S2,S3,S4,S5; settle')).toEqual([

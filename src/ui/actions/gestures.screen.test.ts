@@ -13,6 +13,7 @@ import { openStores } from '../parts/stores'
 import { offerOf, type Offer } from './action'
 import { activeFaults } from './active-faults'
 import { clusterActions } from './cluster-actions'
+import { shownStoryOf } from './playback/use-story'
 import { serverActions } from './server-actions'
 
 /** A paused cluster with a leader, in which x=1 is committed. */
@@ -122,6 +123,14 @@ describe('Split the vote', () => {
     await perform(split())
     await run()
     expect(story()).toMatch(/The votes split in term \d: S\d has \d, S\d has \d and S\d has \d/)
+  })
+
+  it('begins at its first substep in detail', async () => {
+    const { cluster, viewStore, perform, split } = await openClass(4, 1, { sticky: false })
+    viewStore.setState({ grain: 'substep' })
+    await perform(split())
+    const { steps, current } = shownStoryOf(cluster.state(), true)
+    expect(steps[current]?.sentence).toMatch(/^S\d and S\d time out/u)
   })
 
   it('says why it cannot', async () => {

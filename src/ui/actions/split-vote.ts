@@ -7,6 +7,7 @@ import { followNewBranch } from '../../playground/store/new-branch'
 import { queueOf } from '../../runtime/cluster/paused'
 import type { ActionPage } from './action'
 import { healAll } from './active-faults'
+import { shownStoryOf } from './playback/use-story'
 import { electAsInFigure2, isLeader } from './server-actions'
 
 /**
@@ -14,7 +15,7 @@ import { electAsInFigure2, isLeader } from './server-actions'
  * the request that reaches a voter first gets its vote.
  */
 export async function splitVote(page: ActionPage): Promise<void> {
-  const { cluster, clusterStore } = page
+  const { cluster, clusterStore, viewStore } = page
   const { moment, isPausedByMove } = cluster.state()
   const { world, present } = clusterStore.getState()
   if (world === null) return
@@ -26,6 +27,10 @@ export async function splitVote(page: ActionPage): Promise<void> {
   } finally {
     if (isRunning) await cluster.request({ type: 'play' })
   }
+  if (isRunning || viewStore.getState().grain !== 'substep') return
+  // In detail, Next goes through the election from its beginning.
+  const first = shownStoryOf(cluster.state(), true).steps.find(({ event }) => event > world.count)
+  if (first !== undefined) await cluster.pauseAt(first.event)
 }
 
 async function campaignTogether({ cluster }: ActionPage, world: () => World): Promise<void> {

@@ -71,12 +71,21 @@ describe('after the last step', () => {
       name: 'a write',
       request: { type: 'put', key: 'y', value: '2', server: s1, mode: null, as: client },
       // This client has no session.
-      titles: ['The followers store it', 'put y=2 is committed, but not executed'],
+      titles: [
+        'The followers store it',
+        'A majority has y=2',
+        'put y=2 is committed, but not executed',
+      ],
     },
     {
       name: 'an election',
       request: { type: 'crash', server: s1, fault: null },
       titles: ['S2 begins term 2', 'S2 asks for votes', 'The voters answer', 'S2 has a majority'],
+    },
+    {
+      name: 'a change of members',
+      request: { type: 'removeServer', server: s2 },
+      titles: ['The followers copy it', 'The change is committed', 'S2 is removed'],
     },
   ] as const)('in $name', ({ request, titles }) => {
     it('runs on in detail to each substep once, and Back stops at the same events', async () => {
@@ -143,7 +152,7 @@ describe('after the last step', () => {
     // The command is answered only as time goes on.
     debug.request(put).catch(() => {})
     await expect.poll(() => story().at(-1)?.title).toContain('y=2')
-    const isLearned = () => inDetail(story()).at(-1)?.title === 'The followers learn of the commit'
+    const isLearned = () => shownTitle() === 'The followers learn of the commit'
     for (let presses = 0; presses < 10 && !isLearned(); presses++) await debug.move('nextSubstep')
     expect(isLearned()).toBe(true)
     expect(story().at(-1)?.event).toBe(shown())

@@ -21,6 +21,8 @@ const limits = {
   /** Running on gives up after this many of the longest election timeout, or this many events. */
   timeouts: 4,
   events: 5000,
+  /** About two rounds of heartbeats. */
+  quietEventsPerServer: 8,
 }
 /** Enough events to hold a change of links, and nine servers and their clients that apply it. */
 const recentEvents = 32
@@ -44,10 +46,16 @@ export async function nextStep(
   else if (canRunOn) await runOn(context, false)
 }
 
-/** Whether the first substep after an event is the latest of a step under way. More voters or followers may join it. */
+/**
+ * Whether the first substep after an event is the story's last, and may still grow: more voters may answer, or the
+ * next heartbeat may bring the commit to the followers.
+ */
 function mayStillGrow(context: DebuggerContext, after: number): boolean {
-  const isUnderWay = shownStory(context, false).at(-1)?.isUnderWay === true
-  return isUnderWay && shownStory(context, true).filter(({ event }) => event > after).length < 2
+  const [next, later] = shownStory(context, true).filter(({ event }) => event > after)
+  if (next === undefined || later !== undefined) return false
+  const { count, servers } = context.tree.last(context.live())
+  const isRecent = count - next.event < limits.quietEventsPerServer * Object.keys(servers).length
+  return isRecent || shownStory(context, false).at(-1)?.isUnderWay === true
 }
 
 /**
@@ -64,9 +72,9 @@ async function runOnToSubstep(
   await runOn(context, true)
   const { moment, stop } = context.state()
   if (moment?.event !== count) return
-  const [next, ...later] = shownStory(context, true).filter(({ event }) => event > count)
+  const next = shownStory(context, true).find(({ event }) => event > count)
   if (stop === null && next !== undefined) await goToStep(context, travel, next, playing)
-  if (playing?.cut !== 'leave' && (stop !== null || later.length === 0)) travel.backToPresent()
+  else if (playing?.cut !== 'leave') travel.backToPresent()
 }
 
 function goToStep(

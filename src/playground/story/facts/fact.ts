@@ -221,6 +221,8 @@ export interface Crash {
   readonly leader: ServerId | null
   readonly failure: string | null
   readonly fault: DiskFault | null
+  /** A new term that the server was still writing to its disk. */
+  readonly unsavedTerm: number | null
   /** The voters that still run. */
   readonly running: Reach
   /** Null if none of them can exchange messages with a majority. */

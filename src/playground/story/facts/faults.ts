@@ -23,12 +23,14 @@ export function afterCrash(observer: Observer, { server, failure }: CrashRecord)
   // A crash may lose the write in progress by itself, but a torn write is that write.
   const { log } = (isLeftToRecovery(fault) ? slot.writing : null) ?? slot.disk
   const hasLed = known.leader === server
+  const term = slot.writing?.currentTerm ?? 0
   const crash: Crash = {
     type: 'crash',
     servers: [server],
     leader: hasLed ? server : null,
     failure,
     fault,
+    unsavedTerm: term > slot.disk.currentTerm ? term : null,
     running: votersWhere(world, configurationIn(world), (id) => servers[id]?.server != null),
     connected: bestConnected(world),
     areDisksWhole: Object.values(servers).every((each) => each.fault === null),

@@ -171,3 +171,13 @@ it('tells the last step at the end of a shared run, if only a late report follow
   expect(endingWith({ type: 'advance', at: world.at })).toBe(sentence)
   expect(endingWith({ ...step, at: world.at })).not.toBe(sentence)
 })
+
+it('counts no copies of a write that is under way while time runs', async () => {
+  await stores.cluster.move('nextStep')
+  const put = { type: 'put', key: 'y', value: '2', server: s1, mode: null } as const
+  await stores.cluster.request({ ...put, as: { client: 'A', serial: 1 } })
+  expect(caption()).toMatch(/^y=2 is in the logs of 1 of 3/u)
+  const paused = stores.clusterStore.getState()
+  const running = { ...paused, world: paused.world && { ...paused.world, perMille: 50 } }
+  expect(sentenceOf(stores.debugStore.getState(), running, false).text).toBe('put y=2 goes to S1.')
+})

@@ -89,7 +89,10 @@ export function sentenceOf(
         : 'The story has no new step yet.'
     return { text: `${quiet} ${now}`, event: null }
   }
-  return step === undefined
-    ? { text: now, event: null }
-    : { text: step.sentence, event: step.event, topic: `${step.key} ${step.title}` }
+  if (step === undefined) return { text: now, event: null }
+  // While time runs, the number of a write's copies changes faster than it can be read.
+  const isRunning = moment === null && world?.perMille !== 0
+  const isCopying = isRunning && step.isUnderWay === true && step.subject?.type === 'entry'
+  const text = isCopying ? `${step.title}.` : step.sentence
+  return { text, event: step.event, topic: `${step.key} ${step.title}` }
 }
