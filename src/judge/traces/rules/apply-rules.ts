@@ -1,5 +1,5 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
-import { label } from './citations'
+import { cite, label } from './citations'
 import type { Knowledge } from './knowledge'
 import { vouchAdvice } from '../doubt'
 import type { TraceEvent } from '../trace'
@@ -35,7 +35,7 @@ function checkJump(
   last: { readonly index: number; readonly line: number },
 ): void {
   const text = `${label(node)} applies index ${index} after index ${last.index}`
-  const proof = [{ line: last.line, text: `${label(node)} applies index ${last.index}` }]
+  const proof = [cite(last.line, node, `applies index ${last.index}`)]
   if (index < last.index && index === run.server(node).firstApplied)
     run.report.doubt('applies-again', {
       text: `${label(node)} applies its log from index ${index} again, as after a restart. Write a boot line before a server restarts, and each apply line at once. If the recorder does both, ${vouchAdvice}.`,
@@ -49,10 +49,7 @@ function checkJump(
   // No-ops and configurations may never reach the state machine, but then every server must skip them.
   const skipped = run.applied.get(index - 1) ?? run.applied.get(last.index + 1)
   if (skipped !== undefined) {
-    proof.push({
-      line: skipped.line,
-      text: `${label(skipped.node)} applies an entry between the two`,
-    })
+    proof.push(cite(skipped.line, skipped.node, 'applies an entry between the two'))
     return run.report.accuse('applies-out-of-order', text, proof, index)
   }
   run.notApplied.set(index - 1, { node, line, text })
@@ -72,7 +69,7 @@ function checkFirstApply(run: Knowledge, { node, index }: ApplyEvent): void {
   run.report.accuse(
     'applies-out-of-order',
     `${label(node)} begins to apply at index ${index}`,
-    [{ line: previous.line, text: `${label(previous.node)} applies index ${index - 1}` }],
+    [cite(previous.line, previous.node, `applies index ${index - 1}`)],
     index,
   )
 }
@@ -97,7 +94,7 @@ function checkSameCommand(run: Knowledge, event: ApplyEvent): void {
     run.report.accuse(
       'applies-differently',
       `${label(node)} applies ${now} at index ${index}`,
-      [{ line: first.line, text: `${label(first.node)} applies ${before} at index ${index}` }],
+      [cite(first.line, first.node, `applies ${before} at index ${index}`)],
       index,
     )
   }

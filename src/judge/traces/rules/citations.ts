@@ -5,6 +5,11 @@ import type { Citation } from '../verdict'
 export const label = (server: string): string =>
   /^\d+$/.test(server) ? `server ${server}` : server
 
+/** A line that shows what a server does. `act` is a sentence without its subject. */
+export function cite(line: number, server: string, act: string): Citation {
+  return { line, text: `${label(server)} ${act}` }
+}
+
 export const entryName = ({ index, term }: Position): string => `entry ${index} of term ${term}`
 
 export const logEnding = (last: Position): string =>
@@ -19,17 +24,14 @@ export function citeHolding({ name }: ServerFacts, holding: Holding): Citation[]
     return [{ line, text: `${label(name)}, leading term ${leaderTerm}, sends ${log}` }]
   return [
     { line, text: `The leader of term ${leaderTerm} sends ${label(name)} ${log}` },
-    { line: ackLine, text: `${label(name)} acknowledges up to index ${holding.index}` },
+    cite(ackLine, name, `acknowledges up to index ${holding.index}`),
   ]
 }
 
-export const citeCrash = (
-  { name, crashLine, isCrashImplied }: ServerFacts,
-  after: number,
-): Citation[] =>
-  crashLine > after
-    ? [{ line: crashLine, text: `${label(name)} ${isCrashImplied ? 'restarts' : 'crashes'}` }]
-    : []
+export function citeCrash(server: ServerFacts, after: number): Citation[] {
+  const { name, crashLine, isCrashImplied } = server
+  return crashLine > after ? [cite(crashLine, name, isCrashImplied ? 'restarts' : 'crashes')] : []
+}
 
 /** What probably made a server lose the entry at `index`: a crash, or an overtaken message. */
 export function citeLoss(server: ServerFacts, holding: Holding, index: number): Citation[] {
@@ -37,10 +39,6 @@ export function citeLoss(server: ServerFacts, holding: Holding, index: number): 
   const crash = citeCrash(server, holding.line)
   if (overtaken === undefined || crash.length > 0) return crash
   const { line, sentLine, end } = overtaken
-  return [
-    {
-      line,
-      text: `${label(server.name)} receives the message of line ${sentLine}, which ends at index ${end}`,
-    },
-  ]
+  const act = `receives the message of line ${sentLine}, which ends at index ${end}`
+  return [cite(line, server.name, act)]
 }

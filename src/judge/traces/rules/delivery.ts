@@ -1,5 +1,5 @@
 import {
-  type Channel,
+  Channel,
   type Knowledge,
   maxTermsBack,
   type Position,
@@ -23,8 +23,11 @@ const maxKept = {
 const maxTermsOfReply = 8
 
 /** Notes what a delivery allows its receiver to do. A delivery never accuses. */
-export function deliver(run: Knowledge, transit: Transit, line: number): void {
+export function deliver(run: Knowledge, transit: Transit | null, line: number): void {
+  if (transit === null) return
   const { sent, message } = transit
+  if (message.kind === 'RequestVoteReply') run.counts.voteRepliesDelivered++
+  if (message.kind === 'AppendEntriesReply') run.counts.appendRepliesDelivered++
   const server = run.server(sent.dest)
   // Before the first recv, messages count as delivered when sent. Their recv is no second delivery.
   const wasAssumed = transit.deliveredLine === sent.line && line > sent.line
@@ -206,10 +209,7 @@ const channelOfReply = (run: Knowledge, { sent, message }: Transit): Channel =>
 
 function channelOf(server: ServerFacts, sort: 'vote' | 'log', from: string): Channel {
   const channels = server.channels[sort]
-  return (
-    channels.get(from) ??
-    put(channels, from, { open: 0, only: null, newest: null, terms: [], isCountable: true })
-  )
+  return channels.get(from) ?? put(channels, from, new Channel())
 }
 
 function openRequest(channel: Channel, request: Transit, term: number): void {

@@ -1,5 +1,5 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
-import { citeCrash, citeHolding, citeLoss, entryName, label, logEnding } from './citations'
+import { cite, citeCrash, citeHolding, citeLoss, entryName, label, logEnding } from './citations'
 import {
   type Holding,
   holdingsFrom,
@@ -62,10 +62,7 @@ export function checkVote(
     [
       ...citeHolding(voter, held),
       ...citeCrash(voter, held.line),
-      {
-        line: request.line,
-        text: `${label(request.src)} asks for the vote with ${logEnding(last)}`,
-      },
+      cite(request.line, request.src, `asks for the vote with ${logEnding(last)}`),
     ],
     held.index,
   )
@@ -78,28 +75,18 @@ export function checkElected(run: Knowledge, server: ServerFacts, term: number):
   const votes = [...(server.votes.get(term) ?? [])].filter(([voter]) => voter !== name)
   if (majority === null || votes.length + 1 >= majority) return
   const candidacy = server.candidacies.get(term)
-  run.report.accuse(
-    'leads-unelected',
-    `${label(name)} leads term ${term} with ${votes.length + 1} of the ${majority} votes that it needs, counting its own`,
-    [
-      ...(candidacy === undefined
-        ? []
-        : [{ line: candidacy.line, text: `${label(name)} stands in term ${term}` }]),
-      ...votes.map(([voter, { line }]) => ({
-        line,
-        text: `${label(voter)} votes for ${label(name)}`,
-      })),
-      ...server.voidVotes
-        .filter(({ line }) => line > (candidacy?.line ?? Infinity))
-        .map(({ line, voter, term: votedIn }) => ({
-          line,
-          text:
-            votedIn === term
-              ? `${label(name)} receives the vote of ${label(voter)} again, which counts only once`
-              : `${label(name)} receives the vote of ${label(voter)} for term ${votedIn}, which doesn't count in term ${term}`,
-        })),
-    ],
-  )
+  const proof = votes.map(([voter, { line }]) => cite(line, voter, `votes for ${label(name)}`))
+  if (candidacy !== undefined) proof.unshift(cite(candidacy.line, name, `stands in term ${term}`))
+  for (const { line, voter, term: votedIn } of server.voidVotes) {
+    if (candidacy === undefined || line <= candidacy.line) continue
+    const flaw =
+      votedIn === term
+        ? 'again, which counts only once'
+        : `for term ${votedIn}, which doesn't count in term ${term}`
+    proof.push(cite(line, name, `receives the vote of ${label(voter)} ${flaw}`))
+  }
+  const text = `${label(name)} leads term ${term} with ${votes.length + 1} of the ${majority} votes that it needs, counting its own`
+  run.report.accuse('leads-unelected', text, proof)
 }
 
 /** Entries that no leader sent are a placeholder, or come from bootstrapping or an earlier run's disks. */

@@ -84,17 +84,17 @@ export interface Transit {
 }
 
 /** Requests of one sort from one server to another, for replies without an id. */
-export interface Channel {
+export class Channel {
   /** How many requests were delivered and not answered. */
-  open: number
+  open = 0
   /** The open request, if it is certain which one that is. */
-  only: Transit | null
+  only: Transit | null = null
   /** The first request of the highest term. */
-  newest: Transit | null
+  newest: Transit | null = null
   /** The requests' terms, rising. */
-  readonly terms: number[]
+  readonly terms: number[] = []
   /** False once replies can't be counted against requests. */
-  isCountable: boolean
+  isCountable = true
 }
 
 /** What the `state` lines up to `line` say of a server's variables, or of its disk. */

@@ -1,5 +1,5 @@
 import { type Assumption, wholeAndInOrder } from '../../../core/lib/assumptions'
-import { entryName, label, logEnding } from './citations'
+import { cite, entryName, label, logEnding } from './citations'
 import { endOf, type LeaderMessage } from './delivery'
 import { checkElected } from './election-rules'
 import {
@@ -55,7 +55,7 @@ export function checkLeader(
     return run.report.accuse(
       'two-leaders',
       `${label(node)} leads term ${term}, which ${label(leader.node)} leads too`,
-      [{ line: leader.line, text: `${label(leader.node)} sends as the leader of term ${term}` }],
+      [cite(leader.line, leader.node, `sends as the leader of term ${term}`)],
       null,
       // A reply may repeat a heartbeat or a snapshot, and looks like one if its request is missing.
       message.kind === 'AppendEntries' && leader.hasAppended ? [] : ['no-missing-lines'],
@@ -149,12 +149,7 @@ function addToLog(run: Knowledge, leader: Leader, position: Sighting): boolean {
     run.report.accuse(
       'leader-rewrites',
       `${label(leader.node)}, leading term ${leader.term}, has ${entryName(position)} where it had one of term ${earlier.term}`,
-      [
-        {
-          line: earlier.line,
-          text: `${label(leader.node)} names ${entryName(earlier)} as part of its log`,
-        },
-      ],
+      [cite(earlier.line, leader.node, `names ${entryName(earlier)} as part of its log`)],
       position.index,
     )
   return earlier === undefined || earlier.term === position.term
@@ -171,7 +166,7 @@ function contradictsOwnLog(
     run.report.accuse(
       'malformed',
       `${label(node)} names ${entryName(position)}, although its log has ${entryName(other)}`,
-      [{ line: other.line, text: `${label(node)} ${verb} ${entryName(other)}` }],
+      [cite(other.line, node, `${verb} ${entryName(other)}`)],
       position.index,
       needs,
     )
@@ -316,7 +311,7 @@ function checkHasCommitted(run: Knowledge, leader: Leader, positions: readonly S
         text: `${label(committed.leader.node)}, leading term ${committed.leader.term}, announces that entry as committed`,
       },
       ...(wasElectedWithout
-        ? [{ line: candidacy.line, text: `${label(node)} stands with ${logEnding(candidacy)}` }]
+        ? [cite(candidacy.line, node, `stands with ${logEnding(candidacy)}`)]
         : []),
     ],
     committed.index,
@@ -354,10 +349,9 @@ function accuseOfEarlyCommit(
   }))
   const sent = leader.log.get(commit)
   if (acks.length === 0 && sent !== undefined && sent.line !== line)
-    proof.push({
-      line: sent.line,
-      text: `${label(leader.node)} sends ${entryName(sent)}, and no acknowledgement arrives`,
-    })
+    proof.push(
+      cite(sent.line, leader.node, `sends ${entryName(sent)}, and no acknowledgement arrives`),
+    )
   const announces = `${label(leader.node)} announces commit index ${leaderCommit} in term ${leader.term}`
   if (isOnMajority) {
     const text = `${announces}, before a majority has acknowledged an entry of that term`

@@ -31,7 +31,7 @@ export function observe(run: Knowledge, event: TraceEvent): void {
       return observeSend(run, event)
     case 'recv':
       run.hasRecv = true
-      return observeDelivery(run, run.transits[event.sent.serial] ?? null, event.line)
+      return deliver(run, run.transits[event.sent.serial] ?? null, event.line)
     case 'crash':
       return crash(run.server(event.node), event.line)
     case 'boot':
@@ -103,7 +103,7 @@ function observeSend(run: Knowledge, event: SendEvent): void {
     count(run, message, entries)
   } else if (isMarked) counts.zombies++
   else if ('term' in message) skipWhileDown(run, server, event)
-  if (!run.hasRecv) observeDelivery(run, transit, line)
+  if (!run.hasRecv) deliver(run, transit, line)
 }
 
 function skipReport(run: Knowledge, { ev, node }: { ev: string; node: string }): void {
@@ -196,13 +196,6 @@ function count({ counts }: Knowledge, message: Message, entries: readonly TraceE
     !message.isMatchAmbiguous
   )
     counts.withMatchIndex++
-}
-
-function observeDelivery(run: Knowledge, transit: Transit | null, line: number): void {
-  if (transit === null) return
-  if (transit.message.kind === 'RequestVoteReply') run.counts.voteRepliesDelivered++
-  if (transit.message.kind === 'AppendEntriesReply') run.counts.appendRepliesDelivered++
-  deliver(run, transit, line)
 }
 
 function spansOf(message: Message, entries: readonly TraceEntry[]): readonly Span[] | null {

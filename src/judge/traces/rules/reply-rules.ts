@@ -1,6 +1,6 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
 import { printable } from '../../../core/lib/printable'
-import { citeCrash, citeHolding, citeLoss, entryName, label } from './citations'
+import { cite, citeCrash, citeHolding, citeLoss, entryName, label } from './citations'
 import { assumeStored, creditsOf, endOf, termOf } from './delivery'
 import { checkVote } from './election-rules'
 import {
@@ -59,7 +59,7 @@ export function checkTermKept(
     'term-falls',
     `${label(server.name)} is in term ${term}, after being in term ${before.term}`,
     [
-      { line: before.line, text: `${label(server.name)} sends a message of term ${before.term}` },
+      cite(before.line, server.name, `sends a message of term ${before.term}`),
       ...citeCrash(server, before.line),
     ],
   )
@@ -79,14 +79,11 @@ function checkRequestTerm(run: Knowledge, reply: Transit, request: Transit, isYe
   const hadSentLaterTerm = termBefore !== null && termBefore.term > requestTerm
   const isInLaterTerm = hadSentLaterTerm || replyTerm > requestTerm
   if (!isYes || !isInLaterTerm) return
-  const proof: Citation[] = [
-    { line: request.sent.line, text: `${label(dest)} sends the request, in term ${requestTerm}` },
-  ]
-  if (hadSentLaterTerm)
-    proof.push({
-      line: termBefore.line,
-      text: `${label(src)} sends a message of term ${termBefore.term}, before the request arrives`,
-    })
+  const proof = [cite(request.sent.line, dest, `sends the request, in term ${requestTerm}`)]
+  if (hadSentLaterTerm) {
+    const act = `sends a message of term ${termBefore.term}, before the request arrives`
+    proof.push(cite(termBefore.line, src, act))
+  }
   const reached = hadSentLaterTerm ? termBefore.term : replyTerm
   run.report.accuse(
     'accepts-older-term',
@@ -211,5 +208,5 @@ function citeRequest({ sent, message }: Transit): Citation {
     message.kind === 'AppendEntries'
       ? `: ${message.entryCount} ${message.entryCount === 1 ? 'entry' : 'entries'} after index ${message.prevLogIndex}`
       : ''
-  return { line: sent.line, text: `${label(sent.src)} sends the request${content}` }
+  return cite(sent.line, sent.src, `sends the request${content}`)
 }

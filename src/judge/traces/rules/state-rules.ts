@@ -1,5 +1,5 @@
 import { CannotJudge } from '../../../core/lib/cannot-judge'
-import { entryName, label } from './citations'
+import { cite, entryName, label } from './citations'
 import { endOf, isFromLeader } from './delivery'
 import {
   type Knowledge,
@@ -153,7 +153,7 @@ function checkVoteKept(
   run.report.accuse(
     'vote-changes',
     `${label(name)} changes votedFor from ${old.votedFor} to ${votedFor} within term ${term}`,
-    [{ line: old.line, text: `${label(name)} has votedFor ${old.votedFor} in term ${term}` }],
+    [cite(old.line, name, `has votedFor ${old.votedFor} in term ${term}`)],
   )
 }
 
@@ -176,7 +176,7 @@ function checkDeletion(
   run.report.accuse(
     'deletes-without-conflict',
     `${label(name)} deletes ${entry}, although ${isLeader ? 'it leads' : 'its leader has that entry too'}`,
-    [{ line: old.line, text: `${label(name)} has ${entry}` }],
+    [cite(old.line, name, `has ${entry}`)],
     index,
   )
 }
@@ -195,15 +195,11 @@ function checkCommitMatched(
   const matched = server.delivered.get(currentTerm)?.highestEnd ?? 0
   // An entry of the current term can only have come from its leader.
   if (index <= matched || termAt(log, log.last) === currentTerm) return
+  const end = endOf(request.message)
   run.report.accuse(
     'commits-unmatched',
     `${label(server.name)} raises commitIndex to ${index}, but its log is known to match the leader's only up to index ${matched}`,
-    [
-      {
-        line: request.line,
-        text: `${label(request.src)} sends a request that ends at index ${endOf(request.message)}`,
-      },
-    ],
+    [cite(request.line, request.src, `sends a request that ends at index ${end}`)],
     index,
   )
 }
@@ -225,9 +221,7 @@ function checkMatchIndex(
     run.report.accuse(
       'match-unproven',
       `${label(server.name)} has matchIndex ${index} for ${label(name)}, which has acknowledged ${acknowledged} in term ${currentTerm}`,
-      ack === undefined
-        ? []
-        : [{ line: ack.line, text: `${label(name)} acknowledges up to index ${ack.index}` }],
+      ack === undefined ? [] : [cite(ack.line, name, `acknowledges up to index ${ack.index}`)],
       index,
     )
   }
@@ -275,7 +269,7 @@ function checkCommitted(
       return run.report.accuse(
         'commits-differently',
         `${label(name)} takes ${entryName(entry)} as committed`,
-        [{ line: first.line, text: `${label(first.node)} commits ${entryName(first)}` }],
+        [cite(first.line, first.node, `commits ${entryName(first)}`)],
         index,
       )
     if (command !== first.command)
