@@ -26,24 +26,13 @@ type DraftMessage = Mutable<TraceMessage> & { readonly received: number[] }
 type DraftStep = Mutable<Omit<TraceStep, 'message'>> & { readonly message: DraftMessage | null }
 
 /** One run of a trace while it is read. */
-export interface Observation {
-  readonly servers: Set<string>
-  readonly steps: DraftStep[]
-  readonly messages: Map<Sent | null, DraftMessage>
-  readonly moves: Mutable<TraceMove>[]
-  hasStates: boolean
-  firstIndex: number
-}
-
-export function newObservation(): Observation {
-  return {
-    servers: new Set(),
-    steps: [],
-    messages: new Map(),
-    moves: [],
-    hasStates: false,
-    firstIndex: 1,
-  }
+export class Observation {
+  readonly servers = new Set<string>()
+  readonly steps: DraftStep[] = []
+  readonly messages = new Map<Sent | null, DraftMessage>()
+  readonly moves: Mutable<TraceMove>[] = []
+  hasStates = false
+  firstIndex = 1
 }
 
 /** Further events on one line are this far apart. It is small enough for all that fit on a line, and exact in a double. */

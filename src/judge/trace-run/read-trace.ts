@@ -5,7 +5,7 @@ import type { Finding } from '../traces/verdict'
 import { kindOfInput, wrongInput } from '../input-kind'
 import { reasonOf } from '../../core/lib/reason-of'
 import { RequestError } from '../../core/lib/request-error'
-import { newObservation, observe, type Observation } from './observe'
+import { Observation, observe } from './observe'
 import { TraceClients } from './trace-clients'
 import { lineOf, type TraceRun } from './trace-run'
 
@@ -24,7 +24,7 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
   const lines = text.split(/\r\n?|\n/u, pageLimits.lines + 2)
   if (lines.at(-1) === '') lines.pop()
   if (lines.length > pageLimits.lines) throw tooLarge(`${grouped(pageLimits.lines)} lines`)
-  let current = newObservation()
+  let current = new Observation()
   const runs = [current]
   const clients = new TraceClients()
   /** The step at which each finding was made. Its line may have many events. */
@@ -33,7 +33,7 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
     mapping,
     onEvent(event, knowledge) {
       if (event.ev === 'start') {
-        current = newObservation()
+        current = new Observation()
         runs.push(current)
       }
       observe(current, event, knowledge)

@@ -39,7 +39,7 @@ const maxProblemLength = 1200
  */
 export class TraceJudge {
   /** Whether a message could not be read. No later one is accused, and the trace doesn't pass. */
-  isUnreadable = false
+  private isUnreadable = false
   /** The findings of the latest event. They may still be withdrawn. */
   newFindings: Finding[] = []
   private readonly importer: TraceImporter
@@ -113,11 +113,6 @@ export class TraceJudge {
       endMapping: (doubts, ended) => this.weigh(doubts, 0, ended),
     }
     this.importer = new TraceImporter(listener, mapping)
-  }
-
-  /** How many of Raft's messages were understood so far. */
-  get messages(): number {
-    return this.read.messages + this.run.counts.messages
   }
 
   /** Whether there is a finding so far. A doubt that turns up later may still withdraw it. */
@@ -266,7 +261,7 @@ export class TraceJudge {
   /** Lets doubts withdraw the findings from line `from` on, and reports those that matter as problems. */
   private weigh(doubts: readonly Doubt[], from = 0, mapping = this.importer.reader.mapping): void {
     if (this.simulatorFinding !== null) return
-    const { harmlessDoubts } = this
+    const { harmlessDoubts, problems } = this
     const decisive = this.findings.weigh(doubts, from)
     const reported = [
       ...doubts.filter((doubt) => !doubt.allowsPass),
@@ -276,16 +271,12 @@ export class TraceJudge {
       if (remark !== undefined && !harmlessDoubts.has(remark)) harmlessDoubts.set(remark, text)
     for (const [at, { text, fields }] of reported.entries()) {
       const hasNewFields = fields !== undefined && fields !== reported[at - 1]?.fields
-      this.addProblem(hasNewFields ? `${text} Its fields: ${fields}.` : text)
+      const sentence = hasNewFields ? `${text} Its fields: ${fields}.` : text
+      const problem = printable(sentence, maxProblemLength)
+      if (problems.length < maxProblems && !problems.includes(problem)) problems.push(problem)
     }
     const parts = reported.flatMap(({ draft }) => (draft ? [draft] : []))
     this.draft = mergeDrafts(this.draft ?? mapping.json, parts) ?? this.draft
-  }
-
-  private addProblem(sentence: string): void {
-    const { problems } = this
-    const problem = printable(sentence, maxProblemLength)
-    if (problems.length < maxProblems && !problems.includes(problem)) problems.push(problem)
   }
 
   private weighRun(ofImporter: readonly Doubt[]): void {

@@ -27,25 +27,31 @@ import type { JsonObject } from '../trace'
 import type { ImportedSend, Reading, FieldState } from './imported-event'
 import type { Verdict } from '../verdict'
 
+type UnreadLeaf = Leaf & { readonly values: Set<unknown>; readonly excerpt: Excerpt }
+
 /** How one field appears in the messages that need it. */
-interface Usage {
-  readonly states: Set<FieldState>
+class Usage {
+  readonly states = new Set<FieldState>()
   /** The first message that is unreadable because it lacks the field. */
-  missingIn: Excerpt | null
+  missingIn: Excerpt | null = null
   /** The first message that leaves the field out, so that it is taken as 0. */
-  assumedIn: Excerpt | null
+  assumedIn: Excerpt | null = null
   /** The first message that leaves it out when the run has come so far that 0 may be wrong. */
-  riskedIn: Excerpt | null
+  riskedIn: Excerpt | null = null
   /** The first reply, for a sentence about an answer that is never a yes. */
   readonly first: Excerpt
   /** Values that were not read, in messages without the field. By path. */
-  readonly unread: Map<string, Leaf & { readonly values: Set<unknown>; readonly excerpt: Excerpt }>
+  readonly unread = new Map<string, UnreadLeaf>()
   /** For each sort of message that lacks the field, the paths that may hold it. By their placeholder. */
-  readonly guesses: Map<string, readonly string[]>
+  readonly guesses = new Map<string, readonly string[]>()
   /** Paths that occur beside the field, and so are something else. */
-  readonly beside: Set<string>
+  readonly beside = new Set<string>()
   /** True while every message that leaves the field out has one of etcd's names. */
-  isEtcd: boolean
+  isEtcd = true
+
+  constructor(first: Excerpt) {
+    this.first = first
+  }
 }
 
 /** These bound the memory, whatever names and values a trace has. */
@@ -66,8 +72,8 @@ export class FieldCensus {
   /** The mapping's paths and names that have not occurred, each with a doubt if a similar one has. */
   private readonly unseen = new Map<string, Doubt | null>()
   private readonly disagreements = new Disagreements()
-  /** The first message that may be a request or a reply. */
-  private undirected: Excerpt | null = null
+  /** About the first message that may be a request or a reply. */
+  private undirected: Doubt | null = null
   private hasMarkedReply = false
   private firstPrevLogIndex: number | null = null
 
@@ -86,7 +92,7 @@ export class FieldCensus {
     this.takeFields(event, reading, run)
     this.findUnreadTerm(event)
     this.disagreements.take(event, this.mapping)
-    if (reading.isDirectionGuessed) this.undirected ??= excerptOf(event)
+    if (reading.isDirectionGuessed) this.undirected ??= doubtDirection(event)
     this.hasMarkedReply ||= isMarkedReply(reading, event.request, this.mapping)
   }
 
@@ -102,7 +108,7 @@ export class FieldCensus {
     return [
       ...[...this.unseen.values()].filter((doubt) => doubt !== null),
       ...this.others.values(),
-      ...this.doubtDirection(),
+      ...(this.undirected === null || this.hasMarkedReply ? [] : [this.undirected]),
       ...this.disagreements.doubts(this.mapping),
       ...usages.flatMap(([field, usage]) =>
         usage.missingIn === null
@@ -124,21 +130,6 @@ export class FieldCensus {
       remarks.push({ name: 'never-occurs', text })
     }
     return remarks
-  }
-
-  private doubtDirection(): Doubt[] {
-    const { undirected } = this
-    if (undirected === null || this.hasMarkedReply) return []
-    const text = 'may be a request or a reply. Give replies "re", or a name of their own.'
-    return [
-      {
-        ...about(undirected, text),
-        undermines: 'all',
-        from: undirected.line,
-        allowsPass: true,
-        remark: 'direction',
-      },
-    ]
   }
 
   /**
@@ -180,7 +171,7 @@ export class FieldCensus {
     for (const key in states) {
       const field = key as Field
       const state = states[field] ?? 'set'
-      const usage = this.usages.get(field) ?? put(this.usages, field, newUsage(excerptOf(event)))
+      const usage = this.usages.get(field) ?? put(this.usages, field, new Usage(excerptOf(event)))
       usage.states.add(state)
       if (missing.includes(field)) usage.missingIn ??= excerptOf(event)
       if (isLeftOut(state)) {
@@ -383,6 +374,12 @@ export class FieldCensus {
   }
 }
 
+function doubtDirection(event: ImportedSend): Doubt {
+  const text = 'may be a request or a reply. Give replies "re", or a name of their own.'
+  const sign = about(excerptOf(event), text)
+  return { ...sign, undermines: 'all', from: event.line, allowsPass: true, remark: 'direction' }
+}
+
 /** Names for the term of an entry, which is not the sender's term. */
 const termOfEntry = /conflict|log|last|prev|entry|snap|hint|match|first|^x_?term/i
 
@@ -420,18 +417,6 @@ function abridged(value: unknown): unknown {
   if (typeof value === 'string') return value.length > maxKept.textLength ? '…' : value
   return Array.isArray(value) ? value.slice(0, maxKept.listItems).map(integer) : value
 }
-
-const newUsage = (first: Excerpt): Usage => ({
-  states: new Set(),
-  missingIn: null,
-  assumedIn: null,
-  riskedIn: null,
-  first,
-  unread: new Map(),
-  guesses: new Map(),
-  beside: new Set(),
-  isEtcd: true,
-})
 
 /** Whether a message of the kind that has these `states` has a use for a field. */
 const isRead = (field: Field, states: Reading['states']): boolean =>

@@ -19,7 +19,7 @@ export interface ImportListener {
   knowledge(): Knowledge
   /** Applies the rules to an event, and returns what they have found in it. */
   event(event: ImportedEvent): readonly Finding[]
-  notice(notice: Notice, line: number): void
+  readonly notice: (notice: Notice, line: number) => void
   /** All messages under a mapping have been read. The doubts may concern any of them. */
   endMapping(doubts: readonly Doubt[], mapping: Mapping): void
 }
@@ -40,11 +40,7 @@ export class TraceImporter {
 
   constructor(listener: ImportListener, mapping?: Mapping) {
     this.listener = listener
-    this.reader = new TraceReader(
-      (event) => this.take(event),
-      mapping,
-      (notice, line) => listener.notice(notice, line),
-    )
+    this.reader = new TraceReader((event) => this.take(event), mapping, listener.notice)
   }
 
   /** What was skipped or may be misread in the run that ends, and the rules that lacked their fields. */

@@ -421,50 +421,36 @@ type AnswerField = 'success' | 'voteGranted'
 function answer(draft: DraftReading, field: AnswerField): boolean {
   const { paths = [], yes } = draft.mapping.fields.get(field) ?? {}
   const isMapped = paths.length > 0 && yes !== undefined
-  return isMapped ? mappedAnswer(draft, field, paths, yes) : booleanAnswer(draft, field)
-}
-
-/** The mapping says where the answer is, and which value means yes. */
-function mappedAnswer(
-  draft: DraftReading,
-  field: AnswerField,
-  paths: readonly (readonly string[])[],
-  yes: unknown,
-): boolean {
+  if (!isMapped) return booleanAnswer(draft, field)
+  // The mapping says where the answer is, and which value means yes.
   const value = isInName(draft, field) ? draft.name : firstFilled(paths, draft.root, draft.body)
   // If null means yes, as for an error, then any other value means no.
   const isComparable =
     typeof value === typeof yes || value === null || (yes === null && value !== undefined)
-  if (isComparable) return markAnswer(draft, field, isYes(value, yes))
+  if (isComparable) return markAnswer(draft, field, isYes(value, yes) ? 'set' : 'zero')
   if (value !== undefined || !draft.omitsZero) return markMissing(draft, field, value)
   // The encoder has left out a 0, false or '', which is a yes if the mapping says so.
-  return markLeftOutAnswer(draft, field, !yes)
+  return markAnswer(draft, field, yes ? 'absent' : 'implied')
 }
 
 function booleanAnswer(draft: DraftReading, field: AnswerField): boolean {
   const { fields, named, mapping } = draft
   // A vote may be answered with `success`.
   const value = fields[field] ?? (isInName(draft, 'success') ? undefined : fields.success)
-  if (typeof value === 'boolean') return markAnswer(draft, field, value)
-  if (typeof fields.reject === 'boolean') return markAnswer(draft, field, !fields.reject)
+  if (typeof value === 'boolean') return markAnswer(draft, field, value ? 'set' : 'zero')
+  if (typeof fields.reject === 'boolean')
+    return markAnswer(draft, field, fields.reject ? 'zero' : 'set')
   const invalid = value ?? fields.reject
   if (invalid !== undefined || !draft.omitsZero) return markMissing(draft, field, invalid)
   // The encoder has left out a false. That is a yes if the field is `reject`.
-  return markLeftOutAnswer(draft, field, named.isEtcd || mapping.fields.has('reject'))
+  const isAccepted = named.isEtcd || mapping.fields.has('reject')
+  return markAnswer(draft, field, isAccepted ? 'implied' : 'absent')
 }
 
-function markAnswer({ states }: DraftReading, field: AnswerField, isAccepted: boolean): boolean {
-  states[field] = isAccepted ? 'set' : 'zero'
-  return isAccepted
-}
-
-function markLeftOutAnswer(
-  { states }: DraftReading,
-  field: AnswerField,
-  isAccepted: boolean,
-): boolean {
-  states[field] = isAccepted ? 'implied' : 'absent'
-  return isAccepted
+/** Returns whether the answer is a yes. */
+function markAnswer({ states }: DraftReading, field: AnswerField, state: FieldState): boolean {
+  states[field] = state
+  return state === 'set' || state === 'implied'
 }
 
 /** Reads a number that the message must have. If it has none, the field is marked as missing, and the result is 0. */
