@@ -1,4 +1,4 @@
-import type { Step } from '../server/step'
+import { saysYes, type Step } from '../server/step'
 import { isRaftMessage } from '../server/messages'
 import type { Clue } from './finding'
 
@@ -15,10 +15,7 @@ export const departures: readonly Departure[] = [
     clueIn(step) {
       if (step.received?.message.type !== 'RequestVote' || step.received.unread.length > 0)
         return null
-      const grants = step.sent.some(
-        ({ message }) => message.type === 'RequestVoteReply' && message.voteGranted,
-      )
-      return grants ? null : timerRestart(step)
+      return saysYes(step) ? null : timerRestart(step)
     },
   },
   {
@@ -51,14 +48,10 @@ export const departures: readonly Departure[] = [
   {
     text: 'A server ignores a higher term in a reply. Figure 2 takes it on, so that a replaced leader or a late candidate finds out sooner.',
     clueIn({ received, after }) {
-      const reply = received?.message
-      const request = received?.request?.message
-      if (
-        reply === undefined ||
-        request === undefined ||
-        !(isRaftMessage(reply) && isRaftMessage(request))
-      )
-        return null
+      if (received?.request == null) return null
+      const reply = received.message
+      const request = received.request.message
+      if (!isRaftMessage(reply) || !isRaftMessage(request)) return null
       return request.term === after.currentTerm && reply.term > after.currentTerm ? {} : null
     },
   },

@@ -2,7 +2,7 @@ import type { Stage } from '../protocol'
 import type { Coverage } from '../reports'
 import type { Run } from '../search/run'
 import { firstDifference } from '../server/learner-values'
-import { lastIndexOf, type MessageOf } from '../server/messages'
+import { isYes, lastIndexOf, type MessageOf, type RaftMessage } from '../server/messages'
 import type { Step } from '../server/step'
 
 /** What has happened in a run before a step. */
@@ -126,13 +126,9 @@ function isAskedByRival({ received, before }: Step): boolean {
   return received.message.term === before.currentTerm && received.from !== before.votedFor
 }
 
-function getsOldYes(
-  { received, before }: Step,
-  type: 'RequestVoteReply' | 'AppendEntriesReply',
-): boolean {
+function getsOldYes({ received, before }: Step, type: RaftMessage['type']): boolean {
   const reply = received?.message
-  if (reply?.type !== type || reply.term >= before.currentTerm) return false
-  return reply.type === 'RequestVoteReply' ? reply.voteGranted : reply.success
+  return reply?.type === type && reply.term < before.currentTerm && isYes(reply)
 }
 
 function isAskedByLongOldLog({ received, before: { log, currentTerm } }: Step): boolean {

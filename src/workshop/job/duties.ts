@@ -5,7 +5,7 @@ import type { MissedGoal } from '../search/calm'
 import type { Run } from '../search/run'
 import type { State } from '../server/learner-values'
 import { isRaftMessage, lastIndexOf, type MessageOf, type RaftMessage } from '../server/messages'
-import type { Step } from '../server/step'
+import { saysYes, type Step } from '../server/step'
 
 /** A step at which a server left undone what Figure 2 asks of it. */
 export interface Omission {
@@ -148,13 +148,6 @@ function currentMessage<Type extends RaftMessage['type']>(
 
 function sends({ sent }: Step, type: RaftMessage['type'], to?: string): boolean {
   return sent.some((each) => each.message.type === type && (to === undefined || each.to === to))
-}
-
-function saysYes({ sent }: Step): boolean {
-  return sent.some(({ message }) => {
-    if (message.type === 'AppendEntriesReply') return message.success
-    return message.type === 'RequestVoteReply' && message.voteGranted
-  })
 }
 
 /** The new start after a crash belongs to the same move, and its term rises from 0 to the saved one. */

@@ -1,11 +1,12 @@
 import { createDice } from '../../core/lib/dice'
 import { findWrongRead } from '../checks/client-history'
 import type { Finding } from '../checks/finding'
-import type { ScheduleMove, Schedule } from '../reports'
+import type { Schedule } from '../reports'
 import { playAimedFaults } from './aimed-faults'
 import { type MissedGoal, playCalm } from './calm'
 import { playRandomFaults } from './random-faults'
 import { Run, type Setting } from './run'
+import { deliveryOf } from './scheduler'
 
 export interface Result {
   readonly run: Run
@@ -37,19 +38,10 @@ export function runSeed(setting: Setting, seed: number): Result {
 function tryDoubt(setting: Setting, { run, schedule }: Result): Result | null {
   const doubt = [...run.facts.doubts].find(([, { rule }]) => rule === 'unsaved')
   if (doubt === undefined) return null
-  const [{ from, to, name, cause, nth }, { step, clue }] = doubt
+  const [envelope, { step, clue }] = doubt
   const calls = step.effects.filter(({ type }) => type !== 'timer' && type !== 'print')
   const crash = { ...step.move, crashAfter: calls.findIndex((each) => each === clue.effect) + 1 }
-  const delivery: ScheduleMove = {
-    id: crash.id + 1,
-    at: crash.at,
-    server: to,
-    type: 'deliver',
-    from,
-    message: name,
-    cause,
-    nth,
-  }
+  const delivery = { id: crash.id + 1, at: crash.at, server: envelope.to, ...deliveryOf(envelope) }
   const moves = [...run.moves.slice(0, step.number - 1), crash, delivery]
   const result = replay(setting, { ...schedule, moves, calm: null })
   return result.failure === null ? null : result

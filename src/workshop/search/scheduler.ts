@@ -15,6 +15,11 @@ export interface Network {
   crashAfter(envelope?: Envelope): number | undefined
 }
 
+/** The action that names this message, so that a replay finds it again. */
+export function deliveryOf({ from, name, cause, nth }: Envelope): Action {
+  return { type: 'deliver', from, message: name, cause, nth }
+}
+
 interface Timeout {
   readonly at: number
   readonly server: string
@@ -57,8 +62,7 @@ export class Scheduler {
 
   /** Delivers any message of the run now, as if it had been on its way since before a partition. */
   deliver(envelope: Envelope): void {
-    const { from, to, name, cause, nth } = envelope
-    this.act(to, { type: 'deliver', from, message: name, cause, nth }, envelope)
+    this.act(envelope.to, deliveryOf(envelope), envelope)
   }
 
   /** Lets time pass. It ends early if the run is over. */

@@ -66,6 +66,12 @@ export function lastIndexOf({ prevLogIndex, entries }: MessageOf<'AppendEntries'
   return prevLogIndex + entries.length
 }
 
+/** Whether a message grants a vote or accepts an AppendEntries. */
+export function isYes(message: Reading['message']): boolean {
+  if (message.type === 'RequestVoteReply') return message.voteGranted
+  return message.type === 'AppendEntriesReply' && message.success
+}
+
 export function isName(value: unknown): value is string {
   return typeof value === 'string' && value !== '' && value.length <= limits.nameCharacters
 }

@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../judge/traces/trace'
 import type { ScheduleMove } from '../reports'
 import type { Command, Saved, State } from './learner-values'
-import type { Reading } from './messages'
+import { isYes, type Reading } from './messages'
 
 /** One call of a server's code, with all that it did. A move that ends in a crash has two steps: the handler, and the new start. */
 export interface Step {
@@ -28,6 +28,11 @@ export interface Step {
   hasTimer: boolean
   /** Only in a run that is shown. */
   inspection: Inspection | null
+}
+
+/** Whether the step grants a vote or accepts an AppendEntries. */
+export function saysYes({ sent }: Step): boolean {
+  return sent.some(({ message }) => isYes(message))
 }
 
 /** Lines of the learner's code: the one that acts, and then its callers. Empty unless the run is shown. */
