@@ -60,14 +60,14 @@ export function faultsOf(page: Page, find: ServerFinder): Faults {
 function serverFaults(page: Page, find: ServerFinder) {
   const each = (name: string, servers: readonly string[], ...values: readonly unknown[]) =>
     Promise.all(servers.map((server) => call(page, name, [server, ...values])))
-  /** `end` gets the servers as they are then: the test may have ended the fault itself. */
+  /** Makes one call for each server. `end` gets the servers as they are then: the test may have ended the fault itself. */
   const on = async (
     who: Servers,
-    begin: (servers: readonly string[]) => Promise<unknown>,
+    [name, ...values]: readonly [string, ...unknown[]],
     end: (now: readonly ServerState[]) => Promise<unknown>,
   ): Promise<Fault> => {
     const servers = await find.servers(who)
-    await begin(servers)
+    await each(name, servers, ...values)
     return faultOf(servers, async () => {
       const { servers: now } = await find.state()
       await end(now.filter(({ id }) => servers.includes(id)))
@@ -75,37 +75,20 @@ function serverFaults(page: Page, find: ServerFinder) {
   }
   return {
     crash: (who, damage) =>
-      on(
-        who,
-        (servers) => each('crash', servers, damage),
-        (now) => each('restart', namesOf(now, isDown)),
-      ),
-    freeze: (who) =>
-      on(
-        who,
-        (servers) => each('freeze', servers),
-        (now) => each('thaw', namesOf(now, isFrozen)),
-      ),
+      on(who, ['crash', damage], (now) => each('restart', namesOf(now, isDown))),
+    freeze: (who) => on(who, ['freeze'], (now) => each('thaw', namesOf(now, isFrozen))),
     async disk(who, faults) {
       checkOptions(faults, ['isFull', 'delayMs'])
       const { isFull = false, delayMs = 0 } = faults
-      return on(
-        who,
-        (servers) => each('disk', servers, delayMs, isFull),
-        async (now) => {
-          if (!isFull) return each('disk', namesOf(now, isRunning), 0, false)
-          // A server that could not write ends, perhaps just now. There is room again after a start.
-          await Promise.allSettled(namesOf(now, isRunning).map((id) => each('crash', [id])))
-          return each('restart', namesOf(now))
-        },
-      )
+      return on(who, ['disk', delayMs, isFull], async (now) => {
+        if (!isFull) return each('disk', namesOf(now, isRunning), 0, false)
+        // A server that could not write ends, perhaps just now. There is room again after a start.
+        await Promise.allSettled(namesOf(now, isRunning).map((id) => each('crash', [id])))
+        return each('restart', namesOf(now))
+      })
     },
     clock: (who, rate) =>
-      on(
-        who,
-        (servers) => each('skewClock', servers, rate),
-        (now) => each('skewClock', namesOf(now, isRunning), 1),
-      ),
+      on(who, ['skewClock', rate], (now) => each('skewClock', namesOf(now, isRunning), 1)),
   } satisfies Partial<Faults>
 }
 

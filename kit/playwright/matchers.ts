@@ -4,6 +4,7 @@ import { expect as base, type ExpectMatcherState, type MatcherReturnType } from 
 
 import type { RaftState, ServerState } from '../../src/playground/api/snapshot'
 import type { Invariant } from '../../src/core/invariants/checker'
+import { scenarioNames } from '../../src/core/invariants/scenario-names'
 import { partsOf, watchedOf, type Cluster } from './cluster'
 import { NotCommitted, until } from './in-page'
 import { checkName, checkOptions } from './names'
@@ -83,8 +84,8 @@ const matchers = {
    * broken invariants. With `not`: it has held so far.
    */
   async toBreak(cluster: Cluster, invariant: Invariant | (string & {}), options: Waiting = {}) {
-    checkName('invariant', invariant, Object.keys(judges))
-    const judge = judges[invariant as Invariant]
+    checkName('invariant', invariant, Object.keys(scenarioNames))
+    const judge = invariant === 'Linearizability' ? judgeHistory : judgeInvariant
     const deadline = Date.now() + timeoutOf(this, cluster, options)
     let verdict = await judge(cluster, invariant)
     while (!this.isNot && verdict.type !== 'broken' && Date.now() < deadline) {
@@ -142,19 +143,6 @@ function matchersAsSteps<All extends Matchers>(all: All): All {
 
 const pollMs = 100
 
-const judges: Readonly<Record<Invariant, typeof judgeInvariant>> = {
-  'Election Safety': judgeInvariant,
-  'Leader Append-Only': judgeInvariant,
-  'Log Matching': judgeInvariant,
-  'Leader Completeness': judgeInvariant,
-  'State Machine Safety': judgeInvariant,
-  Durability: judgeInvariant,
-  'Terms and Votes': judgeInvariant,
-  'Exactly Once': judgeInvariant,
-  'Configuration Overlap': judgeInvariant,
-  Linearizability: judgeHistory,
-}
-
 async function judgeInvariant(cluster: Cluster, name: string): Promise<Verdict> {
   const { ledger } = watchedOf(cluster)
   await ledger.update('findings')
@@ -195,20 +183,10 @@ async function judgeCommit(cluster: Cluster, server: string | undefined): Promis
     },
   )
   if (failure === null) return { type: 'holds', sentence: 'A command was committed.' }
-  const isCommitted = await cluster.page.evaluate(
-    (probe) =>
-      window.raft
-        .state()
-        .servers.some(({ log, commitIndex }) =>
-          log.some(
-            ({ index, command }) =>
-              index <= commitIndex &&
-              command?.type === 'operation' &&
-              command.operation.key === probe,
-          ),
-        ),
-    key,
-  )
+  const { servers } = await cluster.state()
+  const isCommitted = servers
+    .flatMap(({ log, commitIndex }) => log.filter(({ index }) => index <= commitIndex))
+    .some(({ command }) => command?.type === 'operation' && command.operation.key === key)
   return isCommitted
     ? { type: 'unknown', sentence: 'A command was committed, but its client got no answer.' }
     : { type: 'broken', sentence: failure.why.replace(`get ${key}`, 'A command') }

@@ -48,14 +48,7 @@ export class Network {
   /** If set, half of the messages of elections are delayed by up to this. */
   maxVoteDelayMs: number | null = null
   /** How often each fault has happened. */
-  readonly counts: Record<Fault, number> = {
-    reorder: 0,
-    loss: 0,
-    partition: 0,
-    pause: 0,
-    duplicate: 0,
-    restart: 0,
-  }
+  readonly counts = Object.fromEntries(faultNames.map((name) => [name, 0])) as Record<Fault, number>
   readonly #nodes: readonly string[]
   readonly #dice: Dice
   readonly #ports: Ports
