@@ -1,5 +1,5 @@
 // @ts-check
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 import { install, requireSupportedNode, root, run } from './install.mjs'
@@ -60,7 +60,6 @@ async function declare() {
   const options = ['--declaration', '--emitDeclarationOnly', '--outDir', types]
   if ((await run('typescript', 'bin/tsc', ['-p', 'kit/tsconfig.package.json', ...options])) !== 0)
     throw new Error('The types of the kit could not be written.')
-  mkdirSync(types, { recursive: true })
   for (const file of readdirSync(types, { recursive: true, encoding: 'utf8' })) {
     if (!file.endsWith('.d.ts')) continue
     const path = join(types, file)

@@ -17,17 +17,22 @@ declare global {
   }
 }
 
-/** Milliseconds of one round. The floor is a page of the same server that has five circles and nothing else. */
-type Round = Readonly<Record<string, number>> & { readonly floor: number }
-
-interface Row {
-  readonly what: string
-  /** The aim, in floors. */
-  readonly maxRatio?: number
+/** What a round measures. The floor is a page of the same server that has five circles and nothing else. */
+const labels = {
+  floor: 'five circles, the floor',
+  servers: 'five servers, new visitor',
+  returning: 'five servers, returning visitor',
+  app: 'the whole screen, returning visitor',
+  leader: 'a leader at full speed, new visitor',
 }
+
+/** Milliseconds, by the keys of `labels`. */
+type Round = Readonly<Record<string, number>>
 
 /** Many, because chance decides how long an election takes. */
 const visits = 15
+/** The aim for drawing five servers. */
+const maxFloors = 2.5
 const floorsFirst = 5
 const pictureAtMs = [100, 250, 500, 1000]
 
@@ -39,35 +44,26 @@ export async function* start(): AsyncGenerator<Result> {
   const address = await serveSite()
   // The first round only warms the server up.
   const [, ...rounds] = await repeat(1 + visits, () => visitAll(address))
-  yield* summary(rounds, {
-    servers: { what: 'five servers, new visitor', maxRatio: 2.5 },
-    returning: { what: 'five servers, returning visitor', maxRatio: 2.5 },
-    app: { what: 'the whole screen, returning visitor' },
-    leader: { what: 'a leader at full speed, new visitor' },
-  })
+  yield* summary(rounds)
   const folder = join(await builtSite(), '..', 'bench-start')
   await withNewBrowser((page) => takePictures(page, address, folder))
   yield `Pictures after ${pictureAtMs.join(', ')} ms: ${folder}`
 }
 
-/** A table of the rounds' times, whose keys are those of `rows`, and their aims. */
-function* summary(
-  rounds: readonly Round[],
-  rows: Readonly<Record<string, Row>>,
-): Generator<Result> {
+function* summary(rounds: readonly Round[]): Generator<Result> {
   const timesOf = (key: string) => rounds.map((round) => Math.round(round[key] ?? NaN))
   const ratioOf = (key: string) => median(timesOf(key)) / median(timesOf('floor'))
   yield* table([
     ['', 'times the floor', 'median ms', 'all visits'],
-    ...Object.entries({ floor: { what: 'five circles, the floor' }, ...rows }).map(([key, row]) => [
-      row.what,
+    ...Object.entries(labels).map(([key, label]) => [
+      label,
       ratioOf(key).toFixed(1),
       String(median(timesOf(key))),
       timesOf(key).join(' '),
     ]),
   ])
-  for (const [key, { what, maxRatio }] of Object.entries(rows))
-    if (maxRatio !== undefined) yield atMost(what, ratioOf(key), maxRatio, 'times the floor')
+  for (const key of ['servers', 'returning'] as const)
+    yield atMost(labels[key], ratioOf(key), maxFloors, 'times the floor')
 }
 
 async function visitAll(address: string): Promise<Round> {

@@ -14,11 +14,11 @@ describe('what the benchmark measures is what it says', () => {
     expect(() => pump.judge(0)).toThrow('has executed')
   })
 
-  it('a fork goes on by itself', () => {
+  it('a second pump goes on by itself', () => {
     const pump = createPump(names, defaultRaftOptions)
-    const fork = pump.fork()
-    fork.commit(putsAfter(0, 10))
-    fork.judge(10)
+    const second = createPump(names, defaultRaftOptions)
+    second.commit(putsAfter(0, 10))
+    second.judge(10)
     pump.judge(0)
   })
 

@@ -21,8 +21,6 @@ export interface Pump {
   commit(commands: readonly Asked[]): void
   /** Throws unless all servers have executed `count` commands and have equal states. */
   judge(count: number): void
-  /** A copy with the same servers. They are immutable values, so this costs nothing. */
-  fork(): Pump
 }
 
 /** How often a host compares its server with the recording. */
@@ -40,23 +38,15 @@ const now = micros(0)
  */
 export function createPump(names: readonly string[], options: RaftOptions): Pump {
   const ids = names.map(serverId)
-  return pumpOf(ids.map((id, i) => boot(id, ids, options, i + 1)))
-}
-
-function pumpOf(before: readonly Server[]): Pump {
-  const servers = new Map(before.map((server) => [server.id, server]))
-  const waiting = new Map<ServerId, Input[]>(before.map(({ id }) => [id, []]))
-  const [first] = servers.keys()
+  const servers = new Map(ids.map((id, i) => [id, boot(id, ids, options, i + 1)]))
+  const waiting = new Map<ServerId, Input[]>(ids.map((id) => [id, []]))
+  const [first] = ids
   assert(first !== undefined, 'there is a server')
   const leader = first
   let answered = 0
 
-  if (!isLeading()) give([{ type: 'timeout', timer: 'election' }])
-  assert(isLeading(), `${leader} leads`)
-
-  function isLeading(): boolean {
-    return servers.get(leader)?.raft.role.type === 'leader'
-  }
+  give([{ type: 'timeout', timer: 'election' }])
+  assert(servers.get(leader)?.raft.role.type === 'leader', `${leader} leads`)
 
   /** Gives the leader these inputs, then runs all servers until none has any input left. */
   function give(inputs: readonly Input[]): void {
@@ -102,7 +92,6 @@ function pumpOf(before: readonly Server[]): Pump {
         assert(digest(store) === expected, `${id} holds what ${leader} holds`)
       }
     },
-    fork: () => pumpOf([...servers.values()]),
   }
 }
 
