@@ -76,6 +76,11 @@ function answerIgnored({ from, because, term, currentTerm }: DecisionOf<'answerI
   }
   if (because === 'olderRequest')
     return phrase(`ignores ${from}’s answer: it refuses a message of an earlier term`, '§5.1')
+  if (because === 'formerMember')
+    return phrase(
+      `ignores ${from}’s answer: it is from before ${from} was added again, or lost entries`,
+      'thesis §4',
+    )
   return because === 'stale'
     ? phrase(`ignores ${from}’s answer: a later one has overtaken it`, '§5.3')
     : phrase(`ignores ${from}’s answer: it does not lead ${from} in term ${currentTerm}`, '§5.3')

@@ -245,6 +245,10 @@ const table: readonly (readonly [string, ServerDecision])[] = [
     { type: 'answerIgnored', from: S3, because: 'stale', term: t(3), currentTerm: t(4) },
   ],
   [
+    'S2 ignores S3’s answer: it is from before S3 was added again, or lost entries (thesis §4).',
+    { type: 'answerIgnored', from: S3, because: 'formerMember', term: t(4), currentTerm: t(4) },
+  ],
+  [
     'S2 ignores S3’s answer: it does not lead S3 in term 4 (§5.3).',
     { type: 'answerIgnored', from: S3, because: 'notLeader', term: t(4), currentTerm: t(4) },
   ],

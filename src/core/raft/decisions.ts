@@ -108,8 +108,11 @@ export type Decision =
   | {
       readonly type: 'answerIgnored'
       readonly from: ServerId
-      /** olderRequest: it refuses a request that this server sent in an earlier term. */
-      readonly because: 'stale' | 'notLeader' | 'olderRequest'
+      /**
+       * olderRequest: it refuses a request that this server sent in an earlier term. formerMember: it is from before
+       * the follower was added again, or lost entries.
+       */
+      readonly because: 'stale' | 'notLeader' | 'olderRequest' | 'formerMember'
       /** The term of the answer, and this server's own. */
       readonly term: Term
       readonly currentTerm: Term

@@ -198,7 +198,7 @@ function recordResponse(
     return null
   }
   if (round < progress.sinceRound && rules.ignoreFormerMembers) {
-    ignoreAnswer(t, response, 'stale')
+    ignoreAnswer(t, response, 'formerMember')
     return null
   }
   progress.isActive = true
@@ -234,7 +234,7 @@ function advanceWith(
 export function ignoreAnswer(
   t: Transition,
   { from, term }: RaftMessage,
-  because: 'stale' | 'notLeader' | 'olderRequest',
+  because: 'stale' | 'notLeader' | 'olderRequest' | 'formerMember',
 ): void {
   const { currentTerm } = t.node
   t.decisions.push({ type: 'answerIgnored', from, because, term, currentTerm })

@@ -370,7 +370,7 @@ describe('who is removed (thesis §4.2.2)', () => {
     const again = step(gone.node, addServer(s3, 'learner'))
     const late = step(again.node, receive(answer))
     expect(progressOf(late.node, s3)).toEqual(progressOf(again.node, s3))
-    const ignored = { type: 'answerIgnored', from: s3, because: 'stale' }
+    const ignored = { type: 'answerIgnored', from: s3, because: 'formerMember' }
     expect(late.decisions).toContainEqual(expect.objectContaining(ignored))
     const { sinceRound } = progressOf(again.node, s3)
     expect(

@@ -138,7 +138,7 @@ export interface DebugState {
   /** Where the latest request or step has led while time was paused. Looking at another moment doesn't change it. */
   readonly actedTo?: Point
   readonly work: Work | null
-  readonly report: ReplayReport | null
+  readonly report: (ReplayReport & { readonly branch: string }) | null
 }
 
 /** A disk was made slow, full or normal after an event. */

@@ -66,6 +66,15 @@ it('a commit goes back to its command, and a wait to the fault', async () => {
   expect(chain).toEqual(['appended', 'crash'])
 })
 
+it.each([
+  ['part S1|S2,S3,S4,S5; crash S5', 'links'],
+  ['crash S5; part S1|S2,S3,S4,S5', 'links'],
+  ['part S1,S2,S3|S4,S5; crash S3', 'crash'],
+  ['crash S3; crash S4; crash S5; cut S1>S2', 'crash'],
+])('after “%s”, a wait goes back to the fault that took the majority', async (faults, cause) => {
+  expect(await chainOf(`${faults}; put A x=1 @S1`, 'appended')).toEqual(['appended', cause])
+})
+
 it('a timeout goes back to the crash of a leader that has restarted since', async () => {
   expect(await chainOf('crash S1; restart S1; timeout S3', 'candidacy')).toEqual([
     'candidacy',

@@ -69,18 +69,15 @@ export function followerAnswered(
   substep: Substep,
   message: AppendEntriesResponse | InstallSnapshotResponse,
 ): RuleBox | null {
-  const ignored = decisionIn(substep, 'answerIgnored')
-  if (message.term < substep.before.currentTerm && ignored !== null) return null
-  if (substep.before.role.type !== 'leader' || ignored?.because === 'notLeader') {
+  const because = decisionIn(substep, 'answerIgnored')?.because
+  if (message.term < substep.before.currentTerm && because !== undefined) return null
+  if (substep.before.role.type !== 'leader' || because === 'notLeader') {
     return box([notReached(successful, `it does not lead ${message.from}: the answer is ignored`)])
   }
   if (substep.after.role.type !== 'leader') return null
-  if (ignored !== null) {
+  if (because !== undefined) {
     const isRefusal = message.type === 'AppendEntriesResponse' && !message.success
-    const words =
-      ignored.because === 'olderRequest'
-        ? 'it answers a message of an earlier term: ignored'
-        : 'the answer was overtaken by a later one: ignored'
+    const words = `${whyIgnored[because]}: ignored`
     return box([notReached(isRefusal ? inconsistent : successful, words), ...snapshots(substep)])
   }
   const commit = committed(substep)
@@ -89,6 +86,12 @@ export function followerAnswered(
     return isCommitDecided ? { ...line, decides: false } : line
   })
   return box([...progress, ...snapshots(substep), ...commit])
+}
+
+const whyIgnored = {
+  olderRequest: 'it answers a message of an earlier term',
+  formerMember: 'the answer is from before its sender was added again, or lost entries',
+  stale: 'the answer was overtaken by a later one',
 }
 
 function progressed(

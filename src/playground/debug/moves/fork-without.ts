@@ -42,6 +42,6 @@ export async function forkWithout(
     await travel.goTo(before.count, context.live())
     await goToHit(context, travel, onProgress)
     if (context.state().stop === null) travel.backToPresent()
-    context.change({ report })
+    context.change({ report: { ...report, branch: context.live() } })
   })
 }

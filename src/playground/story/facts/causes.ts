@@ -1,4 +1,4 @@
-import { votersOf, type ServerId } from '../../../core/raft/index'
+import { hasQuorum, votersOf, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, isCut, ruleOf } from '../../../core/server/links'
 import { configurationIn } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -112,13 +112,13 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
     case 'vote':
       return causesOfVote(happening.news, world)
     case 'stuck':
-      return happening.servers.flatMap((id) => faultsAround(world, id))
+      return happening.servers.flatMap((id) => faultsAround(past, id))
     case 'stepDown':
       return causesOfStepDown(happening, past)
     case 'handOverGivenUp':
       return [`handover ${happening.server}`, ...faultsOn(world, happening.server, happening.to)]
     case 'command':
-      return causesOfStage(happening.command, world)
+      return causesOfStage(happening.command, past)
     case 'detail':
       return causesOfDetail(happening, past)
     case 'members':
@@ -167,9 +167,10 @@ function causesOfVote(news: ElectionNews, world: World): readonly Cause[] {
   }
 }
 
-function causesOfStepDown(resignation: Resignation, { world, latest }: Past): readonly Cause[] {
+function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[] {
+  const { latest } = past
   const { server, term, because, sender } = resignation
-  if (because === 'quorumLost') return faultsAround(world, server)
+  if (because === 'quorumLost') return faultsAround(past, server)
   if (because === 'removed') return ['members']
   // A server that cannot win raises its term without further facts.
   const stuck = latest[`stuck ${sender}`] ?? 0
@@ -177,7 +178,8 @@ function causesOfStepDown(resignation: Resignation, { world, latest }: Past): re
 }
 
 /** The stage before the one that a command has reached at this event, or the faults that make it wait. */
-function causesOfStage(command: Command, world: World): readonly Cause[] {
+function causesOfStage(command: Command, past: Past): readonly Cause[] {
+  const { world } = past
   const { from, appendedAt, committedAt, obstacle, forwardedTo, asked } = command
   const before = [from, appendedAt ?? Infinity, committedAt ?? Infinity].findLast(
     (at) => at < world.count,
@@ -185,7 +187,7 @@ function causesOfStage(command: Command, world: World): readonly Cause[] {
   const server = command.server ?? asked
   if (obstacle === null || server === null) return [before]
   if (obstacle === 'ownTerm') return [before, `win ${forwardedTo ?? server}`]
-  if (obstacle === 'noMajority') return faultsAround(world, forwardedTo ?? server)
+  if (obstacle === 'noMajority') return faultsAround(past, forwardedTo ?? server)
   return faultsOn(world, server, forwardedTo ?? server)
 }
 
@@ -212,19 +214,30 @@ function winKnownTo({ servers }: World, id: ServerId): Cause {
   return role?.type === 'follower' && role.leaderId !== null ? `win ${role.leaderId}` : undefined
 }
 
-/** The faults in force between a server and any voter. */
-function faultsAround(world: World, server: ServerId): readonly string[] {
-  return votersOf(configurationIn(world)).flatMap((voter) => [
+/** The faults that keep a server from a majority. Those that came after it had lost the majority are no cause. */
+function faultsAround({ world, latest }: Past, server: ServerId): readonly Cause[] {
+  const configuration = configurationIn(world)
+  const faultsWith = (voter: ServerId) => [
     ...faultsOn(world, server, voter),
     ...faultsOn(world, voter, server),
-  ])
+  ]
+  const eventsOf = (topics: readonly string[]) => topics.map((topic) => latest[topic] ?? 0)
+  // A lossy or slow link still lets some messages through.
+  const lostAt = (voter: ServerId) =>
+    Math.min(...eventsOf(faultsWith(voter).filter((topic) => topic !== 'link rules')))
+  const all = eventsOf(votersOf(configuration).flatMap(faultsWith))
+  const decisive = Math.min(
+    ...all.filter((event) => !hasQuorum(configuration, (voter) => lostAt(voter) > event)),
+  )
+  // A fault from before the story has no event.
+  return all.filter((event) => event > 0 && event <= decisive)
 }
 
 /** The faults in force that keep one server's messages from another. */
 function faultsOn({ servers, links }: World, from: ServerId, to: ServerId): readonly string[] {
   const stopped = [from, to].filter((id) => servers[id]?.status !== 'up')
-  if (stopped.length > 0) return stopped.map((id) => `status ${id}`)
-  if (isCut(links, from, to)) return [`link ${from}>${to}`]
+  const cut = isCut(links, from, to) ? [`link ${from}>${to}`] : []
+  if (stopped.length + cut.length > 0) return [...stopped.map((id) => `status ${id}`), ...cut]
   const { lossPercent, delayMaxMs } = ruleOf(links, from, to)
   const isFaulty = lossPercent > 0 || delayMaxMs > defaultLinks.servers.delayMaxMs
   return isFaulty && from !== to ? ['link rules'] : []

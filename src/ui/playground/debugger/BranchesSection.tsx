@@ -72,6 +72,7 @@ export function BranchesSection() {
   }
   return (
     <div>
+      <ReplayReportSection />
       <Section title="Branches" note={count(branches.length, 'branch', 'branches')}>
         <ul
           ref={list}
@@ -99,7 +100,6 @@ export function BranchesSection() {
           this one is kept.
         </p>
       )}
-      <ReplayReportSection />
     </div>
   )
 }
@@ -206,10 +206,12 @@ function roveBranches(event: KeyboardEvent, list: HTMLElement | null): void {
   buttons[to]?.focus()
 }
 
-/** The result of replaying a run without one of its inputs. Empty if there was no such replay. */
+/** The result of replaying a run without one of its inputs. Empty unless that replay is shown. */
 function ReplayReportSection() {
   const { debugStore } = useStores()
-  const report = useFrameStore(debugStore, (state) => state.report)
+  const report = useFrameStore(debugStore, (state) =>
+    state.report?.branch === state.shown ? state.report : null,
+  )
   if (report === null) return null
   const { without, instead, replayed, skipped } = report
   return (

@@ -112,6 +112,7 @@ describe('the panel of branches', () => {
     const app = await open()
     app.debugStore.setState({
       report: {
+        branch: app.cluster.state().shown,
         without: 'S1 crashes.',
         instead: null,
         replayed: 4,
@@ -121,5 +122,8 @@ describe('the panel of branches', () => {
     await sees(
       'Replay 4 done, 3 skipped The event to leave out: S1 crashes. First skipped: Restart S1. Last: Stopped.',
     )
+    const { report } = app.debugStore.getState()
+    app.debugStore.setState({ report: report && { ...report, branch: 'another' } })
+    await becomes(() => document.body.textContent.includes('The event to leave out'), false)
   })
 })
