@@ -1,9 +1,9 @@
 import { expose } from 'comlink'
 
-import { createRecorderService } from '../src/runtime/cluster/recorder/recorder-service'
+import { recorderService } from '../src/runtime/cluster/recorder/recorder-service'
 
 /**
  * The recorder puts all reports into one causal order. It also keeps the servers' disks if there is no
  * IndexedDB.
  */
-expose(createRecorderService())
+expose(recorderService)

@@ -15,8 +15,8 @@ import type { Clock, Envelope, Network } from '../../../core/server/ports'
 import type { World } from '../../../core/world/world'
 import { RequestError } from '../../../core/lib/request-error'
 import { inboxOf } from '../host-start'
-import type { PostCounts } from '../recorder/post-buffer'
-import { clientsChannel } from '../worker-types'
+import type { PostCounts } from '../recorder/recorder-loop'
+import { clientsChannel } from './shared-names'
 
 /**
  * The clients of one run, on the page. Those of an image continue from their state; without any, a

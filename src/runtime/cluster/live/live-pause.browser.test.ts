@@ -8,7 +8,7 @@ import type { World } from '../../../core/world/world'
 import type { Cluster, ClusterEvent } from '../cluster'
 import { yieldToBrowser } from '../task-queue'
 import { openRealCluster } from '../testing/real-cluster'
-import { serverLock } from '../worker-types'
+import { serverLock } from './shared-names'
 
 const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 let cluster: Cluster

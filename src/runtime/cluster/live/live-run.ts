@@ -24,7 +24,7 @@ import { afterMs } from '../task-queue'
 import { startLiveClients, type LiveClients } from './live-clients'
 import { startLiveServer, type LiveServer } from './live-server'
 import { connectRecorder, type RecorderLink, type RecorderOptions } from './recorder-link'
-import { serverLock } from '../worker-types'
+import { serverLock } from './shared-names'
 
 interface LiveRunOptions extends RecorderOptions {
   readonly cluster: string
@@ -139,7 +139,7 @@ export class LiveRun {
     const lock = serverLock(this.#started.cluster, id)
     slot.buried = recorder
       .remote()
-      .crash(id, incarnation, this.now(), failure, fault, lock)
+      .crash({ server: id, incarnation, at: this.now(), failure, fault }, lock)
       .then(async (lastN) => {
         for (const other of this.#running())
           other.order((worker) => worker.dropMessagesAfter(id, incarnation, lastN))

@@ -6,7 +6,7 @@ import { reasonOf } from '../../../core/lib/reason-of'
 import type { Micros, ServerId } from '../../../core/raft/index'
 import { endThread, type Threads } from './live-threads'
 import { createOpenAnswers } from './open-answers'
-import type { ServerWorker, StartServer } from '../worker-types'
+import type { ServerWorker, StartServer } from './server-service'
 
 /** What a starting server waits for, in this order. */
 export type StartPhase = 'thread' | 'lock' | 'disk'

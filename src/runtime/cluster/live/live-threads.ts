@@ -2,7 +2,8 @@ import { releaseProxy, wrap, type Remote } from 'comlink'
 
 import type { ServerId } from '../../../core/raft/index'
 import { startThread } from './thread-scripts'
-import type { RecorderWorker, ServerWorker } from '../worker-types'
+import type { RecorderWorker } from '../recorder/recorder-service'
+import type { ServerWorker } from './server-service'
 
 /** A worker of this page, or what stands for one in another window. */
 export interface ThreadWorker {

@@ -6,10 +6,10 @@ import type { ServerId } from '../../../core/raft/index'
 import type { PageRecord, RunHeader, WorldRecord } from '../../../core/world/record'
 import type { Audit, StorageKind } from '../cluster'
 import type { Batch } from '../recorder/recorder'
-import type { PostCounts } from '../recorder/post-buffer'
+import type { PostCounts } from '../recorder/recorder-loop'
 import { endThread, type Threads } from './live-threads'
 import { createOpenAnswers } from './open-answers'
-import type { RecorderWorker } from '../worker-types'
+import type { RecorderWorker } from '../recorder/recorder-service'
 
 /**
  * The connection of one run to its recorder, which may serve another run afterwards. Once it is

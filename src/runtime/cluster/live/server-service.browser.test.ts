@@ -3,10 +3,9 @@ import { expect, it, vi } from 'vitest'
 import { realNow } from '../../adapters/clock-world'
 import { allRules, defaultRaftOptions, micros, serverId } from '../../../core/raft/index'
 import { defaultLinks } from '../../../core/server/links'
-import { createServerService } from './server-service'
+import { serverService as service } from './server-service'
 
 it('starts on a machine so slow that its clock is late before the server is there', async () => {
-  const service = createServerService()
   const s1 = serverId('S1')
   const onLate = vi.fn()
   const host = {

@@ -3,13 +3,13 @@ import { expect, it, onTestFinished } from 'vitest'
 import { plainHeader } from '../../../core/world/testing/header'
 import { yieldToBrowser } from '../task-queue'
 import { createRecorder } from './recorder'
-import { startRecorderLoop } from './recorder-loop'
+import { RecorderLoop } from './recorder-loop'
 
 const post = JSON.stringify([{ type: 'advance', at: 1 }])
 
 function startLoop() {
-  const loop = startRecorderLoop(createRecorder(plainHeader, null))
-  onTestFinished(loop.close)
+  const loop = new RecorderLoop(createRecorder(plainHeader, null))
+  onTestFinished(() => loop.close())
   return loop
 }
 

@@ -1,35 +1,12 @@
 import type { Audit } from '../cluster'
 import { frameMs, yieldToBrowser } from '../task-queue'
-import { createPostBuffer, type PostCounts } from './post-buffer'
 import type { Batch, Recorder } from './recorder'
 
 /**
- * Keeps a recorder working on its thread: new records are folded between messages, and callers get
- * their answers as soon as the recorder has them. After `close`, nothing is folded or answered.
+ * How many posts each source has sent. Browsers keep no order between ports: in WebKit, a question to the recorder often
+ * overtakes a report that was posted before it.
  */
-export interface RecorderLoop {
-  /** Takes a post with records of one source, as JSON. */
-  onPost(source: string, post: string): void
-  /** Resolves with the next batch for the page, soon after there is one. */
-  next(): Promise<Batch>
-  /** The number of the last event, once these posts and all that have arrived are recorded. */
-  lastEvent(posted: PostCounts): Promise<number>
-  /**
-   * Resolves when the queued posts of a source whose thread has ended have arrived. Firefox delivers only one message of
-   * a port in each turn of the event loop, so this waits for a turn that brings none.
-   */
-  drain(source: string): Promise<void>
-  /** Stops waiting for posts of a source whose thread has ended. */
-  endSource(source: string): void
-  /**
-   * Resolves when all records are folded, and at least `hashes` hashes have been compared in total:
-   * a hash may itself wait for a record that has not arrived.
-   */
-  settle(hashes: number): Promise<Audit>
-  /** The last step that a source has reported. */
-  lastStepOf(source: string): number
-  close(): void
-}
+export type PostCounts = readonly (readonly [source: string, posts: number])[]
 
 /**
  * How long new posts wait before they are read and folded, in milliseconds of real time. The threads
@@ -43,111 +20,136 @@ const foldSlice = 200
  */
 const watchMs = 5000
 
-export function startRecorderLoop(recorder: Recorder): RecorderLoop {
-  let isFolding = false
-  let isClosed = false
-  /** When the last fold began. */
-  let foldedAt = -Infinity
-  /** How many callers wait for records that are on their way, so that posts are read at once. */
-  let hurried = 0
-  const { push, read, countOf, hasReceived, endSource } = createPostBuffer(recorder)
-  const { found, answer, forget } = createCallers()
-  const watch = setInterval(() => {
-    recorder.checkBlocked()
-    answer()
-  }, watchMs)
-
-  function fold(): void {
-    if (isClosed) return
-    foldedAt = performance.now()
-    read()
-    isFolding = recorder.fold(foldSlice)
-    if (isFolding) yieldToBrowser().then(fold).catch(reportError)
-    answer()
-  }
-
-  return {
-    onPost(source, post) {
-      if (isClosed) return
-      push(source, post)
-      if (hurried > 0) {
-        read()
-        answer()
-      }
-      if (isFolding) return
-      isFolding = true
-      // Waking up costs more than folding a few more records.
-      setTimeout(fold, Math.max(restMs, foldedAt + frameMs - performance.now()))
-    },
-    next: () => found(() => recorder.takeBatch()),
-    async lastEvent(posted) {
-      hurried++
-      await found(() => hasReceived(posted) || null)
-      read()
-      const isRecorded = recorder.mark()
-      const last = await found(() => (isRecorded() ? recorder.tape.last() : null))
-      hurried--
-      return last
-    },
-    drain: (source) => yieldWhileGrowing(() => countOf(source)),
-    endSource,
-    settle: (hashes) =>
-      found(() => {
-        if (isFolding) return null
-        const audit = recorder.audit()
-        return audit.hashesCompared >= hashes || audit.divergence !== null ? audit : null
-      }),
-    lastStepOf(source) {
-      read()
-      return recorder.lastStepOf(source)
-    },
-    close() {
-      read()
-      isClosed = true
-      forget()
-      clearInterval(watch)
-    },
-  }
-}
-
-async function yieldWhileGrowing(count: () => number): Promise<void> {
-  let before: number
-  do {
-    before = count()
-    await yieldToBrowser()
-  } while (count() > before)
-}
-
-/** Callers whose answers are not there yet. */
-interface Callers {
-  /** Resolves with the first result of `find` that is not null. */
-  found<T>(find: () => T | null): Promise<T>
-  /** Answers those whose answers are there now. */
-  answer(): void
-  forget(): void
-}
-
-function createCallers(): Callers {
+/**
+ * Keeps a recorder working on its thread: new records are folded between messages, and callers get
+ * their answers as soon as the recorder has them. After `close`, nothing is folded or answered.
+ */
+export class RecorderLoop {
+  readonly #recorder: Recorder
+  readonly #watch: ReturnType<typeof setInterval>
+  readonly #unread: { readonly source: string; readonly post: string }[] = []
+  /** How many posts of each source have arrived. */
+  readonly #received = new Map<string, number>()
   /** Each tries to answer one caller, and returns false if the answer is not there yet. */
-  let waiting: (() => boolean)[] = []
+  #callers: (() => boolean)[] = []
+  /** How many callers wait for records that are on their way, so that posts are read at once. */
+  #hurried = 0
+  /** When the last fold began. */
+  #foldedAt = -Infinity
+  #isFolding = false
+  #isClosed = false
 
-  function answer(): void {
-    waiting = waiting.filter((isAnswered) => !isAnswered())
+  constructor(recorder: Recorder) {
+    this.#recorder = recorder
+    this.#watch = setInterval(() => {
+      recorder.checkBlocked()
+      this.#answer()
+    }, watchMs)
   }
 
-  return {
-    found: (find) =>
-      new Promise((resolve) => {
-        waiting.push(() => {
-          const result = find()
-          if (result !== null) resolve(result)
-          return result !== null
-        })
-        answer()
-      }),
-    answer,
-    forget() {
-      waiting = []
-    },
+  /** Takes a post with records of one source, as JSON. */
+  onPost(source: string, post: string): void {
+    if (this.#isClosed) return
+    this.#unread.push({ source, post })
+    this.#received.set(source, this.#countOf(source) + 1)
+    if (this.#hurried > 0) {
+      this.#read()
+      this.#answer()
+    }
+    if (this.#isFolding) return
+    this.#isFolding = true
+    // Waking up costs more than folding a few more records.
+    setTimeout(() => this.#fold(), Math.max(restMs, this.#foldedAt + frameMs - performance.now()))
+  }
+
+  /** Resolves with the next batch for the page, soon after there is one. */
+  next(): Promise<Batch> {
+    return this.#found(() => this.#recorder.takeBatch())
+  }
+
+  /** The number of the last event, once these posts and all that have arrived are recorded. */
+  async lastEvent(posted: PostCounts): Promise<number> {
+    this.#hurried++
+    const hasReceived = () => posted.every(([source, posts]) => this.#countOf(source) >= posts)
+    await this.#found(() => hasReceived() || null)
+    this.#read()
+    const isRecorded = this.#recorder.merge.mark()
+    const last = await this.#found(() => (isRecorded() ? this.#recorder.tape.last() : null))
+    this.#hurried--
+    return last
+  }
+
+  /**
+   * Resolves when the queued posts of a source whose thread has ended have arrived. Firefox delivers only one message of
+   * a port in each turn of the event loop, so this waits for a turn that brings none.
+   */
+  async drain(source: string): Promise<void> {
+    let before: number
+    do {
+      before = this.#countOf(source)
+      await yieldToBrowser()
+    } while (this.#countOf(source) > before)
+  }
+
+  /** Stops waiting for posts of a source whose thread has ended. Returns the last step that it has reported. */
+  endSource(source: string): number {
+    this.#received.set(source, Infinity)
+    this.#read()
+    return this.#recorder.merge.lastStepOf(source)
+  }
+
+  /**
+   * Resolves when all records are folded, and at least `hashes` hashes have been compared in total:
+   * a hash may itself wait for a record that has not arrived.
+   */
+  settle(hashes: number): Promise<Audit> {
+    return this.#found(() => {
+      if (this.#isFolding) return null
+      const audit = this.#recorder.audit()
+      return audit.hashesCompared >= hashes || audit.divergence !== null ? audit : null
+    })
+  }
+
+  /** Ends the run, and spills its records. */
+  close(): void {
+    this.#read()
+    this.#isClosed = true
+    this.#callers = []
+    clearInterval(this.#watch)
+    this.#recorder.tape.flush()
+  }
+
+  #countOf(source: string): number {
+    return this.#received.get(source) ?? 0
+  }
+
+  #read(): void {
+    for (const { source, post } of this.#unread.splice(0))
+      this.#recorder.add(source, JSON.parse(post))
+  }
+
+  #fold(): void {
+    if (this.#isClosed) return
+    this.#foldedAt = performance.now()
+    this.#read()
+    this.#isFolding = this.#recorder.fold(foldSlice)
+    if (this.#isFolding) yieldToBrowser().then(this.#fold.bind(this)).catch(reportError)
+    this.#answer()
+  }
+
+  /** Resolves with the first result of `find` that is not null. */
+  #found<T>(find: () => T | null): Promise<T> {
+    return new Promise((resolve) => {
+      this.#callers.push(() => {
+        const result = find()
+        if (result !== null) resolve(result)
+        return result !== null
+      })
+      this.#answer()
+    })
+  }
+
+  #answer(): void {
+    this.#callers = this.#callers.filter((isAnswered) => !isAnswered())
   }
 }

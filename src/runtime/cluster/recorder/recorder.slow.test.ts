@@ -230,8 +230,8 @@ describe('recorder', () => {
   it('knows the last step that was told of, also while it waits', () => {
     const { recorder, add } = setUp()
     add(...stepsFrom(1, 3))
-    expect(recorder.lastStepOf('S1.1')).toBe(3)
-    expect(recorder.lastStepOf('S1.2')).toBe(0)
+    expect(recorder.merge.lastStepOf('S1.1')).toBe(3)
+    expect(recorder.merge.lastStepOf('S1.2')).toBe(0)
   })
 
   it.each([

@@ -3,7 +3,7 @@ import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader, WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import type { Audit } from '../cluster'
-import { createCausalMerge } from './causal-merge'
+import { createCausalMerge, type CausalMerge } from './causal-merge'
 import { createTape, type Spill, type Tape } from './tape'
 
 /** The data that the page receives once a frame. */
@@ -18,13 +18,7 @@ export type Batch =
 export interface Recorder {
   /** Adds a source's records, and merges those that are ready. */
   add(source: string, records: readonly WorldRecord[]): void
-  /**
-   * Marks everything reported by now. The returned function tells whether all of it has been
-   * merged.
-   */
-  mark(): () => boolean
-  /** The last step that a source has reported. */
-  lastStepOf(source: string): number
+  readonly merge: CausalMerge
   /** Folds at most `most` records; false when none is left. */
   fold(most: number): boolean
   /**
@@ -100,8 +94,7 @@ export function createRecorder(header: RunHeader, spill: Spill | null): Recorder
         if (record.type === 'speed') isPaused = record.perMille === 0
       }
     },
-    mark: merge.mark,
-    lastStepOf: merge.lastStepOf,
+    merge,
     fold: foldNext,
     takeBatch() {
       if (isPaused) foldNext(Infinity)

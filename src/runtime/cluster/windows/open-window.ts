@@ -9,7 +9,7 @@ import type { World } from '../../../core/world/world'
 import type { Cluster, ClusterEvent } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { startThread } from '../live/thread-scripts'
-import type { ServerThread } from '../worker-types'
+import type { ServerWorker } from '../live/server-service'
 import { introduce, pageLock, windowLock, type ClusterPage, type ServerWindow } from './switchboard'
 
 /** taken: another window has this server. alone: no page runs the cluster. joined: the server runs here. */
@@ -63,7 +63,7 @@ function createWindow(onEvent: WindowPorts['onEvent']): ServerWindow {
       thread?.terminate()
       thread = startThread('server', name)
       thread.onerror = ({ message }) => onError(message)
-      void wrap<ServerThread>(thread).serve(transfer(port, [port]))
+      void wrap<ServerWorker>(thread).serve(transfer(port, [port]))
     },
     end() {
       thread?.terminate()

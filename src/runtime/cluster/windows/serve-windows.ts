@@ -4,7 +4,7 @@ import { acquireServerLock } from '../../adapters/lock-web'
 import type { ServerId } from '../../../core/raft/index'
 import type { Cluster } from '../cluster'
 import { windowClosed, type Thread, type ThreadWorker, type Threads } from '../live/live-threads'
-import type { ServerWorker } from '../worker-types'
+import type { ServerWorker } from '../live/server-service'
 import {
   hasWindows,
   introduce,
