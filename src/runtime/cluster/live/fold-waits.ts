@@ -2,11 +2,11 @@ import type { AdminOutcome, AdminRequest, ServerId } from '../../../core/raft/in
 import type { World } from '../../../core/world/world'
 import type { ClusterEvent } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
+import { createTaskQueue } from '../task-queue'
+import type { LiveRun } from './live-run'
 
-/** Lets a request wait until its effects have come back through the recording. */
+/** Lets a request wait until its effects have come back through the recording. It rejects if the run ends first. */
 export interface FoldWaits {
-  /** Throws if the run is over. */
-  check(): void
   onEvent(event: ClusterEvent): void
   /** Resolves once the page's world contains everything that has happened by now. */
   caughtUp(): Promise<void>
@@ -14,79 +14,56 @@ export interface FoldWaits {
   until(isReached: (world: World) => boolean): Promise<void>
   /** Resolves with a server's answer to an admin request. Rejects if it crashes first. */
   answered(server: ServerId, ask: AdminRequest): Promise<AdminOutcome>
-  /** Ends the run: rejects everything that still waits. */
-  end(error: Error): void
 }
 
-interface Wait {
-  readonly isOver: (event: ClusterEvent) => boolean
-  readonly resolve: () => void
-  readonly reject: (error: Error) => void
-}
+export function createFoldWaits(run: LiveRun, world: () => World): FoldWaits {
+  const listeners = new Set<(event: ClusterEvent) => void>()
+  const askLastEvent = inGroups(() => run.lastEvent())
 
-/** `lastEvent` resolves with the number of the last event, once everything known is recorded. */
-export function createFoldWaits(world: () => World, lastEvent: () => Promise<number>): FoldWaits {
-  let waits: readonly Wait[] = []
-  let over: Error | null = null
-  const askLastEvent = inGroups(lastEvent)
-
-  function check(): void {
-    if (over !== null) throw over
-  }
-
-  function wait(isOver: Wait['isOver']): Promise<void> {
-    return new Promise((resolve, reject) => {
-      if (over !== null) return reject(over)
-      waits = [...waits, { isOver, resolve, reject }]
+  /** Resolves with the first result of `find` that is not null. */
+  function wait<T>(find: (event: ClusterEvent) => T | null): Promise<T> {
+    const found = new Promise<T>((resolve) => {
+      listeners.add(function look(event) {
+        const result = find(event)
+        if (result === null) return
+        listeners.delete(look)
+        resolve(result)
+      })
     })
+    return run.recorder.orEnd(found)
   }
 
   async function until(isReached: (world: World) => boolean): Promise<void> {
-    if (!isReached(world())) await wait(() => isReached(world()))
+    if (!isReached(world())) await wait(() => isReached(world()) || null)
   }
 
   return {
-    check,
-    onEvent(event) {
-      if (waits.length === 0) return
-      const reached = waits.filter(({ isOver }) => isOver(event))
-      waits = waits.filter((each) => !reached.includes(each))
-      for (const { resolve } of reached) resolve()
-    },
+    onEvent: (event) => listeners.forEach((look) => look(event)),
     until,
     async caughtUp() {
       const last = await askLastEvent()
       await until(({ count }) => count >= last)
     },
     async answered(server, ask) {
-      const text = JSON.stringify(ask)
-      let outcome: AdminOutcome = { type: 'ok' }
-      let isEnded = false
-      await wait((event) => {
-        // The page fell behind, and skipped the answer.
-        if (event.type === 'world') return true
-        if (event.type !== 'records') return false
-        for (const { record, applied } of event.steps) {
-          if (record.type === 'crash' && record.server === server) isEnded = true
-          if (isEnded) return true
-          if (record.type !== 'step' || record.server !== server) continue
-          for (const decision of applied.decisions) {
-            if (decision.type !== 'asked' || JSON.stringify(decision.ask) !== text) continue
-            outcome = decision.outcome
-            return true
-          }
-        }
-        return false
-      })
-      if (isEnded) throw new RequestError(`${server} has crashed.`)
-      return outcome
-    },
-    end(error) {
-      over = error
-      for (const { reject } of waits) reject(error)
-      waits = []
+      const answer = await wait((event) => answerIn(event, server, JSON.stringify(ask)))
+      if (answer === 'crashed') throw new RequestError(`${server} has crashed.`)
+      return answer
     },
   }
+}
+
+/** `ask` is the request as JSON. */
+function answerIn(event: ClusterEvent, id: ServerId, ask: string): AdminOutcome | 'crashed' | null {
+  // The page fell behind, and skipped the answer.
+  if (event.type === 'world') return { type: 'ok' }
+  if (event.type !== 'records') return null
+  for (const { record, applied } of event.steps) {
+    if (record.type === 'crash' && record.server === id) return 'crashed'
+    if (record.type !== 'step' || record.server !== id) continue
+    for (const decision of applied.decisions)
+      if (decision.type === 'asked' && JSON.stringify(decision.ask) === ask) return decision.outcome
+  }
+  return null
 }
 
 /**
@@ -94,15 +71,11 @@ export function createFoldWaits(world: () => World, lastEvent: () => Promise<num
  * which is asked after all of them.
  */
 function inGroups(ask: () => Promise<number>): () => Promise<number> {
-  let open: Promise<unknown> = Promise.resolve()
+  const queue = createTaskQueue()
   let next: Promise<number> | null = null
-  return () => {
-    next ??= open.then(() => {
+  return () =>
+    (next ??= queue.run(() => {
       next = null
-      const answer = ask()
-      open = answer.catch(() => undefined)
-      return answer
-    })
-    return next
-  }
+      return ask()
+    }))
 }

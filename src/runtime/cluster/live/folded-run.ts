@@ -3,7 +3,6 @@ import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/record'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { ClusterEvent } from '../cluster'
-import { RequestError } from '../../../core/lib/request-error'
 import { inboxOf, isToStart, ordinaryStart, type HostStart } from '../host-start'
 import type { ClusterStorage, ClusterStorageOptions } from '../reload/cluster-storage'
 import type { Subscribers } from '../subscribers'
@@ -48,9 +47,8 @@ export function startFoldedRun(
   const { cluster: spill, storage } = opened
   const cluster = clusterStorage.living().disks
   const run = new LiveRun({ header, cluster, spill, storage, perMille, threads, onFailure })
-  const lastEvent = () => run.lastEvent()
-  const waits = createFoldWaits(() => world, lastEvent)
-  const stopFolding = foldForPage(world, run.recorder.next, onEvent)
+  const waits = createFoldWaits(run, () => world)
+  const stopFolding = foldForPage(world, () => run.recorder.remote().next(), onEvent)
   const stopWatching = watchSlowStarts(run, () => world, subscribers.tell)
 
   function onFailure(server: ServerId | null, reason: string): void {
@@ -102,7 +100,6 @@ export function startFoldedRun(
       stopFolding()
       stopWatching()
       run.close(why, isLeaving)
-      waits.end(new RequestError(why))
     },
   }
 }

@@ -8,10 +8,10 @@ import { startClientHost, type ClientHost } from '../../../core/client/host'
 import { carryOutAtClient, type ClientOrder } from '../../../core/client/host-order'
 import type { ClientReport } from '../../../core/client/report'
 import { seedOf } from '../../../core/lib/seed-of'
-import type { ServerId, Micros } from '../../../core/raft/index'
-import type { LinkRules } from '../../../core/server/links'
+import type { Micros } from '../../../core/raft/index'
 import { clientId, type ClientId } from '../../../core/server/messages'
 import type { Clock, Envelope, Network } from '../../../core/server/ports'
+import { serverNames } from '../../../core/world/bounds'
 import type { World } from '../../../core/world/world'
 import { RequestError } from '../../../core/lib/request-error'
 import { inboxOf } from '../host-start'
@@ -23,20 +23,14 @@ import { clientsChannel } from './shared-names'
  * new one starts.
  */
 export interface LiveClients {
+  readonly hosts: readonly ClientHost[]
   /** Submits an operation through a client, by default the page's own, which is the first. */
   submit(submission: Submission, client?: string): Promise<ClientResult>
   order(client: ClientId, order: ClientOrder): void
   /** Makes clients without a session ask for one, if time runs and there is a leader. */
   register(world: World): void
-  discard: ClientHost['discard']
-  dropMessagesAfter: ClientHost['dropMessagesAfter']
-  setLinks(links: LinkRules): void
-  setRunning(isRunning: boolean): void
-  /** `servers` are all servers of the cluster, with the added one. */
-  addServer(added: ServerId, servers: readonly ServerId[]): void
   /** Sends the recorder everything that is still buffered. */
   flush(): PostCounts
-  close(): void
 }
 
 interface LiveClientsPorts {
@@ -61,6 +55,7 @@ export function startLiveClients(ports: LiveClientsPorts): LiveClients {
   let registeredAt = -Infinity
 
   return {
+    hosts,
     submit: (submission, client) =>
       new Promise((resolve) => {
         const host = hosts[client === undefined ? 0 : ids.indexOf(clientId(client))]
@@ -82,26 +77,13 @@ export function startLiveClients(ports: LiveClientsPorts): LiveClients {
         host.wake()
       }
     },
-    discard: (id) => hosts.some((host) => host.discard(id)),
-    dropMessagesAfter: (peer, incarnation, lastN) =>
-      hosts.forEach((host) => host.dropMessagesAfter(peer, incarnation, lastN)),
-    setLinks: (links) => hosts.forEach((host) => host.setLinks(links)),
-    setRunning: (running) => hosts.forEach((host) => host.setRunning(running)),
-    addServer(added, all) {
-      for (const { host, network } of clients) {
-        network.add(added)
-        host.setServers(all)
-      }
-    },
     flush: () => clients.map(({ id, flush }) => [id, flush()]),
-    close: () => hosts.forEach((host) => host.close()),
   }
 }
 
 interface LiveClient {
   readonly id: ClientId
   readonly host: ClientHost
-  readonly network: ClientNetwork
   /** Sends the recorder everything that is still buffered. Returns the number of posts so far. */
   readonly flush: () => number
 }
@@ -111,7 +93,7 @@ function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts): LiveC
   const { seed: runSeed } = first.header
   const servers = Object.values(first.servers).map((slot) => slot.id)
   const report = createReporter<ClientReport>(ports.listen(id))
-  const network = createClientNetwork(ports.network, servers, {
+  const network = createClientNetwork(ports.network, {
     self: id,
     onEnvelopes: (envelopes: readonly Envelope[]) => host.receive(envelopes),
     onMalformed: () => {},
@@ -130,39 +112,23 @@ function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts): LiveC
     { network, clock, report, schedule: (drain) => queueMicrotask(drain) },
   )
   host.receive(inboxOf(first, id))
-  return { id, host, network, flush: () => report([], true) }
+  return { id, host, flush: () => report([], true) }
 }
 
-interface ClientNetwork extends Network {
-  add(server: ServerId): void
-}
-
-/**
- * A client's network: one channel per server. It posts once to each server that there are messages
- * for.
- */
-function createClientNetwork(
-  name: string,
-  servers: readonly ServerId[],
-  joining: Joining,
-): ClientNetwork {
-  const networks = new Map<string, Network>()
-  servers.forEach(add)
-
-  function add(server: ServerId): void {
+/** A client's network: one channel for each possible server. It posts once to each server that there are messages for. */
+function createClientNetwork(name: string, joining: Joining): Network {
+  const networks = serverNames.map((server) => {
     const channel = clientsChannel(name, server)
-    networks.set(server, createBroadcastChannelNetwork({ ...joining, channel }))
-  }
-
+    return { server, network: createBroadcastChannelNetwork({ ...joining, channel }) }
+  })
   return {
-    add,
     send(envelopes) {
-      for (const [server, network] of networks) {
+      for (const { server, network } of networks) {
         network.send(envelopes.filter(({ message }) => message.to === server))
       }
     },
     close() {
-      for (const network of networks.values()) network.close()
+      for (const { network } of networks) network.close()
     },
   }
 }

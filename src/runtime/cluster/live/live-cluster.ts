@@ -67,11 +67,16 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       await continueFromImage(cluster, image, clusterStorage.returnToOwn)
       if (!wasPaused) await request(cluster, { type: 'play' })
     },
-    readRecords: async (name, first, count) =>
-      state?.current.run.recorder.readRecords(name, first, count) ?? [],
+    async readRecords(name, first, count) {
+      const text = await state?.current.run.recorder.ask((worker) =>
+        worker.read(name, first, count),
+      )
+      return JSON.parse(text ?? '[]')
+    },
     worldNow: () => state?.current.run.now() ?? world.at,
     async readDisk(server) {
-      if (opened.storage === 'memory') return started().current.run.recorder.readDisk(server)
+      if (opened.storage === 'memory')
+        return started().current.run.recorder.ask((worker) => worker.readDisk(server))
       const { readDatabase } = await import('../../adapters/disk/disk-indexeddb')
       return readDatabase(clusterStorage.living().disks, server)
     },

@@ -68,7 +68,7 @@ function isAwaited(request: Request): boolean {
  */
 async function carryOutLive(wanted: Request, live: LiveParts): Promise<RequestResult> {
   const { run, waits, world } = live
-  waits.check()
+  run.recorder.check()
   // The first record says whether time is paused.
   if (isAwaited(wanted)) await waits.until(({ count }) => count > (run.header.image?.count ?? 0))
   // A dropped message ends `dropsNext` without a new version.
@@ -77,7 +77,7 @@ async function carryOutLive(wanted: Request, live: LiveParts): Promise<RequestRe
   const ports = portsOf({ ...live, isPaused })
   // If the caller starts a new cluster in the same tick, refuse the request rather than leave its outcome unknown.
   await Promise.resolve()
-  waits.check()
+  run.recorder.check()
   const isPause = wanted.type === 'pause'
   const wereNotUp = isPause && !isPaused ? notYetUp(world(), run) : []
   const outcome = await carryOut(wanted, ports)
@@ -211,15 +211,15 @@ async function configure(changed: Configured, ports: Ports): Promise<void> {
 }
 
 async function drop(id: MessageId, ports: Ports): Promise<void> {
-  const { run, waits, world } = ports
-  waits.check()
+  const { run, world } = ports
+  run.recorder.check()
   const flying = get(world().inFlight, id)
   if (flying === undefined) throw new RequestError('That message is no longer in flight.')
   const isServer = flying.to in world().servers
   const live = isServer ? run.live(serverId(flying.to)) : null
   const isGone = isServer
     ? await live?.ask((worker) => worker.discard(id))
-    : run.clients.discard(id)
+    : run.clients.hosts.some((host) => host.discard(id))
   if (isGone === true) return
   // The report of a send may overtake the message, which is then still on the channel.
   const isEarly =

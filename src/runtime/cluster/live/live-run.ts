@@ -143,7 +143,7 @@ export class LiveRun {
       .then(async (lastN) => {
         for (const other of this.#running())
           other.order((worker) => worker.dropMessagesAfter(id, incarnation, lastN))
-        clients.dropMessagesAfter(id, incarnation, lastN)
+        for (const host of clients.hosts) host.dropMessagesAfter(id, incarnation, lastN)
         if (fault !== null) await this.#damage(id, fault)
       })
     return recorder.orEnd(slot.buried)
@@ -160,7 +160,7 @@ export class LiveRun {
   addServer(id: ServerId): void {
     this.#addSlot(id, { voters: [], incarnation: 0, ratePerMille: 1000 })
     this.recorder.record({ type: 'newServer', server: id, at: this.now() })
-    this.clients.addServer(id, [...this.#slots.keys()])
+    for (const host of this.clients.hosts) host.setServers([...this.#slots.keys()])
   }
 
   /**
@@ -194,7 +194,7 @@ export class LiveRun {
     this.#mapping = mapping
     this.#clock.setMapping(mapping)
     for (const live of this.#running()) live.setClock(mapping)
-    this.clients.setRunning(perMille > 0)
+    for (const host of this.clients.hosts) host.setRunning(perMille > 0)
   }
 
   setSpeed(perMille: number): void {
@@ -216,7 +216,7 @@ export class LiveRun {
    */
   keepLinks(links: LinkRules): void {
     this.links = links
-    this.clients.setLinks(links)
+    for (const host of this.clients.hosts) host.setLinks(links)
   }
 
   keepOptions(options: RaftOptions, rules: Rules): void {
@@ -242,17 +242,18 @@ export class LiveRun {
     const servers = this.#running().map(
       (live) => [`${live.id}.${live.incarnation}`, live.posts()] as const,
     )
-    return this.recorder.lastEvent([...servers, ...this.clients.flush()])
+    const posted = [...servers, ...this.clients.flush(), ['page', this.recorder.posts()] as const]
+    return this.recorder.ask((worker) => worker.lastEvent(posted))
   }
 
   /** Makes every running server report its hash, and resolves when all are compared. */
   async verify(): Promise<Audit> {
-    const before = await this.recorder.settle(0)
+    const before = await this.recorder.ask((worker) => worker.settle(0))
     const hashed = await Promise.all(
       this.#running().map((live) => live.ask((worker) => worker.hash())),
     )
     const count = hashed.filter((isHashed) => isHashed === true).length
-    return this.recorder.settle(before.hashesCompared + count)
+    return this.recorder.ask((worker) => worker.settle(before.hashesCompared + count))
   }
 
   /**
@@ -260,7 +261,7 @@ export class LiveRun {
    * `isLeaving`, the threads are kept for the next run.
    */
   close(why: string, isLeaving: boolean): void {
-    this.clients.close()
+    for (const host of this.clients.hosts) host.close()
     this.recorder.close(why, isLeaving)
     for (const live of this.#running()) {
       if (isLeaving) live.leave()

@@ -48,7 +48,7 @@ export interface LiveServerPorts {
 /** Starts a server on its thread. The browser's developer tools show the thread's name. */
 export function startLiveServer(ports: LiveServerPorts): LiveServer {
   const { id, incarnation } = ports.start.host
-  const thread = ports.threads.server(id)
+  const thread = ports.threads.take(id)
   const { worker, remote } = thread
   let isEnded = false
   let posts = 0
@@ -106,7 +106,7 @@ export function startLiveServer(ports: LiveServerPorts): LiveServer {
       isEnded = true
       answers.end('The run is over.')
       remote.leave().catch(() => endThread(thread))
-      ports.threads.keepServer(id, thread)
+      ports.threads.keep(id, thread)
     },
   }
   return live

@@ -20,6 +20,9 @@ export interface Thread<T> {
   readonly remote: Remote<T>
 }
 
+type ThreadName = ServerId | 'recorder'
+type ThreadOf<Name> = Name extends 'recorder' ? Thread<RecorderWorker> : Thread<ServerWorker>
+
 /**
  * Starts threads, and keeps those of a run that was left for the next one, because starting a
  * thread takes many times as long as starting a server on it. A thread that was ended is not
@@ -28,73 +31,58 @@ export interface Thread<T> {
 export interface Threads {
   /** Starts threads before a run needs them. */
   prepare(ids: readonly ServerId[]): void
-  server(id: ServerId): Thread<ServerWorker>
-  recorder(): Thread<RecorderWorker>
+  /** The thread that is kept under this name, or else a new one. */
+  take<Name extends ThreadName>(name: Name): ThreadOf<Name>
   /** From now on, starts this server's threads in another way; null: on this page again. */
   move(id: ServerId, start: (() => Thread<ServerWorker>) | null): void
-  keepServer(id: ServerId, thread: Thread<ServerWorker>): void
-  keepRecorder(thread: Thread<RecorderWorker>): void
+  keep<Name extends ThreadName>(name: Name, thread: ThreadOf<Name>): void
   /** Ends all threads that are kept. */
   end(): void
 }
 
 export function createThreads(): Threads {
-  const servers = new Map<ServerId, Thread<ServerWorker>>()
-  const moved = new Map<ServerId, () => Thread<ServerWorker>>()
-  let recorder: Thread<RecorderWorker> | null = null
+  const kept = new Map<ThreadName, ThreadOf<ThreadName>>()
+  const moved = new Map<ThreadName, () => Thread<ServerWorker>>()
+
+  function discard(name: ThreadName): void {
+    const thread = kept.get(name)
+    if (thread !== undefined) endThread(thread)
+    kept.delete(name)
+  }
 
   return {
     prepare(ids) {
-      // If one can't be started, the run tries again and hears why.
-      recorder = startRecorder()
-      recorder.worker.onerror = () => (recorder = null)
-      for (const id of ids) {
-        const thread = startServer(id)
-        thread.worker.onerror = () => servers.delete(id)
-        servers.set(id, thread)
+      for (const name of ['recorder', ...ids] as const) {
+        const thread = start(name)
+        // If it can't be started, the run tries again and hears why.
+        thread.worker.onerror = () => kept.delete(name)
+        kept.set(name, thread)
       }
     },
-    server(id) {
-      const kept = servers.get(id)
-      servers.delete(id)
-      return kept ?? moved.get(id)?.() ?? startServer(id)
+    take(name) {
+      const thread = kept.get(name) ?? moved.get(name)?.() ?? start(name)
+      kept.delete(name)
+      return thread as ThreadOf<typeof name>
     },
-    recorder() {
-      const kept = recorder
-      recorder = null
-      return kept ?? startRecorder()
+    move(id, startElsewhere) {
+      discard(id)
+      if (startElsewhere === null) moved.delete(id)
+      else moved.set(id, startElsewhere)
     },
-    move(id, start) {
-      const kept = servers.get(id)
-      if (kept !== undefined) endThread(kept)
-      servers.delete(id)
-      if (start === null) moved.delete(id)
-      else moved.set(id, start)
-    },
-    keepServer: (id, thread) => void servers.set(id, thread),
-    keepRecorder(thread) {
-      recorder = thread
-    },
-    end() {
-      for (const thread of servers.values()) endThread(thread)
-      servers.clear()
-      if (recorder !== null) endThread(recorder)
-      recorder = null
-    },
+    keep: (name, thread) => void kept.set(name, thread),
+    end: () => kept.forEach((_, name) => discard(name)),
   }
 }
 
-function startServer(id: ServerId): Thread<ServerWorker> {
-  const worker = startThread('server', `raft-server-${id}`)
-  return { worker, remote: wrap<ServerWorker>(worker) }
+function start(name: ThreadName): ThreadOf<ThreadName> {
+  const worker =
+    name === 'recorder'
+      ? startThread('recorder', 'raft-recorder')
+      : startThread('server', `raft-server-${name}`)
+  return { worker, remote: wrap<ServerWorker & RecorderWorker>(worker) }
 }
 
-function startRecorder(): Thread<RecorderWorker> {
-  const worker = startThread('recorder', 'raft-recorder')
-  return { worker, remote: wrap<RecorderWorker>(worker) }
-}
-
-export function endThread({ worker, remote }: Thread<ServerWorker> | Thread<RecorderWorker>): void {
+export function endThread({ worker, remote }: ThreadOf<ThreadName>): void {
   worker.terminate()
   remote[releaseProxy]()
 }
