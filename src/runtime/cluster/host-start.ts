@@ -37,11 +37,6 @@ export function startFrom(slot: ServerSlot): HostStart {
   }
 }
 
-/** The same for a server whose disk still exists as it was left. Nothing is written. */
-export function startOnExistingDisk(slot: ServerSlot): HostStart {
-  return { firstDisk: null, image: startFrom(slot).image }
-}
-
 /** The disk after its fault, as far as that is known without its bytes. */
 export function leftBy(disk: Disk, fault: DiskFault | null): Disk {
   return fault === null ? disk : (applyDiskFault(disk, fault) ?? disk)

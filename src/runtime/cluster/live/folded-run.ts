@@ -45,7 +45,7 @@ export function startFoldedRun(
   /** For servers of the image that have not started in this run. */
   const starts = header.image === null ? new Map() : startsOf(world, clusterStorage)
   const { cluster: spill, storage } = opened
-  const cluster = clusterStorage.living().disks
+  const cluster = clusterStorage.living.disks
   const run = new LiveRun({ header, cluster, spill, storage, perMille, threads, onFailure })
   const waits = createFoldWaits(run, () => world)
   const stopFolding = foldForPage(world, () => run.recorder.remote().next(), onEvent)

@@ -5,7 +5,7 @@ import { inPerMille, type Request } from '../../../core/world/request'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { Audit, Cluster, ClusterEvent, RequestResult } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
-import { createClusterStorage, type ClusterStorageOptions } from '../reload/cluster-storage'
+import { ClusterStorage, type ClusterStorageOptions } from '../reload/cluster-storage'
 import { headerAfter, newHeader, newRunName } from '../reload/settings'
 import { createSubscribers } from '../subscribers'
 import { loadOnce } from '../task-queue'
@@ -30,10 +30,10 @@ export interface LiveClusterOptions extends ClusterStorageOptions {
  * every server twice.
  */
 export function openLiveCluster(opened: LiveClusterOptions): Cluster {
-  const clusterStorage = createClusterStorage(opened)
+  const clusterStorage = new ClusterStorage(opened)
   const { threads = createThreads() } = opened
   const subscribers = createSubscribers()
-  const header = newHeader(opened.build, newRunName(), clusterStorage.living())
+  const header = newHeader(opened.build, newRunName(), clusterStorage.living)
   const world = newWorld(header)
   /** Subscribers learn from records that time is paused, and there are none before the start. */
   const pausedBeforeStart: ClusterEvent = { type: 'records', steps: [], world }
@@ -64,7 +64,7 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       const cluster = started()
       if (cluster.left === null || clusterStorage.isOwn()) return
       const { world: image, wasPaused } = cluster.left
-      await continueFromImage(cluster, image, clusterStorage.returnToOwn)
+      await continueFromImage(cluster, image, () => clusterStorage.returnToOwn())
       if (!wasPaused) await request(cluster, { type: 'play' })
     },
     async readRecords(name, first, count) {
@@ -78,7 +78,7 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       if (opened.storage === 'memory')
         return started().current.run.recorder.ask((worker) => worker.readDisk(server))
       const { readDatabase } = await import('../../adapters/disk/disk-indexeddb')
-      return readDatabase(clusterStorage.living().disks, server)
+      return readDatabase(clusterStorage.living.disks, server)
     },
     // A subscriber to a run that has ended gets the next run's first world instead.
     caughtUp: () => started().current.waits.caughtUp().catch(ignoreEndedRun),
@@ -152,7 +152,7 @@ function end(cluster: State, why: string, isLeaving = false): void {
 async function sweep({ current, clusterStorage }: State): Promise<void> {
   const ids = Object.values(current.world().servers).map(({ id }) => id)
   await Promise.all(ids.map((id) => current.run.ready(id))).catch(ignoreEndedRun)
-  await clusterStorage.sweep()
+  await clusterStorage.disks?.sweep()
 }
 
 // Not loaded with the page, because the servers start at that time.
@@ -167,9 +167,9 @@ async function request(cluster: State, asked: Request): Promise<RequestResult> {
   const { clusterStorage, current } = cluster
   return takeRequest(asked, {
     ...current,
-    newServer: clusterStorage.addServer,
+    newServer: () => clusterStorage.addServer(),
     setSpeed: (wanted) => setSpeed(cluster, wanted),
-    keepOptions: clusterStorage.change,
+    keepOptions: (changed) => clusterStorage.change(changed),
     startOver: (servers) => startOver(cluster, servers),
   })
 }
@@ -209,7 +209,7 @@ async function startOver(cluster: State, servers: number): Promise<void> {
   const noted = clusterStorage.beginNew(servers, name).then(() => null, reasonOf)
   cluster.begun = noted.then(() => {
     if (cluster.whyClosed === startingOver)
-      begin(cluster, newHeader(opened.build, name, clusterStorage.living()))
+      begin(cluster, newHeader(opened.build, name, clusterStorage.living))
   })
   await cluster.begun
   const problem = await noted
@@ -249,7 +249,7 @@ async function replaceRun(
   end(cluster, startingOver, true)
   const name = newRunName()
   takePlace(name)
-  begin(cluster, headerAfter(image, newHeader(opened.build, name, clusterStorage.living())))
+  begin(cluster, headerAfter(image, newHeader(opened.build, name, clusterStorage.living)))
   const settling = settle(cluster, image)
   cluster.settled = settling.catch(ignoreEndedRun)
   await settling
@@ -259,7 +259,7 @@ async function settle(cluster: State, image: World): Promise<void> {
   const { current, clusterStorage, subscribers } = cluster
   const { run, waits } = current
   try {
-    await clusterStorage.settle(run, image)
+    await clusterStorage.settle(image, (id) => run.ready(id))
     const isComing = ({ id, status }: ServerSlot) => status === 'starting' && run.live(id) !== null
     await waits.until(({ servers }) => !Object.values(servers).some(isComing))
   } catch (error) {

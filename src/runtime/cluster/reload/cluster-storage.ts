@@ -4,8 +4,8 @@ import { nextAfter } from '../../../core/world/new-world'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { StorageKind } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
-import { startOnExistingDisk, startFrom, isToStart, type HostStart } from '../host-start'
-import { newLiveDisks, type LiveDisks } from './live-disks'
+import { isToStart, leftBy, startFrom, type HostStart } from '../host-start'
+import { ignoreStorageError, newLiveDisks, type LiveDisks } from './live-disks'
 import {
   disksOf,
   clusterFromSettings,
@@ -14,42 +14,6 @@ import {
   type StoredCluster,
   type ClusterSettings,
 } from './settings'
-
-/**
- * Manages the databases of the user's own cluster, which a reload brings back, and those of what
- * runs on the page: the own cluster, or a fork or a scenario in its place. The databases of the
- * latter are deleted once it is left.
- */
-export interface ClusterStorage {
-  living(): StoredCluster
-  /** Whether the own cluster runs, and nothing in its place. */
-  isOwn(): boolean
-  /**
-   * Stores changed options or rules. Rejects with one sentence if a reload would not bring them
-   * back.
-   */
-  change(changed: Pick<StoredCluster, 'options' | 'rules'>): Promise<void>
-  /** Adds one more server to what runs, and resolves with its name. */
-  addServer(): Promise<ServerId>
-  /** Replaces the own cluster by a run from an image, on databases of its own. */
-  leaveFor(image: World, run: string): void
-  /** Makes what runs the own cluster, and deletes the former one. All servers must have their disks by then. */
-  makeOwn(): Promise<void>
-  /** Returns to the own cluster, on the databases that it left. */
-  returnToOwn(): void
-  /** How a server of an image starts. A server of the own cluster finds its disk as it left it. */
-  startOf(slot: ServerSlot): HostStart
-  /** Resolves once the image's servers have started. */
-  settle(run: StartingRun, image: World): Promise<void>
-  /**
-   * Replaces the own cluster by a new one on databases of its own, so that at no moment some
-   * servers have forgotten what others remember. If that fails, the old one stays the own cluster.
-   */
-  beginNew(servers: number, run: string): Promise<void>
-  /** Deletes what earlier pages left behind. */
-  sweep(): Promise<void>
-  close(): void
-}
 
 export interface ClusterStorageOptions {
   /** The prefix of the database names. */
@@ -62,144 +26,145 @@ export interface ClusterStorageOptions {
   readonly saveSettings: (settings: ClusterSettings) => void
 }
 
-interface StartingRun {
-  /** Resolves once the server has started. */
-  ready(server: ServerId): Promise<void>
-}
-
-export function createClusterStorage(opened: ClusterStorageOptions): ClusterStorage {
-  const { cluster, storage, settings } = opened
-  const disks = storage === 'memory' ? null : (opened.disks ?? newLiveDisks(cluster))
-  const own = disks?.own() ?? clusterFromSettings(cluster, settings)
-  const state: State = { opened, disks, own, living: own, left: [], isClosed: false }
-  return {
-    living: () => state.living,
-    isOwn: () => isOwn(state),
-    change: (changed) => keep(state, { ...state.living, ...changed }),
-    async addServer() {
-      const { living } = state
-      // `living` may already contain a server that the world does not show yet.
-      const next = nextAfter([...living.servers, ...living.spares])
-      if (next.type === 'none') throw new RequestError(next.why)
-      await keep(state, { ...living, spares: [...living.spares, next.server] })
-      return next.server
-    },
-    leaveFor(image, run) {
-      const next = clusterFromImage(disksOf(cluster, run), image)
-      leaveFor(state, next)
-      disks?.announce(next.disks)
-    },
-    async makeOwn() {
-      if (isOwn(state)) return
-      const former = state.own.disks
-      state.own = state.living
-      await keep(state, state.living)
-      disks?.remove([former]).catch(ignoreStorageError)
-    },
-    returnToOwn: () => leaveFor(state, state.own),
-    startOf: (slot) =>
-      isOwn(state) && disks !== null ? startOnExistingDisk(slot) : startFrom(slot),
-    async settle(run, image) {
-      const mine = state.living
-      await settleImage(run, image, disks === null || isOwn(state) ? null : mine.disks)
-      if (state.living === mine && !state.isClosed) removeLeft(state)
-    },
-    beginNew: (servers, run) => beginNew(state, servers, run),
-    sweep: async () => disks?.sweep(),
-    close() {
-      state.isClosed = true
-      disks?.close()
-    },
-  }
-}
-
-interface State {
-  readonly opened: ClusterStorageOptions
+/**
+ * Manages the databases of the user's own cluster, which a reload brings back, and those of what
+ * runs on the page: the own cluster, or a fork or a scenario in its place. The databases of the
+ * latter are deleted once it is left.
+ */
+export class ClusterStorage {
+  /** What runs on the page: the own cluster, or a fork or a scenario in its place. */
+  living: StoredCluster
   /** null if the disks are in memory. */
   readonly disks: LiveDisks | null
-  own: StoredCluster
-  /** What runs on the page: `own`, or a fork or a scenario in its place. */
-  living: StoredCluster
+  readonly #opened: ClusterStorageOptions
+  #own: StoredCluster
+  /** The databases of runs that were left. They are deleted once the next run no longer needs their threads. */
+  readonly #left: string[] = []
+  #isClosed = false
+
+  constructor(opened: ClusterStorageOptions) {
+    const { cluster, storage, settings } = opened
+    this.#opened = opened
+    this.disks = storage === 'memory' ? null : (opened.disks ?? newLiveDisks(cluster))
+    this.#own = this.disks?.own() ?? clusterFromSettings(cluster, settings)
+    this.living = this.#own
+  }
+
+  /** Whether the own cluster runs, and nothing in its place. */
+  isOwn(): boolean {
+    return this.living === this.#own
+  }
+
   /**
-   * The databases of runs that were left. They are deleted once the next run no longer needs their
-   * threads.
+   * Stores a change for reloads, unless a fork or a scenario runs: their settings end with them. Rejects with one
+   * sentence if a reload would not bring it back.
    */
-  left: readonly string[]
-  isClosed: boolean
-}
+  async change(change: Partial<StoredCluster>): Promise<void> {
+    const before = this.living
+    const changed = { ...before, ...change }
+    const wasOwn = this.isOwn()
+    this.living = changed
+    if (!wasOwn) return
+    this.#own = changed
+    this.#opened.saveSettings(settingsOf(changed))
+    try {
+      await this.disks?.keep(changed)
+    } catch (error) {
+      if (this.#own === changed) this.#own = before
+      if (this.living === changed) this.living = before
+      throw new RequestError(reasonOf(error))
+    }
+  }
 
-function isOwn({ living, own }: State): boolean {
-  return living === own
-}
+  /** Adds one more server to what runs, and resolves with its name. */
+  async addServer(): Promise<ServerId> {
+    // These may already contain a server that the world does not show yet.
+    const { servers, spares } = this.living
+    const next = nextAfter([...servers, ...spares])
+    if (next.type === 'none') throw new RequestError(next.why)
+    await this.change({ spares: [...spares, next.server] })
+    return next.server
+  }
 
-/**
- * Stores a change for reloads, unless a fork or a scenario runs: their settings end with them.
- */
-async function keep(state: State, changed: StoredCluster): Promise<void> {
-  const before = state.living
-  const wasOwn = isOwn(state)
-  state.living = changed
-  if (!wasOwn) return
-  state.own = changed
-  state.opened.saveSettings(settingsOf(changed))
-  try {
-    await state.disks?.keep(changed)
-  } catch (error) {
-    if (state.own === changed) state.own = before
-    if (state.living === changed) state.living = before
-    throw new RequestError(reasonOf(error))
+  /** Replaces the own cluster by a run from an image, on databases of its own. */
+  leaveFor(image: World, run: string): void {
+    this.returnToOwn()
+    this.living = clusterFromImage(disksOf(this.#opened.cluster, run), image)
+    this.disks?.announce(this.living.disks)
+  }
+
+  /** Makes what runs the own cluster, and deletes the former one. All servers must have their disks by then. */
+  async makeOwn(): Promise<void> {
+    if (this.isOwn()) return
+    const former = this.#own.disks
+    this.#own = this.living
+    await this.change({})
+    this.disks?.remove([former]).catch(ignoreStorageError)
+  }
+
+  /** Returns to the own cluster, on the databases that it left. */
+  returnToOwn(): void {
+    if (!this.isOwn()) this.#left.push(this.living.disks)
+    this.living = this.#own
+  }
+
+  /** How a server of an image starts. A server of the own cluster finds its disk as it left it. */
+  startOf(slot: ServerSlot): HostStart {
+    const start = startFrom(slot)
+    return this.isOwn() && this.disks !== null ? { ...start, firstDisk: null } : start
+  }
+
+  /**
+   * Resolves once the image's servers have started, which `ready` waits for. The disks of servers that are down are
+   * written too, so that the user can look at them.
+   */
+  async settle(image: World, ready: (server: ServerId) => Promise<void>): Promise<void> {
+    const mine = this.living
+    const slots = Object.values(image.servers)
+    const hasNewDatabases = this.disks !== null && !this.isOwn()
+    await Promise.all(slots.filter(isToStart).map(({ id }) => ready(id)))
+    const down = slots.filter((slot) => !isToStart(slot))
+    if (hasNewDatabases && down.length > 0) await writeDisks(mine.disks, down)
+    if (this.living === mine && !this.#isClosed) this.#removeLeft()
+  }
+
+  /**
+   * Replaces the own cluster by a new one on databases of its own, so that at no moment some
+   * servers have forgotten what others remember. If that fails, the old one stays the own cluster.
+   */
+  async beginNew(servers: number, run: string): Promise<void> {
+    const { disks } = this
+    const { cluster, saveSettings } = this.#opened
+    const name = disks === null ? cluster : disksOf(cluster, run)
+    const next = clusterFromSettings(name, { ...settingsOf(this.#own), servers, spares: 0 })
+    this.returnToOwn()
+    disks?.announce(name)
+    // The disk may be full, so that even the note does not fit.
+    await disks?.keep(next).catch(async () => {
+      await disks.makeRoomFor(name)
+      await disks.keep(next)
+    })
+    this.#left.push(this.#own.disks)
+    this.#own = next
+    this.living = next
+    saveSettings(settingsOf(next))
+    this.#removeLeft()
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.disks?.close()
+  }
+
+  #removeLeft(): void {
+    const left = this.#left.splice(0)
+    this.disks?.remove(left).catch(ignoreStorageError)
   }
 }
 
-async function beginNew(state: State, servers: number, run: string): Promise<void> {
-  const { opened, disks, own } = state
-  const name = disks === null ? opened.cluster : disksOf(opened.cluster, run)
-  const next = clusterFromSettings(name, { ...settingsOf(own), servers, spares: 0 })
-  leaveFor(state, own)
-  disks?.announce(name)
-  // The disk may be full, so that even the note does not fit.
-  await disks?.keep(next).catch(async () => {
-    await disks.makeRoomFor(name)
-    await disks.keep(next)
-  })
-  state.left = [...state.left, state.own.disks]
-  state.own = next
-  state.living = next
-  opened.saveSettings(settingsOf(next))
-  removeLeft(state)
-}
-
-function leaveFor(state: State, next: StoredCluster): void {
-  if (!isOwn(state)) state.left = [...state.left, state.living.disks]
-  state.living = next
-}
-
-function removeLeft(state: State): void {
-  const old = state.left
-  state.left = []
-  state.disks?.remove(old).catch(ignoreStorageError)
-}
-
-/** If deleting fails, the next page that opens the cluster tries again. */
-function ignoreStorageError(): void {}
-
-/**
- * Resolves once the servers of an image have started in a run. If `databases` is given, the disks
- * of servers that are down are written there too, so that the user can look at them.
- */
-async function settleImage(
-  run: StartingRun,
-  image: World,
-  databases: string | null,
-): Promise<void> {
-  const slots = Object.values(image.servers)
-  await Promise.all(slots.filter(isToStart).map(({ id }) => run.ready(id)))
-  const down = databases === null ? [] : slots.filter((slot) => !isToStart(slot))
-  if (databases === null || down.length === 0) return
+async function writeDisks(databases: string, down: readonly ServerSlot[]): Promise<void> {
   const { writeDisk } = await import('../../adapters/disk/disk-indexeddb')
-  const written = down.flatMap((slot) => {
-    const { firstDisk } = startFrom(slot)
-    return firstDisk === null ? [] : [writeDisk(databases, slot.id, firstDisk)]
-  })
-  await Promise.all(written)
+  await Promise.all(
+    down.map(({ id, disk, fault }) => writeDisk(databases, id, leftBy(disk, fault))),
+  )
 }

@@ -118,4 +118,4 @@ function createLiveDisks(
 }
 
 /** If deleting fails, the next page that opens the cluster tries again. */
-function ignoreStorageError(): void {}
+export function ignoreStorageError(): void {}
