@@ -1,4 +1,4 @@
-import { begin, databaseName, hardStateKey, open, sentenceFor } from './disk/database-indexeddb'
+import { databaseName, hardStateKey, open, transact } from './disk/database-indexeddb'
 
 /** A single value that a cluster keeps about itself, beside the disks of its servers. */
 export interface NoteStore {
@@ -40,27 +40,23 @@ export function createIndexedDbNote(cluster: string): NoteStore {
     database = null
   }
 
-  function transact<T>(
+  function request<T>(
     mode: IDBTransactionMode,
     ask: (store: IDBObjectStore) => IDBRequest<T>,
-  ): Promise<T> {
-    return new Promise((resolve, reject) => {
-      withDatabase((opened) => {
-        const transaction = typeof opened === 'string' ? opened : begin(opened, mode)
-        if (typeof transaction === 'string') return reject(new Error(transaction))
-        const asked = ask(transaction.objectStore('hardState'))
-        transaction.oncomplete = () => resolve(asked.result)
-        transaction.onabort = () => reject(new Error(sentenceFor(transaction.error)))
-        transaction.commit()
-      })
-    })
+  ): Promise<IDBRequest<T>> {
+    function work(transaction: IDBTransaction): IDBRequest<T> {
+      const asked = ask(transaction.objectStore('hardState'))
+      transaction.commit()
+      return asked
+    }
+    return new Promise((resolve) => withDatabase((opened) => resolve(transact(opened, mode, work))))
   }
 
   return {
     load: async () =>
-      (await transact<unknown>('readonly', (store) => store.get(hardStateKey))) ?? null,
+      (await request('readonly', (store) => store.get(hardStateKey))).result ?? null,
     async save(note) {
-      await transact('readwrite', (store) => store.put(note, hardStateKey))
+      await request('readwrite', (store) => store.put(note, hardStateKey))
     },
     close,
   }

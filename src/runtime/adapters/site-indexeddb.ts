@@ -1,4 +1,4 @@
-import { begin, open } from './disk/database-indexeddb'
+import { open, transact } from './disk/database-indexeddb'
 
 /** The key of the site's path. Earlier versions tested in the same database whether they could write. */
 const siteKey = 'site'
@@ -13,22 +13,16 @@ const siteKey = 'site'
  *
  * Private modes and blocked storage fail at different points, so the test is a complete write.
  */
-export function nameSite(path: string): Promise<string | null> {
-  return new Promise((resolve) => {
-    open('raft-probe', (opened) => {
-      if (typeof opened === 'string') return resolve(null)
-      const answer = (name: string | null) => {
-        opened.close()
-        resolve(name)
-      }
-      const transaction = begin(opened, 'readwrite')
-      if (typeof transaction === 'string') return answer(null)
-      const store = transaction.objectStore('hardState')
-      const found = store.get(siteKey)
-      found.onsuccess = () => store.put(found.result ?? path, siteKey)
-      transaction.oncomplete = () =>
-        answer((found.result ?? path) === path ? '' : `${encodeURIComponent(path)}/`)
-      transaction.onabort = () => answer(null)
-    })
-  })
+export async function nameSite(path: string): Promise<string | null> {
+  const opened = await new Promise<IDBDatabase | string>((resolve) => open('raft-probe', resolve))
+  if (typeof opened === 'string') return null
+  const first = await transact(opened, 'readwrite', (transaction) => {
+    const store = transaction.objectStore('hardState')
+    const found = store.get(siteKey)
+    found.onsuccess = () => store.put(found.result ?? path, siteKey)
+    return found
+  }).catch(() => null)
+  opened.close()
+  if (first === null) return null
+  return (first.result ?? path) === path ? '' : `${encodeURIComponent(path)}/`
 }

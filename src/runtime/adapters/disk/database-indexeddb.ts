@@ -38,12 +38,9 @@ export async function databaseNames(): Promise<readonly string[] | null> {
 export async function databaseExists(name: string): Promise<boolean> {
   const names = await databaseNames().catch(() => null)
   if (names !== null) return names.includes(name)
-  return new Promise((resolve) => {
-    openExisting(name, (opened) => {
-      if (typeof opened !== 'string') opened?.close()
-      resolve(opened !== null)
-    })
-  })
+  const opened = await openExisting(name)
+  if (typeof opened !== 'string') opened?.close()
+  return opened !== null
 }
 
 /** The version of the object stores. Records carry a version of their own. */
@@ -51,25 +48,17 @@ const databaseVersion = 2
 
 /** Calls back once, with the open database or with a sentence that says why it can't be opened. */
 export function open(name: string, onOpened: (opened: IDBDatabase | string) => void): void {
-  openIf(
-    name,
-    () => true,
-    (opened) => onOpened(opened ?? 'The database was not created.'),
-  )
+  openIf(name, true, (opened) => onOpened(opened ?? 'The database was not created.'))
 }
 
-/** Like `open`, but doesn't create the database: calls back with null if it doesn't exist. */
-export function openExisting(
-  name: string,
-  onOpened: (opened: IDBDatabase | string | null) => void,
-): void {
-  openIf(name, (version) => version > 0, onOpened)
+/** Like `open`, but doesn't create the database: resolves with null if it doesn't exist. */
+export function openExisting(name: string): Promise<IDBDatabase | string | null> {
+  return new Promise((resolve) => openIf(name, false, resolve))
 }
 
-/** Calls back with null if `isWanted` rejects the existing version (0 if there is no database). */
 function openIf(
   name: string,
-  isWanted: (version: number) => boolean,
+  mayCreate: boolean,
   onOpened: (opened: IDBDatabase | string | null) => void,
 ): void {
   let isAnswered = false
@@ -82,7 +71,7 @@ function openIf(
     const request = indexedDB.open(name, databaseVersion)
     request.onupgradeneeded = ({ oldVersion }) => {
       if (request.transaction !== null) abortIfCached(request.transaction)
-      if (isWanted(oldVersion)) return upgrade(request.result)
+      if (mayCreate || oldVersion > 0) return upgrade(request.result)
       answer(null)
       request.transaction?.abort()
     }
@@ -112,6 +101,24 @@ export function begin(
   } catch (error) {
     return sentenceFor(error)
   }
+}
+
+/**
+ * Runs `work` in a transaction at once, and resolves with its result when the transaction is complete. Rejects with one
+ * sentence, also if `opened` is the sentence of a database that could not be opened.
+ */
+export function transact<T>(
+  opened: IDBDatabase | string,
+  mode: IDBTransactionMode,
+  work: (transaction: IDBTransaction) => T,
+): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const transaction = typeof opened === 'string' ? opened : begin(opened, mode)
+    if (typeof transaction === 'string') return reject(new Error(transaction))
+    const result = work(transaction)
+    transaction.oncomplete = () => resolve(result)
+    transaction.onabort = () => reject(new Error(sentenceFor(transaction.error)))
+  })
 }
 
 function deleteDatabase(name: string): Promise<void> {

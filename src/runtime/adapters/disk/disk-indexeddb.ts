@@ -1,14 +1,7 @@
 import { persistOf, type Disk } from '../../../core/server/disk'
 import type { DiskFault } from '../../../core/server/disk-fault'
-import {
-  begin,
-  databaseName,
-  hardStateKey,
-  openExisting,
-  sentenceFor,
-  storeNames,
-} from './database-indexeddb'
-import { collect, readExisting } from './records-indexeddb'
+import { databaseName, hardStateKey, storeNames } from './database-indexeddb'
+import { readExisting } from './records-indexeddb'
 import { dump, type DiskDump } from './disk-dump'
 import { faultRecords } from './disk-fault'
 import type { StoredRecords } from './recover'
@@ -24,24 +17,14 @@ export async function readDatabase(cluster: string, server: string): Promise<Dis
  * Applies a fault to a server's database in one transaction. The server must not be running. Does nothing if
  * there is no database.
  */
-export function faultDatabase(cluster: string, server: string, fault: DiskFault): Promise<void> {
-  return new Promise((resolve, reject) => {
-    openExisting(databaseName(cluster, server), (database) => {
-      if (database === null) return resolve()
-      if (typeof database === 'string') return reject(new Error(database))
-      const transaction = begin(database, 'readwrite')
-      if (typeof transaction === 'string') return reject(new Error(transaction))
-      collect(transaction, (found) => replaceAll(transaction, faultRecords(found, fault)))
-      transaction.oncomplete = () => {
-        database.close()
-        resolve()
-      }
-      transaction.onabort = () => {
-        database.close()
-        reject(new Error(sentenceFor(transaction.error)))
-      }
-    })
-  })
+export async function faultDatabase(
+  cluster: string,
+  server: string,
+  fault: DiskFault,
+): Promise<void> {
+  await readExisting(databaseName(cluster, server), (transaction, found) =>
+    replaceAll(transaction, faultRecords(found, fault)),
+  )
 }
 
 /** Writes a disk into a database that is still empty. The server must not be running. */

@@ -1,22 +1,28 @@
-import { begin, hardStateKey, openExisting, sentenceFor } from './database-indexeddb'
+import { begin, hardStateKey, openExisting, sentenceFor, transact } from './database-indexeddb'
 import type { StoredRecord, StoredRecords } from './recover'
 
 const noRecords: StoredRecords = { hardState: null, snapshots: [], segments: [] }
 
-/** The records of a database, which is not created if it is missing. Rejects with one sentence. */
-export function readExisting(name: string): Promise<StoredRecords> {
-  return new Promise((resolve, reject) => {
-    openExisting(name, (database) => {
-      if (database === null) return resolve(noRecords)
-      if (typeof database === 'string') return reject(new Error(database))
-      database.onversionchange = () => database.close()
-      readRecords(database, (found) => {
-        database.close()
-        if (typeof found === 'string') reject(new Error(found))
-        else resolve(found)
-      })
-    })
-  })
+/**
+ * The records of a database, which is not created if it is missing. Rejects with one sentence. `rewrite` may change the
+ * database in the same transaction.
+ */
+export async function readExisting(
+  name: string,
+  rewrite?: (transaction: IDBTransaction, found: StoredRecords) => void,
+): Promise<StoredRecords> {
+  const database = await openExisting(name)
+  if (database === null) return noRecords
+  if (typeof database === 'string') throw new Error(database)
+  database.onversionchange = () => database.close()
+  let found = noRecords
+  await transact(database, rewrite ? 'readwrite' : 'readonly', (transaction) =>
+    collect(transaction, (records) => {
+      found = records
+      rewrite?.(transaction, records)
+    }),
+  ).finally(() => database.close())
+  return found
 }
 
 /** Reads all records in one transaction. Calls back with a sentence if they can't be read. */
@@ -33,10 +39,7 @@ export function readRecords(
 }
 
 /** Calls back within the transaction, once everything is read. */
-export function collect(
-  transaction: IDBTransaction,
-  onFound: (found: StoredRecords) => void,
-): void {
+function collect(transaction: IDBTransaction, onFound: (found: StoredRecords) => void): void {
   const hardState = transaction.objectStore('hardState').get(hardStateKey)
   const snapshots = readAll(transaction.objectStore('snapshots'))
   const segments = readAll(transaction.objectStore('segments'))
