@@ -1,12 +1,10 @@
 import { defaultClientOptions } from '../../../core/client/client'
 import { fieldsOf } from '../../../core/kv/operation'
 import { spellings } from '../../../core/kv/spelling'
-import { unreachable } from '../../../core/lib/assert'
-import type { Expectation } from './expectation'
 import type { Link, Pattern, Servers } from './pattern'
 import type {
   DiskFault,
-  LessonStatement,
+  LogAnswer,
   LogTerm,
   NodeSetting,
   Read,
@@ -41,93 +39,98 @@ export function printLine({ statement, columns, comment }: ScenarioLine): string
 
 /** A statement as the words of its line. */
 export function wordsOf(statement: Statement): readonly string[] {
-  switch (statement.type) {
-    case 'cluster':
-    case 'spare':
-    case 'timeout':
-      return [statement.type, ...statement.servers]
-    case 'opt':
-      return ['opt', ...statement.settings.map(({ key, value }) => `${key}=${value ?? 'none'}`)]
-    case 'node':
-      return ['node', statement.server, ...statement.settings.map(printSetting)]
-    case 'ready':
-    case 'settle':
-      return [statement.type]
-    case 'release':
-      return ['release', ...(statement.pattern === null ? [] : printPattern(statement.pattern))]
-    case 'deliver':
-    case 'drop':
-    case 'hold':
-    case 'dup':
-      return [statement.type, ...printPattern(statement.pattern)]
-    case 'crash':
-      return ['crash', statement.server, ...statement.faults.map(printFault)]
-    case 'hb':
-    case 'restart':
-    case 'checkquorum':
-    case 'snapshot':
-    case 'abort':
-    case 'complete':
-    case 'freeze':
-    case 'thaw':
-    case 'promote':
-    case 'demote':
-    case 'remove':
-      return [statement.type, statement.server]
-    case 'disk':
-      return ['disk', statement.server, statement.isFull ? 'full' : 'ok']
-    case 'add':
-      return ['add', statement.server, ...(statement.as === 'voter' ? [] : ['as=learner'])]
-    case 'part':
-      return ['part', statement.groups.map((group) => group.join(',')).join('|')]
-    case 'cut':
-    case 'heal':
-      return [statement.type, ...statement.links.map(printLink)]
-    case 'read':
-    case 'write':
-    case 'register':
-      return printRequest(statement)
-    case 'wait':
-    case 'run':
-    case 'seed':
-    case 'mark':
-    case 'fork':
-    case 'recording':
-    case 'event':
-      return [statement.type, printArgument(statement)]
-    case 'clock':
-      return ['clock', statement.server, `rate=${statement.ratePerMille / 1000}`]
-    case 'transfer':
-      return ['transfer', `${statement.from}>${statement.to}`]
-    case 'conf':
-    case 'joint':
-      return [statement.type, statement.server, statement.voters.join(',')]
-    case 'setconf':
-      return ['setconf', statement.servers.join(','), statement.voters.join(',')]
-    case 'expect':
-      return ['expect', ...statement.expectations.map(printExpectation)]
-    default:
-      return printLesson(statement)
-  }
+  if (statement.type === 'read' || statement.type === 'write') return printRequest(statement)
+  const print = printers[statement.type] as Printer<Statement>
+  return [statement.type, ...print(statement)]
 }
 
-type WithOneArgument = 'wait' | 'run' | 'seed' | 'mark' | 'fork' | 'recording' | 'event'
+type Printer<Printed> = (statement: Printed) => readonly string[]
 
-function printArgument(statement: Extract<Statement, { readonly type: WithOneArgument }>): string {
-  switch (statement.type) {
-    case 'wait':
-      return String(statement.duration / 1000)
-    case 'run':
-      return `${statement.duration / 1_000_000}s`
-    case 'seed':
-      return String(statement.seed)
-    case 'recording':
-      return statement.data
-    case 'event':
-      return String(statement.event)
-    default:
-      return statement.name
-  }
+const server: Printer<{ readonly server: string }> = (s) => [s.server]
+const pattern: Printer<{ readonly pattern: Pattern | null }> = (s) =>
+  s.pattern === null ? [] : printPattern(s.pattern)
+const text: Printer<{ readonly text: string }> = (s) => [`"${s.text}"`]
+const count: Printer<{ readonly count: number }> = (s) => [String(s.count)]
+
+/** The words after each keyword. */
+const printers: {
+  readonly [Type in Exclude<Statement['type'], 'read' | 'write'>]: Printer<
+    Statement & { readonly type: Type }
+  >
+} = {
+  cluster: (s) => s.servers,
+  spare: (s) => s.servers,
+  seed: (s) => [String(s.seed)],
+  node: (s) => [s.server, ...s.settings.map(printSetting)],
+  ready: () => [],
+  opt: (s) => s.settings.map(({ key, value }) => `${key}=${value ?? 'none'}`),
+  setconf: (s) => [s.servers.join(','), s.voters.join(',')],
+  timeout: (s) => s.servers,
+  hb: server,
+  checkquorum: server,
+  wait: (s) => [String(s.duration / 1000)],
+  run: (s) => [`${s.duration / 1_000_000}s`],
+  clock: (s) => [s.server, `rate=${s.ratePerMille / 1000}`],
+  deliver: pattern,
+  drop: pattern,
+  hold: pattern,
+  dup: pattern,
+  release: pattern,
+  settle: () => [],
+  part: (s) => [s.groups.map((group) => group.join(',')).join('|')],
+  cut: (s) => s.links.map(printLink),
+  heal: (s) => s.links.map(printLink),
+  register: printRegistration,
+  crash: (s) => [s.server, ...s.faults.map(printFault)],
+  restart: server,
+  freeze: server,
+  thaw: server,
+  disk: (s) => [s.server, s.isFull ? 'full' : 'ok'],
+  complete: server,
+  snapshot: server,
+  transfer: (s) => [`${s.from}>${s.to}`],
+  abort: server,
+  add: (s) => (s.as === 'voter' ? [s.server] : [s.server, 'as=learner']),
+  promote: server,
+  demote: server,
+  remove: server,
+  conf: (s) => [s.server, s.voters.join(',')],
+  joint: (s) => [s.server, s.voters.join(',')],
+  mark: (s) => [s.name],
+  fork: (s) => [s.name],
+  expect: (s) => s.expectations.map(({ key, operator, value }) => key.text + operator + value),
+  recording: (s) => [s.data],
+  event: (s) => [String(s.event)],
+  title: text,
+  about: text,
+  source: text,
+  level: count,
+  minutes: count,
+  pace: count,
+  show: (s) => s.parts,
+  hide: (s) => s.parts,
+  say: text,
+  step: (s) => (s.was.length === 0 ? [s.name] : [s.name, `was=${s.was.join(',')}`]),
+  code: text,
+  look: (s) => wordsOfTarget(s.at),
+  label: printLabel,
+  suppose: (s) => [
+    s.leader,
+    s.voters.join(','),
+    ...wordsOfTarget(s.entry),
+    ...(s.log === null ? [] : wordsOfTarget(s.log)),
+  ],
+  skip: text,
+  ask: text,
+  pick: text,
+  order: text,
+  right: printAnswer,
+  wrong: printAnswer,
+  goal: printGoal,
+  lost: printGoal,
+  hint: text,
+  par: count,
+  moves: count,
 }
 
 function printLabel({ which, rule }: Extract<Statement, { readonly type: 'label' }>): string[] {
@@ -136,7 +139,6 @@ function printLabel({ which, rule }: Extract<Statement, { readonly type: 'label'
     return texts.length === 0 ? [] : [`${key}=${[...new Set(texts)].join('-')}`]
   }
   return [
-    'label',
     which.type === 'one' ? `${which.from}>${which.to}` : which.type,
     ...setting('loss', rule?.lossPercent),
     ...setting('dup', rule?.duplicatePercent),
@@ -144,62 +146,21 @@ function printLabel({ which, rule }: Extract<Statement, { readonly type: 'label'
   ]
 }
 
-function printLesson(statement: LessonStatement): readonly string[] {
-  switch (statement.type) {
-    case 'title':
-    case 'about':
-    case 'hint':
-    case 'code':
-    case 'source':
-    case 'say':
-    case 'ask':
-    case 'pick':
-    case 'order':
-    case 'skip':
-      return [statement.type, `"${statement.text}"`]
-    case 'level':
-    case 'minutes':
-    case 'pace':
-    case 'par':
-    case 'moves':
-      return [statement.type, String(statement.count)]
-    case 'goal':
-    case 'lost':
-      return [
-        statement.type,
-        `"${statement.text}"`,
-        ...(statement.condition.match(/(?:"[^"]*"|\S)+/g) ?? []),
-      ]
-    case 'step': {
-      const { name, was } = statement
-      return ['step', name, ...(was.length > 0 ? [`was=${was.join(',')}`] : [])]
-    }
-    case 'show':
-    case 'hide':
-      return [statement.type, ...statement.parts]
-    case 'label':
-      return printLabel(statement)
-    case 'suppose': {
-      const { leader, voters, entry, log } = statement
-      const terms = log === null ? [] : [`log=${log.terms.join(',')}`]
-      return ['suppose', leader, voters.join(','), ...wordsOfTarget(entry), ...terms]
-    }
-    case 'look':
-      return ['look', ...wordsOfTarget(statement.at)]
-    case 'right':
-    case 'wrong': {
-      const { type, answer, why } = statement
-      if (typeof answer === 'string') return [type, `"${answer}"`, `"${why}"`]
-      const said = answer.type === 'log' ? [`log=${answer.terms.join(',')}`] : wordsOfTarget(answer)
-      return [type, ...said, `"${why}"`]
-    }
-    default:
-      return unreachable(statement)
-  }
+function printAnswer({ answer, why }: Extract<Statement, { readonly why: string }>): string[] {
+  return [...(typeof answer === 'string' ? [`"${answer}"`] : wordsOfTarget(answer)), `"${why}"`]
 }
 
-/** `S1`, `S1>S2`, `S1.log[2]` or `RV S1>S2` */
-function wordsOfTarget(target: Target): readonly string[] {
+function printGoal(goal: Extract<Statement, { readonly condition: string }>): string[] {
+  return [`"${goal.text}"`, ...(goal.condition.match(/(?:"[^"]*"|\S)+/g) ?? [])]
+}
+
+function printRegistration({ client, server, limit }: Registration): string[] {
+  const isUsual = limit === defaultClientOptions.maxSessions
+  return [client, `@${server}`, ...(isUsual ? [] : [`limit=${limit}`])]
+}
+
+/** `S1`, `S1>S2`, `S1.log[2]`, `RV S1>S2` or `log=1,1,2` */
+function wordsOfTarget(target: Target | LogAnswer): readonly string[] {
   switch (target.type) {
     case 'server':
       return [target.server]
@@ -209,33 +170,19 @@ function wordsOfTarget(target: Target): readonly string[] {
       return [`${target.server}.log[${target.index}]`]
     case 'message':
       return [target.code, `${target.from}>${target.to}`]
-    default:
-      return unreachable(target)
+    case 'log':
+      return [`log=${target.terms.join(',')}`]
   }
 }
 
-/** A client's request as words. */
-function printRequest(statement: Read | Write | Registration): readonly string[] {
-  const to = `@${statement.server}`
-  switch (statement.type) {
-    case 'read': {
-      const { name, key, mode, seq } = statement
-      const words = ['get', name, key, to]
-      if (mode !== null) words.push(`mode=${mode}`)
-      if (seq !== undefined) words.push(`seq=${seq}`)
-      return words
-    }
-    case 'write': {
-      const { name, operation, seq } = statement
-      const [word, ...values] = printOperation(operation)
-      return [word, name, ...values, to, ...(seq === null ? [] : [`seq=${seq}`])]
-    }
-    case 'register': {
-      const { client, limit } = statement
-      const isUsual = limit === defaultClientOptions.maxSessions
-      return ['register', client, to, ...(isUsual ? [] : [`limit=${limit}`])]
-    }
-  }
+/** A client's read or write, whose keyword is that of its operation. */
+function printRequest(statement: Read | Write): readonly string[] {
+  const [keyword, ...values] =
+    statement.type === 'read' ? ['get', statement.key] : printOperation(statement.operation)
+  const words = [keyword, statement.name, ...values, `@${statement.server}`]
+  if (statement.type === 'read' && statement.mode !== null) words.push(`mode=${statement.mode}`)
+  if (statement.seq != null) words.push(`seq=${statement.seq}`)
+  return words
 }
 
 function printSetting({ key, value }: NodeSetting): string {
@@ -258,10 +205,6 @@ function printOperation(operation: WriteOperation): readonly [string, ...string[
   )
   const { key, type } = operation
   return [spellings[type].word, first === undefined ? key : `${key}=${first}`, ...rest]
-}
-
-function printExpectation({ key, operator, value }: Expectation): string {
-  return `${key.text}${operator}${value}`
 }
 
 /** `S1>S2,S3` */

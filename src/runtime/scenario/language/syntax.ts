@@ -117,7 +117,7 @@ export type Statement =
   | LessonStatement
 
 /** Lines with the words of a lesson. They do nothing to the cluster. */
-export type LessonStatement =
+type LessonStatement =
   /** What a lesson says about itself. `source` names sections of the paper or the thesis. */
   | { readonly type: 'title' | 'about' | 'source'; readonly text: string }
   | { readonly type: 'level' | 'minutes'; readonly count: number }
