@@ -32,28 +32,25 @@ export const defaultSettings: ClusterSettings = {
   rules: allRules,
 }
 
+/** Options that contradict each other count as damaged. */
+const wholeOptions = v.pipe(
+  clusterOptions,
+  // Brands exist only for the compiler; every number was checked.
+  v.transform((found) => ({ ...defaultRaftOptions, ...(found as Partial<RaftOptions>) })),
+  v.check((options) => optionsConflict(options) === null),
+)
+const configured = { options: wholeOptions, rules: v.pipe(clusterRules, v.transform(rulesOf)) }
+const settingsSchema = v.object({ ...clusterSettings.entries, ...configured })
+const ids = v.pipe(part.servers, v.mapItems(serverId))
 const noteSchema = v.object({
-  living: v.nullable(
-    v.object({
-      disks: v.string(),
-      servers: part.servers,
-      spares: part.servers,
-      options: clusterOptions,
-      rules: clusterRules,
-    }),
-  ),
+  living: v.nullable(v.object({ disks: v.string(), servers: ids, spares: ids, ...configured })),
   disks: v.array(v.string()),
 })
 
 /** Reads stored settings; null if they are damaged or from an incompatible version. */
 export function readSettings(found: unknown): ClusterSettings | null {
-  const parsed = v.safeParse(clusterSettings, found)
-  if (!parsed.success) return null
-  const { servers, spares } = parsed.output
-  const kept = optionsOf(parsed.output.options)
-  return kept === null
-    ? null
-    : { servers, spares, options: kept, rules: rulesOf(parsed.output.rules) }
+  const parsed = v.safeParse(settingsSchema, found)
+  return parsed.success ? parsed.output : null
 }
 
 /** Reads a cluster's note; null if it is damaged or names databases of another cluster. */
@@ -62,28 +59,12 @@ export function readNote(found: unknown, cluster: string): LiveNote | null {
   if (!parsed.success) return null
   const { living, disks } = parsed.output
   const isOurs = (name: string) => name === cluster || /^\w+$/.test(restOf(name, `${cluster}/`))
-  if (![...disks, living?.disks ?? cluster].every(isOurs)) return null
-  if (living === null) return { living, disks }
-  const kept = optionsOf(living.options)
-  if (kept === null) return null
-  const servers = living.servers.map(serverId)
-  const spares = living.spares.map(serverId)
-  return {
-    living: { ...living, servers, spares, options: kept, rules: rulesOf(living.rules) },
-    disks,
-  }
+  return [...disks, living?.disks ?? cluster].every(isOurs) ? parsed.output : null
 }
 
 /** The text after a prefix; empty if it has another one. */
 function restOf(text: string, beginning: string): string {
   return text.startsWith(beginning) ? text.slice(beginning.length) : ''
-}
-
-function optionsOf(found: v.InferOutput<typeof clusterOptions>): RaftOptions | null {
-  // Brands exist only for the compiler; every number was checked.
-  const kept = found as Partial<RaftOptions>
-  const whole = { ...defaultRaftOptions, ...kept }
-  return optionsConflict(whole) === null ? whole : null
 }
 
 /** The rules of this version, each on unless it was switched off. */
