@@ -39,25 +39,47 @@ const livePorts: ChaosPorts = {
   page: () => `${location.origin}${location.pathname}`,
 }
 
-interface Run extends ChaosPorts {
+class Run {
   readonly cluster: Debugger
   readonly settings: ChaosSettings
   readonly store: ChaosStore
+  readonly ports: ChaosPorts
   readonly load: Load
+  readonly meter = createMeter()
   /** The present of the live branch, and its time. */
   world: World
-  now: number
-  readonly meter: Meter
+  now = 0
   /** When the progress was last published. */
-  publishedAt: number
+  publishedAt = 0
   /** Whether the page has yet to fold what had happened by then. */
-  isBehind: boolean
+  isBehind = false
   /** The lowest speed that was set because of that. */
-  speedLimit: number
+  speedLimit = 1
   progress: ChaosProgress
-  isStopped: boolean
+  isStopped = false
   /** The user's speed, until it is restored. */
-  speed: number | null
+  speed: number | null = null
+
+  constructor(cluster: Debugger, settings: ChaosSettings, store: ChaosStore, ports: ChaosPorts) {
+    this.cluster = cluster
+    this.settings = settings
+    this.store = store
+    this.ports = ports
+    this.load = createLoad(cluster, settings.seed, () => this.now)
+    this.world = firstWorld(settings)
+    this.progress = {
+      seed: settings.seed,
+      plannedFaults: settings.faults,
+      link: ports.page() + chaosLink(settings),
+      branch: '',
+      phase: 'starting',
+      sent: 0,
+      acknowledged: 0,
+      faults: [],
+      samples: [],
+      stop: () => void (this.isStopped = true),
+    }
+  }
 }
 
 /** In milliseconds of world time. */
@@ -76,7 +98,7 @@ export async function runChaos(
 ): Promise<ChaosResult> {
   const { report } = store.getState()
   if (report !== null && 'phase' in report) throw new RequestError('Chaos is already running.')
-  const run = newRun(cluster, settings, store, ports)
+  const run = new Run(cluster, settings, store, ports)
   const image = run.world
   publish(run, {})
   const unsubscribe = cluster.subscribe((event) => {
@@ -100,44 +122,6 @@ export async function runChaos(
   const result = { ...verdict, seed, branch, link, sent, acknowledged, faults, samples }
   store.setState({ report: result })
   return result
-}
-
-function newRun(
-  cluster: Debugger,
-  settings: ChaosSettings,
-  store: ChaosStore,
-  ports: ChaosPorts,
-): Run {
-  const { seed, faults: plannedFaults } = settings
-  const world = firstWorld(settings)
-  const run: Run = {
-    ...ports,
-    store,
-    cluster,
-    settings,
-    load: createLoad(cluster, seed, () => run.now),
-    world,
-    now: 0,
-    meter: createMeter(),
-    publishedAt: 0,
-    isBehind: false,
-    speedLimit: 1,
-    isStopped: false,
-    speed: null,
-    progress: {
-      seed,
-      plannedFaults,
-      link: ports.page() + chaosLink(settings),
-      branch: '',
-      phase: 'starting',
-      sent: 0,
-      acknowledged: 0,
-      faults: [],
-      samples: [],
-      stop: () => void (run.isStopped = true),
-    },
-  }
-  return run
 }
 
 function firstWorld({ seed, servers: count, options, rules }: ChaosSettings): World {
@@ -227,7 +211,7 @@ async function finalVerdict(run: Run, hasRecovered: boolean): Promise<ChaosVerdi
   // The reason is read by programs, which know a write by its formula.
   const answers = await cluster
     .recording(run.world.count, branch)
-    .then((recorded) => run.check(historyOfRun(recorded, 'counted'), 'formulas'))
+    .then((recorded) => run.ports.check(historyOfRun(recorded, 'counted'), 'formulas'))
     .catch((error: unknown) => ({ wrong: [], unknown: reasonOf(error) }))
   const written = workload.written()
   return verdictOf({ audit, answers, wrongAppend, written, faults: faults.length, hasRecovered })
@@ -259,7 +243,7 @@ async function send(run: Run, requests: readonly Request[]): Promise<void> {
  */
 async function wait(run: Run, ms: number, isDone: () => boolean): Promise<void> {
   const { cluster } = run
-  for (const deadline = run.now + ms * 1000; ; await run.tick()) {
+  for (const deadline = run.now + ms * 1000; ; await run.ports.tick()) {
     checkLive(run)
     const isPast = cluster.state().moment !== null
     run.now = Math.max(run.now, isPast ? run.world.at : cluster.worldNow())

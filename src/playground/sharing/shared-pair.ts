@@ -1,6 +1,4 @@
 import { worldHash } from '../../core/world/hash'
-import { newWorld } from '../../core/world/new-world'
-import type { RunHeader } from '../../core/world/record'
 import { partingOf } from '../debug/branches/branch-relations'
 import type { Branch, Debugger } from '../debug/debugger'
 import { firstEventOf, type BesideBranch, type SharedRun } from '../../runtime/recording/shared-run'
@@ -65,18 +63,8 @@ export async function sharedPair(
     isShown: isOtherShown,
     isFirst: isOtherFirst,
     ...(showsEnds && { showsEnds }),
-    hash: await hashAt(cluster, header, unseen.id, unseen.length),
+    hash: worldHash(await cluster.worldAt(unseen.length, unseen.id)),
   }
-  const hash = await hashAt(cluster, header, shown.id, moment)
+  const hash = worldHash(await cluster.worldAt(moment, shown.id))
   return { header, records, stood, name: main.name, beside, moment, hash }
-}
-
-async function hashAt(
-  cluster: Debugger,
-  header: RunHeader,
-  branch: string,
-  event: number,
-): Promise<number> {
-  const [step] = await cluster.events(event, event, branch)
-  return worldHash(step?.applied.world ?? newWorld(header))
 }
