@@ -20,8 +20,8 @@ import { startFromInitialSnapshot } from '../initial-snapshot'
 import { inboxOf } from '../host-start'
 import { isPausedRequest } from '../paused'
 import { afterMs, frameMs } from '../task-queue'
-import { alignOnPause, notYetUp } from './align-on-pause'
 import type { FoldedRun } from './folded-run'
+import type { LiveRun } from './live-run'
 
 /** The parts of a live cluster that requests work on. */
 export interface LiveParts extends Omit<FoldedRun, 'open' | 'close'> {
@@ -89,6 +89,34 @@ async function carryOutLive(wanted: Request, live: LiveParts): Promise<RequestRe
   }
   if (isPause) await alignOnPause(wereNotUp, ports)
   return outcome
+}
+
+/** The servers that are not known to be up. Some may be starting, even if the world has not shown their crash yet. */
+export function notYetUp({ servers }: World, run: Pick<LiveRun, 'live'>): readonly ServerId[] {
+  return Object.values(servers)
+    .filter(
+      ({ id, server, incarnation }) => server === null || run.live(id)?.incarnation !== incarnation,
+    )
+    .map(({ id }) => id)
+}
+
+/**
+ * Aligns a cluster that was just paused. Its threads stop one after the other, and a server that is
+ * starting stops late. Afterwards all clocks show the same time, and a server that has come up in
+ * the meantime has the messages that wait for it, as if all had paused at once.
+ */
+async function alignOnPause(wereNotUp: readonly ServerId[], ports: Ports): Promise<void> {
+  const { run, world } = ports
+  const latest = await run.latestShown()
+  if (!run.isPaused()) return
+  const { at } = world()
+  // Clocks never go back, so all move on to the latest time.
+  if (latest > at) await ports.record({ type: 'advance', at: latest })
+  else run.setTime(at)
+  for (const id of wereNotUp)
+    for (const envelope of inboxOf(world(), id))
+      if (run.isPaused() && run.live(id) !== null)
+        await ports.order(id, { type: 'receive', envelope })
 }
 
 interface Ports extends LiveParts, DispatchPorts {

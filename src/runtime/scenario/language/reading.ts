@@ -123,23 +123,36 @@ export function complete<T>(values: readonly (T | undefined)[]): readonly T[] | 
   return read.length === values.length ? read : undefined
 }
 
-/** The reader of each `key=value` word, by key. */
-type SettingReaders<T> = ReadonlyMap<string, Reader<T>>
-
 /**
  * Reads the rest of the line as `key=value` words, each key at most once. `what` lists the keys for
  * error messages.
  */
 export function takeSettings<T>(
   reading: Reading,
-  readers: SettingReaders<T>,
+  readers: ReadonlyMap<string, Reader<T>>,
   aliases: Readonly<Record<string, string>> = {},
   what = `one of ${[...readers.keys()].join(', ')}`,
 ): readonly T[] | undefined {
-  const keys = new Set<string>()
+  const spellings = [...readers.keys(), ...Object.keys(aliases)]
+  const keysLeft = new Set(readers.keys())
+
+  function readSetting(word: Word): T | undefined {
+    const [key, value] = splitOnce(word, /==?|:/) ?? [word, null]
+    offer(reading, key, () => [...keysLeft].map((name) => `${name}=`))
+    if (value === null) skipRest(reading)
+    const spelling = findName(key.text, spellings) ?? ''
+    const name = aliases[spelling] ?? spelling
+    const read = readers.get(name)
+    if (read === undefined) return unknownWord(reading, key, spellings, what)
+    if (!keysLeft.has(name)) return blame(reading, key, `${shown(key)} is set twice on this line.`)
+    keysLeft.delete(name)
+    if (value !== null) return read(reading, value)
+    const end = part(word, word.text.length)
+    return expected(reading, end, `\`=\` and a value behind \`${key.text}\``)
+  }
+
   const settings: (T | undefined)[] = []
-  while (hasMore(reading))
-    settings.push(readSetting(reading, take(reading), { readers, aliases, what, keys }))
+  while (hasMore(reading)) settings.push(readSetting(take(reading)))
   return complete(settings)
 }
 
@@ -151,37 +164,4 @@ export function takeSetting<T>(
 ): T | null | undefined {
   const values = takeSettings(reading, new Map([[key, read]]))
   return values && (values[0] ?? null)
-}
-
-function readSetting<T>(
-  reading: Reading,
-  word: Word,
-  known: {
-    readonly readers: SettingReaders<T>
-    readonly aliases: Readonly<Record<string, string>>
-    readonly what: string
-    readonly keys: Set<string>
-  },
-): T | undefined {
-  const { readers, aliases, what, keys } = known
-  const [key, value] = splitOnce(word, /==?|:/) ?? [word, null]
-  offer(reading, key, () => namesLeft(readers, keys))
-  if (value === null) skipRest(reading)
-  const spellings = [...readers.keys(), ...Object.keys(aliases)]
-  const spelling = findName(key.text, spellings) ?? ''
-  const name = aliases[spelling] ?? spelling
-  const read = readers.get(name)
-  if (read === undefined) return unknownWord(reading, key, spellings, what)
-  if (keys.has(name)) return blame(reading, key, `${shown(key)} is set twice on this line.`)
-  keys.add(name)
-  return value === null
-    ? expected(reading, part(word, word.text.length), `\`=\` and a value behind \`${key.text}\``)
-    : read(reading, value)
-}
-
-function namesLeft(
-  readers: SettingReaders<unknown>,
-  taken: ReadonlySet<string>,
-): readonly string[] {
-  return [...readers.keys()].filter((key) => !taken.has(key)).map((key) => `${key}=`)
 }

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'
 import { openSimulatedCluster } from '../simulated/simulated-cluster'
-import { notYetUp } from './align-on-pause'
+import { notYetUp } from './live-requests'
 import type { LiveServer } from './live-server'
 
 it('notYetUp includes servers whose crash or restart the world does not show yet', () => {
