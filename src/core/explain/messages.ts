@@ -18,8 +18,6 @@ interface MessageWords<Sent extends Message> {
   readonly code?: string
   /** The content in a few words. */
   content(sent: Sent): string
-  /** The content in a summary, after the term. By default `content`. */
-  summary?(sent: Sent): string
 }
 
 /**
@@ -31,7 +29,6 @@ export const messageWords = {
     name: 'PreVote',
     code: 'PV',
     content: candidateLog,
-    summary: candidatePosition,
   },
   PreVoteResponse: {
     name: 'PreVote reply',
@@ -44,7 +41,6 @@ export const messageWords = {
     name: 'RequestVote',
     code: 'RV',
     content: candidateLog,
-    summary: candidatePosition,
   },
   RequestVoteResponse: {
     name: 'RequestVote reply',
@@ -58,8 +54,6 @@ export const messageWords = {
     code: 'AE',
     content: (sent) =>
       isHeartbeat(sent) ? `term ${sent.term}` : count(sent.entries.length, 'entry', 'entries'),
-    summary: ({ entries, prevLogIndex }) =>
-      `${count(entries.length, 'entry', 'entries')} after index ${prevLogIndex}`,
   },
   AppendEntriesResponse: {
     name: 'AppendEntries reply',
@@ -67,8 +61,6 @@ export const messageWords = {
     shape: 'response',
     code: 'AER',
     content: (sent) => (sent.success ? `stored up to ${sent.matchIndex}` : 'refused'),
-    summary: (sent) =>
-      sent.success ? `stored up to ${sent.matchIndex}` : `refused at index ${sent.prevLogIndex}`,
   },
   InstallSnapshot: {
     name: 'InstallSnapshot',
@@ -88,7 +80,6 @@ export const messageWords = {
     name: 'TimeoutNow',
     code: 'TN',
     content: ({ term }) => `term ${term}`,
-    summary: () => '',
   },
   ReadIndex: {
     name: 'ReadIndex',
@@ -142,13 +133,6 @@ export function spokenFlight({ message, from, to }: InFlight): string {
   return `${messageTitle(message)}, ${peerName(from)} to ${peerName(to)}, ${content}`
 }
 
-/** A message in a list of choices: "AppendEntries, term 4, 1 entry after index 2". */
-export function messageSummary(message: Message): string {
-  const { summary, content } = wordsOf(message)
-  const term = 'term' in message ? `term ${message.term}` : ''
-  return [messageTitle(message), term, (summary ?? content)(message)].filter(Boolean).join(', ')
-}
-
 /** The term of a message; null for client messages, which have none. */
 export function termOf(message: Message): number | null {
   return 'term' in message ? message.term : null
@@ -168,10 +152,6 @@ export type VoteResponse = MessageOf<'PreVoteResponse' | 'RequestVoteResponse'>
 
 function candidateLog({ term, lastLogIndex, lastLogTerm }: VoteRequest): string {
   return `term ${term}, log ends at ${lastLogIndex}, term ${lastLogTerm}`
-}
-
-function candidatePosition({ lastLogIndex, lastLogTerm }: VoteRequest): string {
-  return `log ends at index ${lastLogIndex} in term ${lastLogTerm}`
 }
 
 function voteAnswer({ voteGranted }: VoteResponse): string {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { messageFields, messagePurpose } from '../../../core/explain/message-fields'
-import { messageName, messageSummary, spokenFlight } from '../../../core/explain/messages'
+import { messageName, spokenFlight } from '../../../core/explain/messages'
 import { entries } from '../../../core/lib/persistent-map'
 import { sampleChange } from '../../../core/world/testing/sample-change'
 
@@ -24,12 +24,11 @@ describe('messages of members, snapshots and reads', () => {
     ])
   })
 
-  it.each(flights)('$message.type has a purpose, fields, a summary and a kind', ({ message }) => {
+  it.each(flights)('$message.type has a purpose, fields and a kind', ({ message }) => {
     expect(messagePurpose(message)).toMatch(/^[SC]\d .*\.$/)
     const names = messageFields(message).map(([name]) => name)
     expect(new Set(names).size).toBe(names.length)
     expect(names).toContain('term' in message ? 'term' : 'serial')
-    expect(messageSummary(message)).toMatch(/^[A-Z][\w ]+, \w/)
     expect(messageName(message)).not.toBe('')
   })
 })
