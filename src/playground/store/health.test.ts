@@ -54,7 +54,7 @@ describe('the health of a server', () => {
       stepOf(4000, leader, [commit(5, 5)]),
       stepOf(9000, leader, [commit(6, 7)]),
     )
-    expect(commitLatency).toMatchObject({ count: 3, last: 7000, longest: 8000 })
+    expect(commitLatency).toMatchObject({ count: 3, longest: 8000 })
     expect(quantile(commitLatency, 0.01)).toBeCloseTo(3000, -3)
     expect({ proposals, appended, committed }).toEqual({ proposals: [], appended: 3, committed: 3 })
   })
@@ -86,7 +86,7 @@ describe('the health of a server', () => {
       boot(3000, 2),
       stepOf(9000, follower, [{ type: 'stored', serial: 2 }]),
     )
-    expect(writeLatency).toMatchObject({ count: 1, last: 500 })
+    expect(writeLatency).toMatchObject({ count: 1, longest: 500 })
   })
 
   it('counts a message once by its type, lost or in copies, and each that comes', () => {
@@ -172,14 +172,7 @@ describe('the health of a server', () => {
       },
       stepOf(2, restored, [{ type: 'snapshotInstalled', from: s2, ...at }]),
     )
-    expect(snapshots).toEqual({
-      taken: 1,
-      takenLength: 20,
-      sentPieces: 1,
-      sentLength: 3,
-      installed: 1,
-      installedLength: 6,
-    })
+    expect(snapshots).toEqual({ taken: 1, sentPieces: 1, installed: 1 })
   })
 
   it('counts what it refused: entries that do not fit, not those of older terms', () => {

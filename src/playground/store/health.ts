@@ -65,16 +65,7 @@ const noCounts = {
   refusedClients: 0,
 }
 
-/** Lengths are UTF-16 units of the snapshots' data. */
-const noSnapshots = {
-  taken: 0,
-  takenLength: 0,
-  /** The number of pieces, and their total length. */
-  sentPieces: 0,
-  sentLength: 0,
-  installed: 0,
-  installedLength: 0,
-}
+const noSnapshots = { taken: 0, sentPieces: 0, installed: 0 }
 
 interface Proposed {
   readonly firstIndex: LogIndex
@@ -140,7 +131,7 @@ function countMessages(draft: HealthDraft, { sent, lost, taken }: Applied): void
   draft.received = counted(draft.received, taken)
   for (const { message } of firsts) {
     if (message.type === 'InstallSnapshot')
-      draft.snapshots = plus(draft.snapshots, { sentPieces: 1, sentLength: message.data.length })
+      draft.snapshots = plus(draft.snapshots, { sentPieces: 1 })
   }
 }
 
@@ -231,13 +222,11 @@ function onDecision(
       draft.reads = plus(draft.reads, { [decision.mode]: 1 })
       return
     case 'compacted':
-      draft.snapshots = plus(draft.snapshots, { taken: 1, takenLength: decision.length })
+      draft.snapshots = plus(draft.snapshots, { taken: 1 })
       return
-    case 'snapshotInstalled': {
-      const installedLength = server.raft.snapshot?.data.length ?? 0
-      draft.snapshots = plus(draft.snapshots, { installed: 1, installedLength })
+    case 'snapshotInstalled':
+      draft.snapshots = plus(draft.snapshots, { installed: 1 })
       return
-    }
     case 'stored': {
       const { writing } = draft
       if (writing?.serial !== decision.serial) return

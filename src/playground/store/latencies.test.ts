@@ -13,7 +13,7 @@ describe('latencies', () => {
       (before, each) => withLatency(before, each),
       noLatencies,
     )
-    expect(latencies).toMatchObject({ count: 3, last: 40, longest: 12_345 })
+    expect(latencies).toMatchObject({ count: 3, longest: 12_345 })
   })
 
   it('has quantiles that are right to within a tenth', () => {

@@ -5,13 +5,11 @@
 export interface Latencies {
   readonly count: number
   readonly sum: number
-  /** The latest; null before the first. */
-  readonly last: number | null
   readonly longest: number
   readonly classes: readonly number[]
 }
 
-export const noLatencies: Latencies = { count: 0, sum: 0, last: null, longest: 0, classes: [] }
+export const noLatencies: Latencies = { count: 0, sum: 0, longest: 0, classes: [] }
 
 /** Adds a duration, `times` times. */
 export function withLatency(before: Latencies, micros: number, times = 1): Latencies {
@@ -22,7 +20,6 @@ export function withLatency(before: Latencies, micros: number, times = 1): Laten
   return {
     count: before.count + times,
     sum: before.sum + micros * times,
-    last: micros,
     longest: Math.max(before.longest, micros),
     classes,
   }

@@ -3,9 +3,9 @@ import type { World } from '../../core/world/world'
 
 /**
  * A cluster in which nothing happens: it shows one world, accepts every request and does nothing. For tests and
- * for looking at the screen. Its time is paused unless a clock is given.
+ * for looking at the screen. Its time is paused.
  */
-export function createStillCluster(world: World, worldNow: () => number = () => world.at): Cluster {
+export function createStillCluster(world: World): Cluster {
   const audit = {
     records: world.count,
     hashesCompared: 24,
@@ -25,7 +25,7 @@ export function createStillCluster(world: World, worldNow: () => number = () => 
     load: () => Promise.resolve(),
     backToOwn: () => Promise.resolve(),
     readRecords: () => Promise.resolve([]),
-    worldNow,
+    worldNow: () => world.at,
     readDisk: (server) => Promise.resolve({ name: `raft:${server}`, rows: [], bytes: 0 }),
     caughtUp: () => Promise.resolve(),
     verify: () => Promise.resolve(audit),

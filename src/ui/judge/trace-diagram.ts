@@ -52,7 +52,7 @@ export function traceDiagram(place: Place, filter: TraceFilter, centre: number):
   const lines = [...new Set(steps.flatMap(({ message }) => message ?? []))]
     .filter(({ from, to }) => servers.has(from) && servers.has(to))
     .flatMap((message) => linesOf(message, picked.includes(message)))
-  return { lanes, points: steps.map((each) => pointOf(each, place, servers)), lines, first, last }
+  return { lanes, points: steps.map((each) => pointOf(each, place, servers)), lines, last }
 }
 
 function filterOf({ messages }: TraceRun, filter: TraceFilter): (message: TraceMessage) => boolean {

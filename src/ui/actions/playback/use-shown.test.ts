@@ -22,7 +22,7 @@ it.each([
   const now = state()
   const shown = shownOf({ ...now, branches: now.branches.map(change) })
   expect(shown.firstError).toBe(firstError)
-  expect(shown).toMatchObject({ branch: 'main', isPast: false, isLive: true, earliest: 0 })
+  expect(shown).toMatchObject({ isPast: false, isLive: true, earliest: 0 })
   expect(shown.event).toBe(shown.last)
 })
 

@@ -9,7 +9,6 @@ export interface Shown {
   /** The last event of the branch, and the first that can be shown. */
   readonly last: number
   readonly earliest: number
-  readonly branch: string
   /** Whether a moment of the past is shown. */
   readonly isPast: boolean
   /** Whether the servers of the shown branch are running. */
@@ -26,14 +25,13 @@ export function useShown(restMs = 0): Shown {
 }
 
 export function shownOf(state: DebugState): Shown {
-  const { name, length, earliest, timeline, divergence } = shownBranch(state)
+  const { length, earliest, timeline, divergence } = shownBranch(state)
   const errors = [timeline.violations[0]?.event, divergence?.event]
   const firstError = Math.min(...errors.map((event) => event ?? Infinity))
   return {
     event: state.moment?.event ?? length,
     last: lastEvent(state),
     earliest,
-    branch: name,
     isPast: isPast(state),
     isLive: state.shown === state.live,
     isAway: state.shown !== state.own || state.live !== state.own,

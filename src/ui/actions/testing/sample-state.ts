@@ -12,7 +12,6 @@ export function sampleState(): ActionState {
     event: 318,
     last: 318,
     earliest: 1,
-    branch: 'main',
     branches: 1,
     firstError: null,
     perMille: 50,

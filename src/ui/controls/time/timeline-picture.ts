@@ -35,7 +35,6 @@ export interface Row {
 
 interface Tick {
   readonly x: number
-  readonly event: number
   /** The event's number, such as `40`. */
   readonly text: string
   /** The world time of the event, such as `1.34 s`. */
@@ -70,7 +69,6 @@ export function drawTimeline(
       .map(({ event, invariant }) => ({ x: x(event), invariant })),
     ticks: axisEvents(view, width, 120).map((event) => ({
       x: x(event),
-      event,
       text: grouped(event),
       time: event > timeline.last.event ? '' : timeText(atOf(timeline, event)),
     })),

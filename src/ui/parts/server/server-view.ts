@@ -2,7 +2,7 @@ import { count } from '../../../core/explain/words'
 import { entries } from '../../../core/lib/persistent-map'
 import {
   hasQuorum,
-  lastPosition,
+  lastIndex,
   leaseEnd,
   micros,
   termAt,
@@ -42,7 +42,6 @@ export interface ServerView {
   readonly term: number
   readonly commitIndex: number
   readonly lastIndex: number
-  readonly lastTerm: number
   /** Its vote in this term. */
   readonly votedFor: ServerId | null
   /** The votes for a candidate or a leader, such as `3 of 5`; else empty. */
@@ -55,7 +54,6 @@ export function serverView(world: World | null, id: ServerId): ServerView | null
   const slot = world?.servers[id]
   if (world === null || slot === undefined) return null
   const { server, status } = slot
-  const last = lastPosition(logOf(slot))
   return {
     status,
     role: drawnRole(slot),
@@ -63,8 +61,7 @@ export function serverView(world: World | null, id: ServerId): ServerView | null
     otherStanding: otherStandingOf(world, slot),
     term: currentTermOf(slot),
     commitIndex: server?.raft.commitIndex ?? 0,
-    lastIndex: last.index,
-    lastTerm: last.term,
+    lastIndex: lastIndex(logOf(slot)),
     votedFor: server?.raft.votedFor ?? null,
     tally: tallyOf(slot, world.servers),
     note: noteOf(world, slot),

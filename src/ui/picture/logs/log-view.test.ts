@@ -153,7 +153,7 @@ describe('a picture that did not change', () => {
     ['of a cluster that has just begun', fresh],
     ['before there is any', null],
   ])('%s is the same values again', (_when, of) => {
-    expect(shallow(logsView(of), logsView(of))).toBe(true)
+    expect(logsView(of)).toEqual(logsView(of))
     expect(shallow(disksOf(of), disksOf(of))).toBe(true)
     const S1 = serverId('S1')
     expect(shallow(rowView(of, S1), rowView(of, S1))).toBe(true)

@@ -27,7 +27,7 @@ import {
 import type { ServerSlot, World } from '../../../core/world/world'
 import { drawnRole, type DrawnRole } from '../../parts/server/server-view'
 
-/** What all rows of the log grid have in common. If no field changes, nothing is drawn again. */
+/** What all rows of the log grid have in common. */
 export interface LogsView {
   readonly servers: readonly ServerId[]
   /** The configuration whose majority commits entries. */
@@ -131,7 +131,7 @@ export function logsView(
     end = Math.max(end, nextIndex)
   const reference = referenceOf === null ? undefined : world.servers[referenceOf]
   return {
-    servers: steadily(only === undefined ? serversOf(world) : [only]),
+    servers: only === undefined ? serversOf(world) : [only],
     configuration: membersOf(world).configuration,
     leader,
     reference: reference === undefined ? emptyLog : logOf(reference),
@@ -142,17 +142,6 @@ export function logsView(
     start: base === Infinity ? 1 : Math.max(1, keepsCompacted ? base - snapshotColumns + 1 : base),
     end,
   }
-}
-
-const listsOf = new Map<string, readonly ServerId[]>()
-
-/** Returns the same array for equal lists, so that React sees no change. */
-function steadily(servers: readonly ServerId[]): readonly ServerId[] {
-  const name = servers.join()
-  const known = listsOf.get(name)
-  if (known !== undefined) return known
-  listsOf.set(name, servers)
-  return servers
 }
 
 /** `leader` is the one whose matchIndex and nextIndex are wanted, by default that of the highest term. */

@@ -137,7 +137,7 @@ function diagram(label: (event: number) => Point['label'] = every5th): SpaceTime
     const lane = servers[event === 4 ? 0 : event === 7 ? 1 : event % 3] ?? 'S1'
     return { event, events: [event], lane, kind: 'step', label: label(event) }
   })
-  return { lanes, points, lines: [line(4, 7), line(7, null)], first: 1, last: 40 }
+  return { lanes, points, lines: [line(4, 7), line(7, null)], last: 40 }
 }
 
 function every5th(event: number): Point['label'] {

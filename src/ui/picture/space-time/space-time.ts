@@ -17,8 +17,7 @@ export interface SpaceTime<Line extends DrawnLine = MessageLine> {
   /** In the order of events. A point's index is its column. */
   readonly points: readonly Point[]
   readonly lines: readonly Line[]
-  /** The first event of this part, even if it has no point. */
-  readonly first: number
+  /** The last event of this part, even if it has no point. */
   readonly last: number
 }
 
@@ -88,8 +87,7 @@ export function spaceTimeOf(steps: readonly RecordedStep[], options: SpaceTimeOp
   for (const { sent } of lines) if (sent !== null) shown.add(sent)
   const singles = steps.filter(({ event }) => shown.has(event)).map(pointOf)
   const points = collapse(singles, endsOf(lines), options.expanded)
-  const [first, last] = [steps[0]?.event ?? 0, steps.at(-1)?.event ?? 0]
-  return { lanes: lanesOf(steps, points, lines), points, lines, first, last }
+  return { lanes: lanesOf(steps, points, lines), points, lines, last: steps.at(-1)?.event ?? 0 }
 }
 
 /** The lane of an event, or null for an event without a point, such as a lost message, which has a line. */

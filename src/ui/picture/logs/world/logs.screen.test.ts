@@ -426,7 +426,7 @@ it('a cell that has shrunk writes a “t” before its term, so that it is not r
 })
 
 it.each([
-  [{ terms: [1, 3], name: 'S2' }, 'S2 1 3', 'S2: terms 1, 3'],
+  [{ terms: [1, 3] }, '1 3', 'terms 1, 3'],
   [{ terms: [] }, 'empty', 'empty log'],
 ])('the single log %j reads “%s”', async (props, text, label) => {
   await openApp('#/sandbox', { only: createElement(LogCells, props) })
