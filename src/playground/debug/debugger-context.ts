@@ -2,7 +2,7 @@ import type { Cluster, ClusterEvent } from '../../runtime/cluster/cluster'
 import { createSubscribers } from '../../runtime/cluster/subscribers'
 import type { World } from '../../core/world/world'
 import { BranchTree } from './branches/branch-tree'
-import { createBreakpointState, type BreakpointState } from './breakpoints/breakpoint-state'
+import { BreakpointState } from './breakpoints/breakpoint-state'
 import type { DebugState, Moment } from './debugger'
 
 /**
@@ -43,7 +43,7 @@ export type ReportProgress = (done: number, of: number | null) => void
 
 export function createDebuggerContext(cluster: Cluster): DebuggerContext {
   const tree = new BranchTree()
-  const breakpointState = createBreakpointState()
+  const breakpointState = new BreakpointState()
   const { add: listen, tell: emit } = createSubscribers()
   const watchers = new Set<(state: DebugState) => void>()
   let live = ''

@@ -5,30 +5,75 @@ import type { Breakpoint, SetBreakpoint } from '../../../runtime/recording/break
 import { hitBy } from './hits'
 
 /** The breakpoints, and what they have seen of the run. */
-export interface BreakpointState {
-  breakpoints(): readonly SetBreakpoint[]
+export class BreakpointState {
+  #set: readonly SetBreakpoint[] = [{ id: 1, breakpoint: { type: 'violation' }, isOn: true }]
+  #on: readonly Looked[] = this.#set.map(({ breakpoint }) => ({ breakpoint, after: 0 }))
+  #armed: Looked | null = null
+  #reported = { run: '', count: 0 }
+
+  breakpoints(): readonly SetBreakpoint[] {
+    return this.#set
+  }
+
   /** Replaces the breakpoints. Those that are new or were switched on look at events after `at`. */
-  set(breakpoints: readonly SetBreakpoint[], at: number): void
-  /**
-   * Adds a temporary breakpoint, which looks at events after `at`. Returns a function that removes
-   * it.
-   */
-  arm(breakpoint: Breakpoint, at: number): () => void
+  set(breakpoints: readonly SetBreakpoint[], at: number): void {
+    this.#set = breakpoints
+    this.#on = breakpoints
+      .filter(({ isOn }) => isOn)
+      .map(({ breakpoint }) => {
+        const known = this.#on.find((each) => each.breakpoint === breakpoint)
+        return known ?? { breakpoint, after: at }
+      })
+  }
+
+  /** Adds a temporary breakpoint, which looks at events after `at`. Returns a function that removes it. */
+  arm(breakpoint: Breakpoint, at: number): () => void {
+    this.#armed = { breakpoint, after: at }
+    return () => {
+      this.#armed = null
+    }
+  }
+
   /** Starts again for another run, whose events are numbered anew. */
-  begin(): void
+  begin(): void {
+    this.#on = this.#on.map(({ breakpoint }) => ({ breakpoint, after: 0 }))
+    if (this.#armed !== null) this.#armed = { ...this.#armed, after: 0 }
+  }
+
   /** Whether there are breakpoints that must check every event. */
-  isLooking(): boolean
+  isLooking(): boolean {
+    return this.#all().some(({ breakpoint }) => breakpoint.type !== 'violation')
+  }
+
   /** The first breakpoint hit by a past event; `before` is the world it happened to. */
-  hit(before: World, step: RecordedStep): Hit | null
+  hit(before: World, step: RecordedStep): Hit | null {
+    return firstHit(this.#all(), before, step)
+  }
+
   /** The same for a new event. Breakpoints that were set after it ignore it. */
-  hitNow(before: World, step: RecordedStep): Hit | null
-  /**
-   * The hit for an invariant that was already found broken at this event, if a breakpoint waits for
-   * one.
-   */
-  broken(violations: Audit['violations'], event: number): Hit | null
+  hitNow(before: World, step: RecordedStep): Hit | null {
+    const earlier = this.#all().filter(({ after }) => step.event > after)
+    return firstHit(earlier, before, step)
+  }
+
+  /** The hit for an invariant that was already found broken at this event, if a breakpoint waits for one. */
+  broken(violations: Audit['violations'], event: number): Hit | null {
+    const violation = violations.find((each) => each.event === event)
+    const isOn = this.#all().some(({ breakpoint }) => breakpoint.type === 'violation')
+    if (violation === undefined || !isOn) return null
+    return { sentence: `${shownName(violation)} is violated`, breakpoint: { type: 'violation' } }
+  }
+
   /** The violations of a run that were not reported before. */
-  newViolations(run: string, violations: Audit['violations']): Audit['violations']
+  newViolations(run: string, violations: Audit['violations']): Audit['violations'] {
+    const known = this.#reported.run === run ? this.#reported.count : 0
+    this.#reported = { run, count: violations.length }
+    return violations.slice(known)
+  }
+
+  #all(): readonly Looked[] {
+    return this.#armed === null ? this.#on : [...this.#on, this.#armed]
+  }
 }
 
 export interface Hit {
@@ -42,68 +87,10 @@ interface Looked {
   readonly after: number
 }
 
-export function createBreakpointState(): BreakpointState {
-  let set: readonly SetBreakpoint[] = [{ id: 1, breakpoint: { type: 'violation' }, isOn: true }]
-  let on: readonly Looked[] = set.map(({ breakpoint }) => ({ breakpoint, after: 0 }))
-  let armed: Looked | null = null
-  let reported = { run: '', count: 0 }
-
-  function all(): readonly Looked[] {
-    return armed === null ? on : [...on, armed]
+function firstHit(looked: readonly Looked[], before: World, step: RecordedStep): Hit | null {
+  for (const { breakpoint } of looked) {
+    const sentence = hitBy(breakpoint, before, step)
+    if (sentence !== null) return { sentence, breakpoint }
   }
-
-  function looked(): readonly Looked[] {
-    return all().filter(({ breakpoint }) => breakpoint.type !== 'violation')
-  }
-
-  function first(those: readonly Looked[], before: World, step: RecordedStep): Hit | null {
-    for (const { breakpoint } of those) {
-      const sentence = hitBy(breakpoint, before, step)
-      if (sentence !== null) return { sentence, breakpoint }
-    }
-    return null
-  }
-
-  return {
-    breakpoints: () => set,
-    set(breakpoints, at) {
-      set = breakpoints
-      on = breakpoints
-        .filter(({ isOn }) => isOn)
-        .map(({ breakpoint }) => {
-          const known = on.find((each) => each.breakpoint === breakpoint)
-          return known ?? { breakpoint, after: at }
-        })
-    },
-    arm(breakpoint, at) {
-      armed = { breakpoint, after: at }
-      return () => {
-        armed = null
-      }
-    },
-    begin() {
-      on = on.map(({ breakpoint }) => ({ breakpoint, after: 0 }))
-      if (armed !== null) armed = { ...armed, after: 0 }
-    },
-    isLooking: () => looked().length > 0,
-    broken(violations, event) {
-      const violation = violations.find((each) => each.event === event)
-      const isOn = all().some(({ breakpoint }) => breakpoint.type === 'violation')
-      if (violation === undefined || !isOn) return null
-      return { sentence: `${shownName(violation)} is violated`, breakpoint: { type: 'violation' } }
-    },
-    hit: (before, step) => first(looked(), before, step),
-    hitNow(before, step) {
-      return first(
-        looked().filter(({ after }) => step.event > after),
-        before,
-        step,
-      )
-    },
-    newViolations(run, violations) {
-      const known = reported.run === run ? reported.count : 0
-      reported = { run, count: violations.length }
-      return violations.slice(known)
-    },
-  }
+  return null
 }

@@ -1,6 +1,9 @@
+import { RequestError } from '../../../core/lib/request-error'
+import type { WorldRecord } from '../../../core/world/record'
+import { replayFrom } from '../../../core/world/replay'
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import type { World } from '../../../core/world/world'
-import { checkWaiting, type UncheckedEvents } from './breakpoint-catch-up'
+import { yieldToBrowser } from '../../../runtime/cluster/task-queue'
 import type { Hit } from './breakpoint-state'
 import type { DebuggerContext } from '../debugger-context'
 
@@ -29,14 +32,18 @@ const maxHeld = 8000
  * reported.
  */
 const reportMs = 250
+/** Milliseconds of work before the page gets the thread back, so that no frame is late. */
+const sliceMs = 6
+/** The number of records read at a time. */
+const readSlice = 1000
 
 export function createBreakpointWatcher(
   context: DebuggerContext,
   stopAt: (event: number, hit: Hit) => void,
 ): BreakpointWatcher {
   const { breakpointState } = context
-  const backlog: Backlog = { context, stopAt, waiting: [], checking: null, nextReport: 0 }
-  const { waiting } = backlog
+  const waiting: UncheckedEvents[] = []
+  const backlog: Backlog = { context, stopAt, waiting, checking: null, nextReport: 0, sliceEnd: 0 }
   return {
     onSteps(before, steps) {
       if (!breakpointState.isLooking()) return
@@ -79,6 +86,18 @@ interface Backlog {
   checking: Promise<void> | null
   /** The time of the page at which the number of waiting events is reported next. */
   nextReport: number
+  /** The time of the page at which it gets the thread back. */
+  sliceEnd: number
+}
+
+/** Consecutive events that have not been checked. It shrinks from its beginning. */
+interface UncheckedEvents {
+  /** The world before the first of them. */
+  before: World
+  /** The last of them. */
+  until: number
+  /** Null: they must be read back. */
+  readonly steps: readonly RecordedStep[] | null
 }
 
 function check({ context, stopAt }: Backlog, before: World, step: RecordedStep): void {
@@ -113,13 +132,9 @@ function report(backlog: Backlog): void {
 async function catchUp(backlog: Backlog): Promise<void> {
   const { context, waiting } = backlog
   backlog.nextReport = performance.now() + reportMs
+  backlog.sliceEnd = performance.now() + sliceMs
   try {
-    await checkWaiting({
-      context,
-      waiting,
-      check: (before, step) => check(backlog, before, step),
-      reportBacklog: () => report(backlog),
-    })
+    await checkWaiting(backlog)
   } catch {
     context.change({ unread: context.state().unread + lengthOf(waiting) })
     waiting.length = 0
@@ -127,6 +142,57 @@ async function catchUp(backlog: Backlog): Promise<void> {
   if (context.state().behind > 0) context.change({ behind: 0 })
   // Events may have been added since the last check.
   backlog.checking = waiting.length > 0 ? catchUp(backlog) : null
+}
+
+/** Checks all waiting events in order. While it runs, more may be added, and some or all of them removed. */
+async function checkWaiting(backlog: Backlog): Promise<void> {
+  const { context, waiting } = backlog
+  for (let unchecked = waiting[0]; unchecked !== undefined; unchecked = waiting[0]) {
+    const { steps, before } = unchecked
+    const first = before.count + 1 - (steps?.[0]?.event ?? 0)
+    if (!context.breakpointState.isLooking()) waiting.length = 0
+    else if (steps === null) await readBack(backlog, unchecked)
+    else await checkEvents(backlog, unchecked, steps.slice(first))
+    if (waiting[0] === unchecked && unchecked.before.count >= unchecked.until) waiting.shift()
+  }
+}
+
+/** Checks the events of a stretch one after the other, as long as they matter. */
+async function checkEvents(
+  backlog: Backlog,
+  unchecked: UncheckedEvents,
+  steps: Iterable<RecordedStep>,
+): Promise<void> {
+  for (const step of steps) {
+    if (backlog.waiting[0] !== unchecked || unchecked.before.count >= unchecked.until) return
+    const { before } = unchecked
+    unchecked.before = step.applied.world
+    check(backlog, before, step)
+    if (performance.now() < backlog.sliceEnd) continue
+    // Not a timer: in a hidden page timers fire once a second.
+    await yieldToBrowser()
+    report(backlog)
+    backlog.sliceEnd = performance.now() + sliceMs
+  }
+}
+
+/** Reads the next records of a stretch, and checks them. A stretch that cannot be read is counted and dropped. */
+async function readBack(backlog: Backlog, unchecked: UncheckedEvents): Promise<void> {
+  const { context, waiting } = backlog
+  const { before } = unchecked
+  const count = Math.min(readSlice, unchecked.until - before.count)
+  let records: readonly WorldRecord[] = []
+  try {
+    records = await context.tree.read(context.live(), before.count + 1, count)
+  } catch (error) {
+    // The run is over, so there is nothing left to stop.
+    if (error instanceof RequestError) waiting.length = 0
+  }
+  if (waiting[0] !== unchecked) return
+  if (records.length > 0)
+    return checkEvents(backlog, unchecked, replayFrom(before, { records, stood: [] }))
+  context.change({ unread: context.state().unread + unchecked.until - before.count })
+  waiting.shift()
 }
 
 /** The number of waiting events. */
