@@ -230,7 +230,8 @@ async function carryOut(parts: Parts, asked: Request, target: Target): Promise<R
     if (parts.requestedSpeed === asked.speed) context.change({ speed: asked.speed })
     return result
   }
-  const type = typeOf(asked)
+  // The request may come from the console and be invalid. The cluster checks it and reports the error.
+  const type = asked?.type
   // Any other request continues from where time was paused, and may lead to another stop.
   if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
   if (type === 'pause' || type === 'play') parts.isHeld = false
@@ -292,12 +293,4 @@ async function backToOwn(parts: Parts): Promise<void> {
  * Requests about the speed of the live servers. They apply to the present even while the past is
  * shown.
  */
-const ofThePresent: ReadonlySet<unknown> = new Set<Request['type']>(['play', 'pause', 'newCluster'])
-
-/**
- * The request may come from the console and be invalid. The cluster checks it and reports the
- * error.
- */
-function typeOf(asked: unknown): unknown {
-  return typeof asked === 'object' && asked !== null && 'type' in asked ? asked.type : null
-}
+const ofThePresent: ReadonlySet<Request['type']> = new Set(['play', 'pause', 'newCluster'])

@@ -188,7 +188,9 @@ export function isWorthASentence(step: RecordedStep): boolean {
     if (isWithScenarioClient(step)) return true
     // A write that the user completed by hand is worth a sentence.
     const isByHand = applied.world.disk === 'hand'
-    return applied.decisions.some(({ type }) => !isRoutine(type) || (isByHand && type === 'stored'))
+    return applied.decisions.some(
+      ({ type }) => !routine.has(type) || (isByHand && type === 'stored'),
+    )
   }
   if (record.type === 'clientStep')
     return applied.settled.length > 0 || record.inputs.some((input) => input.type === 'submit')
@@ -204,10 +206,6 @@ function isWithScenarioClient({ record, applied: { sent, world } }: RecordedStep
     (record.type === 'step' && record.inputs.some(({ type }) => type === 'ask')) ||
     sent.some(({ message, to }) => message.type === 'ClientResponse' && !(to in world.clients))
   )
-}
-
-function isRoutine(type: string): boolean {
-  return routine.has(type)
 }
 
 const routine: ReadonlySet<string> = new Set([

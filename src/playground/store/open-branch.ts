@@ -1,3 +1,4 @@
+import { lineOf } from '../debug/branches/branch-relations'
 import type { Branch, DebugState, Debugger } from '../debug/debugger'
 import { firstEventOf } from '../../runtime/recording/shared-run'
 import { reasonOf } from '../../core/lib/reason-of'
@@ -78,10 +79,7 @@ type SavedBranch = { readonly id: string; readonly event: number | null }
 /** Shows the run of a history entry, unless it or one of its forks is shown. Null is the own cluster. */
 async function returnTo(cluster: Debugger, saved: SavedBranch | null): Promise<void> {
   const { branches, own, live, shown } = cluster.state()
-  const rootOf = (id: string): string => {
-    const parent = branches.find((branch) => branch.id === id)?.parent
-    return parent == null ? id : rootOf(parent.branch)
-  }
+  const rootOf = (id: string) => lineOf(branches, id).at(-1)?.branch ?? id
   if (rootOf(saved?.id ?? own) === rootOf(shown)) return
   if (saved === null) return cluster.backToOwn()
   const branch = branches.find(({ id }) => id === saved.id)

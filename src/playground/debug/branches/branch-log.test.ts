@@ -97,7 +97,13 @@ describe('a branch of any length', () => {
         fc.integer({ min: 1, max: 5 }),
         async (all, limited, segment, chunks) => {
           const tape = createTape(0, spillOf(chunks))
-          const log = createBranchLog(first, tape.read, createCheckpoints(first, limited), segment)
+          const log = createBranchLog(
+            first,
+            tape.read,
+            [],
+            createCheckpoints(first, limited),
+            segment,
+          )
           const looks: Promise<void>[] = []
           for (const doing of all) {
             const from = log.last().count
@@ -146,7 +152,7 @@ describe('a branch of any length', () => {
     const tape = createTape(0, null)
     for (const { record } of run) tape.push(record)
     for (let event = 0; event < 50; event++) {
-      const log = createBranchLog(first, tape.read, createCheckpoints(first), 10)
+      const log = createBranchLog(first, tape.read, [], createCheckpoints(first), 10)
       log.jump(end)
       const { steps } = await log.segmentOf(event)
       expect(steps.some((step) => step.event === event + 1)).toBe(true)

@@ -45,9 +45,9 @@ const maxPassed = 24
 export function createBranchLog(
   first: World,
   read: ReadRecords,
+  stood: readonly number[],
   checkpoints = createCheckpoints(first),
   segmentLength = usualSegment,
-  stood: readonly number[] = [],
 ): BranchLog {
   /** The newest events, and the world before them. */
   let tail: Segment & { readonly steps: RecordedStep[] } = { before: first, steps: [] }

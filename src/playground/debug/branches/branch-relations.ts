@@ -1,14 +1,10 @@
-import type { Branch } from '../debugger'
+import type { Branch, Point } from '../debugger'
 
 /**
  * The last event that two branches share, and the branch in which it happened; null if they share
  * none.
  */
-export function partingOf(
-  branches: readonly Branch[],
-  a: string,
-  b: string,
-): { readonly branch: string; readonly event: number } | null {
+export function partingOf(branches: readonly Branch[], a: string, b: string): Point | null {
   const line = lineOf(branches, b)
   for (const { branch, until } of lineOf(branches, a)) {
     const other = line.find((each) => each.branch === branch)
@@ -23,7 +19,7 @@ export function lineOf(
   id: string,
 ): readonly { readonly branch: string; readonly until: number }[] {
   const line: { branch: string; until: number }[] = []
-  let next: { readonly branch: string; readonly event: number } | null = null
+  let next: Point | null = null
   let branch = branches.find((each) => each.id === id)
   while (branch !== undefined) {
     const until = Math.min(branch.length, next?.event ?? Infinity, line.at(-1)?.until ?? Infinity)

@@ -71,7 +71,7 @@ export class BranchTree {
       divergence: null,
       isCompared: false,
     }
-    const log = createBranchLog(first, read, undefined, undefined, stood)
+    const log = createBranchLog(first, read, stood)
     this.#branches.set(id, { branch, log, read, stood })
   }
 
@@ -99,13 +99,7 @@ export class BranchTree {
       diskChanges: branch.diskChanges.filter(({ event }) => event < length),
       formerIds: [...(branch.formerIds ?? []), former],
     }
-    const shorter = createBranchLog(
-      log.first,
-      read,
-      log.checkpoints.before(length),
-      undefined,
-      stood,
-    )
+    const shorter = createBranchLog(log.first, read, stood, log.checkpoints.before(length))
     shorter.jump(world)
     const all = [...this.#branches.values()]
     this.#branches.clear()

@@ -1,4 +1,5 @@
 import { entryAt, lastIndex } from '../../../core/raft/index'
+import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 
 /**
@@ -125,10 +126,6 @@ function grown(before: ServerSlot | undefined, after: ServerSlot): number {
     Math.min(added, Math.ceil(values / valuesPerWay)) * bytesPerWay +
     (isNew ? (snapshot?.data.length ?? 0) : 0)
   )
-}
-
-function logOf({ server, disk }: ServerSlot) {
-  return server?.raft.log ?? disk.log
 }
 
 function snapshotOf({ server, disk }: ServerSlot) {

@@ -3,7 +3,12 @@ import type { World } from '../../../core/world/world'
 import type { Recorded } from '../../../core/world/replay'
 import type { Branch, Debugger } from '../debugger'
 import { writeRunFile } from '../../../runtime/recording/run-file'
-import { isGiven, readName, type SharedRun } from '../../../runtime/recording/shared-run'
+import {
+  defaultView,
+  isGiven,
+  readName,
+  type SharedRun,
+} from '../../../runtime/recording/shared-run'
 import { inSlices } from '../../../runtime/recording/in-slices'
 import { growth } from './checkpoints'
 import { beforeReload } from './branch-names'
@@ -164,13 +169,7 @@ export function keptRun(
   { header, records, stood }: Recorded,
   { id, name, length }: Pick<Branch, 'id' | 'name' | 'length'>,
 ): SharedRun {
-  const view = {
-    moment: length,
-    hash: NaN,
-    selection: null,
-    stage: 'ring',
-    breakpoints: [],
-  } as const
+  const view = { ...defaultView, moment: length, hash: NaN }
   return { header: { ...header, run: id }, records, stood, name, beside: null, ...view }
 }
 

@@ -1,6 +1,6 @@
 import type { Rules } from '../../../core/raft/index'
 import { worldHash } from '../../../core/world/hash'
-import type { SharedRun } from '../../../runtime/recording/shared-run'
+import { defaultView, type SharedRun } from '../../../runtime/recording/shared-run'
 import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
 import { recordScenario } from './record-scenario'
 
@@ -39,9 +39,7 @@ export async function recordRuleRun(rule: keyof Rules): Promise<RuleRun> {
     },
     moment: off.deciding.event,
     hash: worldHash(off.deciding.applied.world),
-    selection: null,
-    stage: 'ring',
-    breakpoints: [],
+    ...defaultView,
   }
   return {
     run,

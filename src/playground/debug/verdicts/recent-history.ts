@@ -1,3 +1,4 @@
+import type { World } from '../../../core/world/world'
 import {
   clientHistoryFrom,
   foldClients,
@@ -76,16 +77,15 @@ export async function readRecentHistory(
 
 const notStored = 'These events are no longer stored.'
 
-async function begin(
-  cluster: Source,
-  { id, header }: Branch,
-  cursor: number,
-): Promise<RecentHistory> {
-  const world =
-    cursor === firstEventOf(header)
-      ? newWorld(header)
-      : (await cluster.events(cursor, cursor, id))[0]?.applied.world
-  if (world === undefined) throw new Error(notStored)
-  const history = clientHistoryFrom(world)
-  return { branch: id, cursor, history, successor: history, successorSize: 0 }
+async function begin(cluster: Source, branch: Branch, cursor: number): Promise<RecentHistory> {
+  const history = clientHistoryFrom(await readWorld(cluster, branch, cursor))
+  return { branch: branch.id, cursor, history, successor: history, successorSize: 0 }
+}
+
+/** The world after an event, in which a history can begin. Rejects if it is no longer stored. */
+export async function readWorld(cluster: Source, branch: Branch, event: number): Promise<World> {
+  if (event === firstEventOf(branch.header)) return newWorld(branch.header)
+  const [step] = await cluster.events(event, event, branch.id)
+  if (step === undefined) throw new Error(notStored)
+  return step.applied.world
 }

@@ -3,8 +3,6 @@ import { flatHistory, type HistoryOperation } from '../../../judge/linearizabili
 import type { AnswerCheck } from '../../../judge/linearizability/wrong-answers'
 import { afterMs } from '../../../runtime/cluster/task-queue'
 import { reasonOf } from '../../../core/lib/reason-of'
-import { newWorld } from '../../../core/world/new-world'
-import type { World } from '../../../core/world/world'
 import type { Branch, Debugger } from '../debugger'
 import { firstEventOf } from '../../../runtime/recording/shared-run'
 import {
@@ -16,6 +14,7 @@ import {
   type HistoryWindow,
   type HistoryWindows,
 } from './history-windows'
+import { readWorld } from './recent-history'
 
 /** Whether the answers to clients in the branch that is shown are linearizable. */
 export interface ClientVerdict extends AnswerCheck {
@@ -113,21 +112,10 @@ async function readAll(watcher: Watcher): Promise<void> {
 async function read(watcher: Watcher, branch: Branch, all: HistoryWindows): Promise<void> {
   const { cluster, windowSize = 1000 } = watcher
   if (all.windows.at(-1)?.until !== null)
-    all.windows.push(newWindow(await worldAt(watcher, branch, all.cursor)))
+    all.windows.push(newWindow(await readWorld(cluster, branch, all.cursor)))
   const steps = await cluster.events(all.cursor + 1, all.cursor + readSlice, branch.id)
   if (steps[0]?.event !== all.cursor + 1) throw new Error('the events are not stored')
   for (const step of steps) if (step.event === all.cursor + 1) addStep(all, step, windowSize)
-}
-
-async function worldAt(
-  { cluster }: Watcher,
-  { id, header }: Branch,
-  event: number,
-): Promise<World> {
-  if (event === firstEventOf(header)) return newWorld(header)
-  const [step] = await cluster.events(event, event, id)
-  if (step === undefined) throw new Error('the event is not stored')
-  return step.applied.world
 }
 
 /** Goes on at the end of the branch, and remembers that the events before were not judged. */
