@@ -24,119 +24,104 @@ interface LoadState {
  * on there while its panel is closed or the past is shown, and ends when another run becomes the live one. Starting
  * it in the past begins a branch, as any other action does.
  */
-export interface Load {
-  readonly store: StoreApi<LoadState>
+class Load {
+  readonly store: StoreApi<LoadState> = createStore(() => idle)
+  readonly #cluster: Debugger
+  /** The load of the live run. Late answers to that of an earlier run are not counted. */
+  #batch = { waiting: 0, left: 0 }
+  #sent = 0
+  #isRunning = false
+  #onLeft: (() => void) | undefined
+  #timer: ReturnType<typeof setInterval> | undefined
+
+  constructor(cluster: Debugger) {
+    this.#cluster = cluster
+    let branch = cluster.state().live
+    cluster.subscribe((event) => {
+      if ('world' in event) this.#isRunning = event.world.perMille > 0
+      // The rest of a burst has waited at a breakpoint.
+      if (event.type === 'records' && this.#isRunning) this.#pump()
+    })
+    cluster.watch(({ live, branches }) => {
+      if (live === branch) return
+      const isRewound = branches.find(({ id }) => id === live)?.formerIds?.includes(branch) === true
+      branch = live
+      if (isRewound) return
+      clearInterval(this.#timer)
+      if (this.store.getState().rate > 0) this.#onLeft?.()
+      this.#batch = { waiting: 0, left: 0 }
+      this.store.setState(idle)
+    })
+  }
+
   /** Sends puts at a steady rate while time runs. 0 turns it off. `onLeft` is called if another run ends it. */
-  setRate(perSecond: number, onLeft?: () => void): Promise<void>
+  async setRate(perSecond: number, onLeft?: () => void): Promise<void> {
+    if (perSecond > 0 && isInPast(this.#cluster)) await this.#cluster.fork()
+    clearInterval(this.#timer)
+    this.#onLeft = onLeft
+    this.store.setState({ rate: perSecond })
+    if (perSecond === 0) return
+    this.#timer = setInterval(() => {
+      if (this.#isRunning && this.#hasRoom()) this.#put()
+    }, 1000 / perSecond)
+  }
+
   /** Sends a number of puts as fast as they are answered. */
-  burst(puts: number): Promise<void>
+  async burst(puts: number): Promise<void> {
+    if (isInPast(this.#cluster)) await this.#cluster.fork()
+    if (this.#batch.waiting === 0) this.store.setState({ counts: idle.counts })
+    this.#batch.left += puts
+    this.#pump()
+  }
+
+  /** Nothing is sent while a breakpoint pauses time, because the servers are then ahead of what the user sees. */
+  #hasRoom(): boolean {
+    const { stop, pausedAt } = this.#cluster.state()
+    const isStopping = stop !== null && this.#isRunning
+    return this.#batch.waiting < maxWaiting && pausedAt === null && !isStopping
+  }
+
+  #pump(): void {
+    while (this.#batch.left > 0 && this.#hasRoom()) {
+      this.#batch.left--
+      this.#put()
+    }
+  }
+
+  #put(): void {
+    const batch = this.#batch
+    const count = (what: keyof LoadCounts) =>
+      this.store.setState(({ counts }) => ({ counts: { ...counts, [what]: counts[what] + 1 } }))
+    const settle = (what: keyof LoadCounts) => {
+      if (this.#batch !== batch) return
+      batch.waiting--
+      count(what)
+      this.#pump()
+    }
+    batch.waiting++
+    count('asked')
+    this.#cluster.requestLive(putOf(this.#sent++)).then(
+      (result) => settle(countOf(result)),
+      () => settle('refused'),
+    )
+  }
 }
 
 const loads = new WeakMap<Debugger, Load>()
 
 export function loadOf(cluster: Debugger): Load {
-  const load = loads.get(cluster) ?? createLoad(cluster)
+  const load = loads.get(cluster) ?? new Load(cluster)
   loads.set(cluster, load)
   return load
 }
 
 const idle: LoadState = { rate: 0, counts: { asked: 0, done: 0, unknown: 0, refused: 0 } }
+
 /** The most writes that wait for an answer at the same time. */
 const maxWaiting = 32
 
-interface Sender {
-  readonly cluster: Debugger
-  readonly store: StoreApi<LoadState>
-  /** The load of the live run. Late answers to that of an earlier run are not counted. */
-  batch: { waiting: number; left: number }
-  sent: number
-  isRunning: boolean
-  onLeft?: (() => void) | undefined
-  timer?: ReturnType<typeof setInterval>
-}
-
-function createLoad(cluster: Debugger): Load {
-  const store = createStore<LoadState>(() => idle)
-  const sender: Sender = { cluster, store, batch: newBatch(), sent: 0, isRunning: false }
-  followLiveRun(sender)
-  return {
-    store,
-    async setRate(rate, onLeft) {
-      if (rate > 0 && isInPast(cluster)) await cluster.fork()
-      clearInterval(sender.timer)
-      sender.onLeft = onLeft
-      store.setState({ rate })
-      if (rate === 0) return
-      sender.timer = setInterval(() => {
-        if (sender.isRunning && hasRoom(sender)) put(sender)
-      }, 1000 / rate)
-    },
-    async burst(puts) {
-      if (isInPast(cluster)) await cluster.fork()
-      if (sender.batch.waiting === 0) store.setState({ counts: idle.counts })
-      sender.batch.left += puts
-      pump(sender)
-    },
-  }
-}
-
-function followLiveRun(sender: Sender): void {
-  const { cluster, store } = sender
-  let branch = cluster.state().live
-  cluster.subscribe((event) => {
-    if ('world' in event) sender.isRunning = event.world.perMille > 0
-    // The rest of a burst has waited at a breakpoint.
-    if (event.type === 'records' && sender.isRunning) pump(sender)
-  })
-  cluster.watch(({ live, branches }) => {
-    if (live === branch) return
-    const isRewound = branches.find(({ id }) => id === live)?.formerIds?.includes(branch) === true
-    branch = live
-    if (isRewound) return
-    clearInterval(sender.timer)
-    if (store.getState().rate > 0) sender.onLeft?.()
-    sender.batch = newBatch()
-    store.setState(idle)
-  })
-}
-
-function newBatch(): Sender['batch'] {
-  return { waiting: 0, left: 0 }
-}
-
 function isInPast(cluster: Debugger): boolean {
   return cluster.state().moment !== null && !isAtPause(cluster.state())
-}
-
-/** Nothing is sent while a breakpoint pauses time, because the servers are then ahead of what the user sees. */
-function hasRoom({ cluster, batch, isRunning }: Sender): boolean {
-  const { stop, pausedAt } = cluster.state()
-  return batch.waiting < maxWaiting && pausedAt === null && (stop === null || !isRunning)
-}
-
-function pump(sender: Sender): void {
-  while (sender.batch.left > 0 && hasRoom(sender)) {
-    sender.batch.left--
-    put(sender)
-  }
-}
-
-function put(sender: Sender): void {
-  const { cluster, store, batch } = sender
-  const count = (what: keyof LoadCounts) =>
-    store.setState(({ counts }) => ({ counts: { ...counts, [what]: counts[what] + 1 } }))
-  const settle = (what: keyof LoadCounts) => {
-    if (sender.batch !== batch) return
-    batch.waiting--
-    count(what)
-    pump(sender)
-  }
-  batch.waiting++
-  count('asked')
-  cluster.requestLive(putOf(sender.sent++)).then(
-    (result) => settle(countOf(result)),
-    () => settle('refused'),
-  )
 }
 
 function putOf(n: number): Request {
