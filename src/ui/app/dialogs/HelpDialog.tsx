@@ -3,6 +3,7 @@ import { keyBindings } from '../../actions/key-bindings'
 import { pageActions } from '../../actions/page-actions'
 import { Dialog, useDialogs, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
+import { Fields } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { ShapeKey } from './ShapeKey'
 
@@ -60,14 +61,5 @@ export function HelpDialog({ isOpen, onClose }: DialogState) {
 }
 
 function Keys({ keys }: { readonly keys: readonly KeyLine[] }) {
-  return (
-    <dl className={styles.keys}>
-      {keys.map(({ shown, help }) => (
-        <div key={shown}>
-          <dt>{shown}</dt>
-          <dd>{help}</dd>
-        </div>
-      ))}
-    </dl>
-  )
+  return <Fields className={styles.keys} of={keys.map(({ shown, help }) => [shown, help])} />
 }

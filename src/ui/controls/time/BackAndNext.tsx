@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
-
-import { TransportIcon } from './TransportIcon'
+import { Icon } from '../../parts/Icon'
 
 interface BackAndNextProps {
   /** Null disables the button. */
@@ -27,7 +26,7 @@ export function BackAndNext(props: BackAndNextProps) {
         disabled={onBack === null}
         onClick={() => onBack?.()}
       >
-        <TransportIcon name="previousStep" />
+        <Icon name="previousStep" />
         Back
       </button>
       {props.play}
@@ -40,7 +39,7 @@ export function BackAndNext(props: BackAndNextProps) {
         onClick={() => isGuarded || onNext?.()}
       >
         {label}
-        <TransportIcon name="nextStep" />
+        <Icon name="nextStep" />
       </button>
     </>
   )

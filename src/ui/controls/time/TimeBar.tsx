@@ -2,11 +2,11 @@ import { useLayoutEffect, type ReactNode } from 'react'
 
 import type { Move } from '../../../playground/debug/debugger'
 import { timeActions } from '../../actions/time-actions'
+import { Icon } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useSize } from '../../parts/use-size'
 import styles from './Transport.module.css'
-import { TransportIcon } from './TransportIcon'
 import type { Moves } from './player'
 
 interface TimeBarProps {
@@ -51,7 +51,7 @@ export function TimeBar(props: TimeBarProps) {
             title="Single events, and a lane for each server"
             onClick={() => viewStore.setState({ hasTimeDetails: !isOpen })}
           >
-            <TransportIcon name="more" />
+            <Icon name="more" />
           </button>
         </div>
         {line}
@@ -117,7 +117,7 @@ export function MoveButton({ player, to }: MoveButtonProps) {
       aria-disabled={whyNot !== null}
       onClick={() => whyNot === null && player.move(to)}
     >
-      <TransportIcon name={to} />
+      <Icon name={to} />
     </button>
   )
 }

@@ -21,7 +21,6 @@ import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './Transport.module.css'
-import { TransportIcon } from './TransportIcon'
 import type { Moves } from './player'
 
 /** The moves through the branch that the sandbox shows. */
@@ -131,7 +130,7 @@ export function LiveButton() {
         <span className={styles.status}>{work === null ? stateWords[state] : `${work}…`}</span>
       ) : (
         <WayButton action={timeActions.live} className={styles.toLive} data-way={way}>
-          {timeActions.live.label} <TransportIcon name="nextStep" />
+          {timeActions.live.label} <Icon name="nextStep" />
         </WayButton>
       )}
       {note !== null && <small title={note}>{note}</small>}

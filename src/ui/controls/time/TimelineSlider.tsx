@@ -3,6 +3,7 @@ import { useMemo, useState, type ComponentType } from 'react'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { Icon } from '../../parts/Icon'
 import { useSize } from '../../parts/use-size'
+import { Tool } from '../../picture/tools/Tool'
 import type { EventPlayer } from './player'
 import styles from './Timeline.module.css'
 import { TimelinePicture, TimelineHover } from './TimelinePicture'
@@ -136,24 +137,20 @@ interface TimelineZoomProps {
 function TimelineZoom({ zoom, nearest, onZoom }: TimelineZoomProps) {
   return (
     <div className={styles.zoom} role="group" aria-label="Timeline zoom">
-      <button
-        type="button"
-        aria-label="Zoom in"
-        title="Zoom in"
+      <Tool
+        name="Zoom in"
         disabled={zoom >= nearest}
         onClick={() => onZoom(Math.min(zoom, nearest) + 1)}
       >
         <Icon name="faster" />
-      </button>
-      <button
-        type="button"
-        aria-label="Zoom out"
-        title="Zoom out"
+      </Tool>
+      <Tool
+        name="Zoom out"
         disabled={zoom <= 0}
         onClick={() => onZoom(Math.max(0, Math.min(zoom, nearest) - 1))}
       >
         <Icon name="slower" />
-      </button>
+      </Tool>
     </div>
   )
 }

@@ -69,24 +69,13 @@ export function drawHistory(
     column >= from + columns ? right : Math.max(left, left + (column - from + 0.5) * pitch)
   const scale = { left, right, x, isRegister: chart.isRegister, isFile: viewport.isFile === true }
   const bands = chart.bands.filter(isInside)
+  const leaders = bands.filter(({ term }) => term !== null)
+  const faults = bands.filter(({ term }) => term === null)
+  const barsOf = (client: string) => bars.filter(({ source }) => source.client === client)
   const lanes = [
-    bandLane(
-      'Leader',
-      bands.filter(({ term }) => term !== null),
-      scale,
-    ),
-    bandLane(
-      'Faults',
-      bands.filter(({ term }) => term === null),
-      scale,
-    ),
-    ...clients.map((id) =>
-      clientLane(
-        id,
-        bars.filter(({ source }) => source.client === id),
-        scale,
-      ),
-    ),
+    bandLane('Leader', leaders, scale),
+    bandLane('Faults', faults, scale),
+    ...clients.map((id) => clientLane(id, barsOf(id), scale)),
   ]
   const shapes: Shape[] = []
   let y = 0

@@ -14,9 +14,9 @@ export type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow' | 'blank'
  * new: it has just come, or was just committed. gone: it was just replaced or lost. torn: half of it is on disk.
  * lost: its server takes it for committed, but the leader has committed another entry in its place.
  */
-export type CellMark = 'new' | 'gone' | 'torn' | 'lost'
+type CellMark = 'new' | 'gone' | 'torn' | 'lost'
 
-interface EntryCellProps {
+export interface EntryCellProps {
   /** Null where terms are not shown. */
   readonly term: number | null
   /** `x=3`, as `cellText` writes it. Without a text, the cell shows its term. */

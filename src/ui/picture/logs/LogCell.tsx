@@ -1,24 +1,16 @@
 import { memo } from 'react'
 
-import { EntryCell, type CellForm, type CellMark } from './EntryCell'
+import { EntryCell, type EntryCellProps } from './EntryCell'
 import styles from './LogGrid.module.css'
 import type { CellState } from './log-view'
 
-export interface LogCellProps {
+export interface LogCellProps extends Omit<EntryCellProps, 'children'> {
   readonly id: string
   readonly index: number
   /** Over how many columns it reaches. */
   readonly span?: number
   /** Null if the log has no entry at this index. */
   readonly state: CellState | null
-  /** Null where terms are not shown. */
-  readonly term: number | null
-  readonly text: string
-  readonly form: CellForm
-  readonly isCommitted: boolean | null
-  readonly isQuiet?: boolean
-  readonly tries?: string | undefined
-  readonly mark?: CellMark | undefined
   /** A small line: a command's client and serial number, or what a snapshot holds. */
   readonly subtitle?: string
   /** Whether it is one of the copies that are counted. */

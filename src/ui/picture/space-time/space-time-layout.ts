@@ -43,10 +43,8 @@ export interface Bar extends LaneStretch {
   readonly length: number
 }
 
-export interface PointAt {
+export interface PointAt extends At {
   readonly point: Point
-  readonly t: number
-  readonly u: number
   readonly standing: Standing
 }
 

@@ -13,6 +13,7 @@ import { isCut } from '../../../../core/server/links'
 import { partitionOf } from '../../../../core/world/partition'
 import {
   configurationIn,
+  currentTermOf,
   halvesOf,
   leaderOf,
   membersOf,
@@ -78,20 +79,20 @@ function leadership(world: World): string {
 function leadersOf({ servers }: World): readonly ServerSlot[] {
   return Object.values(servers)
     .filter(({ server }) => server?.raft.role.type === 'leader')
-    .toSorted((a, b) => termOf(b) - termOf(a))
+    .toSorted((a, b) => currentTermOf(b) - currentTermOf(a))
 }
 
 /** The leader of an older term may not know of the newer one yet. Only one of them can commit entries. */
 function severalLeaders(world: World, leaders: readonly ServerSlot[]): string {
   let hasMajority = false
   const parts = leaders.map((leader) => {
-    const said = `${leader.id} in term ${termOf(leader)}`
+    const said = `${leader.id} in term ${currentTermOf(leader)}`
     if (leader.status === 'frozen') return `${said}, frozen`
-    const isFollowing = ({ id, server, status }: ServerSlot) =>
-      server !== null &&
-      status !== 'frozen' &&
-      termOf({ server }) <= termOf(leader) &&
-      canTalk(world, leader.id, id)
+    const isFollowing = (slot: ServerSlot) =>
+      slot.server !== null &&
+      slot.status !== 'frozen' &&
+      currentTermOf(slot) <= currentTermOf(leader) &&
+      canTalk(world, leader.id, slot.id)
     const followers = Object.values(world.servers).filter(isFollowing)
     const isIn = (id: ServerId) => id === leader.id || followers.some((each) => each.id === id)
     const { configuration } = placedOf(leader)
@@ -102,10 +103,6 @@ function severalLeaders(world: World, leaders: readonly ServerSlot[]): string {
     return `${said} without${hasMajority ? '' : ' a majority'}`
   })
   return `${counts[leaders.length] ?? leaders.length} leaders: ${parts.join(', ')}.`
-}
-
-function termOf({ server }: Pick<ServerSlot, 'server'>): number {
-  return server?.raft.currentTerm ?? 0
 }
 
 /** `S1`, `S1 and S2`, `S1, S2 and S3`. */

@@ -3,19 +3,20 @@ import { useContext, useMemo, useState } from 'react'
 import { isJoint, type ServerId } from '../../../../core/raft/index'
 import { partitionOf } from '../../../../core/world/partition'
 import { configurationIn, halvesOf } from '../../../../core/world/queries'
-import type { ServerSlot, World } from '../../../../core/world/world'
+import type { World } from '../../../../core/world/world'
 import { windowsStore } from '../../../../playground/store/cluster-store'
 import type { Selection } from '../../../../playground/store/selection-store'
 import { activeFaults } from '../../../actions/active-faults'
+import { isLeader } from '../../../actions/server-actions'
 import { usePicture, type PictureSpec } from '../../../parts/picture-context'
 import { serverView } from '../../../parts/server/server-view'
 import { isCampaign } from '../../../parts/server/vote-text'
 import { useStores } from '../../../parts/stores'
 import type { DiscModel, LabelModel, RingModel, RingStore } from '../../layout/ring-model'
-import { StepContext, type Step } from '../../layout/stage-context'
+import { StepContext } from '../../layout/stage-context'
 import { countsAt, isRetrySkipped } from './server-counts'
 import { isNewVoter, labelWord, otherStandingText, slideNotes, spokenOnSlide } from './slide-labels'
-import { createTraffic } from './world-flights'
+import { createTraffic, type Picture } from './world-flights'
 import { linkState, worldRing } from './world-ring'
 
 /** The whole model of the moment that the stores show, with the marks of the current step. */
@@ -41,11 +42,8 @@ export function useWorldRing(isOnSlide: boolean): RingStore {
   )
 }
 
-interface Shown {
-  readonly isOnSlide: boolean
+interface Shown extends Picture {
   readonly world: World
-  readonly spec: PictureSpec
-  readonly step: Step
   readonly marked: readonly Selection[]
 }
 
@@ -134,8 +132,4 @@ export function serverChanges(before: World | null, world: World | null): Record
     else if (isLeader(was) && !isLeader(slot)) changes[slot.id] = 'stepped down'
   }
   return changes
-}
-
-function isLeader({ server }: ServerSlot): boolean {
-  return server?.raft.role.type === 'leader'
 }

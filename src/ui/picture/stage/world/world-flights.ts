@@ -29,7 +29,7 @@ interface Look {
   readonly word?: string
 }
 
-interface Picture {
+export interface Picture {
   readonly spec: PictureSpec
   readonly isOnSlide: boolean
   readonly step: Step
