@@ -1,6 +1,6 @@
 import { listed } from '../../core/explain/words'
 import { isMoreUpToDate, type Position } from '../../judge/traces/trace'
-import { isYes, type MessageOf } from '../server/messages'
+import type { MessageOf } from '../server/messages'
 import type { EffectOf, Step } from '../server/step'
 import type { Facts, Log } from './facts'
 import { accuse, type Clue, fieldClue, type Finding } from './finding'
@@ -61,7 +61,8 @@ export function checkVote(facts: Facts, step: Step, effect: EffectOf<'send'>): F
   const { envelope, disk } = effect
   const { message, to } = envelope
   const request = envelope.request?.message
-  if (!isYes(message) || request?.type !== 'RequestVote') return null
+  const isYes = message.type === 'RequestVoteReply' && message.voteGranted
+  if (!isYes || request?.type !== 'RequestVote') return null
   const { term } = request
   const isNewVote = step.after.votedFor === to && step.before.votedFor !== to
   const mayBePreVote = envelope.request?.unread.length !== 0 && !isNewVote
