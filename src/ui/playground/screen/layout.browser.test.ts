@@ -206,3 +206,18 @@ describe('the layout of the screen', () => {
     await patiently(() => expect(wholeInView(logRows)).toBe(5))
   })
 })
+
+it('a cause stays under the pointer when it is clicked', async () => {
+  const { cluster, viewStore } = await open('sandbox', 1280, 500)
+  await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+  await cluster.runUntil({ type: 'predicate', text: 'leaders == 1' })
+  await cluster.request({ type: 'crash', server: s1, fault: null })
+  await cluster.runUntil({ type: 'predicate', text: 'leaders == 1' })
+  select(viewStore, { type: 'event', event: cluster.state().stop?.event ?? 0 })
+  const last = '[aria-label=Causes] > li:last-child'
+  await patiently(() => expect(all(last)).toHaveLength(1))
+  await userEvent.click(all(`${last} button`)[0] ?? expect.unreachable())
+  await patiently(() => expect(all(`${last}[aria-current]`)).toHaveLength(1))
+  await patiently(() => expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch(/Shown now/u))
+  expect(all('[aria-label=Inspector]')[0]?.scrollTop).toBeGreaterThan(0)
+})

@@ -45,9 +45,9 @@ export function Panel({ name }: { readonly name: PanelName }) {
 
 export function Selected({ selection }: { readonly selection: Selection }) {
   const box = useRef<HTMLElement>(null)
-  // A new selection begins at the top, with its name and its buttons.
+  // A new selection begins at the top, with its name and its buttons, unless the user is going through its causes.
   useEffect(() => {
-    box.current?.scrollTo(0, 0)
+    if (document.activeElement?.closest('[aria-label=Causes]') == null) box.current?.scrollTo(0, 0)
   }, [selection])
   return (
     <section ref={box} className={styles.beside} aria-label="Inspector">
