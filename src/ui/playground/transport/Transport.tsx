@@ -57,7 +57,7 @@ function Ways({ isPresenting }: { readonly isPresenting: boolean }) {
   const isDemo = useFrameStore(useStores().debugStore, (state) => shownDemo(state) !== null)
   return (
     <>
-      <WayButton action={timeActions.backToLesson} />
+      <WayButton action={timeActions.backToLesson} data-way="lesson" />
       <WayButton action={timeActions.backToDemo} />
       {isDemo && isPresenting ? <WayButton action={timeActions.allDemos} /> : <LiveButton />}
     </>
