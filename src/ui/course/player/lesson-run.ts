@@ -82,7 +82,7 @@ export function startLessonRun(lesson: Lesson, cluster: Debugger): LessonRun {
   }
 }
 
-/** Whether the way to a step goes back in time, to try another ending. */
+/** Whether the way to a step goes back in time. */
 export function isRewind({ steps }: Lesson, step: number): boolean {
   return steps[step - 1]?.lines.some(isFork) === true
 }

@@ -20,3 +20,14 @@ it('judges a rehearsed history from the values that the lesson declares', async 
     operations: [{ client: 'A' }],
   })
 })
+
+it.each([
+  ['', '↺ Back in time'],
+  ['skip "S1 runs again."', '↺ Back in time. S1 runs again.'],
+])('gives no reason of its own for going back in time: %s', async (skip, banner) => {
+  const lesson = parseLesson(
+    `cluster S1\nmark start\ncrash S1\nsay "Down."\nfork start\n${skip}\nsay "From the beginning."`,
+  )
+  if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
+  expect((await rehearse(lesson)(1)).banner).toBe(banner)
+})

@@ -50,5 +50,5 @@ export function rehearse(lesson: Lesson): Rehearsal {
 function bannerOf(lesson: Lesson, step: number): string | null {
   const skip = lesson.steps[step]?.skip ?? null
   if (!isRewind(lesson, step)) return skip && `Skipped: ${skip}`
-  return `↺ Back in time${skip === null ? ', for another ending' : `. ${skip}`}`
+  return skip === null ? '↺ Back in time' : `↺ Back in time. ${skip}`
 }
