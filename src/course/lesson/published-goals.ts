@@ -23,7 +23,7 @@ export function publishedPuzzle(
 
 const closingLine = 'say "That was the goal of an earlier release. Start again for today’s puzzle."'
 
-/** Each line takes the place of the puzzle's first line with the same keyword. They never change. */
+/** Each line takes the place of the puzzle's first line with the same keyword. A goal here may only get wider. */
 const publishedLines: Readonly<Record<string, readonly string[]>> = {
   'trust-commit': [
     'goal "S3 applies another entry 2 than S1." S1.commit == 2 and S3.commit == 2 and S1.kv.x != S3.kv.x',
@@ -46,7 +46,7 @@ const publishedLines: Readonly<Record<string, readonly string[]>> = {
     'goal "S1 hasn’t heard that S2 leads. Commit an entry that the newest leader lacks." any(S.role == leader and S.term == term and S.last < committed)',
   ],
   'one-by-one': [
-    'goal "S1 has heard that a majority holds x=2, while its no-op is on no other server." S1.match.S2 == 2 and S2.last == 2 and S2.lastTerm == 2',
+    'goal "A leader has heard that a follower holds x=2, but not yet its no-op." (S1.match.S2 == 2 and S2.last == 2 and S2.lastTerm == 2) or (any(A: A.termAt.2 == 2 and any(B: B != A and A.match.B >= 2)) and committed == 1)',
   ],
   depose: [
     'goal "S1 follows in a later term, and all servers run." S1.role == follower and S1.term > 1 and all(S.up)',

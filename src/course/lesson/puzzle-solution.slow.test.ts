@@ -78,6 +78,8 @@ it.each([
     'd14 d15 x41 x51 c1 r1 t1 d14 d15 d41 d51 t2 d23 d32 d14 d15 d41 d51 p1 d14 d15 d41 d51',
     false,
   ],
+  ['one-by-one', 't1 d12 d21 d12 d21 d12 d21', true],
+  ['one-by-one', 'r3 t1 d12 d21 d13 d31 d13 d31 d13 d31', true],
   ['depose', 'c1 r1 t3 d31', true],
   ['two-crashed', 'r2 c2 t3 d34 d35 d43 d53 p3 d34.2 d35.2 d43 d53', true],
 ])(

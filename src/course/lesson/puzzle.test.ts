@@ -88,7 +88,8 @@ it.each([
   ['07-trust-commit', 'settle, hb S1, hold AE S1>S3, put a x=4 @S1, cut S1>S3, settle', 'heal, release, deliver AE S1>S3'],
   ['02-vote-back', 'deliver RV S1>*, deliver RVR, deliver AE S1>S2, deliver RV S3>S2, timeout S2', 'deliver RVR'],
   ['12-no-noop', 'timeout S2, deliver RV, deliver RVR, drop AE, put you x=3 @S2, deliver AE, drop AER', 'timeout S3, settle'],
-  ['13-one-by-one', 'timeout S1, deliver RV, deliver RVR, hb S1, deliver AE S1>S2 nth=1, deliver AER, deliver AE S1>S2 nth=2, deliver AE S1>S2', 'deliver AER nth=1'],
+  ['13-one-by-one', `${lateReply}, timeout S3 S3, deliver RV S3>S2`, 'deliver RVR S2>S3'],
+  ['13-one-by-one', 'restart S3, timeout S3, deliver RV S3>S2, deliver RVR, drop *, cut S1>S3, timeout S1 S1, deliver RV, deliver RVR, deliver AE, deliver AER, deliver AE', 'drop *, heal, timeout S2, deliver RV S2>S3, drop *, timeout S3, deliver RV S3>S2, deliver RVR'],
   ['05-stored-everywhere', 'put a x=2 @S1, deliver AE S1>S2, timeout S2, deliver RV S2>S3, deliver RVR, put b x=3 @S2, cut S2>S1', 'drop AER, settle'],
   ['05-stored-everywhere', 'put c x=1 @S1, deliver AE S1>S2, deliver AER, settle, put a x=2 @S1, deliver AE S1>S2, timeout S2, deliver RV S2>S3, deliver RVR, put b x=3 @S2, cut S2>S1', 'drop AER, settle'],
   ['05-stored-everywhere', 'put a x=2 @S1, deliver AE S1>S2, deliver AER, settle, put b x=3 @S1, deliver AE S1>S2, deliver AER, settle, put c x=4 @S1, deliver AE S1>S2, drop *, timeout S2, deliver RV S2>S3, deliver RVR, put d x=5 @S2, cut S2>S1', 'settle'],
@@ -134,7 +135,7 @@ it.each([
 
 it.each([
   ['stored-everywhere', 'put a x=2 @S1, settle', false],
-  ['one-by-one', 'timeout S1, settle', false],
+  ['one-by-one', `${lateReply}, timeout S3 S3, settle`, false],
   ['count-old-copies', 'timeout S1, settle, restart S3, timeout S3 S3, settle', true],
 ])(
   '%s passes its goal in %s; judged at the end, it is solved: %s',
@@ -151,6 +152,13 @@ it.each([
     expect(progressIn(goal, start, steps, steps.length - 1).isReached).toBe(isSolved)
   },
 )
+
+it('one-by-one is not solved on the way by delivering the messages in their order', async () => {
+  expect(await progressAfter('13-one-by-one', 'timeout S1, settle')).toMatchObject({
+    isReached: false,
+    lost: expect.stringContaining('holds a no-op after x=2'),
+  })
+})
 
 it('a goal is one sentence', () => {
   expect([...goals.values()].map(({ text }) => text).filter((text) => text.includes('. '))).toEqual(
@@ -217,7 +225,7 @@ describe('a puzzle that can’t be solved any more says why', () => {
     { name: '11-majority-undone', moves: 'put you x=2 @S1, settle', lost: 'every later leader holds both' },
     { name: '11-majority-undone', moves: 'restart S5, hb S1, settle', lost: 'has been replaced' },
     { name: '02-vote-back', moves: 'timeout S3', lost: 'no longer a candidate' },
-    { name: '13-one-by-one', moves: 'timeout S1, deliver RV, deliver RVR, hb S1, deliver AE S1>S2 nth=1, deliver AER, deliver AE S1>S2 nth=2, deliver AE S1>S2, deliver AER nth=2', lost: 'already committed' },
+    { name: '13-one-by-one', moves: 'timeout S1, deliver RV, deliver RVR, hb S1, deliver AE S1>S2 nth=1, deliver AER, deliver AE S1>S2 nth=2, deliver AE S1>S2, deliver AER nth=2', lost: 'holds a no-op after x=2' },
     { name: '10-three-histories', moves: 'timeout S1, deliver RV, deliver RVR, drop AE, timeout S2, deliver RV, deliver RVR, deliver AE S2>S3', lost: 'with empty logs elect.' },
     { name: '11-count-old-copies', moves: 'crash S1, restart S3, timeout S3, settle', lost: 'A majority holds another entry 2' },
     { name: '11-count-old-copies', moves: 'timeout S1 S1, settle, put you x=4 @S1, deliver AE S1>S2', lost: 'every later leader holds both' },
