@@ -89,6 +89,13 @@ const cases: { readonly [Name in KeyName]: Case<ValueOf<Name>> } = {
     key: 'raft-solved/elect-s2',
     ...lastWriteWins<ValueOf<'puzzleSolution'>>([{ type: 'pause' }], []),
   },
+  methodNotes: {
+    key: 'raft-notes/many-votes',
+    a: { promise: 'one vote', relies: 'a voter' },
+    b: { relies: 'a candidate' },
+    merged: { promise: 'one vote', relies: 'a candidate' },
+    partlyDamaged: [{ promise: 7, relies: 'a voter' }, { relies: 'a voter' }],
+  },
   workshopDrafts: {
     key: 'raft-workshop/election',
     ...lastWriteWins<ValueOf<'workshopDrafts'>>(code, { ...code, text: 'b' }),

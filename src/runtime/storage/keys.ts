@@ -46,6 +46,8 @@ export const storageKeys = {
   puzzleMoves: shared('raft-moves', requests, replace),
   /** Under each puzzle's name: the moves of the last attempt that reached the goal. */
   puzzleSolution: shared('raft-solved', requests, replace),
+  /** Under each exercise's name: the learner's words in each row of the method, by the row's id. */
+  methodNotes: shared('raft-notes', schemas.recordOf(v.string()), byField),
   /** Under each draft's key. `openDrafts` keeps a text that it would overwrite unseen as a draft of its own. */
   workshopDrafts: shared('raft-workshop', schemas.workshopDraft, replace),
   /** Under `mapping`: the mapping that was last used for a trace. */

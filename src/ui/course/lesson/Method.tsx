@@ -1,5 +1,7 @@
 import { solutionOf } from '../../../course/lesson/answers'
 import { answerWords, type Lesson } from '../../../course/lesson/lesson'
+import { storageKeys } from '../../../runtime/storage/keys'
+import { openStored } from '../../../runtime/storage/stored'
 import styles from './Lesson.module.css'
 
 /** The three questions about a rule that changes. In a lesson, three steps in a row ask them, and their names end in `id`. */
@@ -37,13 +39,23 @@ export function MethodRows({ lesson: { steps }, index, isAsking }: MethodRowsPro
   )
 }
 
-/** The same rows for the learner's own words, before a prediction. They are neither checked nor kept. */
-export function MethodNotes() {
+const storedNotes = openStored(storageKeys.methodNotes)
+
+/** The same rows for the learner's own words, before a prediction. They are kept under `name`, and never checked. */
+export function MethodNotes({ name }: { readonly name: string | null }) {
+  const notes = name === null ? null : storedNotes.read(name)
   return (
     <div className={styles.method} role="group" aria-label="Method">
-      {rows.map(({ label, prompt }) => (
+      {rows.map(({ id, label, prompt }) => (
         <label key={label}>
-          <b>{label}</b> <input placeholder={prompt} />
+          <b>{label}</b>{' '}
+          <input
+            placeholder={prompt}
+            defaultValue={notes?.[id]}
+            onChange={({ target }) =>
+              name !== null && storedNotes.write(name, { [id]: target.value })
+            }
+          />
         </label>
       ))}
     </div>

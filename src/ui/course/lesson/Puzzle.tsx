@@ -28,6 +28,7 @@ import {
 export interface PuzzleState
   extends Travel, Pick<BoardProgress, 'moves' | 'lost' | 'codes' | 'worldBefore'> {
   readonly goal: Goal
+  readonly keptName: KeptMoves['name']
   /** predicting: its question comes before the board. elsewhere: the page shows another run than the puzzle's. */
   readonly state: 'predicting' | 'loading' | 'elsewhere' | 'open' | 'solved' | 'lost'
   readonly shown: ShownRun
@@ -83,7 +84,7 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
       setIsResumed(false)
     },
   }
-  const idle = { ...actions, ...unmoved, goal, player, queue, hints }
+  const idle = { ...actions, ...unmoved, goal, player, queue, hints, keptName: kept.name }
   if (!hasBoard && !isResumed) return { ...idle, state: 'predicting' }
   if (progress === null) return { ...idle, state: 'loading' }
   if (progress === 'elsewhere') return { ...idle, state: 'elsewhere', shown: 'other' }
@@ -153,7 +154,7 @@ const unmoved = {
 /** The goal and the latest hint. A *Break it* also asks the questions of the course's method. */
 export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
   const { goal, state, moves, hints, shown, showSolved } = puzzle
-  if (state === 'predicting') return <MethodNotes />
+  if (state === 'predicting') return <MethodNotes name={puzzle.keptName} />
   const hint = state === 'solved' ? undefined : goal.hints[hints - 1]
   return (
     <section className={styles.goal} aria-label="Goal" data-moves={moves}>

@@ -294,6 +294,24 @@ describe('the learner’s work in a puzzle', () => {
   const timeout = (id: string) =>
     ({ type: 'timeout', server: serverId(id), timer: 'election' }) as const
 
+  it('includes the rows of the method, for each exercise', async () => {
+    const notes = () =>
+      [...find('[aria-label=Method]').querySelectorAll('input')].map(({ value }) => value)
+    let app = await openSlides('#/learn/many-votes')
+    async function comesTo(name: string, expected: readonly string[]): Promise<void> {
+      app.close()
+      app = await openSlides(`#/learn/${name}`)
+      await waitFor(() => expect(notes()).toEqual(expected))
+    }
+    await says(/^The change:/u)
+    await app.user.type(find('[placeholder^=What]'), 'one vote')
+    await app.user.type(find('[placeholder^=In]'), 'two ask')
+    await comesTo('old-votes', ['', '', ''])
+    await comesTo('many-votes', ['one vote', '', 'two ask'])
+    await app.user.clear(find('[placeholder^=What]'))
+    await comesTo('many-votes', ['', '', 'two ask'])
+  })
+
   async function openSolved(): Promise<OpenedApp> {
     const app = await openSlides('#/learn/elect-s2')
     await move(app, 'S2, follower', 'Time out S2')

@@ -179,6 +179,8 @@ function progressOf(lesson: Lesson, goal: Goal, run: PlayedRun): BoardProgress {
 
 /** What is kept of a puzzle: the learner's attempt, which the player's position repeats, and their last solution. */
 export interface KeptMoves {
+  /** The name under which the learner's work is stored. Null if it isn't stored. */
+  readonly name: string | null
   /** Only a move of the learner's, *Undo* and *Start again* may call this. */
   readonly setAttempt: (moves: readonly Request[]) => void
   readonly setSolution: (moves: readonly Request[]) => void
@@ -218,6 +220,7 @@ export function useKeptMoves(player: LessonPlayer): KeptMoves {
   return useMemo(() => {
     const solutions = openStored(storageKeys.puzzleSolution)
     return {
+      name,
       setAttempt(moves) {
         position.setState({ moves })
         if (name === null) return
