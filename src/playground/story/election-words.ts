@@ -28,9 +28,7 @@ function outsidersText({ shown, end }: Election): string {
 function momentWords(election: Election): Words {
   const { end, candidacies } = election
   const term = Math.max(election.firstTerm, ...candidacies.map((each) => each.term))
-  const ofTerm = candidacies.filter((each) => each.term === term)
-  // A rival that has crashed asks no more.
-  const latest = ofTerm.filter(({ server }) => ofTerm.at(-1)?.ballots[server]?.type !== 'down')
+  const latest = candidacies.filter((each) => each.term === term && isUp(each.server, candidacies))
   const isPreVote = latest.every((each) => each.isPreVote)
   const askers = latest.filter((each) => each.isPreVote === isPreVote)
   const servers = askers.map(({ server }) => server)
@@ -65,6 +63,12 @@ function momentWords(election: Election): Words {
   const effect = deposed === null ? '' : ` ${deposed} steps down.`
   const sentence = `${asking}${refusal === null ? '' : ` ${refusal.text}.`}${effect}`
   return { title: withHandOver(title, handOver), sentence }
+}
+
+/** Whether a server ran when the latest of these candidacies began. A rival that has crashed asks no more. */
+export function isUp(server: string, candidacies: readonly Candidacy[]): boolean {
+  const term = Math.max(...candidacies.map((each) => each.term))
+  return candidacies.findLast((each) => each.term === term)?.ballots[server]?.type !== 'down'
 }
 
 /** A sole candidate that has every answer, with the main reasons. A deposed leader has a sentence of its own. */

@@ -46,6 +46,11 @@ it('a candidate that crashes during its write loses its term, and asks no more',
   ])
 })
 
+it('a candidate that has crashed does not ask together with the next one', async () => {
+  const story = inDetail(await storyAfter('crash S1; timeout S4; crash S4; timeout S2'))
+  expect(sentences(story).at(-1)).toMatch(/\. S2 asks the other servers for their votes\.$/u)
+})
+
 describe('a change of members', () => {
   it('is only in a log until it is committed', async () => {
     expect(await told('remove S4; part S1|S2,S3,S4,S5; settle')).toEqual([

@@ -1,6 +1,6 @@
 import { capital } from '../../core/explain/words'
 import { commandName, fullName } from './command-words'
-import { oldLeaderText, refusalsText } from './election-words'
+import { isUp, oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
 import type { Episode, EpisodeOf } from './plot/episodes'
@@ -106,7 +106,7 @@ function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const begins = `${ids.length > 1 ? 'Each' : 'It'} begins term ${term}, and votes for itself.`
   add(candidates.at(-1), `${doing(ids, 'begins', 'begin')} term ${term}`, `${cause} ${begins}`)
 
-  const requests = sent('requestsSent').filter(isEarly)
+  const requests = sent('requestsSent').filter((each) => isEarly(each) && isUp(each.server, shown))
   const asks = doing(serversOf(requests), 'asks', 'ask')
   const request = requests.findLast(({ event }) => event > (candidates.at(-1)?.event ?? 0))
   // Next makes a timeout and its requests happen at once, so while they are the latest news, they are told together.

@@ -104,6 +104,14 @@ describe('after the last step', () => {
     })
   })
 
+  it('does not run on when Next only returns to a substep', async () => {
+    await debug.request({ type: 'put', key: 'y', value: '2', server: s1, mode: null, as: client })
+    const { length } = branch()
+    await debug.move('previousSubstep')
+    await debug.move('nextSubstep')
+    expect(branch()).toHaveLength(length)
+  })
+
   it('tells a leader’s end with the votes, and does not tell the timeout again', async () => {
     await debug.request({ type: 'setOptions', options: { sticky: false } })
     await debug.request({ type: 'timeout', server: s2, timer: 'election' })

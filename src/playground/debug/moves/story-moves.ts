@@ -1,6 +1,7 @@
 import { nextEvent } from '../../../core/world/next-events'
 import type { World } from '../../../core/world/world'
 import { afterMs, frameMs } from '../../../runtime/cluster/task-queue'
+import { isAtPause } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { inDetail, stepAt, storyOf } from '../../story/story'
 import type { StoryStep } from '../../story/story-step'
@@ -40,8 +41,9 @@ export async function nextStep(
   if (step === undefined && isLive) travel.backToPresent()
   // If time goes on, the user has only looked back.
   const canRunOn = isLive && !context.isRunning()
-  if (canRunOn && isDetailed && (step === undefined || mayStillGrow(context, count)))
-    await runOnToSubstep(context, travel, playing)
+  // A user who has gone back only returns. At a pause, what follows has not been shown yet.
+  const isOpen = step === undefined || (isAtPause(context.state()) && mayStillGrow(context, count))
+  if (canRunOn && isDetailed && isOpen) await runOnToSubstep(context, travel, playing)
   else if (step !== undefined) await goToStep(context, travel, step, playing)
   else if (canRunOn) await runOn(context, false)
 }
