@@ -40,8 +40,7 @@ export function carryOut(host: Host, order: HostOrder): void {
     case 'links':
       return host.setLinks(order.links)
     case 'complete':
-      host.complete()
-      return
+      return host.complete()
     case 'setHolding':
       return host.setHolding(order.isHolding)
     case 'freeze':

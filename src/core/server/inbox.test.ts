@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { micros } from '../raft/index'
-import { createInbox } from './inbox'
+import { Inbox } from './inbox'
 import { messageId, type MessageId } from './messages'
 import type { Envelope } from './ports'
 import { asked, c1, s1, s2, s3, voteAsked } from './testing/servers'
@@ -15,15 +15,14 @@ function sent(n: number, due: number, incarnation = 1): Envelope {
 const twoMessages = 150
 
 function setUp(maxBytes?: number) {
-  const inbox = createInbox(maxBytes)
   const refused: (readonly [MessageId, string])[] = []
-  const onRefused = (id: MessageId, reason: string) => refused.push([id, reason])
+  const inbox = new Inbox((id, reason) => refused.push([id, reason]), maxBytes)
   return {
     inbox,
     refused,
-    add: (...envelopes: Envelope[]) => inbox.add(envelopes, onRefused),
+    add: (...envelopes: Envelope[]) => inbox.add(envelopes),
     dropMessagesAfter: (incarnation: number, lastN: number) =>
-      inbox.dropMessagesAfter(s2, incarnation, lastN, onRefused),
+      inbox.dropMessagesAfter(s2, incarnation, lastN),
     take: (now: number) => inbox.take(micros(now)).map(({ id }) => id),
   }
 }
@@ -127,7 +126,7 @@ describe('a grave', () => {
 
   it('is of one server', () => {
     const { inbox, dropMessagesAfter, add, take } = setUp()
-    inbox.dropMessagesAfter(s3, 1, 0, () => {})
+    inbox.dropMessagesAfter(s3, 1, 0)
     add(sent(1, 10))
     expect(take(10)).toHaveLength(1)
     dropMessagesAfter(1, 0)

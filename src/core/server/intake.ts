@@ -1,9 +1,9 @@
 import type { Micros } from '../raft/index'
-import { createInbox } from './inbox'
+import type { Inbox } from './inbox'
 import { lossOnDelivery, withDropNext, type LinkRules } from './links'
-import type { Message, MessageId, Peer } from './messages'
+import type { Message, MessageId } from './messages'
 import type { Envelope } from './ports'
-import type { DiscardReason, RecordedInput } from './report'
+import type { RecordedInput } from './report'
 import type { Input } from './server'
 
 /** An input, and its recorded form. */
@@ -34,74 +34,54 @@ interface Moment {
  * Everything that waits for one server: the completion of its write, orders, and messages. `take` returns
  * them as one batch in that order, with `wake` last. During a write, the batch is empty.
  */
-export interface Intake {
-  order(order: Order): void
-  /** Delivers one message with the next orders, whether or not it is due. */
-  deliver(envelope: Envelope): void
-  /** Whether orders are waiting. */
-  hasOrders(): boolean
-  /** The current write has succeeded or failed. */
-  complete(completion: Order): void
-  receive(envelopes: readonly Envelope[]): void
-  /** Adds a message, unless it is here already. */
-  put(envelope: Envelope): void
-  take(moment: Moment): readonly Gathered[]
-  /** When the next message is due; null if there is none. */
-  nextDue(): Micros | null
-  /** Drops one waiting message; false if it is not here. */
-  discard(id: MessageId): boolean
-  /** Ignores this message, now or when it arrives, without reporting it. */
-  forget(id: MessageId): void
-  /** Ignores everything that this incarnation of `peer` sent after its step `lastN`. */
-  dropMessagesAfter(peer: Peer, incarnation: number, lastN: number): void
-}
+export class Intake {
+  readonly #inbox: Inbox
+  #orders: Gathered[] = []
+  #completion: Order | null = null
 
-export function createIntake(onDiscarded: (id: MessageId, reason: DiscardReason) => void): Intake {
-  const inbox = createInbox()
-  let orders: Gathered[] = []
-  let completion: Order | null = null
-
-  /** Adds the messages that are due, except those that their link drops. */
-  function addMessages(batch: Gathered[], { at, links }: Moment): void {
-    for (const envelope of inbox.take(at)) {
-      const loss = lossOnDelivery(links, envelope)
-      if (loss === 'byHand') links = withDropNext(links, envelope.message.to, false)
-      if (loss !== null) onDiscarded(envelope.id, loss)
-      else batch.push(received(envelope.id, envelope.message, envelope.due))
-    }
+  constructor(inbox: Inbox) {
+    this.#inbox = inbox
   }
 
-  return {
-    order: (order) => void orders.push(gatherOrder(order)),
-    deliver({ id, message }) {
-      inbox.forget(id)
-      orders.push(received(id, message))
-    },
-    hasOrders: () => orders.length > 0,
-    complete(landed) {
-      completion = landed
-    },
-    receive: (envelopes) => inbox.add(envelopes, onDiscarded),
-    put: (envelope) => inbox.put(envelope, onDiscarded),
-    take(moment) {
-      if (moment.isWriting && completion === null) return []
-      const batch = completion === null ? orders : [gatherOrder(completion), ...orders]
-      completion = null
-      orders = []
-      if (!moment.isRunning) return batch
-      addMessages(batch, moment)
-      if (moment.isTimerDue) batch.push(gatherOrder({ type: 'wake' }))
-      return batch
-    },
-    nextDue: () => inbox.nextDue(),
-    discard(id) {
-      const isHere = inbox.remove(id)
-      if (isHere) onDiscarded(id, 'byHand')
-      return isHere
-    },
-    forget: (id) => inbox.forget(id),
-    dropMessagesAfter: (peer, incarnation, lastN) =>
-      inbox.dropMessagesAfter(peer, incarnation, lastN, onDiscarded),
+  order(order: Order): void {
+    this.#orders.push(gatherOrder(order))
+  }
+
+  /** Delivers one message with the next orders, whether or not it is due. */
+  deliver({ id, message }: Envelope): void {
+    this.#inbox.forget(id)
+    this.#orders.push(received(id, message))
+  }
+
+  hasOrders(): boolean {
+    return this.#orders.length > 0
+  }
+
+  /** The current write has succeeded or failed. */
+  complete(completion: Order): void {
+    this.#completion = completion
+  }
+
+  take(moment: Moment): readonly Gathered[] {
+    const completion = this.#completion
+    if (moment.isWriting && completion === null) return []
+    const batch = completion === null ? this.#orders : [gatherOrder(completion), ...this.#orders]
+    this.#completion = null
+    this.#orders = []
+    if (!moment.isRunning) return batch
+    this.#addMessages(batch, moment)
+    if (moment.isTimerDue) batch.push(gatherOrder({ type: 'wake' }))
+    return batch
+  }
+
+  /** Adds the messages that are due, except those that their link drops. */
+  #addMessages(batch: Gathered[], { at, links }: Moment): void {
+    for (const envelope of this.#inbox.take(at)) {
+      const loss = lossOnDelivery(links, envelope)
+      if (loss === 'byHand') links = withDropNext(links, envelope.message.to, false)
+      if (loss !== null) this.#inbox.onDiscarded(envelope.id, loss)
+      else batch.push(received(envelope.id, envelope.message, envelope.due))
+    }
   }
 }
 

@@ -3,64 +3,45 @@ import type { Order } from './intake'
 import type { Storage } from './ports'
 
 /** Passes a server's writes to its disk, one at a time, or holds them back until they are released. */
-export interface Writer {
-  write(persist: Persist): void
-  /**
-   * Takes over a write that was in progress when the image was made. It completes when time continues or the
-   * user gives the server an order, and is lost in a crash.
-   */
-  takeOver(persist: Persist): void
-  /** Completes the write that was taken over, unless writes are held back. */
-  resume(): void
+export class Writer {
+  readonly #storage: Storage
+  readonly #onDone: (completion: Order) => void
+  #isHolding: boolean
+  /** The write that waits for `complete`. */
+  held: Persist | null = null
+
+  constructor(storage: Storage, isHolding: boolean, onDone: (completion: Order) => void) {
+    this.#storage = storage
+    this.#isHolding = isHolding
+    this.#onDone = onDone
+  }
+
+  write(persist: Persist): void {
+    this.held = persist
+    this.resume()
+  }
+
+  /** Releases the write that waits, unless writes are held back. */
+  resume(): void {
+    if (!this.#isHolding) this.complete()
+  }
+
   /** With true, writes wait for `complete`. With false, a waiting write is released. */
-  setHolding(isHolding: boolean): void
-  /** Releases the write that is held back; false if there is none. */
-  complete(): boolean
-  isHeld(): boolean
-}
+  setHolding(isHolding: boolean): void {
+    this.#isHolding = isHolding
+    this.resume()
+  }
 
-export function createWriter(
-  storage: Storage,
-  startsHolding: boolean,
-  onDone: (completion: Order) => void,
-): Writer {
-  let isHolding = startsHolding
-  let held: Persist | null = null
-
-  function issue(persist: Persist): void {
+  /** Releases the write that waits, if there is one. */
+  complete(): void {
+    const persist = this.held
+    if (persist === null) return
+    this.held = null
     const { serial } = persist
-    storage.write(persist, (failure) =>
-      onDone(
-        failure === null
-          ? { type: 'stored', serial }
-          : { type: 'storeFailed', serial, reason: failure },
+    this.#storage.write(persist, (reason) =>
+      this.#onDone(
+        reason === null ? { type: 'stored', serial } : { type: 'storeFailed', serial, reason },
       ),
     )
-  }
-
-  function complete(): boolean {
-    const persist = held
-    held = null
-    if (persist !== null) issue(persist)
-    return persist !== null
-  }
-
-  return {
-    write(persist) {
-      if (isHolding) held = persist
-      else issue(persist)
-    },
-    takeOver(persist) {
-      held = persist
-    },
-    resume() {
-      if (!isHolding) complete()
-    },
-    setHolding(next) {
-      isHolding = next
-      if (!next) complete()
-    },
-    complete,
-    isHeld: () => held !== null,
   }
 }
