@@ -121,12 +121,9 @@ export interface ClientStep {
   readonly serials: readonly (number | null)[]
 }
 
-export interface NewClient {
-  readonly id: ClientId
-  readonly servers: readonly ServerId[]
-  readonly options: ClientOptions
+export interface NewClient extends Pick<Client, 'id' | 'servers' | 'options' | 'links'> {
+  /** The seed for this client's own random numbers. */
   readonly seed: number
-  readonly links: number
 }
 
 export function newClient({ id, servers, options, seed, links }: NewClient): Client {

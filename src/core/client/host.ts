@@ -2,7 +2,7 @@ import type { Micros, ServerId } from '../raft/index'
 import { createDrainLoop } from '../server/drain-loop'
 import { Inbox } from '../server/inbox'
 import { lossOnDelivery, post, type LinkRules, type Posted } from '../server/links'
-import type { ClientId, ClientResponse, Message, MessageId, Peer } from '../server/messages'
+import type { ClientResponse, Message, MessageId, Peer } from '../server/messages'
 import { earlier } from '../server/own-clock'
 import type { Clock, Envelope, Network } from '../server/ports'
 import { ReportBuffer } from '../server/report-buffer'
@@ -11,9 +11,9 @@ import {
   newClient,
   type Client,
   type ClientInput,
-  type ClientOptions,
   type ClientResult,
   type ClientStep,
+  type NewClient,
   type Submission,
 } from './client'
 import type { ClientReport, RecordedClientInput } from './report'
@@ -22,15 +22,10 @@ import { stepClient } from './step'
 /** A client never restarts, so it has only one incarnation. */
 export const clientIncarnation = 1
 
-export interface ClientHostOptions {
-  readonly id: ClientId
-  readonly servers: readonly ServerId[]
-  readonly options: ClientOptions
+export interface ClientHostOptions extends Omit<NewClient, 'links'> {
   readonly links: LinkRules
   /** The seed of the run, which decides about loss, copies and delays of messages. */
   readonly runSeed: number
-  /** The seed for this client's own random numbers. */
-  readonly seed: number
   /** If false, the host waits for `setRunning`. */
   readonly isRunning: boolean
   /** The state to continue from, which the recording already has; null for a new client. */
@@ -271,15 +266,9 @@ function received(id: MessageId, message: ClientResponse): Gathered {
   return { input: { type: 'receive', message }, recorded, onSettled: null }
 }
 
-function bootReport(options: ClientHostOptions, at: Micros): ClientReport {
-  const { id: client, servers, options: clientOptions, seed, links } = options
-  return {
-    type: 'clientBoot',
-    client,
-    at,
-    servers,
-    options: clientOptions,
-    seed,
-    links: links.version,
-  }
+function bootReport(
+  { id, servers, options, seed, links }: ClientHostOptions,
+  at: Micros,
+): ClientReport {
+  return { type: 'clientBoot', client: id, at, servers, options, seed, links: links.version }
 }

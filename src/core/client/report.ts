@@ -1,24 +1,18 @@
-import type { Micros, ServerId } from '../raft/index'
+import type { Micros } from '../raft/index'
 import type { ClientId, MessageId } from '../server/messages'
 import type { DiscardReport } from '../server/report'
-import type { ClientOptions, Submission } from './client'
+import type { ClientInput, NewClient } from './client'
 
+/** A message is recorded by its id only, and every other input unchanged. */
 export type RecordedClientInput =
-  | Submission
+  | Exclude<ClientInput, { readonly type: 'receive' }>
   | { readonly type: 'receive'; readonly message: MessageId }
-  | { readonly type: 'wake' }
-  | { readonly type: 'links'; readonly version: number }
-  | { readonly type: 'servers'; readonly servers: readonly ServerId[] }
 
 /** A client started. */
-export interface ClientBootReport {
+export interface ClientBootReport extends Omit<NewClient, 'id'> {
   readonly type: 'clientBoot'
   readonly client: ClientId
   readonly at: Micros
-  readonly servers: readonly ServerId[]
-  readonly options: ClientOptions
-  readonly seed: number
-  readonly links: number
 }
 
 /** One step of a client. */

@@ -17,7 +17,8 @@ import type { Disk } from './disk'
 import { isCompactedByBytes } from './execute'
 import type { DraftServer, Server } from './server'
 
-interface Boot {
+/** What a server starts with. */
+export interface Boot {
   readonly id: ServerId
   readonly incarnation: number
   /** The voters before the first entry; empty for a server that waits to be added. */
@@ -27,6 +28,7 @@ interface Boot {
   readonly disk: Disk
   /** The time on the server's own clock. */
   readonly now: Micros
+  /** The seed for this start, for the server's own random numbers. */
   readonly seed: number
   /** The version of the link rules that it starts with. */
   readonly links: number

@@ -1,7 +1,6 @@
 import { digest } from '../lib/digest'
 import type { HostOptions } from './host-options'
-import type { Order } from './intake'
-import type { Server } from './server'
+import type { Order, Server } from './server'
 
 /** Changes that the page announced but a server from an image has not received yet. */
 export function missedBy(

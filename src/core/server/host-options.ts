@@ -1,4 +1,4 @@
-import type { RaftOptions, Rules, ServerId } from '../raft/index'
+import type { Boot } from './boot'
 import type { Disk, Persist } from './disk'
 import type { DiskSetting } from './disk-fault'
 import type { LinkRules, Posted } from './links'
@@ -14,18 +14,10 @@ export interface DoneStep extends Step {
 }
 
 /** The state that a host starts its server with. */
-export interface HostOptions {
-  readonly id: ServerId
-  readonly incarnation: number
-  /** The voters before the first entry; empty for a server that waits to be added. */
-  readonly voters: readonly ServerId[]
-  readonly options: RaftOptions
-  readonly rules: Rules
+export interface HostOptions extends Omit<Boot, 'disk' | 'now' | 'links'> {
   readonly links: LinkRules
   /** The seed of the run, which decides about loss, copies and delays of messages. */
   readonly runSeed: number
-  /** The seed for this start, for the server's own random numbers. */
-  readonly seed: number
   readonly ratePerMille: number
   /** Whether the run already knows the content of this server's disk. */
   readonly isDiskKnown: boolean

@@ -4,7 +4,7 @@ import { lossOnDelivery, withDropNext, type LinkRules } from './links'
 import type { Message, MessageId } from './messages'
 import type { Envelope } from './ports'
 import type { RecordedInput } from './report'
-import type { Input } from './server'
+import type { Input, Order } from './server'
 
 /** An input, and its recorded form. */
 export interface Gathered {
@@ -13,9 +13,6 @@ export interface Gathered {
   /** When a message of the log's replication was due. null for all other inputs. */
   readonly due: Micros | null
 }
-
-/** Inputs that are recorded unchanged. */
-export type Order = Exclude<Input, { readonly type: 'receive' }>
 
 /** The conditions that decide which of the waiting inputs can be handled now. */
 interface Moment {

@@ -1,22 +1,14 @@
-import type { Micros, RaftOptions, Rules, ServerId, Timer } from '../raft/index'
+import type { Micros, ServerId } from '../raft/index'
+import type { Boot } from './boot'
 import type { Disk } from './disk'
 import type { MessageId } from './messages'
-import type { ManualRequest } from './server'
+import type { Order } from './server'
 
 /**
  * The recorded form of an input. A message is recorded by its id only, since its content follows from the
  * sender's step.
  */
-export type RecordedInput =
-  | { readonly type: 'receive'; readonly message: MessageId }
-  | { readonly type: 'wake' }
-  | { readonly type: 'timeout'; readonly timer: Timer }
-  | { readonly type: 'restartTimers' }
-  | { readonly type: 'ask'; readonly ask: ManualRequest }
-  | { readonly type: 'stored'; readonly serial: number }
-  | { readonly type: 'storeFailed'; readonly serial: number; readonly reason: string }
-  | { readonly type: 'configure'; readonly options: RaftOptions; readonly rules: Rules }
-  | { readonly type: 'links'; readonly version: number }
+export type RecordedInput = Order | { readonly type: 'receive'; readonly message: MessageId }
 
 /**
  * One step of a server. It is posted before the effects of the step, so that a cause is always recorded
@@ -36,14 +28,10 @@ export interface StepReport {
 }
 
 /** A server started from its disk. */
-export interface BootReport {
+export interface BootReport extends Omit<Boot, 'id' | 'disk'> {
   readonly type: 'boot'
   readonly server: ServerId
-  readonly incarnation: number
   readonly at: Micros
-  readonly now: Micros
-  /** The voters before the first entry. */
-  readonly voters: readonly ServerId[]
   /** The rate of its own clock; 1000 is normal. */
   readonly ratePerMille: number
   /** The last write found on the disk. */
@@ -52,10 +40,6 @@ export interface BootReport {
   readonly disk: Disk | null
   /** What recovery dropped, in sentences; absent if it kept everything. */
   readonly dropped?: string
-  readonly seed: number
-  readonly links: number
-  readonly options: RaftOptions
-  readonly rules: Rules
 }
 
 /** A server did not start, because its disk is damaged or can't be opened. */

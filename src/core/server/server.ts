@@ -108,6 +108,9 @@ export type Input =
   /** The user makes a request to this server by hand. */
   | { readonly type: 'ask'; readonly ask: ManualRequest }
 
+/** Inputs that are recorded unchanged. */
+export type Order = Exclude<Input, { readonly type: 'receive' }>
+
 /** Decisions of Raft, and of the code around it. */
 export type ServerDecision =
   | Decision

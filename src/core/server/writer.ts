@@ -1,6 +1,6 @@
 import type { Persist } from './disk'
-import type { Order } from './intake'
 import type { Storage } from './ports'
+import type { Order } from './server'
 
 /** Passes a server's writes to its disk, one at a time, or holds them back until they are released. */
 export class Writer {

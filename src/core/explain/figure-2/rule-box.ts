@@ -8,13 +8,17 @@ import type { DecisionOf } from '../phrase'
  */
 export type LineState = 'true' | 'false' | 'done' | 'notReached'
 
-/** One line of the paper, and its result in this event. */
-export interface RuleLine {
+/** One line of the paper. */
+export interface PrintedLine {
   /** Its id, for keys and tests: `AppendEntries 2`. */
   readonly rule: string
   /** The rule in our own words. */
   readonly text: string
   readonly section: string | null
+}
+
+/** A line with its result in this event. */
+export interface RuleLine extends PrintedLine {
   readonly state: LineState
   /** The condition with the values compared, and what follows; null if they are not known. */
   readonly evaluated: string | null
@@ -30,13 +34,6 @@ export interface RuleBox {
   /** What it was applied to: `AppendEntries from S1`. */
   readonly about: string | null
   readonly lines: readonly RuleLine[]
-}
-
-/** A line before its result is known. */
-export interface PrintedLine {
-  readonly rule: string
-  readonly text: string
-  readonly section: string | null
 }
 
 export function printed(rule: string, text: string, section: string | null): PrintedLine {
