@@ -55,18 +55,13 @@ export function parsePredicate(text: string, properties: readonly string[] = [])
   const { length } = predicateLimits
   if (text.length > length)
     return wrong(length + 1, `a condition has at most ${length} signs, this one has ${text.length}`)
-  const reading: Reading = {
-    tokens: tokensOf(text),
-    properties,
-    place: 0,
-    depth: 0,
-    variables: [],
-    problem: null,
+  const reading: Reading = { tokens: tokensOf(text), properties, place: 0, depth: 0, variables: [] }
+  try {
+    return { type: 'parsed', predicate: whole(reading).predicate }
+  } catch (error) {
+    if (error instanceof ParseError) return wrong(error.column, error.message)
+    throw error
   }
-  const part = whole(reading)
-  if (part !== null) return { type: 'parsed', predicate: part.predicate }
-  const { column, sentence } = reading.problem ?? notACondition
-  return wrong(column, sentence)
 }
 
 function wrong(column: number, text: string): ParsedPredicate {
@@ -75,12 +70,15 @@ function wrong(column: number, text: string): ParsedPredicate {
   return { type: 'wrong', column, problem, sentence: `Column ${column}: ${problem}` }
 }
 
-interface Problem {
+/** Ends the parsing, so only the first error is reported. */
+class ParseError extends Error {
   readonly column: number
-  readonly sentence: string
-}
 
-const notACondition: Problem = { column: 1, sentence: 'this is not a condition' }
+  constructor(column: number, problem: string) {
+    super(problem)
+    this.column = column
+  }
+}
 
 /** How far a recursive-descent parser has come. */
 interface Reading {
@@ -92,12 +90,10 @@ interface Reading {
   depth: number
   /** The names that the quantifiers around the next token have given to servers. */
   readonly variables: string[]
-  /** The first error; only this one is reported. */
-  problem: Problem | null
 }
 
-/** Parses one rule of the grammar from the next token on. Null after an error. */
-type Parse = (reading: Reading) => Part | null
+/** Parses one rule of the grammar from the next token on. */
+type Parse = (reading: Reading) => Part
 
 function peek({ tokens, place }: Reading): Token {
   return tokens[place] ?? { type: 'end', text: '', column: 1 }
@@ -114,104 +110,88 @@ function take(reading: Reading): Token {
   return token
 }
 
-function fail(reading: Reading, column: number, sentence: string): null {
-  reading.problem ??= { column, sentence }
-  return null
-}
-
-function expect(reading: Reading, text: string, why: string): boolean {
+function expect(reading: Reading, text: string, why = ''): void {
   const token = peek(reading)
-  if (isNext(reading, text)) {
-    reading.place++
-    return true
-  }
-  fail(reading, token.column, `“${text}” is expected here${why}, not ${shown(token)}`)
-  return false
+  if (!isNext(reading, text))
+    throw new ParseError(token.column, `“${text}” is expected here${why}, not ${shown(token)}`)
+  reading.place++
 }
 
-function whole(reading: Reading): Part | null {
+function whole(reading: Reading): Part {
   const part = either(reading)
-  if (part === null) return null
   const after = peek(reading)
-  if (after.type === 'bad') return fail(reading, after.column, `“${after.text}” means nothing here`)
+  if (after.type === 'bad') throw new ParseError(after.column, `“${after.text}” means nothing here`)
   if (after.type !== 'end')
-    return fail(reading, after.column, `${shown(after)} is not expected here`)
+    throw new ParseError(after.column, `${shown(after)} is not expected here`)
   if (part.kind === 'boolean') return part
-  return fail(
-    reading,
+  throw new ParseError(
     part.column,
     `this is ${nouns[part.kind]}, not a condition; compare it with something`,
   )
 }
 
-function either(reading: Reading): Part | null {
+function either(reading: Reading): Part {
   return chain(reading, 'or', both)
 }
 
-function both(reading: Reading): Part | null {
+function both(reading: Reading): Part {
   return chain(reading, 'and', negated)
 }
 
-function chain(reading: Reading, word: 'and' | 'or', operand: Parse): Part | null {
+function chain(reading: Reading, word: 'and' | 'or', operand: Parse): Part {
   const first = operand(reading)
-  if (first === null || !isNext(reading, word)) return first
+  if (!isNext(reading, word)) return first
   const parts = [first]
   while (isNext(reading, word)) {
     reading.place++
-    const next = operand(reading)
-    if (next === null) return null
-    parts.push(next)
+    parts.push(operand(reading))
   }
   const odd = parts.find(({ kind }) => kind !== 'boolean')
   if (odd !== undefined)
-    return fail(reading, odd.column, `“${word}” joins conditions, and this is ${nouns[odd.kind]}`)
+    throw new ParseError(odd.column, `“${word}” joins conditions, and this is ${nouns[odd.kind]}`)
   const of = parts.map(({ predicate }) => predicate)
   return { predicate: { type: word, of }, kind: 'boolean', column: first.column }
 }
 
-function negated(reading: Reading): Part | null {
+function negated(reading: Reading): Part {
   if (!isNext(reading, 'not')) return comparison(reading)
   const { column } = take(reading)
   const of = deeper(reading, column, negated)
-  if (of === null) return null
   if (of.kind !== 'boolean')
-    return fail(reading, of.column, `“not” turns a condition round, and this is ${nouns[of.kind]}`)
+    throw new ParseError(of.column, `“not” turns a condition round, and this is ${nouns[of.kind]}`)
   return { predicate: { type: 'not', of: of.predicate }, kind: 'boolean', column }
 }
 
-function comparison(reading: Reading): Part | null {
+function comparison(reading: Reading): Part {
   const left = sum(reading)
-  if (left === null) return null
   const operator = operators.find((each) => isNext(reading, each))
   if (operator === undefined) return left
   reading.place++
   const right = sum(reading)
-  if (right === null) return null
   const another = peek(reading)
   if (operators.some((each) => isNext(reading, each)))
-    return fail(reading, another.column, 'one comparison at a time: join two with “and”')
+    throw new ParseError(another.column, 'one comparison at a time: join two with “and”')
   const isOrdered = operator !== '==' && operator !== '!='
   const trouble = whyNotCompared(left.kind, right.kind, isOrdered)
-  if (trouble !== null) return fail(reading, right.column, trouble)
+  if (trouble !== null) throw new ParseError(right.column, trouble)
   const compared = { operator, left: left.predicate, right: right.predicate }
   return { predicate: { type: 'compare', ...compared }, kind: 'boolean', column: left.column }
 }
 
-function sum(reading: Reading): Part | null {
+function sum(reading: Reading): Part {
   const first = signed(reading)
-  if (first === null || !(isNext(reading, '+') || isNext(reading, '-'))) return first
+  if (!isNext(reading, '+') && !isNext(reading, '-')) return first
   const rest: Addend[] = []
   const parts = [first]
   while (isNext(reading, '+') || isNext(reading, '-')) {
     const sign = take(reading).text === '+' ? '+' : '-'
     const next = signed(reading)
-    if (next === null) return null
     parts.push(next)
     rest.push({ sign, of: next.predicate })
   }
   const odd = parts.find(({ kind }) => !isNumeric(kind))
   if (odd !== undefined)
-    return fail(reading, odd.column, `${nouns[odd.kind]} cannot be added or taken away`)
+    throw new ParseError(odd.column, `${nouns[odd.kind]} cannot be added or taken away`)
   return {
     predicate: { type: 'sum', first: first.predicate, rest },
     kind: 'number',
@@ -219,30 +199,29 @@ function sum(reading: Reading): Part | null {
   }
 }
 
-function signed(reading: Reading): Part | null {
+function signed(reading: Reading): Part {
   if (!isNext(reading, '-')) return single(reading)
   const { column } = take(reading)
   const of = deeper(reading, column, signed)
-  if (of === null) return null
-  if (!isNumeric(of.kind)) return fail(reading, of.column, `${nouns[of.kind]} has no minus`)
+  if (!isNumeric(of.kind)) throw new ParseError(of.column, `${nouns[of.kind]} has no minus`)
   return { predicate: { type: 'negative', of: of.predicate }, kind: 'number', column }
 }
 
-function deeper(reading: Reading, column: number, read: Parse): Part | null {
+function deeper(reading: Reading, column: number, read: Parse): Part {
   if (reading.depth === predicateLimits.depth)
-    return fail(reading, column, `this is nested more than ${predicateLimits.depth} deep`)
+    throw new ParseError(column, `this is nested more than ${predicateLimits.depth} deep`)
   reading.depth++
   const part = read(reading)
   reading.depth--
   return part
 }
 
-function single(reading: Reading): Part | null {
+function single(reading: Reading): Part {
   const token = take(reading)
   const { column, text } = token
   const part = (predicate: Predicate, kind: Kind): Part => ({ predicate, kind, column })
   if (token.type === 'number') {
-    if (/\d{10}/.test(text)) return fail(reading, column, 'a number has at most nine digits')
+    if (/\d{10}/.test(text)) throw new ParseError(column, 'a number has at most nine digits')
     const value = Number.parseFloat(text)
     const isSeconds = /[^m]s$/i.test(text)
     return part({ type: 'number', value: isSeconds ? Math.round(value * 1000) : value }, 'number')
@@ -250,11 +229,12 @@ function single(reading: Reading): Part | null {
   if (token.type === 'text') return part({ type: 'text', value: text }, 'text')
   if (text === '(' && token.type === 'sign') {
     const inner = deeper(reading, column, either)
-    return inner === null || !expect(reading, ')', '') ? null : { ...inner, column }
+    expect(reading, ')')
+    return { ...inner, column }
   }
-  if (token.type === 'bad') return fail(reading, column, `“${text}” means nothing here`)
+  if (token.type === 'bad') throw new ParseError(column, `“${text}” means nothing here`)
   if (token.type !== 'word' || text === 'and' || text === 'or' || text === 'not')
-    return fail(reading, column, `a condition or a value is expected here, not ${shown(token)}`)
+    throw new ParseError(column, `a condition or a value is expected here, not ${shown(token)}`)
   const quantifier = quantifiers.find((how) => how === text)
   if (quantifier !== undefined) return quantified(reading, quantifier, column)
   if (text.toLowerCase() === 'violated' && reading.properties.length > 0)
@@ -270,45 +250,43 @@ function single(reading: Reading): Part | null {
   if (name !== undefined) return part({ type: 'global', name }, 'number')
   const of = referenceOf(reading, text)
   if (of !== null) return ofServer(reading, of, column)
-  return fail(reading, column, whyUnknown(text))
+  throw new ParseError(column, whyUnknown(text))
 }
 
-function violated(reading: Reading, column: number): Part | null {
-  if (!expect(reading, '(', ' after “violated”')) return null
+function violated(reading: Reading, column: number): Part {
+  expect(reading, '(', ' after “violated”')
   const name = take(reading)
   const property = findName(name.text, reading.properties)
   if (property === undefined)
-    return fail(
-      reading,
+    throw new ParseError(
       name.column,
       `${shown(name)} is not one of ${reading.properties.join(', ')}`,
     )
-  if (!expect(reading, ')', '')) return null
+  expect(reading, ')')
   return { predicate: { type: 'violated', property }, kind: 'boolean', column }
 }
 
-function quantified(reading: Reading, how: Quantifier, column: number): Part | null {
-  if (!expect(reading, '(', ` after “${how}”`)) return null
+function quantified(reading: Reading, how: Quantifier, column: number): Part {
+  expect(reading, '(', ` after “${how}”`)
   let variable = defaultVariable
   const [name, colon] = [peek(reading), reading.tokens[reading.place + 1]]
   if (name.type === 'word' && colon?.text === ':') {
     if (!/^[A-Z]$/.test(name.text))
-      return fail(reading, name.column, 'a server that stands for each is one letter, such as “T”')
+      throw new ParseError(name.column, 'a server that stands for each is one letter, such as “T”')
     variable = name.text
     reading.place += 2
   }
   if (reading.variables.includes(variable))
-    return fail(
-      reading,
+    throw new ParseError(
       name.column,
       `“${variable}” is taken further out: give this one a name, as in ${how}(T: …)`,
     )
   reading.variables.push(variable)
   const of = deeper(reading, column, either)
   reading.variables.pop()
-  if (of === null || !expect(reading, ')', '')) return null
+  expect(reading, ')')
   if (of.kind !== 'boolean')
-    return fail(reading, of.column, `“${how}” looks for a condition, and this is ${nouns[of.kind]}`)
+    throw new ParseError(of.column, `“${how}” looks for a condition, and this is ${nouns[of.kind]}`)
   const predicate = { type: 'quantifier', how, variable, of: of.predicate } as const
   return { predicate, kind: how === 'count' ? 'number' : 'boolean', column }
 }
@@ -318,24 +296,22 @@ function referenceOf(reading: Reading, text: string): Reference | null {
   return reading.variables.includes(text) ? { type: 'variable', name: text } : null
 }
 
-function ofServer(reading: Reading, of: Reference, column: number): Part | null {
+function ofServer(reading: Reading, of: Reference, column: number): Part {
   if (!isNext(reading, '.'))
     return { predicate: { type: 'server', server: of }, kind: 'server', column }
   reading.place++
   const name = take(reading)
   if (name.type !== 'word')
-    return fail(reading, name.column, `a field is expected here, not ${shown(name)}`)
+    throw new ParseError(name.column, `a field is expected here, not ${shown(name)}`)
   const field = findServerField(name.text, 'logLength')
-  if (field === undefined) return fail(reading, name.column, whyNoField(name.text))
+  if (field === undefined) throw new ParseError(name.column, whyNoField(name.text))
   const { kind: fieldKind, argument: takes } = serverFields[field]
   if (fieldKind === 'servers')
-    return fail(reading, name.column, `“${field}” is a list, which only “expect” lines can compare`)
+    throw new ParseError(name.column, `“${field}” is a list, which only “expect” lines can compare`)
   const kind = fieldKind === 'millis' ? 'number' : fieldKind === 'terms' ? 'text' : fieldKind
   if (takes === undefined) return { predicate: { type: 'field', of, field }, kind, column }
   const argument = fieldArgument(reading, field, takes)
-  return argument === null
-    ? null
-    : { predicate: { type: 'field', of, field, argument }, kind, column }
+  return { predicate: { type: 'field', of, field, argument }, kind, column }
 }
 
 /** `.S3` or `[S3]` for a peer, `.x` or `["x"]` for a key, `.2` or `[2]` for an index. */
@@ -343,14 +319,14 @@ function fieldArgument(
   reading: Reading,
   field: string,
   takes: 'peer' | 'key' | 'index',
-): Reference | string | null {
+): Reference | string {
   const isIndexed = isNext(reading, '[')
   const usage = {
     peer: `is of another server, as in S1.${field}.S3`,
     key: 'needs a key, as in S1.kv.x',
     index: `needs an index, as in S1.${field}.2`,
   }[takes]
-  if (!expect(reading, isIndexed ? '[' : '.', `: “${field}” ${usage}`)) return null
+  expect(reading, isIndexed ? '[' : '.', `: “${field}” ${usage}`)
   const token = take(reading)
   const { argument, what } = {
     peer: { argument: referenceOf(reading, token.text), what: 'a server' },
@@ -358,6 +334,7 @@ function fieldArgument(
     index: { argument: isIndex(token.text) ? token.text : null, what: 'an index' },
   }[takes]
   if (argument === null)
-    return fail(reading, token.column, `${what} is expected here, not ${shown(token)}`)
-  return isIndexed && !expect(reading, ']', '') ? null : argument
+    throw new ParseError(token.column, `${what} is expected here, not ${shown(token)}`)
+  if (isIndexed) expect(reading, ']')
+  return argument
 }
