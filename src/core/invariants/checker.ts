@@ -53,6 +53,24 @@ export function movedServer({ record, applied }: FoldedRecord): Server | null {
   return applied.world.servers[record.server]?.server ?? null
 }
 
+/**
+ * A checker that judges only the steps and starts of servers. `check` gets the server after the record, and the same
+ * server after its previous record or in the first world. That may be an earlier incarnation.
+ */
+export function serverChecker(
+  first: World,
+  check: (folded: FoldedRecord, server: Server, before: Server | undefined) => Violation | null,
+): Checker {
+  const seen = new Map(runningServers(first).map((server) => [server.id, server]))
+  return (folded) => {
+    const server = movedServer(folded)
+    if (server === null) return null
+    const before = seen.get(server.id)
+    seen.set(server.id, server)
+    return check(folded, server, before)
+  }
+}
+
 /** The messages that a step sent, whether or not they will arrive. */
 export function messagesOf({ sent, lost }: Applied): Applied['sent'] {
   return lost.length === 0 ? sent : [...sent, ...lost]

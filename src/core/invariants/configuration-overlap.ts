@@ -12,7 +12,7 @@ import {
   type Term,
 } from '../raft/index'
 import type { World } from '../world/world'
-import { movedServer, runningServers, type Checker, type Violation } from './checker'
+import { runningServers, serverChecker, type Checker, type Violation } from './checker'
 
 /** A committed configuration, and the term of the server that first knew that it was committed. */
 interface Committed extends PlacedConfiguration {
@@ -41,10 +41,7 @@ export function configurationOverlap(first: World): Checker {
     onCommit(seen, raft)
     if (raft.role.type === 'leader') onElected(seen, raft, raft.currentTerm)
   }
-  return (folded) => {
-    const server = movedServer(folded)
-    if (server === null) return null
-    const { raft } = server
+  return serverChecker(first, (folded, { raft }) => {
     // The server's disk also holds what was committed before the recording began.
     if (folded.record.type === 'boot') return checkCommit(seen, raft)
     for (const decision of folded.applied.decisions) {
@@ -59,7 +56,7 @@ export function configurationOverlap(first: World): Checker {
       if (broken !== null) return broken
     }
     return null
-  }
+  })
 }
 
 /** The committed configurations and the elected leaders so far. */

@@ -14,11 +14,10 @@ import type { Applied } from '../world/apply'
 import type { World } from '../world/world'
 import {
   messagesOf,
-  movedServer,
   runningServers,
+  serverChecker,
   withInitial,
   type Checker,
-  type FoldedRecord,
   type Violation,
 } from './checker'
 import { entryDigest } from './entry-digest'
@@ -35,18 +34,12 @@ type Owed = Map<string, Copy[]>
  * state). The quorum may be of any configuration that was in force between the commit and the answer.
  */
 export function durability(first: World): Checker {
-  const seen = new Map<ServerId, Server>()
-  for (const server of runningServers(first)) seen.set(server.id, server)
   const owedBy = new Map<ServerId, Owed>()
   // Later in a run, a disk fault may have taken a copy after the commit.
   const initial =
     first.count > 0 ? [] : runningServers(first).map((server) => checkDeclared(first, server))
-  return withInitial(initial, (folded) => {
-    const server = movedServer(folded)
-    if (server === null) return null
+  const checker = serverChecker(first, (folded, server, before) => {
     const { id } = server
-    const before = seen.get(id)
-    seen.set(id, server)
     const owed: Owed = (folded.record.type === 'step' && owedBy.get(id)) || new Map()
     owedBy.set(id, owed)
     // A server that has led until this step can still answer in it.
@@ -57,12 +50,14 @@ export function durability(first: World): Checker {
       if (isOnQuorum(before, server, disks)) return null
       return violation(`${id} ${what} ${copy.index}, which ${named(disks)} on disk.`)
     }
+    const commit = folded.applied.decisions.findLast((decision) => decision.type === 'committed')
     const broken =
-      checkCommit(folded, server, findViolation) ??
+      (commit && findViolation('committed entry', copyAt(server.raft.log, commit.toIndex))) ??
       checkAnswers(folded.applied, owed, findViolation)
     if (!mayAnswer(server)) owed.clear()
     return broken
   })
+  return withInitial(initial, checker)
 }
 
 function checkDeclared(first: World, server: Server): Violation | null {
@@ -76,17 +71,6 @@ function checkDeclared(first: World, server: Server): Violation | null {
 }
 
 type FindViolation = (what: string, copy: Copy) => Violation | null
-
-function checkCommit(
-  { applied }: FoldedRecord,
-  { raft }: Server,
-  findViolation: FindViolation,
-): Violation | null {
-  const commit = applied.decisions.findLast((decision) => decision.type === 'committed')
-  return commit === undefined
-    ? null
-    : findViolation('committed entry', copyAt(raft.log, commit.toIndex))
-}
 
 function checkAnswers(
   applied: Applied,

@@ -2,8 +2,8 @@ import { currentConfiguration, votersOf, type ServerId, type Term } from '../raf
 import type { World } from '../world/world'
 import {
   messagesOf,
-  movedServer,
   runningServers,
+  serverChecker,
   withInitial,
   type Checker,
   type Violation,
@@ -30,10 +30,7 @@ export function electionSafety(first: World): Checker {
   const initial = runningServers(first).map(({ id, raft }) =>
     raft.role.type === 'leader' ? findViolation(id, raft.currentTerm) : null,
   )
-  return withInitial(initial, (folded) => {
-    const server = movedServer(folded)
-    if (server === null) return null
-    const { id, raft } = server
+  const checker = serverChecker(first, (folded, { id, raft }) => {
     let exposed = Math.max(
       exposedTerms.get(id) ?? 0,
       folded.applied.world.servers[id]?.disk.currentTerm ?? 0,
@@ -53,4 +50,5 @@ export function electionSafety(first: World): Checker {
     }
     return raft.role.type === 'leader' ? findViolation(id, raft.currentTerm) : null
   })
+  return withInitial(initial, checker)
 }

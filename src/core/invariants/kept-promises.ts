@@ -9,7 +9,7 @@ import {
 import type { Disk } from '../server/disk'
 import type { Message } from '../server/messages'
 import type { World } from '../world/world'
-import { messagesOf, movedServer, runningServers, type Checker } from './checker'
+import { messagesOf, serverChecker, type Checker } from './checker'
 
 /**
  * A server sends a promise only after its own disk holds it: a term, a vote, or the entries that it
@@ -17,16 +17,10 @@ import { messagesOf, movedServer, runningServers, type Checker } from './checker
  * disk (thesis §10.2.1).
  */
 export function keptPromises(first: World): Checker {
-  const logOf = new Map<ServerId, Log>()
-  for (const { id, raft } of runningServers(first)) logOf.set(id, raft.log)
-  return (folded) => {
-    const server = movedServer(folded)
-    if (server === null) return null
-    const { id, raft } = server
+  return serverChecker(first, (folded, { id, raft }, before) => {
     const disk = folded.applied.world.servers[id]?.disk
     // A message that waited for a write refers to the log before this step.
-    const logs = [logOf.get(id) ?? raft.log, raft.log]
-    logOf.set(id, raft.log)
+    const logs = [before?.raft.log ?? raft.log, raft.log]
     if (disk === undefined) return null
     for (const { message } of messagesOf(folded.applied)) {
       const lacks = whatLacks(message, disk, logs)
@@ -36,7 +30,7 @@ export function keptPromises(first: World): Checker {
       }
     }
     return null
-  }
+  })
 }
 
 /** What a message promises but the disk doesn't hold; null if it holds everything. */

@@ -1,16 +1,7 @@
 import { commonPrefix } from '../lib/common-prefix'
-import {
-  entriesBetween,
-  entryAt,
-  firstIndex,
-  lastIndex,
-  logIndex,
-  type Log,
-  type RaftNode,
-  type ServerId,
-} from '../raft/index'
+import { entriesBetween, entryAt, firstIndex, lastIndex, logIndex, type Log } from '../raft/index'
 import type { World } from '../world/world'
-import { movedServer, runningServers, type Checker } from './checker'
+import { serverChecker, type Checker } from './checker'
 import { entryDigest } from './entry-digest'
 
 /**
@@ -18,14 +9,8 @@ import { entryDigest } from './entry-digest'
  * are in its snapshot (§7).
  */
 export function leaderAppendOnly(first: World): Checker {
-  const seen = new Map<ServerId, RaftNode>()
-  for (const { id, raft } of runningServers(first)) seen.set(id, raft)
-  return (folded) => {
-    const server = movedServer(folded)
-    if (server === null) return null
-    const { id, raft } = server
-    const before = seen.get(id)
-    seen.set(id, raft)
+  return serverChecker(first, (folded, { id, raft }, previous) => {
+    const before = previous?.raft
     const hasLed =
       folded.record.type === 'step' &&
       before?.role.type === 'leader' &&
@@ -36,7 +21,7 @@ export function leaderAppendOnly(first: World): Checker {
       invariant: 'Leader Append-Only',
       detail: `${id} changed what it held at an index up to ${lastIndex(before.log)} while it led term ${raft.currentTerm}.`,
     }
-  }
+  })
 }
 
 /** Whether the new log still holds everything of the old one, except entries that were compacted. */

@@ -1,7 +1,7 @@
 import { entryAt, termAt, type Log, type LogIndex, type ServerId, type Term } from '../raft/index'
 import type { Server } from '../server/server'
 import type { World } from '../world/world'
-import { movedServer, runningServers, withInitial, type Checker, type Violation } from './checker'
+import { runningServers, serverChecker, withInitial, type Checker, type Violation } from './checker'
 import { entryDigest } from './entry-digest'
 
 /** The last committed entry that a server of this term knew. */
@@ -31,7 +31,6 @@ export function leaderCompleteness(first: World): Checker {
   /** Sorted by term and index. */
   let committed: readonly Committed[] = []
   let elected: readonly Elected[] = []
-  const commitOf = new Map<ServerId, Server>()
 
   function onCommit({ raft }: Server, isInitial: boolean): Violation | null {
     const { commitIndex: index, currentTerm: term, log } = raft
@@ -55,10 +54,7 @@ export function leaderCompleteness(first: World): Checker {
     return last === undefined || holds(log, last) ? null : violation(leader, last)
   }
 
-  for (const server of runningServers(first)) {
-    commitOf.set(server.id, server)
-    onCommit(server, true)
-  }
+  for (const server of runningServers(first)) onCommit(server, true)
   // A leader also holds what its own followers know to be committed.
   const initial = runningServers(first).map(({ id, raft: { role, currentTerm: term, log } }) => {
     if (role.type !== 'leader') return null
@@ -75,11 +71,7 @@ export function leaderCompleteness(first: World): Checker {
     const last = { term, index: lastCommitted, entryTerm: lastTerm, digest: null, isInitial: true }
     committed = [...committed, last]
   }
-  return withInitial(initial, (folded) => {
-    const server = movedServer(folded)
-    if (server === null) return null
-    const before = commitOf.get(server.id)
-    commitOf.set(server.id, server)
+  const checker = serverChecker(first, (folded, server, before) => {
     const hasCommitted =
       server.raft.commitIndex > 0 &&
       (before?.incarnation !== server.incarnation ||
@@ -88,6 +80,7 @@ export function leaderCompleteness(first: World): Checker {
     const election = folded.applied.decisions.find((decision) => decision.type === 'becameLeader')
     return broken ?? (election === undefined ? null : onElected(server, election.term))
   })
+  return withInitial(initial, checker)
 }
 
 /** Whether a log holds an entry, or begins after it. */

@@ -13,7 +13,7 @@ import {
 } from '../raft/index'
 import type { Disk } from '../server/disk'
 import type { World } from '../world/world'
-import { createMemory, movedServer, withInitial, type Checker, type Violation } from './checker'
+import { createMemory, serverChecker, withInitial, type Checker, type Violation } from './checker'
 import { entryDigest } from './entry-digest'
 
 /**
@@ -56,13 +56,11 @@ export function logMatching(first: World): Checker {
     findViolation(id, disk.log),
     server === null || isUnseen(server.raft, disk) ? null : findViolation(id, server.raft.log),
   ])
-  return withInitial(initial, (folded) => {
-    const server = movedServer(folded)
-    if (server === null) return null
-    const { id, raft } = server
+  const checker = serverChecker(first, (folded, { id, raft }) => {
     const disk = folded.applied.world.servers[id]?.disk
     return disk === undefined || isUnseen(raft, disk) ? null : findViolation(id, raft.log)
   })
+  return withInitial(initial, checker)
 }
 
 /**

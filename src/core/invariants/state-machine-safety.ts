@@ -3,8 +3,8 @@ import type { Server } from '../server/server'
 import type { World } from '../world/world'
 import {
   createMemory,
-  movedServer,
   runningServers,
+  serverChecker,
   withInitial,
   type Checker,
   type Memory,
@@ -27,11 +27,8 @@ interface Seen {
 export function stateMachineSafety(first: World): Checker {
   const entries = createMemory<number, Seen>()
   const values = createMemory<number, Seen>()
-  const seen = new Map<ServerId, Server>()
 
-  function findViolation(server: Server): Violation | null {
-    const before = seen.get(server.id)
-    seen.set(server.id, server)
+  function findViolation(server: Server, before?: Server): Violation | null {
     const isSameLife = before?.incarnation === server.incarnation
     const fell = isSameLife ? checkNoRegression(before, server) : null
     const from = isSameLife ? before.lastApplied : 0
@@ -59,11 +56,9 @@ export function stateMachineSafety(first: World): Checker {
       : violation(`${id} and ${other} have applied all up to ${lastApplied} to different values.`)
   }
 
-  const initial = runningServers(first).map(findViolation)
-  return withInitial(initial, (folded) => {
-    const server = movedServer(folded)
-    return server === null ? null : findViolation(server)
-  })
+  const initial = runningServers(first).map((server) => findViolation(server))
+  const checker = serverChecker(first, (_, server, before) => findViolation(server, before))
+  return withInitial(initial, checker)
 }
 
 /** The server that applied something else at an index, or null. */

@@ -2,7 +2,7 @@ import type { RaftNode, ServerId, Term } from '../raft/index'
 import type { Disk } from '../server/disk'
 import type { Applied } from '../world/apply'
 import type { World } from '../world/world'
-import { messagesOf, movedServer, type Checker, type Violation } from './checker'
+import { messagesOf, serverChecker, type Checker, type Violation } from './checker'
 
 /** The state that may never go back: in memory while the server runs, on its disk across crashes. */
 interface Seen {
@@ -31,15 +31,12 @@ export function termsAndVotes(first: World): Checker {
     const { currentTerm: term, votedFor } = disk
     if (votedFor !== null) voteOf.set(id, { term, for: votedFor })
   }
-  return (folded) => {
-    const server = movedServer(folded)
-    if (server === null) return null
-    const { id, incarnation, raft } = server
+  return serverChecker(first, (folded, { id, incarnation, raft }) => {
     const disk = folded.applied.world.servers[id]?.disk
     const before = seen.get(id)
     if (disk !== undefined) seen.set(id, { incarnation, raft, disk })
-    return checkState(before, server.incarnation, raft) ?? checkVotes(folded.applied, voteOf)
-  }
+    return checkState(before, incarnation, raft) ?? checkVotes(folded.applied, voteOf)
+  })
 }
 
 function checkState(before: Seen | undefined, incarnation: number, raft: RaftNode) {
