@@ -5,7 +5,7 @@ import { ask, backOff } from './attempt'
 import type { ClientResult } from './client'
 import type { Pending } from './pending'
 import { onExpired, onRegistered } from './session'
-import { setLeaderHint, forget, pendingOf, settle, type Transition } from './transition'
+import { forget, pendingOf, settle, type Transition } from './transition'
 
 /**
  * Handles an answer. A reply counts at any time and from any server, because a command is executed only once.
@@ -15,14 +15,14 @@ export function onResponse(t: Transition, { from, serial, outcome }: ClientRespo
   const one = serial === 0 ? t.client.registration : pendingOf(t, serial)
   if (one === null) return
   if (outcome.type === 'done') {
-    if (outcome.mode === 'log') setLeaderHint(t, from)
+    if (outcome.mode === 'log') t.client.leaderHint = from
     onDone(t, one, outcome)
     return
   }
   if (one.askedOf !== from) return
   switch (outcome.type) {
     case 'redirect':
-      onRedirect(t, one, from, outcome)
+      onRedirect(t, one, from, outcome.leaderId)
       break
     case 'failed':
       forget(t, (hint) => hint === from)
@@ -48,14 +48,9 @@ function onDone(t: Transition, one: Pending, done: Extract<ClientOutcome, { type
 /** Two servers could redirect the client to each other forever. */
 const maxRedirects = 3
 
-function onRedirect(
-  t: Transition,
-  one: Pending,
-  from: ServerId,
-  { leaderId }: { readonly leaderId: ServerId | null },
-): void {
+function onRedirect(t: Transition, one: Pending, from: ServerId, leaderId: ServerId | null): void {
   const isHelp = leaderId !== null && leaderId !== from && t.client.servers.includes(leaderId)
-  if (isHelp) setLeaderHint(t, leaderId)
+  if (isHelp) t.client.leaderHint = leaderId
   else forget(t, (hint) => hint === from)
   if (endIfPinned(t, one, { type: 'redirected', leaderId })) return
   if (!isHelp || one.redirects >= maxRedirects) backOff(t, one)

@@ -15,7 +15,7 @@ export function sendInSession(t: Transition, operation: PendingOperation): void 
   const { session } = t.client
   if (session === null) {
     keep(t, { ...operation, request: { type: 'queued' }, retryAt: operation.giveUpAt })
-    if (t.client.registration === null) register(t)
+    if (t.client.registration === null) ask(t, newRegistration(t.now))
     return
   }
   const sent = draftOfOperation(operation)
@@ -29,7 +29,7 @@ export function sendInSession(t: Transition, operation: PendingOperation): void 
  */
 function commandOf(
   t: Transition,
-  { serial, operation }: Pick<PendingOperation, 'serial' | 'operation'>,
+  { serial, operation }: PendingOperation,
   session: string,
 ): string {
   let lowest = serial
@@ -67,8 +67,4 @@ export function onExpired(t: Transition, operation: PendingOperation): void {
   const isCurrent = request.type === 'command' && request.session === t.client.session
   if (isCurrent) t.client.session = null
   settle(t, operation, { type: attempts > 1 ? 'unknown' : 'expired' })
-}
-
-function register(t: Transition): void {
-  ask(t, newRegistration(t.now))
 }

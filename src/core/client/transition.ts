@@ -58,10 +58,6 @@ export function settle(t: Transition, ended: PendingOperation, result: ClientRes
   t.effects.push({ type: 'settled', serial, operation, result, submittedAt })
 }
 
-export function setLeaderHint(t: Transition, leaderHint: ServerId): void {
-  t.client.leaderHint = leaderHint
-}
-
 /** Forgets the supposed leader if it turned out to be wrong. */
 export function forget(t: Transition, isWrong: (hint: ServerId) => boolean): void {
   const { leaderHint } = t.client

@@ -2,16 +2,16 @@ import { newClient, type Client, type ClientInput } from '../client/client'
 import { clientIncarnation, type DoneClientStep } from '../client/host'
 import type { ClientBootReport, ClientStepReport } from '../client/report'
 import { stepClient } from '../client/step'
+import { take } from '../lib/persistent-map'
 import { post } from '../server/links'
 import type { ClientRead, ClientRequest } from '../server/messages'
 import { quietly, type Applied, type Settled } from './applied'
-import { land, sendAll } from './flight'
+import { sendAll } from './flight'
 import type { DraftWorld, InFlight, World } from './world'
 
 export function applyClientBoot(world: World, record: ClientBootReport): Applied {
-  const { client: id, servers, options, seed, links } = record
-  const client = newClient({ id, servers, options, seed, links })
-  return quietly({ ...world, clients: { ...world.clients, [id]: client } })
+  const client = newClient({ ...record, id: record.client })
+  return quietly({ ...world, clients: { ...world.clients, [client.id]: client } })
 }
 
 /** Runs a client's step with the recorded inputs, unless its result is known. */
@@ -31,9 +31,9 @@ export function applyClientStep(
   for (const input of record.inputs) {
     if (input.type !== 'receive') inputs.push(input)
     else {
-      const landed = land(inFlight, input.message)
-      inFlight = landed.inFlight
-      if (landed.taken === null || landed.taken.message.type !== 'ClientResponse') {
+      const landed = take(inFlight, input.message)
+      inFlight = landed.rest
+      if (landed.taken?.message.type !== 'ClientResponse') {
         return quietly(world, `${record.client} received ${input.message}, which is not in flight`)
       }
       taken.push(landed.taken)

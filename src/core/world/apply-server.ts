@@ -1,5 +1,6 @@
 import { assert } from '../lib/assert'
 import { digest } from '../lib/digest'
+import { take } from '../lib/persistent-map'
 import { reasonOf } from '../lib/reason-of'
 import type { Micros, ServerId } from '../raft/index'
 import { bootServer } from '../server/boot'
@@ -12,7 +13,7 @@ import type { Server } from '../server/server'
 import { step, type Input, type Step } from '../server/step'
 import { quietly, withSlot, type Applied } from './applied'
 import { laterCommitted, noteCommitted } from './committed'
-import { land, sendAll, stray } from './flight'
+import { sendAll, stray } from './flight'
 import { writtenBy } from './last-write'
 import { emptyDisk } from './new-world'
 import type { CrashRecord, HardState, SkipRecord } from './record'
@@ -35,11 +36,11 @@ export function applyStep(world: DraftWorld, record: StepReport, done?: DoneStep
   let { inFlight } = world
   for (const input of record.inputs) {
     if (input.type !== 'receive') continue
-    const landed = land(inFlight, input.message)
-    if (landed.taken === null) {
+    const landed = take(inFlight, input.message)
+    if (landed.taken === undefined) {
       return quietly(world, `${record.server} received ${input.message}, which is not in flight`)
     }
-    inFlight = landed.inFlight
+    inFlight = landed.rest
     taken.push(landed.taken)
   }
 
@@ -90,18 +91,8 @@ export function applyBoot(world: World, record: BootReport): Applied {
     const known = `write ${slot.disk.serial}${slot.writing === null ? '' : ` or ${slot.writing.serial}`}`
     return quietly(world, `${record.server} found write ${record.serial} on its disk, not ${known}`)
   }
-  const { incarnation, now, voters, seed, links, options, rules } = record
-  const server = bootServer({
-    id: slot.id,
-    incarnation,
-    voters,
-    options,
-    rules,
-    disk,
-    now,
-    seed,
-    links,
-  })
+  const { incarnation, now } = record
+  const server = bootServer({ ...record, id: slot.id, disk })
   const clock = { since: record.at, own: now, ratePerMille: record.ratePerMille }
   const inFlight = stray(world, slot.id)
   const change: Partial<ServerSlot> = {

@@ -1,5 +1,5 @@
 import { unreachable } from '../lib/assert'
-import { get, set } from '../lib/persistent-map'
+import { get, set, take } from '../lib/persistent-map'
 import { micros } from '../raft/index'
 import type { DoneClientStep } from '../client/host'
 import type { DoneStep } from '../server/host-options'
@@ -14,7 +14,7 @@ import {
   applyStep,
   withDiskSetting,
 } from './apply-server'
-import { land, inFlightOf, sweep } from './flight'
+import { inFlightOf, sweep } from './flight'
 import { newSlot } from './new-world'
 import type { WorldRecord, DuplicateRecord, HandledRecord } from './record'
 import { draftOf, type World, type InFlight } from './world'
@@ -50,11 +50,11 @@ export function apply(before: World, record: WorldRecord, done: Done = {}): Appl
     case 'clientBoot':
       return applyClientBoot(world, record)
     case 'discard': {
-      const landed = land(world.inFlight, record.message)
-      const taken = landed.taken === null ? [] : [landed.taken]
+      const landed = take(world.inFlight, record.message)
+      const taken = landed.taken === undefined ? [] : [landed.taken]
       if (record.reason === 'byHand')
         for (const { to } of taken) world.links = withDropNext(world.links, to, false)
-      return { ...quietly({ ...world, inFlight: landed.inFlight }), taken }
+      return { ...quietly({ ...world, inFlight: landed.rest }), taken }
     }
     case 'refused': {
       const { incarnation, reason } = record

@@ -1,10 +1,10 @@
 import { combine, digestText } from '../lib/digest'
-import { entries, remove, set, take } from '../lib/persistent-map'
+import { entries, remove, set } from '../lib/persistent-map'
 import { fromMs, type Micros, type ServerId } from '../raft/index'
 import { isServer, type Posted } from '../server/links'
-import type { MessageId, Peer } from '../server/messages'
+import type { Peer } from '../server/messages'
 import type { Envelope } from '../server/ports'
-import type { DraftWorld, InFlight, World, ServerSlot } from './world'
+import type { DraftWorld, InFlight, World } from './world'
 
 /** Adds the messages that were sent at a time to those in flight. */
 export function sendAll(
@@ -41,15 +41,6 @@ export function inFlightOf(flying: Omit<InFlight, 'digest'>): InFlight {
   return { id, message, from, to, sentAt, due, isStray, isHeld, place, digest }
 }
 
-/** Takes a message out of flight, because it was received or discarded. */
-export function land(
-  inFlight: World['inFlight'],
-  id: MessageId,
-): { readonly inFlight: World['inFlight']; readonly taken: InFlight | null } {
-  const { taken = null, rest } = take(inFlight, id)
-  return { inFlight: rest, taken }
-}
-
 /**
  * Marks all messages to a server that has crashed or just started as strays, since they are lost. While time
  * is paused, they wait in the world instead, and the server gets them if it runs when they are delivered.
@@ -73,25 +64,15 @@ const strayFor = fromMs(10_000)
  * server was down becomes a stray, and strays are removed after a while. Messages to a frozen server stay,
  * since they wait in its inbox. While time is paused, nothing is removed.
  */
-export function sweep({
-  count,
-  at,
-  inFlight,
-  servers,
-  perMille,
-}: Pick<World, 'count' | 'at' | 'inFlight' | 'servers' | 'perMille'>): World['inFlight'] {
+export function sweep({ count, at, inFlight, servers, perMille }: World): World['inFlight'] {
   if (count % sweepInterval !== 0 || perMille === 0) return inFlight
   let kept = inFlight
   for (const [id, flying] of entries(inFlight)) {
-    const slot = slotOf(servers, flying)
+    const slot = isServer(flying.to) ? servers[flying.to] : undefined
     if (slot === undefined || slot.status === 'frozen') continue
     if (flying.isStray && flying.due + strayFor < at) kept = remove(kept, id)
     else if (!flying.isStray && slot.server === null && flying.due < at)
       kept = set(kept, id, inFlightOf({ ...flying, isStray: true }))
   }
   return kept
-}
-
-function slotOf(servers: World['servers'], { to }: InFlight): ServerSlot | undefined {
-  return isServer(to) ? servers[to] : undefined
 }

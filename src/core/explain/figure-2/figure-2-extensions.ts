@@ -116,14 +116,9 @@ function reads(substep: Substep): RuleBox {
     lines.push(holds(leases, `${ms(read.leaseEnd - read.now)} are left`, true))
   }
   for (const read of decisionsIn(substep, 'readConfirmed')) {
-    const words = substep.before.rules.confirmReads
-      ? `round ${read.round} is answered: all through index ${read.readIndex} may be read`
-      : `not asked for: switched off`
-    lines.push(
-      substep.before.rules.confirmReads
-        ? holds(confirms, words, true)
-        : notReached(confirms, words),
-    )
+    const words = `round ${read.round} is answered: all through index ${read.readIndex} may be read`
+    if (substep.before.rules.confirmReads) lines.push(holds(confirms, words, true))
+    else lines.push(notReached(confirms, 'not asked for: switched off'))
   }
   for (const read of decisionsIn(substep, 'readRefused')) {
     const words =

@@ -20,6 +20,7 @@ import type { Message } from '../../server/messages'
 import { ownTime } from '../../server/own-clock'
 import type { Server } from '../../server/server'
 import { diskOf } from '../disk-of'
+import { currentTermOf, logOf } from '../queries'
 import type { ServerSlot, World } from '../world'
 
 /** A value of the cluster's state that `expect` lines, conditions and `{S1.term}` can name. */
@@ -258,11 +259,7 @@ export const clusterFields = {
   term: {
     kind: 'number',
     about: 'the highest term of any server',
-    read: ({ servers }) =>
-      Math.max(
-        0,
-        ...Object.values(servers).map((slot) => (slot.server?.raft ?? diskOf(slot)).currentTerm),
-      ),
+    read: ({ servers }) => Math.max(0, ...Object.values(servers).map(currentTermOf)),
   },
   committed: {
     kind: 'number',
@@ -273,7 +270,7 @@ export const clusterFields = {
     kind: 'number',
     about: 'the highest index at which all logs have the same term, or 0',
     read({ servers }) {
-      const logs = Object.values(servers).map((slot) => (slot.server?.raft ?? diskOf(slot)).log)
+      const logs = Object.values(servers).map(logOf)
       for (let index = Math.max(...logs.map(lastIndex)); index > 0; index--) {
         const terms = logs.map((log) => termAt(log, logIndex(index)))
         if (terms.every((term) => term !== null && term === terms[0])) return index
