@@ -1,6 +1,5 @@
 import type { Request } from '../../core/world/request'
 import type { Move } from '../../playground/debug/debugger'
-import type { DialogName } from '../parts/Dialog'
 import type { Stores } from '../parts/stores'
 
 /**
@@ -31,7 +30,7 @@ interface Requesting<Subject> {
 
 interface Running<Subject> {
   /** Changes the page, after any requests. If it returns a promise that rejects, the user is told why. */
-  readonly run: (page: ActionPage, subject: Subject) => void | Promise<unknown>
+  readonly run: (page: Stores, subject: Subject) => void | Promise<unknown>
 }
 
 export interface ActionKey {
@@ -49,11 +48,6 @@ export interface ActionKey {
   readonly inLesson?: Move | 'toggleMotion'
 }
 
-/** The parts of the page that actions work on. */
-export interface ActionPage extends Stores {
-  readonly open: (name: DialogName) => void
-}
-
 /** An action for one subject at one moment: all that a button, a menu item or a key needs. */
 export interface Offer {
   readonly label: string
@@ -63,7 +57,7 @@ export interface Offer {
   readonly whyNot: string | null
   /** Empty if the action doesn't apply, or if it changes the page instead. */
   readonly requests: readonly Request[]
-  readonly run: ((page: ActionPage) => void | Promise<unknown>) | null
+  readonly run: ((page: Stores) => void | Promise<unknown>) | null
 }
 
 export function offerOf<Subject>(action: Action<Subject>, subject: NoInfer<Subject>): Offer {

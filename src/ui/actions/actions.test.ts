@@ -8,7 +8,9 @@ import type { Server } from '../../core/server/server'
 import { nextEvents, type NextEvent } from '../../core/world/next-events'
 import { sampleWorld } from '../../core/world/testing/sample-world'
 import type { InFlight, World } from '../../core/world/world'
-import { offerOf, type Action, type ActionPage, type Offer } from './action'
+import { createViewStore } from '../../playground/store/selection-store'
+import type { Stores } from '../parts/stores'
+import { offerOf, type Action, type Offer } from './action'
 import { actions } from './actions'
 import type { BranchSubject } from './debugger-actions'
 import type { DiskSubject } from './fault-actions'
@@ -360,11 +362,10 @@ describe('actions on the page', () => {
     ['help', 'Help and keys'],
     ['real', 'What is real here, and what is not'],
   ] as const)('the dialog %s is opened by "%s"', async (dialog, label) => {
-    const opened: string[] = []
-    const page: Pick<ActionPage, 'open'> = { open: (name) => opened.push(name) }
+    const viewStore = createViewStore({})
     const offer = offerOf(actions.page[dialog], sampleState())
-    await offer.run?.(page as ActionPage)
-    expect([offer.label, ...opened]).toEqual([label, dialog])
+    await offer.run?.({ viewStore } as Stores)
+    expect([offer.label, viewStore.getState().dialog]).toEqual([label, dialog])
   })
 })
 

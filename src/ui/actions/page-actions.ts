@@ -1,8 +1,13 @@
 import { navigate, setPresenting } from '../../playground/store/navigate'
 import { debugPage, type DebugTab, type Page } from '../../route'
-import type { Selection, ViewState, ViewStore } from '../../playground/store/selection-store'
-import type { DialogName } from '../parts/Dialog'
-import { plainKey, type Action, type ActionPage } from './action'
+import type {
+  DialogName,
+  Selection,
+  ViewState,
+  ViewStore,
+} from '../../playground/store/selection-store'
+import type { Stores } from '../parts/stores'
+import { plainKey, type Action } from './action'
 
 export interface PageSubject {
   readonly selection: Selection | null
@@ -32,7 +37,7 @@ export const pageActions = {
   present: {
     label: 'Present',
     key: plainKey('P', 'present on a projector'),
-    run: ({ viewStore }: ActionPage) =>
+    run: ({ viewStore }: Stores) =>
       setPresenting(viewStore, !viewStore.getState().route.isPresenting),
   },
   learn: goes('Learn: all lessons', { page: 'lessons' }),
@@ -50,7 +55,7 @@ export const pageActions = {
   share: { ...opens('Share, save and open…', 'share'), hint: 'Share' },
   makeLesson: {
     label: 'Make it a lesson',
-    run: async (page: ActionPage) => (await import('./make-lesson')).makeLesson(page),
+    run: async (page: Stores) => (await import('./make-lesson')).makeLesson(page),
   },
   options: opens('Options and rules…', 'options'),
   rules: opens('Show what breaks without a rule…', 'rules'),
@@ -75,19 +80,19 @@ export const pageActions = {
 
 /** An action that changes the view. */
 export function shows(label: string, view: Partial<ViewState>) {
-  return { label, run: ({ viewStore }: ActionPage) => viewStore.setState(view) }
+  return { label, run: ({ viewStore }: Stores) => viewStore.setState(view) }
 }
 
 export function goes(label: string, page: Page) {
-  return { label, run: ({ viewStore }: ActionPage) => navigate(viewStore, page) }
+  return { label, run: ({ viewStore }: Stores) => navigate(viewStore, page) }
 }
 
 export function showsPanel(label: string, panel: DebugTab) {
-  return { label, run: ({ viewStore }: ActionPage) => showPanel(viewStore, panel) }
+  return { label, run: ({ viewStore }: Stores) => showPanel(viewStore, panel) }
 }
 
 export function opens(label: string, dialog: DialogName, searchLabel = label) {
-  return { label, searchLabel, run: ({ open }: ActionPage) => open(dialog) }
+  return { ...shows(label, { dialog }), searchLabel }
 }
 
 /** Brings a panel to the front, also of the selection. The link of the run that is shown stays in the address. */

@@ -12,7 +12,8 @@ import {
 import type { Request } from '../../core/world/request'
 import type { ServerSlot, World } from '../../core/world/world'
 import { select } from '../../playground/store/selection-store'
-import { plainKey, type Action, type ActionPage } from './action'
+import type { Stores } from '../parts/stores'
+import { plainKey, type Action } from './action'
 import { lastWrittenKey, nextValue } from './command-target'
 import { bothWays } from './link-actions'
 import { popOut, whyNoPopOut } from './pop-out'
@@ -186,7 +187,7 @@ function readAction(label: string, mode: ReadMode | null, note: string): Action<
 }
 
 /** A selected server puts its marks on the logs, where they would distract from the command. */
-function clearSelection({ viewStore }: ActionPage): void {
+function clearSelection({ viewStore }: Stores): void {
   select(viewStore, null)
 }
 

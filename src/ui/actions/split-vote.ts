@@ -5,7 +5,7 @@ import { configurationIn, currentTermOf, logOf, majorityOf } from '../../core/wo
 import type { ServerSlot, World } from '../../core/world/world'
 import { followNewBranch } from '../../playground/store/new-branch'
 import { queueOf } from '../../runtime/cluster/paused'
-import type { ActionPage } from './action'
+import type { Stores } from '../parts/stores'
 import { healAll } from './active-faults'
 import { shownStoryOf } from './playback/use-story'
 import { electAsInFigure2, isLeader } from './server-actions'
@@ -14,7 +14,7 @@ import { electAsInFigure2, isLeader } from './server-actions'
  * Makes followers campaign in the same term, and gives each of them too few votes. Time is paused meanwhile, because
  * the request that reaches a voter first gets its vote.
  */
-export async function splitVote(page: ActionPage): Promise<void> {
+export async function splitVote(page: Stores): Promise<void> {
   const { cluster, clusterStore, viewStore } = page
   const { moment, isPausedByMove } = cluster.state()
   const { world, present } = clusterStore.getState()
@@ -33,7 +33,7 @@ export async function splitVote(page: ActionPage): Promise<void> {
   if (first !== undefined) await cluster.pauseAt(first.event)
 }
 
-async function campaignTogether({ cluster }: ActionPage, world: () => World): Promise<void> {
+async function campaignTogether({ cluster }: Stores, world: () => World): Promise<void> {
   const split = planSplit(world())
   if (typeof split === 'string') throw new RequestError(split)
   const { crashed, candidates, voters } = split

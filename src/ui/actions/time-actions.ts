@@ -6,7 +6,7 @@ import { navigate, showMode } from '../../playground/store/navigate'
 import { followNewBranch } from '../../playground/store/new-branch'
 import { demoLink, pageOfRun } from '../../route'
 import type { Stores } from '../parts/stores'
-import { plainKey, type Action, type ActionPage } from './action'
+import { plainKey, type Action } from './action'
 import { goLive } from './playback/live'
 import { moveThroughRun } from './playback/use-move'
 import { playbacks, stepSpeed, type PlaybackEvent } from './playback/playbacks'
@@ -158,7 +158,7 @@ export const timeActions = {
     searchLabel: 'Stop running',
     whyNot: ({ isBusy }: Pick<TimeSubject, 'isBusy'>) =>
       isBusy ? null : 'The debugger is not running.',
-    run: ({ cluster }: ActionPage) => cluster.stopRunning(),
+    run: ({ cluster }: Stores) => cluster.stopRunning(),
   },
   // A presenter's remote control sends Page Down and Page Up.
   remoteNext: {
@@ -197,8 +197,7 @@ export const timeActions = {
 } satisfies Readonly<Record<string, Action<TimeSubject>>>
 
 function moves(to: Move) {
-  return ({ cluster, viewStore }: ActionPage) =>
-    moveThroughRun(cluster, to, viewStore.getState().grain)
+  return ({ cluster, viewStore }: Stores) => moveThroughRun(cluster, to, viewStore.getState().grain)
 }
 
 function whyNotBack({ event, earliest }: TimeSubject): string | null {
@@ -209,7 +208,7 @@ function whyNotPresenting({ isPresenting }: TimeSubject): string | null {
   return isPresenting ? null : 'Nothing is being presented.'
 }
 
-async function backToDemo({ cluster, viewStore }: ActionPage): Promise<void> {
+async function backToDemo({ cluster, viewStore }: Stores): Promise<void> {
   const place = shownDemo(cluster.state())
   if (place === null) return
   await cluster.requestLive({ type: 'pause' })
@@ -218,7 +217,7 @@ async function backToDemo({ cluster, viewStore }: ActionPage): Promise<void> {
   navigate(viewStore, pageOfRun(demoLink(place.demo.name)))
 }
 
-async function showNextBranch(page: ActionPage): Promise<void> {
+async function showNextBranch(page: Stores): Promise<void> {
   const state = page.debugStore.getState()
   const branches = listedBranches(state)
   const place = branches.findIndex(({ id }) => id === state.shown)
@@ -234,7 +233,7 @@ export async function showBranch({ cluster, debugStore }: Stores, id: string): P
 }
 
 /** Plays, pauses or changes the speed. If the page's playback has started, the event is sent before this returns. */
-async function sendToPlayback(page: ActionPage, event: PlaybackEvent): Promise<void> {
+async function sendToPlayback(page: Stores, event: PlaybackEvent): Promise<void> {
   const playback =
     playbacks.get(page.clusterStore) ?? (await import('./playback/use-playback')).playbackOf(page)
   playback.getState().send(event)

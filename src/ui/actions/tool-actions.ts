@@ -1,9 +1,9 @@
 import { chaosStoreOf, isChaosRunning, showFailure } from '../../playground/store/chaos-store'
 import { addNotice } from '../../playground/store/cluster-store'
 import { loadOf } from '../../playground/store/load-store'
-import { useStores } from '../parts/stores'
+import { useStores, type Stores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import type { Action, ActionPage } from './action'
+import type { Action } from './action'
 import { opens, showPanel, showsPanel } from './page-actions'
 
 export interface ToolSubject {
@@ -50,7 +50,7 @@ export const toolActions = {
   commands: showsPanel('Commands and their results', 'commands'),
 } satisfies Readonly<Record<string, Action<ToolSubject>>>
 
-async function runOrStopChaos({ cluster, clusterStore, viewStore }: ActionPage): Promise<void> {
+async function runOrStopChaos({ cluster, clusterStore, viewStore }: Stores): Promise<void> {
   const store = chaosStoreOf(cluster)
   const { report } = store.getState()
   if (report !== null && 'stop' in report) return report.stop()

@@ -1,6 +1,5 @@
-import { useCallback, useContext } from 'react'
+import { useCallback } from 'react'
 
-import { DialogContext, type DialogName } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
 import { useDataStore } from '../parts/use-data-store'
 import { useRequest } from '../parts/use-request'
@@ -16,15 +15,12 @@ export function usePerform(report: 'inline' | 'notice' = 'inline') {
   const stores = useStores()
   const requester = useRequest(report)
   const { send, run } = requester
-  // A frame and a server's window have actions, but no dialogs.
-  const openDialog = useContext(DialogContext)
   const perform = useCallback<Perform>(
     (offer) => {
-      const open = (name: DialogName) => openDialog?.(name)
       send(...offer.requests)
-      if (offer.run !== null) run(async () => offer.run?.({ ...stores, open }))
+      if (offer.run !== null) run(async () => offer.run?.(stores))
     },
-    [stores, send, run, openDialog],
+    [stores, send, run],
   )
   return { ...requester, perform }
 }

@@ -1,9 +1,7 @@
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import { useStore } from 'zustand'
 
-import type { DialogName } from '../../playground/store/selection-store'
 import type { FirstRun } from './first-run/use-first-run'
-import { DialogContext } from '../parts/Dialog'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import styles from './App.module.css'
@@ -31,10 +29,9 @@ export function App() {
   const landings = useLandings(route.page === 'intro')
   const [firstPage] = useState(route.page)
   const [firstRun, setFirstRun] = useState<FirstRun | null>(null)
-  const open = useCallback((name: DialogName) => viewStore.setState({ dialog: name }), [viewStore])
   useTheme()
   return (
-    <DialogContext value={open}>
+    <>
       <div className={styles.app}>
         {!isPresenting && (
           <Region name="The header" area="head">
@@ -70,7 +67,7 @@ export function App() {
       <Region name="The dialogs">
         <Overlays dialog={dialog} isPresenting={isPresenting} />
       </Region>
-    </DialogContext>
+    </>
   )
 }
 

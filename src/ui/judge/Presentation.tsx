@@ -5,7 +5,6 @@ import { useStore } from 'zustand'
 import type { Move } from '../../playground/debug/debugger'
 import { setPresenting } from '../../playground/store/navigate'
 import { useMoveKeys } from '../controls/time/use-move-keys'
-import { useDialogs } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
 import { useFullScreen, useIsPresenting } from '../playground/present/use-full-screen'
 import screenStyles from '../playground/screen/Screen.module.css'
@@ -47,9 +46,8 @@ export function usePageKeys(
 ): void {
   const { viewStore } = useStores()
   const hasKeys = useStore(viewStore, (state) => state.hasKeys)
-  const open = useDialogs()
   const isPresenting = useIsPresenting()
   const present = () => setPresenting(viewStore, !isPresenting)
-  const keys = { ...others, present, help: () => open('help') }
+  const keys = { ...others, present, help: () => viewStore.setState({ dialog: 'help' }) }
   useMoveKeys(move, hasKeys, isPresenting ? { ...keys, clear: present } : keys)
 }

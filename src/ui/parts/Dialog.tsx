@@ -1,7 +1,6 @@
-import { createContext, useContext, useEffect, useRef, useState, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 
-import type { DialogName } from '../../playground/store/selection-store'
 import { spokenStore } from '../../playground/store/spoken-store'
 import styles from './Dialog.module.css'
 import { Icon } from './Icon'
@@ -79,15 +78,4 @@ function DialogVoice() {
       {spoken === before ? '' : spoken.text}
     </div>
   )
-}
-
-export type { DialogName }
-
-/** Opens one of the page's dialogs. */
-export const DialogContext = createContext<((name: DialogName) => void) | null>(null)
-
-export function useDialogs(): (name: DialogName) => void {
-  const open = useContext(DialogContext)
-  if (open === null) throw new Error('useDialogs outside DialogContext')
-  return open
 }

@@ -1,7 +1,6 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
 
-import { DialogContext } from '../../parts/Dialog'
 import { openApp, sees, waitFor } from '../../app/testing/open-app'
 import { useShortcuts } from '../use-shortcuts'
 
@@ -11,7 +10,7 @@ function OnlyKeys() {
 }
 
 it('a page that shows no playback still changes the speed by its key', async () => {
-  const only = createElement(DialogContext, { value: () => {} }, createElement(OnlyKeys))
+  const only = createElement(OnlyKeys)
   const { user, requests } = await openApp('#/sandbox', { scenario: 'cluster S1 S2 S3', only })
   await sees('The keys are ready.')
   await user.keyboard(']')

@@ -1,4 +1,4 @@
-import { createElement, useState } from 'react'
+import { Fragment, createElement, useState } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
@@ -7,25 +7,18 @@ import { s2 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
 import '../../parts/base.css'
 import { ActionPalette } from './ActionPalette'
-import { DialogContext, type DialogName } from '../../parts/Dialog'
 import { StoresContext, openStores, type Stores } from '../../parts/stores'
 import '../../parts/tokens.css'
 
 let root: Root
 let stores: Stores
-const opened: DialogName[] = []
 
 /** A page that only has a button and the palette. */
 function Page() {
   const [isOpen, setOpen] = useState(false)
   const list = createElement(ActionPalette, { isOpen, onClose: () => setOpen(false) })
   const button = createElement('button', { type: 'button', onClick: () => setOpen(true) }, 'Do…')
-  return createElement(
-    DialogContext,
-    { value: (name: DialogName) => void opened.push(name) },
-    button,
-    list,
-  )
+  return createElement(Fragment, null, button, list)
 }
 
 beforeEach(async () => {
@@ -48,7 +41,6 @@ afterEach(async () => {
   root.unmount()
   await stores.cluster.close()
   document.body.replaceChildren()
-  opened.length = 0
 })
 
 function field(): HTMLInputElement {
@@ -102,6 +94,6 @@ describe('the palette of actions', () => {
     write('options')
     await patiently(() => expect(found()).toEqual(['Options and rules…']))
     options()[0]?.click()
-    expect(opened).toEqual(['options'])
+    expect(stores.viewStore.getState().dialog).toBe('options')
   })
 })

@@ -1,6 +1,7 @@
 import { useState, type ComponentType } from 'react'
 
-import { Dialog, type DialogName, type DialogState } from '../../parts/Dialog'
+import type { DialogName } from '../../../playground/store/selection-store'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import { Region, lazy } from '../../parts/Region'
 import { useTypedAhead } from './typed-ahead'
 

@@ -1,7 +1,7 @@
 import { navigate } from '../../../playground/store/navigate'
 import { keyBindings } from '../../actions/key-bindings'
 import { pageActions } from '../../actions/page-actions'
-import { Dialog, useDialogs, type DialogState } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { Fields } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -24,15 +24,15 @@ const firstKeys = ['Space or .', '→', '←', '/', '1 … 9', 'C', 'P', 'Esc', 
 
 /** Says what the page is, and lists ten keys. All other keys and the symbols are one click further. */
 export function HelpDialog({ isOpen, onClose }: DialogState) {
-  const open = useDialogs()
   const { viewStore } = useStores()
+  const showReal = () => viewStore.setState({ dialog: 'real' })
   return (
     <Dialog title="Help" isOpen={isOpen} onClose={onClose}>
       <p className={styles.text}>
         In the sandbox, each server is a real Raft server in its own Web Worker, with its own
         database. Send commands, crash servers and partition the network with the tools below the
         ring. Select anything to inspect it.{' '}
-        <button type="button" className={styles.link} onClick={() => open('real')}>
+        <button type="button" className={styles.link} onClick={showReal}>
           {pageActions.real.label}
         </button>
       </p>

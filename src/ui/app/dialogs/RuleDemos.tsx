@@ -4,7 +4,7 @@ import { capital } from '../../../core/explain/words'
 import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../../core/raft/rule-table'
 import { navigate } from '../../../playground/store/navigate'
 import { ruleLink } from '../../../route'
-import { Dialog, useDialogs, type DialogState } from '../../parts/Dialog'
+import { Dialog, type DialogState } from '../../parts/Dialog'
 import dialogStyles from '../../parts/Dialog.module.css'
 import { useStores } from '../../parts/stores'
 import styles from './RuleDemos.module.css'
@@ -21,7 +21,8 @@ const firstRules: readonly RuleName[] = [
 
 /** For each rule, a short run in which it is missing. None of them changes the user's cluster. */
 export function RuleDemos({ isOpen, onClose }: DialogState) {
-  const open = useDialogs()
+  const { viewStore } = useStores()
+  const showOptions = () => viewStore.setState({ dialog: 'options' })
   const others = ruleNames.filter((name) => !firstRules.includes(name))
   return (
     <Dialog title="What breaks without a rule" isOpen={isOpen} onClose={onClose}>
@@ -40,7 +41,7 @@ export function RuleDemos({ isOpen, onClose }: DialogState) {
       </details>
       <p className="muted">
         To turn rules off in your own cluster, see Rules under{' '}
-        <button type="button" className={dialogStyles.link} onClick={() => open('options')}>
+        <button type="button" className={dialogStyles.link} onClick={showOptions}>
           Options and rules
         </button>
         .

@@ -6,7 +6,7 @@ import { ruleNames } from '../../../core/raft/rule-table'
 import { plainHeader } from '../../../core/world/testing/header'
 import { closeDialog } from '../../../playground/store/navigate'
 import { speak } from '../../../playground/store/spoken-store'
-import { DialogContext, type DialogName } from '../../parts/Dialog'
+import type { DialogName } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { controls, openApp, screen, sees, textOf } from '../testing/open-app'
@@ -16,12 +16,7 @@ import { Dialogs } from './Dialogs'
 function PageDialogs() {
   const { viewStore } = useStores()
   const open = useFrameStore(viewStore, ({ dialog }) => dialog)
-  const dialogs = createElement(Dialogs, { open, onClose: (name) => closeDialog(viewStore, name) })
-  return createElement(
-    DialogContext,
-    { value: (dialog) => viewStore.setState({ dialog }) },
-    dialogs,
-  )
+  return createElement(Dialogs, { open, onClose: (name) => closeDialog(viewStore, name) })
 }
 
 async function open(dialog: DialogName, scenario?: string) {

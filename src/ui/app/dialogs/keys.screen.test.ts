@@ -1,5 +1,5 @@
 import { fireEvent } from '@testing-library/dom'
-import { createElement, useState } from 'react'
+import { Fragment, createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
@@ -8,7 +8,6 @@ import { select } from '../../../playground/store/selection-store'
 import { parseRoute } from '../../../route'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
-import { DialogContext, type DialogName } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { Overlays } from '../Overlays'
@@ -25,10 +24,9 @@ interface PageProps {
 function Page({ steps }: PageProps) {
   const { viewStore } = useStores()
   const dialog = useFrameStore(viewStore, (state) => state.dialog)
-  const [open] = useState(() => (name: DialogName) => viewStore.setState({ dialog: name }))
   return createElement(
-    DialogContext,
-    { value: open },
+    Fragment,
+    null,
     createElement(Keys, { steps }),
     createElement(Overlays, { dialog, isPresenting: false }),
   )

@@ -15,7 +15,6 @@ import { LessonSlidePage } from '../../course/lesson/LessonPage'
 import { LessonPlayer } from '../../course/player/lesson-player'
 import { positionIn } from '../../course/player/position'
 import { rehearse } from '../../course/player/rehearsal'
-import { DialogContext } from '../../parts/Dialog'
 import { StoresContext, type Stores } from '../../parts/stores'
 import { FirstSizeContext, type Size } from '../../parts/use-size'
 import { lostAt, partGone } from '../../picture/layout/detail'
@@ -83,11 +82,7 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
 }
 
 function inApp(stores: Stores, part: ReactNode): ReactNode {
-  return (
-    <StoresContext value={stores}>
-      <DialogContext value={() => {}}>{part}</DialogContext>
-    </StoresContext>
-  )
+  return <StoresContext value={stores}>{part}</StoresContext>
 }
 
 /** Waits for lazy parts, and fails if a part can't be drawn without a browser. */

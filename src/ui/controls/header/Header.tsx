@@ -2,7 +2,6 @@ import { useRef } from 'react'
 
 import { setPresenting } from '../../../playground/store/navigate'
 import { formatRoute, modeOf, sectionOf, sections, type Section } from '../../../route'
-import { useDialogs } from '../../parts/Dialog'
 import { Icon, Logo } from '../../parts/Icon'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
@@ -24,7 +23,6 @@ interface HeaderProps {
 /** The top of every page: the site's sections, and what applies to the page. A phone has its buttons in the menu. */
 export function Header({ hasCluster, canPresent }: HeaderProps) {
   const { viewStore } = useStores()
-  const open = useDialogs()
   const isPhone = useIsPhone()
   const menu = useRef<HTMLDivElement>(null)
   const showsPresent = canPresent && !isPhone
@@ -47,7 +45,7 @@ export function Header({ hasCluster, canPresent }: HeaderProps) {
         </button>
       )}
       {showsShare && (
-        <button type="button" onClick={() => open('share')}>
+        <button type="button" onClick={() => viewStore.setState({ dialog: 'share' })}>
           Share
         </button>
       )}

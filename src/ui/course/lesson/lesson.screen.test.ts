@@ -22,7 +22,6 @@ import {
   shortLesson,
   stepRow,
 } from '../../app/testing/slides'
-import { DialogContext } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { CourseLessonPage } from './CourseLessonPage'
@@ -39,7 +38,7 @@ function LessonOnly() {
     createElement(route.name.startsWith('practice-') ? PracticePage : CourseLessonPage, {
       name: route.name,
     })
-  return createElement(DialogContext, { value: () => {} }, page)
+  return page
 }
 
 /** Opens a lesson of the course, or the one in a link. */

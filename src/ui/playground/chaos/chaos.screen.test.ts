@@ -1,4 +1,4 @@
-import { createElement, type ComponentType } from 'react'
+import { Fragment, createElement, type ComponentType } from 'react'
 import { describe, expect, it, vi } from 'vitest'
 
 import { s1 } from '../../../core/server/testing/servers'
@@ -11,7 +11,6 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { spokenStore } from '../../../playground/store/spoken-store'
 import { openApp, sees } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, seesTexts, textsOf } from '../../app/testing/read-page'
-import { DialogContext } from '../../parts/Dialog'
 import { Screen } from '../screen/Screen'
 import { ChaosLane } from './ChaosLane'
 import { ChaosPanel } from './ChaosPanel'
@@ -42,7 +41,7 @@ const measured = {
 /** Half a second of a cluster. The report about it is made up, because real chaos takes many seconds. */
 async function open(Part: ComponentType = ChaosPanel) {
   const lane = createElement(ChaosLane, { view: { from: 0, to: 125, folds: [] }, width: 500 })
-  const only = createElement(DialogContext, { value: () => {} }, createElement(Part), lane)
+  const only = createElement(Fragment, null, createElement(Part), lane)
   const app = await openApp('#/sandbox', { header: plainHeader, only })
   await app.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 48; i++) await app.cluster.request({ type: 'step' })

@@ -9,7 +9,7 @@ import {
 import { breakpointCode } from '../../../runtime/recording/breakpoint-code'
 import { grouped } from '../../../core/explain/words'
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
-import { offerOf, type ActionPage } from '../../actions/action'
+import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { breakpointActions, type BreakpointSubject } from '../../actions/debugger-actions'
 import { timeActions } from '../../actions/time-actions'
@@ -19,7 +19,7 @@ import { Icon } from '../../parts/Icon'
 import panel from '../../parts/Panel.module.css'
 import { Region, lazy } from '../../parts/Region'
 import { Problem } from '../../parts/Section'
-import { useStores } from '../../parts/stores'
+import { useStores, type Stores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './StopWhen.module.css'
 import { switched, withBreakpoint } from './stop-draft'
@@ -197,7 +197,7 @@ function useRunUntil(): RunUntil {
     const runs = running === code ? 'this' : null
     const offer = offerOf(breakpointActions.runOrStop, { breakpoint, runs })
     if (runs === 'this') return perform(offer)
-    const run = async (page: ActionPage) => {
+    const run = async (page: Stores) => {
       setRunning(code)
       try {
         await offer.run?.(page)

@@ -1,4 +1,4 @@
-import { createElement } from 'react'
+import { Fragment, createElement } from 'react'
 import { describe, expect, it, vi } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
@@ -9,7 +9,6 @@ import type { World } from '../../../core/world/world'
 import type { RequestResult } from '../../../runtime/cluster/cluster'
 import { controls, openApp, screen, sees, textOf } from '../../app/testing/open-app'
 import { attributesOf, becomes, find, one, seesTexts, textsOf } from '../../app/testing/read-page'
-import { DialogContext } from '../../parts/Dialog'
 import {
   DisksDialog,
   LoadDialog,
@@ -38,9 +37,12 @@ async function openTools(form: Form | null, start: string | World = ledByS3) {
   const dialogs: string[] = []
   const open = (name: string) => void dialogs.push(name)
   const dialog = form && createElement(forms[form], { isOpen: true, onClose: () => open('closed') })
-  const only = createElement(DialogContext, { value: open }, dialog, createElement(Tools))
+  const only = createElement(Fragment, null, dialog, createElement(Tools))
   const cluster = typeof start === 'string' ? { scenario: start } : { world: start }
   const app = await openApp('#/sandbox', { ...cluster, only })
+  app.viewStore.subscribe((now, before) => {
+    if (now.dialog !== null && now.dialog !== before.dialog) open(now.dialog)
+  })
   await becomes(() => app.clusterStore.getState().world === null, false)
   const choose = async (menu: string, item: string) => {
     await app.press(menu, find('[aria-label=Tools]'))

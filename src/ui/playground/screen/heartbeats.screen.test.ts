@@ -7,7 +7,6 @@ import type { Selection } from '../../../playground/store/selection-store'
 import { drawn } from '../../app/testing/clock'
 import { openApp, sees } from '../../app/testing/open-app'
 import { Header } from '../../controls/header/Header'
-import { DialogContext } from '../../parts/Dialog'
 import { LogGrid } from '../../picture/logs/world/LogGrid'
 import { useSteadyWorld } from '../inspector/use-steady-world'
 import { Tools } from '../sandbox/Tools'
@@ -60,7 +59,7 @@ const cases: readonly Case[] = [
 describe('a heartbeat', () => {
   it.each(cases)('does not render $name', async ({ Part, text, address, selection = null }) => {
     let renders = 0
-    const part = createElement(DialogContext, { value: () => {} }, createElement(Part))
+    const part = createElement(Part)
     const only = createElement(Profiler, { id: 'part', onRender: () => renders++ }, part)
     const app = await openApp(address ?? '#/sandbox', { scenario, only, view: { selection } })
     const shownEvent = () => app.clusterStore.getState().world?.count ?? 0

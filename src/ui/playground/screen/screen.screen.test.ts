@@ -6,11 +6,10 @@ import { nextEvents } from '../../../core/world/next-events'
 import { select } from '../../../playground/store/selection-store'
 import { openApp, sees } from '../../app/testing/open-app'
 import { all, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
-import { DialogContext } from '../../parts/Dialog'
 import { Screen } from './Screen'
 
 const scenario = 'cluster S1 S2 S3\ntimeout S1'
-const only = createElement(DialogContext, { value: () => {} }, createElement(Screen))
+const only = createElement(Screen)
 
 const landmarks = {
   ring: '.react-flow',

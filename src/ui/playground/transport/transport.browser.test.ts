@@ -9,7 +9,6 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { s1 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
 import '../../parts/base.css'
-import { DialogContext } from '../../parts/Dialog'
 import { StoresContext, openStores, type Stores } from '../../parts/stores'
 import { foldsOf, foldedPosition } from '../../controls/time/timeline-view'
 import '../../parts/tokens.css'
@@ -21,15 +20,9 @@ let stores: Stores
 
 /** The time bar alone, with the page's keyboard shortcuts. */
 function Page() {
-  return createElement(DialogContext, { value: noDialog }, createElement(WithKeys))
-}
-
-function WithKeys() {
   useShortcuts()
   return createElement(Transport)
 }
-
-function noDialog(): void {}
 
 /** A run of three servers whose time is paused: S1 campaigns, wins and commits. */
 async function open(width: number, height: number): Promise<void> {

@@ -16,7 +16,6 @@ import { all, attributesOf, becomes, seesTexts } from '../../app/testing/read-pa
 import { foldedPosition, foldsOf } from '../../controls/time/timeline-view'
 import styles from '../../controls/time/Timeline.module.css'
 import lineStyles from '../../controls/time/StepSlider.module.css'
-import { DialogContext } from '../../parts/Dialog'
 import { Transport } from './Transport'
 
 let stores: OpenedApp
@@ -29,7 +28,7 @@ function TimeBar() {
 
 /** A run of three servers whose time is paused: S1 campaigns, wins and commits. */
 async function open(width: number, height: number): Promise<void> {
-  const only = createElement(DialogContext, { value: () => {} }, createElement(TimeBar))
+  const only = createElement(TimeBar)
   stores = await openApp('#/sandbox', { header: plainHeader, size: { width, height }, only })
   await stores.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 30; i++) await stores.cluster.request({ type: 'step' })
