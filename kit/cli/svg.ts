@@ -57,7 +57,7 @@ async function draw(
   const { run, complaints } = await openRun(input)
   const diagram = asHistory
     ? runHistorySvg(run, complaints.length === 0)
-    : spaceTimeSvg(stepsOf(run, input), { filter: 'all', picked: null })
+    : spaceTimeSvg(stepsOf(run, input))
   // Dropped onto the page, the picture opens as the run.
   return { picture: putInPicture(diagram, encodeRunFile(run)), complaints }
 }

@@ -81,7 +81,7 @@ function useWriters(shown: Shown, extent: Extent) {
   const run = () => sharedFrom(stores, shown, extent)
   async function diagram(): Promise<string> {
     const { spaceTimeSvg } = await import('../../picture/space-time/space-time-svg')
-    return spaceTimeSvg(await steps(), { filter: 'all', picked: null })
+    return spaceTimeSvg(await steps())
   }
   return {
     async 'raftrun.json'(): Promise<Written> {

@@ -1,9 +1,15 @@
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
 
 import { simulatedSteps } from '../../../runtime/sim/testing/simulated-steps'
 import type { RecordedStep } from '../../../core/world/recorded-step'
+import { SpaceTimeLanes, SpaceTimeLines, SpaceTimePoints } from './SpaceTimeDrawing'
 import { causalityOf, causesOf } from './causality'
 import { shivizLog } from './shiviz'
+import { spaceTimeOf } from './space-time'
+import { litBy } from './space-time-cone'
+import { layOut } from './space-time-layout'
 import { spaceTimeSvg } from './space-time-svg'
 
 interface Parsed {
@@ -78,20 +84,17 @@ it('takes keys that would break a log, or a picture', () => {
   const input = { type: 'submit', operation, server: null, mode: null } as const
   const step: RecordedStep = { ...asked, record: { ...asked.record, inputs: [input] } }
   expect(parse(shivizLog([step]))).toHaveLength(1)
-  const svg = spaceTimeSvg([step], { filter: 'all', picked: null })
+  const svg = spaceTimeSvg([step])
   expect(svg).not.toContain('<script')
   expect(openTags(svg)).toEqual([])
   expect(svg).not.toMatch(/\p{Cs}/u)
 })
 
-describe.each(['all', 'withoutHeartbeats'] as const)('the picture as a file: %s', (filter) => {
+describe('the picture as a file', () => {
   const steps = simulatedSteps(3, 600)
-  const [picked] = steps.filter(({ applied }) =>
-    applied.decisions.some(({ type }) => type === 'becameLeader'),
-  )
 
   it('stands by itself, and closes what it opens', () => {
-    const svg = spaceTimeSvg(steps, { filter, picked: null })
+    const svg = spaceTimeSvg(steps)
     expect(openTags(svg)).toEqual([])
     expect(svg).toMatch(/^<svg xmlns="http:\/\/www.w3.org\/2000\/svg"/)
     expect(svg).toContain('<title>Space-time diagram of events 1 to ')
@@ -100,17 +103,36 @@ describe.each(['all', 'withoutHeartbeats'] as const)('the picture as a file: %s'
     expect(svg).toContain('leads term ')
   })
 
-  it('lights what is picked', () => {
-    if (picked === undefined) throw new Error('somebody leads')
-    const svg = spaceTimeSvg(steps, { filter, picked: { type: 'event', event: picked.event } })
-    expect(svg).toContain('stroke="#0b57d0"')
-    expect(svg).toContain('fill="#e9ebf0"')
-  })
-
   it('is there for a run without an event', () => {
-    expect(openTags(spaceTimeSvg([], { filter, picked: null }))).toEqual([])
+    expect(openTags(spaceTimeSvg([]))).toEqual([])
   })
 })
+
+it.each(['all', 'withoutHeartbeats'] as const)(
+  'the drawing lights what is picked: %s',
+  (filter) => {
+    const steps = simulatedSteps(3, 600)
+    const picked = steps.find(({ applied }) =>
+      applied.decisions.some(({ type }) => type === 'becameLeader'),
+    )
+    if (picked === undefined) throw new Error('somebody leads')
+    const model = spaceTimeOf(steps, { filter, expanded: new Set() })
+    const lit = litBy(model, causalityOf(steps), { type: 'event', event: picked.event })
+    const view = { isDown: false, width: 2000, height: 400, from: 0, columns: model.points.length }
+    const layout = layOut(model, view, lit)
+    const svg = renderToStaticMarkup(
+      createElement(
+        'svg',
+        null,
+        createElement(SpaceTimeLanes, { layout, lit }),
+        createElement(SpaceTimeLines, { layout }),
+        createElement(SpaceTimePoints, { layout, steps: [], focused: 0 }),
+      ),
+    )
+    expect(svg).toContain('stroke="var(--focus)"')
+    expect(svg).toContain('fill="var(--select)"')
+  },
+)
 
 /** Tags that are not closed, or closed in the wrong order. */
 function openTags(xml: string): readonly string[] {

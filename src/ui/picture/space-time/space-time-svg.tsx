@@ -10,16 +10,9 @@ import {
   SpaceTimePoints,
   laneName,
 } from './SpaceTimeDrawing'
-import { causalityOf } from './causality'
-import { spaceTimeOf, type SpaceTime, type SpaceTimeOptions } from './space-time'
-import { litBy, type Picked } from './space-time-cone'
+import { spaceTimeOf, type SpaceTime } from './space-time'
 import { placeLabels } from './space-time-labels'
 import { layOut, margin, type View } from './space-time-layout'
-
-export interface SvgOptions {
-  readonly filter: SpaceTimeOptions['filter']
-  readonly picked: Picked | null
-}
 
 /** The most columns of one picture. A wider one would be hard to read. */
 const mostColumns = 2000
@@ -31,26 +24,25 @@ const gap = 58
  * it looks the same in every program. Of a long run only the last part is drawn, and the title says which
  * events it shows.
  */
-export function spaceTimeSvg(steps: readonly RecordedStep[], options: SvgOptions): string {
-  const whole = spaceTimeOf(steps, { filter: options.filter, expanded: new Set() })
+export function spaceTimeSvg(steps: readonly RecordedStep[]): string {
+  const whole = spaceTimeOf(steps, { filter: 'all', expanded: new Set() })
   const columns = Math.min(mostColumns, Math.max(1, whole.points.length))
   const from = whole.points.length - columns
   const { begin, end, before, after } = margin.across
   const width = begin + Math.max(24, columns) * pitch + end
   const height = before + Math.max(0, whole.lanes.length - 1) * gap + after
   const view: View = { isDown: false, width, height, from, columns: Math.max(24, columns) }
-  const lit = options.picked === null ? null : litBy(whole, causalityOf(steps), options.picked)
-  const layout = layOut(whole, view, lit)
+  const layout = layOut(whole, view, null)
   const frame = { width, height, viewBox: `0 0 ${width} ${height}` }
   const shapes = shapesOf(
     <svg xmlns="http://www.w3.org/2000/svg" {...frame} fontFamily="var(--sans)" fontSize="12">
       <title>{titleOf(whole, from)}</title>
       <desc>{descriptionOf(whole)}</desc>
       <rect width={width} height={height} fill="var(--surface)" />
-      <SpaceTimeLanes layout={layout} lit={lit} />
+      <SpaceTimeLanes layout={layout} lit={null} />
       <SpaceTimeLines layout={layout} />
       <SpaceTimePoints layout={layout} steps={[]} focused={0} />
-      <SpaceTimeLabels labels={placeLabels(layout, view, lit)} />
+      <SpaceTimeLabels labels={placeLabels(layout, view, null)} />
     </svg>,
   )
   return shapes.map(xmlOf).join('').replace('>', ' role="img">')

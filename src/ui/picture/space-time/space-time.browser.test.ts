@@ -18,7 +18,7 @@ it('the SVG file of the space-time diagram is a picture that a browser opens', a
   const steps = await cluster.events(1, clusterStore.getState().world?.count ?? 0)
   await cluster.close()
 
-  const svg = spaceTimeSvg(steps, { filter: 'all', picked: null })
+  const svg = spaceTimeSvg(steps)
   const parsedSvg = new DOMParser().parseFromString(svg, 'image/svg+xml')
   expect(parsedSvg.querySelector('parsererror')).toBeNull()
   const image = new Image()
