@@ -8,16 +8,21 @@ import {
 } from '../../../core/lib/persistent-list'
 
 /** An item that belongs to an event. A bare number is the event itself. */
-export type AtEvent = number | { readonly event: number }
+type AtEvent = number | { readonly event: number }
 
 /** The number of items up to an event, in a list sorted by event. */
 export function countThrough<T extends AtEvent>(list: List<T>, event: number): number {
+  return countWhile(list, (item) => (typeof item === 'number' ? item : item.event) <= event)
+}
+
+/** The number of items that pass a test, by binary search. They must all come before those that fail it. */
+export function countWhile<T>(list: List<T>, test: (item: T) => boolean): number {
   let low = 0
   let high = list.size
   while (low < high) {
     const middle = (low + high) >>> 1
     const item = at(list, middle)
-    if (item !== undefined && eventOf(item) <= event) low = middle + 1
+    if (item !== undefined && test(item)) low = middle + 1
     else high = middle
   }
   return low
@@ -40,7 +45,7 @@ export function lastOf<T>(list: List<T>): T | undefined {
 /**
  * Appends an item. If the list gets too long, its older half is dropped, or every other item of it.
  */
-export function addBounded<T extends AtEvent>(
+export function addBounded<T>(
   list: List<T>,
   item: T,
   most: number,
@@ -52,8 +57,4 @@ export function addBounded<T extends AtEvent>(
   const older = lose === 'olderHalf' ? [] : slice(all, 0, half).filter((_, i) => i % 2 === 0)
   const kept = append(append(emptyList<T>(), older), slice(all, half, all.size))
   return { list: kept, lost: all.size - kept.size }
-}
-
-export function eventOf(item: AtEvent): number {
-  return typeof item === 'number' ? item : item.event
 }

@@ -3,7 +3,7 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { observe, observeJump, observeStart } from '../facts/observe'
 import { emptyPlot, extendPlot, type Plot } from '../plot/plot'
-import { lastOf, through } from './event-list'
+import { lastOf } from './event-list'
 
 /** The plot of a run, as it was after each event that changed it. A branch continues from the version at its event. */
 export type PlotVersions = List<PlotVersion>
@@ -33,11 +33,6 @@ export function plotWithJump(before: PlotVersions, world: World, skipped: number
   // A story that has not begun has no gap.
   const gap = lastOf(before)?.plot.episodes.length === 0 ? 0 : skipped
   return extend(before, world, (observer) => observeJump(observer, gap))
-}
-
-/** The part up to an event. */
-export function plotUntil(whole: PlotVersions, event: number): PlotVersions {
-  return through(whole, event)
 }
 
 function extend(

@@ -4,7 +4,7 @@ import type { WorldRecord } from '../../../core/world/record'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { addBounded, lastOf, through } from './event-list'
-import { plotFrom, plotUntil, plotWithJump, plotWithStep, type PlotVersions } from './plot-versions'
+import { plotFrom, plotWithJump, plotWithStep, type PlotVersions } from './plot-versions'
 import type { TimelineMark, Stretch } from './mark'
 import { endQuiet } from './quiet'
 import type { Timeline, EventTime, Thinned } from './timeline-data'
@@ -104,7 +104,7 @@ export function timelineUntil(timeline: Timeline, last: EventTime): Timeline {
     quiets: through(timeline.quiets, event),
     violations: timeline.violations.filter((each) => each.event <= event),
     mistakes: timeline.mistakes.filter(({ symptomAt }) => symptomAt <= event),
-    plot: plotUntil(timeline.plot, event),
+    plot: through(timeline.plot, event),
     samples: through(timeline.samples, event),
   }
 }

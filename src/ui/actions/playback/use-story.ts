@@ -1,7 +1,7 @@
 import type { DebugState } from '../../../playground/debug/debugger'
 import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
 import type { StoryStep, Subject } from '../../../playground/story/story-step'
-import { plotUntil } from '../../../playground/story/timeline/plot-versions'
+import { through } from '../../../playground/story/timeline/event-list'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
@@ -48,7 +48,7 @@ export function shownStoryOf(state: DebugState, isDetailed = false): ShownStory 
   const pausedAt = state.shown === state.live ? state.pausedAt : null
   // Next runs on to a whole step, and then shows its substeps.
   const until = pausedAt === null ? Infinity : Math.max(pausedAt, state.ranOn?.event ?? 0)
-  const plot = plotUntil(timeline.plot, until)
+  const plot = through(timeline.plot, until)
   const story = storyOf({ ...timeline, plot })
   const steps = isDetailed ? inDetail(story) : story
   return { steps, current: stepAt(steps, state.moment?.event ?? length) }
