@@ -7,7 +7,7 @@ import { Disc } from '../../picture/stage/server/ServerDisc'
 import styles from './CompareView.module.css'
 import { columnsOf, termsOf, cellsOf, statesWords } from './compare-words'
 import type { Both } from './differences'
-import type { FieldPair, ServerDifference } from './differences-state'
+import type { FieldName, ServerDifference } from './differences-state'
 import type { Compared } from './read-comparison'
 
 interface CompareStatesProps {
@@ -67,18 +67,11 @@ interface SideProps {
 function Side({ state, side, name }: SideProps) {
   const { server, fields, logs, values } = state
   const log = logs[side]
-  const field = (name: FieldPair['name']) => {
-    const found = fields.find((each) => each.name === name)
-    return { text: found?.[side] ?? '–', differs: found?.isSame === false }
-  }
+  const differs = (field: FieldName) => fields.a[field] !== fields.b[field]
+  const fieldText = (field: FieldName, label = '') => (
+    <span data-differs={differs(field)}>{label + fields[side][field]}</span>
+  )
   const view = state.views[side]
-  const commit = field('commitIndex')
-  const term = field('currentTerm')
-  const shown = [
-    { words: 'vote', ...field('votedFor') },
-    { words: 'commit', ...commit },
-    { words: 'applied', ...field('lastApplied') },
-  ]
   return (
     <td data-side={side} data-name={name} data-log={log === null ? undefined : termsOf(log)}>
       {view !== null && (
@@ -87,15 +80,11 @@ function Side({ state, side, name }: SideProps) {
         </span>
       )}
       <div className={styles.fields}>
-        <span data-differs={field('role').differs}>{field('role').text}</span>
-        <span data-differs={term.differs}>term {term.text}</span>
-        {shown
-          .filter(({ words, differs }) => differs || words === 'commit')
-          .map(({ words, text, differs }) => (
-            <span key={words} data-differs={differs}>
-              {words} {text}
-            </span>
-          ))}
+        {fieldText('role')}
+        {fieldText('currentTerm', 'term ')}
+        {differs('votedFor') && fieldText('votedFor', 'vote ')}
+        {fieldText('commitIndex', 'commit ')}
+        {differs('lastApplied') && fieldText('lastApplied', 'applied ')}
       </div>
       <CompareLog state={state} side={side} />
       {values.length > 0 && (

@@ -14,7 +14,8 @@ import type { Compared } from './read-comparison'
 import { useComparison, comparedPair, isComparedAtEnds } from './use-comparison'
 
 /** The columns that a narrow screen shows. */
-type Side = 'a' | 'b' | 'both'
+type Side = (typeof sides)[number]
+const sides = ['a', 'b', 'both'] as const
 
 /** Two branches side by side: whether the outcome differs, their servers, and every event since they parted. */
 export function CompareView() {
@@ -84,11 +85,7 @@ function Pair({ a, b, names }: PairProps) {
   if (typeof compared === 'string') return <p className={styles.note}>{compared}</p>
   const { partedAt, duration, goesOn } = compared
   const canSwitch = duration === null ? partedAt !== null : goesOn.a || goesOn.b
-  const sides: readonly (readonly [Side, string])[] = [
-    ['a', names.a],
-    ['b', names.b],
-    ['both', 'Both'],
-  ]
+  const sideWords = { ...names, both: 'Both' }
   return (
     <>
       <div className={styles.body} data-side={side}>
@@ -105,7 +102,7 @@ function Pair({ a, b, names }: PairProps) {
           </button>
         )}
         <div className={styles.sides} role="group" aria-label="Which branch">
-          {sides.map(([id, words]) => (
+          {sides.map((id) => (
             <button
               key={id}
               type="button"
@@ -113,7 +110,7 @@ function Pair({ a, b, names }: PairProps) {
               aria-pressed={id === side}
               onClick={() => setSide(id)}
             >
-              {words}
+              {sideWords[id]}
             </button>
           ))}
         </div>

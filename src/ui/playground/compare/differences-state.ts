@@ -1,3 +1,5 @@
+import { shallow } from 'zustand/vanilla/shallow'
+
 import { commonPrefix } from '../../../core/lib/common-prefix'
 import { digest } from '../../../core/lib/digest'
 import { entries, get, type PersistentMap } from '../../../core/lib/persistent-map'
@@ -12,7 +14,7 @@ import {
 } from '../../../core/raft/index'
 import { committedThrough } from '../../../core/world/committed'
 import { diskOf } from '../../../core/world/disk-of'
-import { logOf } from '../../../core/world/queries'
+import { logOf, serversOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import { drawnRole, roleWord, serverView, type ServerView } from '../../parts/server/server-view'
 import type { Both } from './differences'
@@ -20,8 +22,7 @@ import type { Both } from './differences'
 /** One server's state in two worlds. */
 export interface ServerDifference {
   readonly server: ServerId
-  /** All fields, equal or not, always in the same order. */
-  readonly fields: readonly FieldPair[]
+  readonly fields: Both<Fields>
   /** Null where a branch doesn't have this server. */
   readonly views: Both<ServerView | null>
   readonly logs: Both<Log | null>
@@ -34,18 +35,13 @@ export interface ServerDifference {
   readonly isSame: boolean
 }
 
-export interface FieldPair {
-  readonly name: 'role' | 'currentTerm' | 'votedFor' | 'commitIndex' | 'lastApplied'
-  /** The value as text, or a dash if there is none. */
-  readonly a: string
-  readonly b: string
-  readonly isSame: boolean
-}
+export type FieldName = 'role' | 'currentTerm' | 'votedFor' | 'commitIndex' | 'lastApplied'
 
-interface ValueDifference {
+/** Each value as text, or a dash if there is none. */
+type Fields = Readonly<Record<FieldName, string>>
+
+interface ValueDifference extends Both<string | null> {
   readonly key: string
-  readonly a: string | null
-  readonly b: string | null
 }
 
 /** The most keys listed for one server. */
@@ -53,18 +49,15 @@ const maxValues = 50
 
 /** Every server that is in either world, with the differences of its state. */
 export function stateDifferences(a: World, b: World): readonly ServerDifference[] {
-  const ids = new Set(
-    [...Object.values(a.servers), ...Object.values(b.servers)].map(({ id }) => id),
-  )
+  const ids = new Set([...serversOf(a), ...serversOf(b)])
   return [...ids].map((server) => {
     const [one, other] = [a.servers[server] ?? null, b.servers[server] ?? null]
-    const fields = pairsOf(one, other)
+    const fields = { a: fieldsOf(one), b: fieldsOf(other) }
     const logs = { a: one && logOf(one), b: other && logOf(other) }
     const committed = { a: committedIn(a, logs.a), b: committedIn(b, logs.b) }
     const firstDifference = firstDifferenceOf(logs.a, logs.b)
     const values = valueDifferences(one?.server?.store.values, other?.server?.store.values)
-    const isSame =
-      firstDifference === null && values.length === 0 && fields.every((field) => field.isSame)
+    const isSame = firstDifference === null && values.length === 0 && shallow(fields.a, fields.b)
     const views = { a: serverView(a, server), b: serverView(b, server) }
     return { server, views, fields, logs, committed, firstDifference, values, isSame }
   })
@@ -74,16 +67,10 @@ function committedIn(world: World, log: Log | null): number {
   return log === null ? 0 : committedThrough(world, log)
 }
 
-function pairsOf(one: ServerSlot | null, other: ServerSlot | null): readonly FieldPair[] {
-  const [a, b] = [textsOf(one), textsOf(other)]
-  const names = ['role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const
-  return names.map((name) => ({ name, a: a[name], b: b[name], isSame: a[name] === b[name] }))
-}
-
 const none = '–'
 
 /** A server that is down has lost what was only in memory. Its term, vote and log are on its disk. */
-function textsOf(slot: ServerSlot | null) {
+function fieldsOf(slot: ServerSlot | null): Fields {
   const raft = slot?.server?.raft
   const stored = raft ?? (slot === null ? undefined : diskOf(slot))
   return {

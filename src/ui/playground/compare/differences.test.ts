@@ -193,7 +193,7 @@ it('calls a learner a learner', () => {
   const world = { ...sample, servers: { ...sample.servers, [behind.id]: { ...behind, server } } }
   const roles = stateDifferences(world, world)
     .filter(({ server }) => serverView(world, server)?.role === 'learner')
-    .map(({ fields }) => fields.find(({ name }) => name === 'role')?.a)
+    .map(({ fields }) => fields.a.role)
   expect(roles).toEqual(['learner'])
 })
 

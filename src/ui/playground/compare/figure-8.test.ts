@@ -132,15 +132,12 @@ describe('Figure 8, (d) and (e) from one mark', () => {
       expect(firstDifference).toBe(2)
       expect([logs.a, logs.b].map((log) => log && entryAt(log, logIndex(2))?.term)).toEqual([3, 2])
     }
-    const fieldsOf = (id: string) =>
-      differences
-        .find(({ server }) => server === id)
-        ?.fields.filter(({ isSame }) => !isSame)
-        .map(({ name, a, b }) => `${name} ${a} ${b}`)
-    expect(fieldsOf('S5')).toEqual(
-      expect.arrayContaining(['role leader follower', 'currentTerm 5 6', 'votedFor S5 S2']),
-    )
-    expect(fieldsOf('S2')).toEqual(expect.arrayContaining(['role follower leader']))
+    const fieldsOf = (id: string) => differences.find(({ server }) => server === id)?.fields
+    expect(fieldsOf('S5')).toMatchObject({
+      a: { role: 'leader', currentTerm: '5', votedFor: 'S5' },
+      b: { role: 'follower', currentTerm: '6', votedFor: 'S2' },
+    })
+    expect(fieldsOf('S2')).toMatchObject({ a: { role: 'follower' }, b: { role: 'leader' } })
   })
 
   it('a branch beside itself has no differences', () => {
