@@ -26,7 +26,7 @@ export function eventWords(choice: NextEvent, world: World): string {
       return `${peerName(peer)} ${isLast === true ? 'gives up' : 'retries'}`
     }
     default:
-      return withoutStop(blocked ?? peer)
+      return (blocked ?? peer).replace(/\.$/, '')
   }
 }
 
@@ -102,8 +102,4 @@ function sentWords(steps: readonly RecordedStep[]): string {
   const name = messageName(message)
   const many = to.length > 1 && name === 'heartbeat' ? 's' : ''
   return `${peerName(from)} sends ${name}${many} to ${to.map(peerName).join(', ')}`
-}
-
-function withoutStop(sentence: string): string {
-  return sentence.endsWith('.') ? sentence.slice(0, -1) : sentence
 }

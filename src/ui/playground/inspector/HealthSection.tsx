@@ -53,63 +53,47 @@ export function HealthSection({ id }: { readonly id: ServerId }) {
   )
 }
 
-type Field = readonly [string, string]
+const none = 'none'
+const alwaysShown = new Set(['crashes', 'elections', 'terms', 'entries', 'committed'])
 
 /** A server's metrics in words, without those that are zero. */
-export function healthFields(health: Health): readonly Field[] {
+export function healthFields(health: Health): readonly (readonly [string, string])[] {
   const { elections, won, preVotes, timeouts, stepDowns, quorumsLost, snapshots } = health
+  const { refusedAppends, refusedClients } = health
   const reads = Object.entries(health.reads).filter(([, n]) => n > 0)
-  const fields: readonly (Field | null)[] = [
-    ['crashes', some([health.crashes, 'crash', 'crashes'], [health.restarts, 'restart'])],
-    [
-      'elections',
-      some(
-        [timeouts, 'timeout'],
-        [preVotes, 'pre-vote'],
-        [elections, 'candidacy', 'candidacies'],
-        [won, 'won', 'won'],
-      ),
-    ],
-    [
-      'terms',
-      some(
-        [health.termChanges, 'new term'],
-        [health.leaderChanges, 'change of leader', 'changes of leader'],
-      ),
-    ],
-    stepDowns === 0
-      ? null
-      : [
-          'stepped down',
-          `${count(stepDowns, 'time')}${quorumsLost === 0 ? '' : `, ${quorumsLost} without a quorum`}`,
-        ],
-    [
-      'entries',
-      some([health.appended, 'appended', 'appended'], [health.truncated, 'removed', 'removed']),
-    ],
-    [
-      'committed',
-      some(
-        [health.committed, 'entry', 'entries'],
-        [health.executed, 'command executed', 'commands executed'],
-      ),
-    ],
-    latencyField('commit latency', health.commitLatency),
-    latencyField('write latency', health.writeLatency),
-    reads.length === 0 ? null : ['reads', reads.map(([mode, n]) => `${n} ${mode}`).join(', ')],
-    refusals(health),
-    snapshots.taken + snapshots.sentPieces + snapshots.installed === 0
-      ? null
-      : [
-          'snapshots',
-          some(
-            [snapshots.taken, 'taken', 'taken'],
-            [snapshots.sentPieces, 'piece sent', 'pieces sent'],
-            [snapshots.installed, 'installed', 'installed'],
-          ),
-        ],
-  ]
-  return fields.filter((field) => field !== null)
+  const withoutQuorum = quorumsLost === 0 ? '' : `, ${quorumsLost} without a quorum`
+  const fields = {
+    crashes: some([health.crashes, 'crash', 'crashes'], [health.restarts, 'restart']),
+    elections: some(
+      [timeouts, 'timeout'],
+      [preVotes, 'pre-vote'],
+      [elections, 'candidacy', 'candidacies'],
+      [won, 'won', 'won'],
+    ),
+    terms: some(
+      [health.termChanges, 'new term'],
+      [health.leaderChanges, 'change of leader', 'changes of leader'],
+    ),
+    'stepped down': stepDowns === 0 ? none : count(stepDowns, 'time') + withoutQuorum,
+    entries: some(
+      [health.appended, 'appended', 'appended'],
+      [health.truncated, 'removed', 'removed'],
+    ),
+    committed: some(
+      [health.committed, 'entry', 'entries'],
+      [health.executed, 'command executed', 'commands executed'],
+    ),
+    'commit latency': latencyText(health.commitLatency),
+    'write latency': latencyText(health.writeLatency),
+    reads: reads.map(([mode, n]) => `${n} ${mode}`).join(', ') || none,
+    refused: some([refusedAppends, 'AppendEntries', 'AppendEntries'], [refusedClients, 'client']),
+    snapshots: some(
+      [snapshots.taken, 'taken', 'taken'],
+      [snapshots.sentPieces, 'piece sent', 'pieces sent'],
+      [snapshots.installed, 'installed', 'installed'],
+    ),
+  }
+  return Object.entries(fields).filter(([name, text]) => text !== none || alwaysShown.has(name))
 }
 
 /** The number of messages by type, the most frequent first. */
@@ -122,18 +106,9 @@ export function messageRows(health: Health): readonly (readonly [string, number,
     .toSorted(([, a, b], [, c, d]) => c + d - (a + b))
 }
 
-function refusals({ refusedAppends, refusedClients }: Health): Field | null {
-  if (refusedAppends + refusedClients === 0) return null
-  return [
-    'refused',
-    some([refusedAppends, 'AppendEntries', 'AppendEntries'], [refusedClients, 'client']),
-  ]
-}
-
-function latencyField(name: string, latencies: Latencies): Field | null {
+function latencyText(latencies: Latencies): string {
   const [median, slow] = [quantile(latencies, 0.5), quantile(latencies, 0.99)]
-  if (median === null || slow === null) return null
-  return [name, `median ${ms(median)}, p99 ${ms(slow)}`]
+  return median === null || slow === null ? none : `median ${ms(median)}, p99 ${ms(slow)}`
 }
 
 function ms(micros: number): string {
@@ -144,5 +119,5 @@ function ms(micros: number): string {
 /** `2 crashes, 1 restart`, or `none` if all are 0. */
 function some(...parts: readonly (readonly [number, string, string?])[]): string {
   const said = parts.filter(([n]) => n > 0).map(([n, one, many]) => count(n, one, many))
-  return said.length === 0 ? 'none' : said.join(', ')
+  return said.length === 0 ? none : said.join(', ')
 }

@@ -20,7 +20,7 @@ export function LinkPanel({ a, b }: { readonly a: Peer; readonly b: Peer }) {
   const world = useSteadyWorld()
   if (world === null) return null
   const { links } = world
-  const cuts = [isCut(links, a, b), isCut(links, b, a)]
+  const cuts = Number(isCut(links, a, b)) + Number(isCut(links, b, a))
   /** The rules of one direction: whether it is cut, and the delay, loss and copies of its messages. */
   const direction = (from: Peer, to: Peer) => {
     const cutOrHeal = offerOf(linkActions.cutOrHealOneWay, { world, a: from, b: to })
@@ -40,7 +40,7 @@ export function LinkPanel({ a, b }: { readonly a: Peer; readonly b: Peer }) {
   return (
     <>
       <PanelHead title={`${peerName(a)} – ${peerName(b)}`}>
-        <span>{stateOf(cuts)}</span>
+        <span>{stateByCuts[cuts]}</span>
       </PanelHead>
       <div className={panel.actions}>
         <ActionButton offer={offerOf(linkActions.cutBothWays, { world, a, b })} perform={perform} />
@@ -66,10 +66,7 @@ function InFlightCount({ a, b }: { readonly a: Peer; readonly b: Peer }) {
   return <p className={panel.why}>{text}</p>
 }
 
-function stateOf([there, back]: readonly boolean[]): string {
-  if (there === true && back === true) return 'cut'
-  return there === true || back === true ? 'cut one way' : 'link'
-}
+const stateByCuts = ['link', 'cut one way', 'cut']
 
 function inFlight(world: World, a: Peer, b: Peer): string {
   const isOn = ({ from, to }: InFlight) => (from === a && to === b) || (from === b && to === a)

@@ -12,7 +12,6 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
-import type { Message } from '../../../core/server/messages'
 import { committedThrough } from '../../../core/world/committed'
 import { halvesOf, logOf, placedOf, standingOf } from '../../../core/world/queries'
 import { neededText } from '../../../core/world/quorum-texts'
@@ -242,17 +241,10 @@ function answerOf(world: World, id: ServerId, voter: ServerId, answer: boolean |
   if (isCut(world.links, id, voter) || isCut(world.links, voter, id))
     return 'no answer yet: the link is cut'
   for (const [, { message, from, to }] of entries(world.inFlight)) {
-    if (isAsking(message) && from === id && to === voter)
-      return 'no answer yet: the request is in flight'
-    if (isAnswering(message) && from === voter && to === id) return 'its answer is in flight'
+    const isRequest = ['RequestVote', 'PreVote'].includes(message.type)
+    if (isRequest && from === id && to === voter) return 'no answer yet: the request is in flight'
+    const isAnswer = ['RequestVoteResponse', 'PreVoteResponse'].includes(message.type)
+    if (isAnswer && from === voter && to === id) return 'its answer is in flight'
   }
   return 'no answer yet'
-}
-
-function isAsking({ type }: Message): boolean {
-  return type === 'RequestVote' || type === 'PreVote'
-}
-
-function isAnswering({ type }: Message): boolean {
-  return type === 'RequestVoteResponse' || type === 'PreVoteResponse'
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 
 import type { LineState, RuleBox, RuleLine } from '../../../core/explain/figure-2/rule-box'
+import { count } from '../../../core/explain/words'
 import { Icon } from '../../parts/Icon'
 import { Section } from '../../parts/Section'
 import styles from './WhySection.module.css'
@@ -23,8 +24,7 @@ export function WhySection({ boxes }: { readonly boxes: readonly RuleBox[] }) {
       {folded.length > 0 && (
         <details className={styles.more}>
           <summary className="kicker">
-            {folded.length} {folded.length === 1 ? 'box that decided' : 'boxes that decided'}{' '}
-            nothing
+            {count(folded.length, 'box', 'boxes')} that decided nothing
           </summary>
           {folded.map((box, i) => (
             <Box key={`${box.title} ${i}`} box={box} />

@@ -90,19 +90,15 @@ function faultText(slot: ServerSlot): string {
   return faults.filter(Boolean).join(', ') || 'none'
 }
 
+const sufferedWords = {
+  loseVote: 'lost its vote',
+  tearLast: 'tore its last record',
+  flipBit: 'had a bit flipped',
+  erase: 'was erased',
+}
+
 function sufferedText(fault: DiskFault): string {
-  switch (fault.type) {
-    case 'loseEntries':
-      return `lost ${count(fault.count, 'entry', 'entries')}`
-    case 'loseVote':
-      return 'lost its vote'
-    case 'tearLast':
-      return 'tore its last record'
-    case 'flipBit':
-      return 'had a bit flipped'
-    case 'erase':
-      return 'was erased'
-    case 'several':
-      return fault.faults.map(sufferedText).join(', ')
-  }
+  if (fault.type === 'several') return fault.faults.map(sufferedText).join(', ')
+  if (fault.type === 'loseEntries') return `lost ${count(fault.count, 'entry', 'entries')}`
+  return sufferedWords[fault.type]
 }

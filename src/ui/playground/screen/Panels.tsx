@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 
-import { peerName } from '../../../core/explain/words'
+import { capital, peerName } from '../../../core/explain/words'
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { panelOf } from '../../../playground/store/navigate'
@@ -129,18 +129,6 @@ function tabsOf(panel: DebugTab, selection: Selection | null, hasChaos: boolean)
 }
 
 function nameOf(selection: Selection): string {
-  switch (selection.type) {
-    case 'server':
-      return selection.server
-    case 'client':
-      return peerName(selection.client)
-    case 'link':
-      return 'Link'
-    case 'message':
-      return 'Message'
-    case 'entry':
-      return 'Entry'
-    case 'event':
-      return 'Event'
-  }
+  if (selection.type === 'server') return selection.server
+  return selection.type === 'client' ? peerName(selection.client) : capital(selection.type)
 }

@@ -1,11 +1,8 @@
 import { useEffect, useRef, type ComponentType } from 'react'
 
 import { get } from '../../../core/lib/persistent-map'
-import type { MessageId } from '../../../core/server/messages'
-import type { World } from '../../../core/world/world'
 import type { Selection } from '../../../playground/store/selection-store'
 import type { DebugTab } from '../../../route'
-import type { StageView } from '../../../runtime/recording/shared-run'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -62,22 +59,11 @@ export function usePanelSelection(): Selection | null {
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const view = useFrameStore(viewStore, (state) => state.stage)
   const card = useFrameStore(cardStore, (state) => state.id)
-  const hasPanel = useFrameStore(
-    clusterStore,
-    ({ world }) => world !== null && !hasOwnCard(selection, { world, view, card }),
-  )
+  const hasPanel = useFrameStore(clusterStore, ({ world }) => {
+    if (world === null) return false
+    if (selection?.type !== 'message' || view !== 'ring') return true
+    // A message in flight will have its card in the next frame.
+    return selection.id !== card && get(world.inFlight, selection.id) === undefined
+  })
   return hasPanel ? selection : null
-}
-
-interface Picture {
-  readonly world: World
-  readonly view: StageView
-  /** The message whose card is open. */
-  readonly card: MessageId | null
-}
-
-/** Whether the selection is a message that has its card on the ring, or will have it in the next frame. */
-function hasOwnCard(selection: Selection | null, { world, view, card }: Picture): boolean {
-  if (selection?.type !== 'message' || view !== 'ring') return false
-  return selection.id === card || get(world.inFlight, selection.id) !== undefined
 }

@@ -1,11 +1,9 @@
-import { useRef } from 'react'
-
-import { lookAtEvent, type Selection } from '../../../playground/store/selection-store'
+import { lookAtEvent } from '../../../playground/store/selection-store'
 import { rove } from '../../parts/roving'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './EventList.module.css'
-import { currentRow, isSelected, type EventRow } from './event-rows'
+import { isSelected, type EventRow } from './event-rows'
 
 export interface EventListProps {
   readonly rows: readonly EventRow[]
@@ -23,10 +21,10 @@ export function EventList(props: EventListProps) {
   const { rows, isOfOne, cursor = null, isOldestFirst = false, onChoose } = props
   const { viewStore } = useStores()
   const selection = useFrameStore(viewStore, (state) => state.selection)
-  const list = useRef<HTMLOListElement>(null)
-  const current = cursor === null ? undefined : currentRow(rows, cursor)
+  const chosen = selection?.type === 'event' ? selection.event : null
+  const current = cursor === null ? undefined : rows.find(({ event }) => event <= cursor)
   return (
-    <ol ref={list} className={styles.list} onKeyDown={(pressed) => rove(pressed, list.current)}>
+    <ol className={styles.list} onKeyDown={(pressed) => rove(pressed, pressed.currentTarget)}>
       {(isOldestFirst ? rows.toReversed() : rows).map((row) => {
         const { key, event, sentence, more } = row
         const { about, subject, text, section, isMilestone } = sentence
@@ -36,7 +34,7 @@ export function EventList(props: EventListProps) {
             aria-current={row === current ? 'step' : undefined}
             data-later={cursor !== null && event > cursor && row !== current}
             data-milestone={isMilestone}
-            data-selected={isChosen(event, selection) || (!isOfOne && isSelected(about, selection))}
+            data-selected={event === chosen || (!isOfOne && isSelected(about, selection))}
           >
             <button
               type="button"
@@ -66,8 +64,4 @@ export function EventList(props: EventListProps) {
       })}
     </ol>
   )
-}
-
-function isChosen(event: number, selection: Selection | null): boolean {
-  return selection?.type === 'event' && selection.event === event
 }

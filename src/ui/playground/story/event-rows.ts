@@ -42,11 +42,6 @@ export function eventRows(
   return rows
 }
 
-/** The first row of the latest event up to the cursor. The rows are newest first. */
-export function currentRow(rows: readonly EventRow[], cursor: number): EventRow | undefined {
-  return rows.find(({ event }) => event <= cursor)
-}
-
 /** Returns a filter for sentences about the selection. */
 export function isAbout(selection: Selection): (sentence: Sentence) => boolean {
   switch (selection.type) {

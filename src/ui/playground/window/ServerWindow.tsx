@@ -4,13 +4,13 @@ import { entries, type PersistentMap } from '../../../core/lib/persistent-map'
 import { lastIndex, type ServerId } from '../../../core/raft/index'
 import type { ClusterState, ClusterStore } from '../../../playground/store/cluster-store'
 import { currentTermOf, logOf } from '../../../core/world/queries'
-import type { ServerSlot, World } from '../../../core/world/world'
+import type { ServerSlot } from '../../../core/world/world'
 import { eventRows, isAbout } from '../story/event-rows'
 import { serverWhy } from '../inspector/server-words'
 import { LogGrid } from '../../picture/logs/world/LogGrid'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
-import { isDown, serverActions } from '../../actions/server-actions'
+import { isDown, serverActions, type ServerSubject } from '../../actions/server-actions'
 import { usePerform } from '../../actions/use-perform'
 import { Fields, Problem, TermChip } from '../../parts/Section'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
@@ -55,11 +55,6 @@ export function ServerWindow({ id }: { readonly id: ServerId }) {
   )
 }
 
-interface SlotProps {
-  readonly world: World
-  readonly slot: ServerSlot
-}
-
 function wordOf(slot: ServerSlot): string {
   return roleWord({ status: slot.status, role: drawnRole(slot) })
 }
@@ -75,7 +70,7 @@ function keepTitle(store: ClusterStore, id: ServerId): () => void {
   return store.subscribe(write)
 }
 
-function Head({ slot }: Pick<SlotProps, 'slot'>) {
+function Head({ slot }: { readonly slot: ServerSlot }) {
   return (
     <header className={styles.head}>
       <RoleGlyph role={drawnRole(slot)} size={64} />
@@ -86,7 +81,7 @@ function Head({ slot }: Pick<SlotProps, 'slot'>) {
   )
 }
 
-function Crashed({ world, slot }: SlotProps) {
+function Crashed({ world, slot }: ServerSubject) {
   const { perform, problem } = usePerform()
   return (
     <div className={styles.crashed}>
