@@ -19,7 +19,6 @@ import {
   resumeDraft,
   scenarioStore,
 } from '../../../playground/store/scenario-store'
-import { goToPlace } from '../../parts/editor/text-editor'
 import { PuzzleButtons } from '../lesson/Puzzle'
 import { StepButtons } from '../lesson/StepButtons'
 import { lessonText } from '../../playground/sharing/lesson-text'
@@ -90,11 +89,7 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
             ? 'The preview shows the step that you type in.'
             : `The text has ${count(errors.length, 'error')}. The preview waits.`}
         </p>
-        <Complaints
-          title="Errors in the text"
-          complaints={errors}
-          onGo={(line, column) => editor && goToPlace(editor, line, column)}
-        />
+        <Complaints title="Errors in the text" complaints={errors} editor={editor} />
         <ScenarioHelp />
       </div>
       <section className={styles.preview} aria-label="Preview">

@@ -19,24 +19,22 @@ import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { ConditionField } from './ConditionField'
+import type { RunUntil } from './StopWhen'
 import styles from './StopWhen.module.css'
 import { breakpointOf, firstDraft, type StopDraft } from './stop-draft'
 
 interface StopFormProps {
-  readonly isRunning: (breakpoint: Breakpoint) => boolean
-  readonly isBusy: boolean
+  readonly until: RunUntil
   readonly onAdd: (breakpoint: Breakpoint) => void
-  readonly onRun: (breakpoint: Breakpoint) => void
-  readonly onRunBack: (breakpoint: Breakpoint) => void
 }
 
 /** The form for a new breakpoint. The user adds it to the list, or runs on or back until it is hit once. */
-export function StopForm({ isRunning, isBusy, onAdd, onRun, onRunBack }: StopFormProps) {
+export function StopForm({ until, onAdd }: StopFormProps) {
   const [draft, setDraft] = useState(firstDraft)
   const [problem, setProblem] = useState<string | null>(null)
   const form = useRef<HTMLFormElement>(null)
   const made = breakpointOf(draft)
-  const isUnderWay = made.type === 'made' && isRunning(made.breakpoint)
+  const isUnderWay = made.type === 'made' && until.isRunningTo(made.breakpoint)
 
   function change(changed: Partial<StopDraft>): void {
     setDraft({ ...draft, ...changed })
@@ -81,16 +79,16 @@ export function StopForm({ isRunning, isBusy, onAdd, onRun, onRunBack }: StopFor
         <button
           type="button"
           className={controls.small}
-          disabled={isBusy}
-          onClick={() => withMade(onRunBack)}
+          disabled={until.isBusy}
+          onClick={() => withMade(until.runBack)}
         >
           {breakpointActions.runBack.label}
         </button>
         <button
           type="button"
           className={controls.small}
-          disabled={isBusy && !isUnderWay}
-          onClick={() => withMade(onRun)}
+          disabled={until.isBusy && !isUnderWay}
+          onClick={() => withMade(until.toggle)}
         >
           {breakpointActions.runOrStop.label({ runs: isUnderWay ? 'this' : null })}
         </button>

@@ -11,7 +11,7 @@ import { grouped } from '../../../core/explain/words'
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
-import { breakpointActions, type BreakpointSubject } from '../../actions/debugger-actions'
+import { breakpointActions } from '../../actions/debugger-actions'
 import { timeActions } from '../../actions/time-actions'
 import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
@@ -31,7 +31,6 @@ export function StopWhen() {
   const { cluster, debugStore } = useStores()
   // Read without waiting for the next frame, or a ticked box would flicker.
   const breakpoints = useStore(debugStore, (state) => state.breakpoints)
-  const isBusy = useFrameStore(debugStore, (state) => state.work !== null)
   const [isAdding, setAdding] = useState(false)
   const until = useRunUntil()
   /** Edits the current list of the store, which may be newer than what is drawn. */
@@ -43,7 +42,6 @@ export function StopWhen() {
     setAdding(false)
     opener.current?.focus()
   }
-  const isRunning = (breakpoint: Breakpoint) => until.running === breakpointCode(breakpoint)
   return (
     <section className={styles.stops} aria-labelledby="stop-when">
       <div className={styles.head}>
@@ -63,28 +61,20 @@ export function StopWhen() {
         </button>
       </div>
       <ul>
-        {breakpoints.map(({ id, breakpoint, isOn }) => (
+        {breakpoints.map((stop) => (
           <StopItem
-            key={id}
-            stop={{ id, breakpoint, isOn }}
-            runs={isRunning(breakpoint) ? 'this' : isBusy ? 'other' : null}
-            onSwitch={(on) => change((all) => switched(all, id, on))}
-            onRun={() => until.toggle(breakpoint)}
-            onRunBack={() => until.runBack(breakpoint)}
-            onRemove={() => change((all) => all.filter((other) => other.id !== id))}
+            key={stop.id}
+            stop={stop}
+            until={until}
+            onSwitch={(on) => change((all) => switched(all, stop.id, on))}
+            onRemove={() => change((all) => all.filter(({ id }) => id !== stop.id))}
           />
         ))}
       </ul>
       <StopProgress hasOwnStop={until.running === null} />
       {isAdding && (
         <Region name="The form">
-          <StopForm
-            isRunning={isRunning}
-            isBusy={isBusy}
-            onRun={until.toggle}
-            onRunBack={until.runBack}
-            onAdd={add}
-          />
+          <StopForm until={until} onAdd={add} />
         </Region>
       )}
       <Problem text={until.problem} />
@@ -94,19 +84,18 @@ export function StopWhen() {
 
 interface StopItemProps {
   readonly stop: SetBreakpoint
-  readonly runs: BreakpointSubject['runs']
+  readonly until: RunUntil
   readonly onSwitch: (isOn: boolean) => void
-  readonly onRun: () => void
-  readonly onRunBack: () => void
   readonly onRemove: () => void
 }
 
 /** One breakpoint of the list. The one for broken safety rules can be switched off, but not removed. */
-function StopItem({ stop, runs, onSwitch, onRun, onRunBack, onRemove }: StopItemProps) {
+function StopItem({ stop, until, onSwitch, onRemove }: StopItemProps) {
   const { breakpoint, isOn } = stop
   const words = breakpointText(breakpoint)
   const isCondition = breakpoint.type === 'predicate'
   const wrong = isCondition ? whyWrong(breakpoint.text) : null
+  const runs = until.isRunningTo(breakpoint) ? 'this' : until.isBusy ? 'other' : null
   const run = offerOf(breakpointActions.runOrStop, { breakpoint, runs })
   const runBack = offerOf(breakpointActions.runBack, { breakpoint, runs })
   return (
@@ -119,13 +108,13 @@ function StopItem({ stop, runs, onSwitch, onRun, onRunBack, onRemove }: StopItem
         className={controls.act}
         aria-label={runBack.searchLabel ?? undefined}
         offer={{ ...runBack, label: 'Run back' }}
-        perform={onRunBack}
+        perform={() => until.runBack(breakpoint)}
       />
       <ActionButton
         className={controls.act}
         aria-label={run.searchLabel ?? undefined}
         offer={run}
-        perform={onRun}
+        perform={() => until.toggle(breakpoint)}
       />
       {breakpoint.type === 'violation' ? (
         <span />
@@ -181,6 +170,9 @@ function StopProgress({ hasOwnStop }: StopProgressProps) {
 export interface RunUntil {
   /** The code of the breakpoint that the debugger is running to, or null. */
   readonly running: string | null
+  readonly isRunningTo: (breakpoint: Breakpoint) => boolean
+  /** Whether the debugger has any work. */
+  readonly isBusy: boolean
   readonly problem: string | null
   readonly toggle: (breakpoint: Breakpoint) => void
   readonly runBack: (breakpoint: Breakpoint) => void
@@ -190,15 +182,16 @@ export interface RunUntil {
 function useRunUntil(): RunUntil {
   const { perform, problem } = usePerform()
   const [running, setRunning] = useState<string | null>(null)
+  const isBusy = useFrameStore(useStores().debugStore, (state) => state.work !== null)
+  const isRunningTo = (breakpoint: Breakpoint) => running === breakpointCode(breakpoint)
   const runBack = (breakpoint: Breakpoint) =>
     perform(offerOf(breakpointActions.runBack, { breakpoint, runs: null }))
   function toggle(breakpoint: Breakpoint): void {
-    const code = breakpointCode(breakpoint)
-    const runs = running === code ? 'this' : null
+    const runs = isRunningTo(breakpoint) ? 'this' : null
     const offer = offerOf(breakpointActions.runOrStop, { breakpoint, runs })
     if (runs === 'this') return perform(offer)
     const run = async (page: Stores) => {
-      setRunning(code)
+      setRunning(breakpointCode(breakpoint))
       try {
         await offer.run?.(page)
       } finally {
@@ -207,5 +200,5 @@ function useRunUntil(): RunUntil {
     }
     perform({ ...offer, run })
   }
-  return { running, problem, runBack, toggle }
+  return { running, isRunningTo, isBusy, problem, runBack, toggle }
 }

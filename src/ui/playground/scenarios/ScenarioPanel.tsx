@@ -12,7 +12,6 @@ import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../route'
 import { scenarioRunStore, stopScenario } from '../../../playground/store/scenario-run-store'
 import { editScenario, openScenario, scenarioStore } from '../../../playground/store/scenario-store'
-import { goToPlace } from '../../parts/editor/text-editor'
 import controls from '../../parts/Controls.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -38,9 +37,6 @@ export function ScenarioPanel() {
   const mistakes = useMemo(() => [...errors, ...failures], [errors, failures])
   const state = stateWords(run, errors.length, name)
   useSpoken(state)
-  const go = (line: number, column: number) => {
-    if (editor !== null) goToPlace(editor, line, column)
-  }
 
   return (
     <div className={styles.scenario}>
@@ -64,9 +60,9 @@ export function ScenarioPanel() {
       <p id="scenario-state" className={styles.state} data-state={stateOf(run, errors.length)}>
         {state}
       </p>
-      <Complaints title="Errors in the text" complaints={errors} onGo={go} />
+      <Complaints title="Errors in the text" complaints={errors} editor={editor} />
       <Problem text={problem} />
-      <Complaints title="Failed expectations" complaints={failures} onGo={go} />
+      <Complaints title="Failed expectations" complaints={failures} editor={editor} />
       {run !== null && run.lines.length > 0 && <Transcript run={run} />}
       <ScenarioHelp />
     </div>

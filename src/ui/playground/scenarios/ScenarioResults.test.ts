@@ -17,7 +17,7 @@ it.each([
   [52, ['Wrong.', 'And 2 more.']],
 ])('%i mistakes end with %j', (length, end) => {
   const complaints = numbers(length).map((line) => ({ line, column: 1, sentence: 'Wrong.' }))
-  const texts = textsIn(createElement(Complaints, { title: 'Errors', complaints, onGo() {} }))
+  const texts = textsIn(createElement(Complaints, { title: 'Errors', complaints, editor: null }))
   expect(texts.slice(-2)).toEqual(end)
 })
 

@@ -1,6 +1,9 @@
+import type { EditorView } from '@codemirror/view'
+
 import { count } from '../../../core/explain/words'
 import type { ScenarioError } from '../../../runtime/scenario/language/reading'
 import type { SteppedState } from '../../../runtime/scenario/run/stepped-scenario'
+import { goToPlace } from '../../parts/editor/text-editor'
 import styles from './Scenario.module.css'
 
 /** The most lines of a transcript that are shown. */
@@ -11,18 +14,18 @@ const mostComplaints = 50
 export interface ComplaintsProps {
   readonly title: string
   readonly complaints: readonly ScenarioError[]
-  readonly onGo: (line: number, column: number) => void
+  readonly editor: EditorView | null
 }
 
 /** The mistakes by line. A click on one goes to its place in the text. */
-export function Complaints({ title, complaints, onGo }: ComplaintsProps) {
+export function Complaints({ title, complaints, editor }: ComplaintsProps) {
   if (complaints.length === 0) return null
   return (
     <section className={styles.complaints} aria-label={title}>
       <ul>
         {complaints.slice(0, mostComplaints).map(({ line, column, sentence }) => (
           <li key={`${line}:${column}`}>
-            <button type="button" onClick={() => onGo(line, column)}>
+            <button type="button" onClick={() => editor && goToPlace(editor, line, column)}>
               Line {line}
             </button>
             <span>{sentence}</span>

@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 
 import { addNotice } from '../../../playground/store/cluster-store'
 import { useStores, type Stores } from '../../parts/stores'
@@ -17,21 +17,18 @@ type FileOpener = (file: File, stores: Stores, onProgress: (done: number) => voi
 export function useOpenRun(openFile: FileOpener): Opening {
   const stores = useStores()
   const [opening, setOpening] = useState<Opening['opening']>(null)
-  const open = useCallback(
-    async (file: File) => {
-      const onProgress = (done: number) => setOpening({ name: file.name, done })
-      onProgress(0)
-      try {
-        await openFile(file, stores, onProgress)
-        return true
-      } catch (error) {
-        addNotice(stores.clusterStore, problemText(error))
-        return false
-      } finally {
-        setOpening(null)
-      }
-    },
-    [openFile, stores],
-  )
+  async function open(file: File): Promise<boolean> {
+    const onProgress = (done: number) => setOpening({ name: file.name, done })
+    onProgress(0)
+    try {
+      await openFile(file, stores, onProgress)
+      return true
+    } catch (error) {
+      addNotice(stores.clusterStore, problemText(error))
+      return false
+    } finally {
+      setOpening(null)
+    }
+  }
   return { opening, open }
 }
