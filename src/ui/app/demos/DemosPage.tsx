@@ -10,6 +10,7 @@ import { Card, ListPage } from '../../course/pages/CourseList'
 import listStyles from '../../course/pages/CourseList.module.css'
 import { MomentPicture } from '../../course/pages/MomentPicture'
 import { useStores } from '../../parts/stores'
+import { useAsync } from '../../parts/use-async'
 import { useRequest } from '../../parts/use-request'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'
 import styles from './DemosPage.module.css'
@@ -42,16 +43,16 @@ export function DemosPage() {
 function DemoCard({ demo }: { readonly demo: Demo }) {
   const { run } = useRequest('notice')
   const [isEmbedding, setEmbedding] = useState(false)
-  const { world, steps } = usePreview(demo)
+  const preview = useAsync([demo], () => previewOf(demo))
   const link = demoLink(demo.name)
   return (
     <Card
       href={link}
       mark={link}
-      note={steps === null ? 'Demo' : `${steps} steps`}
+      note={preview === undefined ? 'Demo' : `${preview.steps} steps`}
       title={demo.title}
       about={demo.question}
-      picture={<MomentPicture world={world} />}
+      picture={<MomentPicture world={preview?.world ?? null} />}
     >
       <div className={styles.ways} role="group" aria-label={demo.title}>
         <a href={lessonLink(demo.lesson)}>Lesson</a>
@@ -74,19 +75,9 @@ function DemoCard({ demo }: { readonly demo: Demo }) {
   )
 }
 
-interface Preview {
-  readonly world: World | null
-  readonly steps: number | null
-}
-
 /** The middle of a demo, which doesn't give its answer away, and its length. */
-function usePreview(demo: Demo): Preview {
-  const [preview, setPreview] = useState<Preview>({ world: null, steps: null })
-  useEffect(() => {
-    void recordDemo(demo).then(({ substeps, worldAt }) => {
-      const middle = substeps[Math.floor((substeps.length - 1) / 2)]
-      return setPreview({ world: worldAt(middle?.event ?? 0), steps: substeps.length })
-    })
-  }, [demo])
-  return preview
+async function previewOf(demo: Demo): Promise<{ readonly world: World; readonly steps: number }> {
+  const { substeps, worldAt } = await recordDemo(demo)
+  const middle = substeps[Math.floor((substeps.length - 1) / 2)]
+  return { world: worldAt(middle?.event ?? 0), steps: substeps.length }
 }

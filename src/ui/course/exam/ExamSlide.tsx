@@ -34,9 +34,9 @@ export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamS
   const { name, lesson, question } = asked
   const { viewStore } = useStores()
   const isPresenting = useIsPresenting()
-  const { picture, problem } = useFirstPicture(lesson)
+  const first = useFirstPicture(lesson)
   const text = lesson.steps[0]?.say.text ?? ''
-  const still = picture?.stores ?? null
+  const still = typeof first === 'object' ? first.stores : null
   const next = () => goTo(number + 1)
   return (
     <main className={slideStyles.page}>
@@ -52,7 +52,7 @@ export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamS
               {text}
             </StepText>
             <StepCode step={lesson.steps[0]} />
-            <Problem text={problem} />
+            <Problem text={typeof first === 'string' ? first : null} />
           </>
         }
         task={
@@ -87,19 +87,11 @@ export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamS
   )
 }
 
-interface FirstPicture {
-  readonly picture: RehearsedStep | null
-  readonly problem: string | null
-}
-
-function useFirstPicture(lesson: Lesson): FirstPicture {
+/** Undefined until the picture is made. A text says why it can't be. */
+function useFirstPicture(lesson: Lesson): RehearsedStep | string | undefined {
   const { viewStore } = useStores()
-  const loaded = useAsync<FirstPicture>([viewStore, lesson], () => {
+  return useAsync([viewStore, lesson], () => {
     select(viewStore, null)
-    return rehearse(lesson)(0).then(
-      (picture) => ({ picture, problem: null }),
-      (error: unknown) => ({ picture: null, problem: problemText(error) }),
-    )
+    return rehearse(lesson)(0).catch(problemText)
   })
-  return loaded ?? { picture: null, problem: null }
 }

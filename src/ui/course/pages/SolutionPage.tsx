@@ -8,6 +8,7 @@ import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import type { World } from '../../../core/world/world'
 import { Icon } from '../../parts/Icon'
 import { StoresContext, openStores, type Stores } from '../../parts/stores'
+import { useAsync } from '../../parts/use-async'
 import { SlidePicture } from '../../picture/slide/SlidePicture'
 import type { PictureSpec } from '../../parts/picture-context'
 import { overwritesIn } from '../../picture/logs/world/log-changes'
@@ -18,18 +19,13 @@ import styles from './SolutionPage.module.css'
 
 /** Replays and judges the link of a solution. It uses neither the page's servers nor its progress. */
 export function SolutionPage({ link }: { readonly link: string }) {
-  const [verdict, setVerdict] = useState<SolutionVerdict | null>(null)
-  useEffect(() => {
-    judgeSolution(link).then(setVerdict, (error: unknown) =>
-      setVerdict({ type: 'unreadable', why: reasonOf(error) }),
-    )
-  }, [link])
+  const verdict = useAsync<SolutionVerdict>([link], () =>
+    judgeSolution(link).catch((error: unknown) => ({ type: 'unreadable', why: reasonOf(error) })),
+  )
   if (verdict?.type === 'replayed') return <Replayed verdict={verdict} />
   return (
-    <ReadingPage
-      title={verdict === null ? 'Checking the solution…' : 'This solution can’t be checked'}
-    >
-      {verdict !== null && <p role="alert">{verdict.why}</p>}
+    <ReadingPage title={verdict ? 'This solution can’t be checked' : 'Checking the solution…'}>
+      {verdict && <p role="alert">{verdict.why}</p>}
     </ReadingPage>
   )
 }
