@@ -4,7 +4,7 @@ import { builtAnswer } from '../../../course/lesson/answers'
 import { answerTo, examQuestions, type ExamQuestion } from '../../../course/lesson/exam'
 import type { Answer } from '../../../course/lesson/lesson'
 import { stubStorage } from '../../../runtime/storage/testing/fake-storage'
-import { openResponses, ownSeed, type StoredResponses } from './stored-responses'
+import { openResponses, ownSeed } from './stored-responses'
 
 const exam = examQuestions(1)
 const [chosen = expect.fail(), built = expect.fail()] = exam
@@ -15,7 +15,7 @@ function answer({ question }: ExamQuestion, isRight: boolean): Answer {
 }
 
 /** Whether the stored answer is right; null while the question is open. */
-function result(tab: StoredResponses, asked: ExamQuestion): boolean | null {
+function result(tab: ReturnType<typeof openResponses>, asked: ExamQuestion): boolean | null {
   return answerTo(asked, tab.read())?.isRight ?? null
 }
 

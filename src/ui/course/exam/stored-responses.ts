@@ -10,33 +10,26 @@ import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 
 /** The answers to one test. They survive a reload, and all tabs share them. */
-export interface StoredResponses {
-  read(): Responses
-  /** Only the first answer counts, also if another tab has given it. */
-  respond(asked: ExamQuestion, answer: Answer): void
-  clear(): void
-  /** Calls the listener when another tab has answered or cleared a test. Returns a function that unsubscribes. */
-  subscribe(listener: () => void): () => void
-}
-
-export function openResponses(seed: ExamSeed): StoredResponses {
+export function openResponses(seed: ExamSeed) {
   const ids = openStored(storageKeys.examAnswers)
   const words = openStored(storageKeys.examWords)
   const name = String(seed)
   const read = (): Responses => ({ ...words.read(name), ...ids.read(name) })
   return {
     read,
-    respond(asked, answer) {
+    /** Only the first answer counts, also if another tab has given it. */
+    respond(asked: ExamQuestion, answer: Answer): void {
       if (answerTo(asked, read()) !== null) return
       ids.write(name, { [asked.name]: answerIds(asked, answer) })
       openStored(storageKeys.examSeed).write('last', seed)
     },
-    clear() {
+    clear(): void {
       ids.remove(name)
       words.remove(name)
       openStored(storageKeys.examSeed).write('last', seed)
     },
-    subscribe(listener) {
+    /** Calls the listener when another tab has answered or cleared a test. Returns a function that unsubscribes. */
+    subscribe(listener: () => void): () => void {
       const subscriptions = [ids.subscribe(listener), words.subscribe(listener)]
       return () => subscriptions.forEach((unsubscribe) => unsubscribe())
     },

@@ -20,15 +20,9 @@ export interface Samples {
   readonly isPreview?: true
 }
 
-export interface FateSampler {
-  /** Samples the shown branch, and the shown moment unless time runs. Known moments are not run again. */
-  sample(onPreview: (preview: Samples) => void): Promise<Samples>
-  /** Adds the future with this seed as a branch, and shows its end. */
-  openLoss(branch: string, event: number, seed: number): Promise<void>
-  close(): void
-}
+export type FateSampler = ReturnType<typeof openFateSampler>
 
-export function openFateSampler(cluster: Debugger, tracked: TrackedEntry): FateSampler {
+export function openFateSampler(cluster: Debugger, tracked: TrackedEntry) {
   const { entry, createdAt, hash } = tracked
   const threads = openFateThreads()
   const tallyCache = new Map<string, Promise<Tally | null>>()
@@ -48,7 +42,8 @@ export function openFateSampler(cluster: Debugger, tracked: TrackedEntry): FateS
   }
 
   return {
-    async sample(onPreview) {
+    /** Samples the shown branch, and the shown moment unless time runs. Known moments are not run again. */
+    async sample(onPreview: (preview: Samples) => void): Promise<Samples> {
       const state = cluster.state()
       const { id: branch, earliest, length } = shownBranch(state)
       const worldAt = (event: number) => cluster.worldAt(event, branch)
@@ -71,7 +66,8 @@ export function openFateSampler(cluster: Debugger, tracked: TrackedEntry): FateS
       ])
       return { branch, samples }
     },
-    async openLoss(branch, event, seed) {
+    /** Adds the future with this seed as a branch, and shows its end. */
+    async openLoss(branch: string, event: number, seed: number): Promise<void> {
       const key = `${branch} ${event}`
       let opened = openedLosses.get(key)
       if (opened === undefined) {
