@@ -17,8 +17,11 @@ import { ClusterButton } from './ClusterButton'
 export function SettingsSection() {
   const { clusterStore } = useStores()
   const { perform, problem } = usePerform()
-  const rules = useFrameStore(clusterStore, ({ world }) => world?.rules ?? allRules)
-  const off = Object.values(rules).filter((isOn) => !isOn).length
+  const off = useFrameStore(
+    clusterStore,
+    ({ world }) =>
+      Object.keys(allRules).length - Object.values(world?.rules ?? allRules).filter(Boolean).length,
+  )
   const isOn = useFrameStore(clusterStore, ({ world }) => world !== null && isProduction(world))
   const toggle = useWorldOffer((subject) => offerOf(clusterActions.production, subject))
   if (toggle === null) return null
