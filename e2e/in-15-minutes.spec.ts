@@ -61,6 +61,25 @@ for (const viewport of [
       await learn.next.click()
       await learn.expectStep(story.say(step + 1))
     })
+
+    test('“Try it” also runs the servers of a step that Back has reached', async ({
+      raft,
+      learn,
+      view,
+    }) => {
+      const step = story.position('partition')
+      await raft.visit('./?speed=1#/learn/in-15-minutes/partition')
+      await learn.expectStep(story.say(step))
+      await learn.next.click()
+      await learn.expectStep(story.say(step + 1))
+      await view.button('Back').click()
+      await learn.expectStep(story.say(step))
+      await view.button('Try it').click()
+      await expect(view.button('Back to the lesson')).toBeVisible()
+      await expect(view.button('Pause')).toBeVisible()
+      await view.button('Back to the lesson').click()
+      await learn.expectStep(story.say(step))
+    })
   })
 
 for (const viewport of [

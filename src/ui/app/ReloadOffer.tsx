@@ -1,5 +1,6 @@
 import { grouped } from '../../core/explain/words'
 import { beforeReload } from '../../playground/debug/branches/branch-names'
+import type { LeftRun } from '../../playground/sharing/before-reload'
 import { continueRun } from '../../playground/sharing/continue-run'
 import { addNotice } from '../../playground/store/cluster-store'
 import { shownBranch } from '../../playground/store/debug-store'
@@ -11,6 +12,13 @@ import { useRequest } from '../parts/use-request'
 import styles from './Notices.module.css'
 
 const dismiss = () => reloadStore.setState({ offer: null })
+
+function reloadWords({ id, name }: LeftRun, recording: string | null): string {
+  if (recording !== null && id.startsWith(recording))
+    return 'This is a recording from before the reload. Its servers don’t run.'
+  if (name !== beforeReload) return 'The reload ended the branch that you were in.'
+  return 'The reload restarted all servers from their disks, and removed any partition or network fault.'
+}
 
 /** After a reload, offers to continue the run that was on the screen before it. */
 export function ReloadOffer() {
@@ -36,11 +44,7 @@ export function ReloadOffer() {
   }
   return (
     <div className={styles.notice}>
-      <p>
-        {recording !== null && offer.id.startsWith(recording)
-          ? 'This is a recording from before the reload. Its servers don’t run.'
-          : 'The reload restarted all servers from their disks, and removed any partition or network fault.'}
-      </p>
+      <p>{reloadWords(offer, recording)}</p>
       <button type="button" className="btn ink" onClick={onContinue}>
         Continue where I was
       </button>

@@ -185,11 +185,12 @@ describe('the offer after a reload', () => {
     await cluster.fork()
     expect(cluster.state().shown).not.toBe(cluster.state().own)
     await drawn()
-    await seesTexts('p', [restarted])
+    await seesTexts('p', ['The reload ended the branch that you were in.'])
   })
 
   it('can be dismissed', async () => {
-    reloadStore.setState({ offer: { id: 'old', name: 'old', length: 9, at: 0, text: '' } })
+    const offer = { id: 'old', name: 'before reload', length: 9, at: 0, text: '' }
+    reloadStore.setState({ offer })
     const app = await open('#/sandbox')
     await sees(restarted)
     await app.press('Dismiss the offer to continue')

@@ -121,8 +121,10 @@ export function followerTimesOut(substep: Substep): RuleBox | null {
 }
 
 /** Why the election timer fired. */
-export function elapsed({ before: { role }, input }: Substep): string {
-  if (input.type === 'timeout') return 'the timer is fired by hand'
+export function elapsed({ before: { role }, input, now }: Substep): string {
+  // While time is paused, a timer that is due arrives as a timeout too.
+  const isDue = role.type !== 'leader' && now >= role.electionDeadline
+  if (input.type === 'timeout' && !isDue) return 'the timer is fired by hand'
   return role.type === 'leader' ? 'the timer ran out' : `${ms(role.electionTimeout)} are over`
 }
 

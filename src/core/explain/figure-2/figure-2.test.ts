@@ -261,6 +261,11 @@ describe('a timer', () => {
       'State 1 done: currentTerm = 2, votedFor = S1: write 2 is out, 2 messages wait for it',
     ])
   })
+
+  it('is not fired by hand if its time is over, as when Next reaches it', () => {
+    const [line] = linesOf(follower([1], 1), { type: 'timeout', timer: 'election' }, 300)
+    expect(line).toMatch(/^Followers 2 true\*: \d+(\.\d)? ms are over; it knows no leader$/)
+  })
 })
 
 describe('what changed', () => {

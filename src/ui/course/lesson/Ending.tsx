@@ -129,8 +129,8 @@ export function TryItButton({
   readonly player: LessonPlayer
   readonly label: string
 }) {
-  const { clusterStore, viewStore } = useStores()
-  const { send: ask } = useRequest('notice')
+  const { cluster, clusterStore, viewStore } = useStores()
+  const { run } = useRequest('notice')
   const { phase } = usePlayerState(player)
   function tryIt(): void {
     const { world } = clusterStore.getState()
@@ -139,7 +139,11 @@ export function TryItButton({
     setPresenting(viewStore, false)
     viewStore.setState({ selection: null })
     addNotice(clusterStore, `Your turn, with the lesson’s servers. ${taskIn(world)}`, 'info')
-    ask({ type: 'play' })
+    run(async () => {
+      // After Back, the step is a past moment of the lesson's run.
+      if (cluster.state().moment !== null) await cluster.fork()
+      await cluster.request({ type: 'play' })
+    })
   }
   return (
     <button type="button" className="btn" disabled={phase !== 'ready'} onClick={tryIt}>
