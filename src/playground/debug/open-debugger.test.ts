@@ -10,6 +10,7 @@ import { newWorld } from '../../core/world/new-world'
 import type { Request } from '../../core/world/request'
 import { plainHeader } from '../../core/world/testing/header'
 import type { World } from '../../core/world/world'
+import { handedOn } from '../testing/handed-on'
 import type { Debugger } from './debugger'
 import { openDebugger } from './open-debugger'
 
@@ -127,6 +128,14 @@ describe('an event that is taken as the present', () => {
     expect(hashText(worldHash(folded))).toBe(end)
     await debug.goTo(15)
     expect(hashes()).toBe(before)
+  })
+
+  it('does not pass the branch’s former id on to a run that is opened', async () => {
+    const former = debug.state().live
+    await debug.pauseAt(20)
+    await debug.request(crash)
+    const { branch } = await debug.open(handedOn(await debug.recording(Infinity), 0))
+    expect([former, debug.state().live]).not.toContain(branch)
   })
 
   it('is continued by a step', async () => {

@@ -86,9 +86,10 @@ async function add(
   for (const violation of fold.violations()) tree.violate(id, violation)
 }
 
-/** A run of this page may come back by a link, so its id may be taken. */
+/** A run of this page may come back by a link, so its id may be taken, also by a branch before it was rewound. */
 function freeId(tree: BranchTree, run: string): string {
+  const taken = new Set(tree.branches().flatMap(({ id, formerIds = [] }) => [id, ...formerIds]))
   let id = run
-  for (let i = 2; tree.has(id); i++) id = `${run}.${i}`
+  for (let i = 2; taken.has(id); i++) id = `${run}.${i}`
   return id
 }
