@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { createRoot } from 'react-dom/client'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { page, userEvent } from 'vitest/browser'
 
 import { patiently } from '../../../core/lib/testing/patiently'
@@ -199,6 +199,9 @@ describe('the layout of the screen', () => {
   )
 
   it('shows all five logs on a phone on its side, also in Present', async () => {
+    // The full screen would be larger than the phone's, for the next test too.
+    const fullScreen = vi.spyOn(Element.prototype, 'requestFullscreen').mockResolvedValue()
+    onTestFinished(() => fullScreen.mockRestore())
     const { viewStore } = await open('sandbox', 844, 390)
     await patiently(() => expect(wholeInView(logRows)).toBe(5))
     setPresenting(viewStore, true)
