@@ -95,12 +95,14 @@ test.describe('with time paused', () => {
 
 test('a broken invariant fails the test after the undo has forked the run', async ({ cluster }) => {
   await cluster.put('x', '0')
-  // Otherwise a follower's disk may by chance be faster than the leader's, and nothing breaks.
+  // The leader stays, and no other is elected. So it is the put that breaks the invariant, whatever the timing.
   await cluster.setOptions({ checkQuorum: false })
-  const alone = await cluster.isolate('leader')
+  await cluster.partition(['S1'], ['S2'], ['S3'])
+  const { servers } = await cluster.state()
+  const leader = servers.find(({ role }) => role === 'leader')?.id
   {
     await using _ = await cluster.without('majorityCommits')
-    await cluster.put('x', '1', alone.server).catch(() => {})
+    await cluster.put('x', '1', leader).catch(() => {})
     await cluster.until(({ violations, mode }) => violations.length > 0 && mode === 'review')
   }
   await expectFinalFailure(cluster, ' is broken: ')
