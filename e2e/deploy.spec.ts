@@ -12,6 +12,11 @@ import { Workshop } from './pages/workshop'
 
 test.use({ serviceWorkers: 'allow' })
 
+// By default a page lists only 250 of the files that it has loaded, and `untilActive` reads that list.
+test.beforeEach(({ context }) =>
+  context.addInitScript(() => performance.setResourceTimingBufferSize(2000)),
+)
+
 test('a tab left open loads every part after several deploys, and its copy is deleted once it is closed', async ({
   page,
   context,
