@@ -77,7 +77,8 @@ for (const viewport of [
       await view.button('Try it').click()
       await expect(view.button('Back to the lesson')).toBeVisible()
       await expect(view.button('Pause')).toBeVisible()
-      await view.button('Back to the lesson').click()
+      // On a phone it is where “Try it” was, so a quick click would count as the second of a double click.
+      await view.button('Back to the lesson').press('Enter')
       await learn.expectStep(story.say(step))
     })
   })
