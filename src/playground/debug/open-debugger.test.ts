@@ -344,6 +344,18 @@ describe('stopping', () => {
     expect(debug.state().branches[0]?.length).toBe(length)
     expect(debug.state().stop?.event).toBe(stop?.event)
   })
+
+  it('runs back to the hit before the one that is shown, although events follow that', async () => {
+    const breakpoint = { type: 'role', server: null, role: 'candidate' } as const
+    await debug.request(timeout)
+    const first = shown().count
+    debug.setBreakpoints([{ id: 1, breakpoint, isOn: true }])
+    await debug.request({ ...timeout, server: serverId('S2') })
+    await patiently(() => expect(debug.state().stop?.event).toBeLessThan(shown().count))
+    await debug.runBackUntil(breakpoint)
+    expect(debug.state().stop?.sentence).toMatch(/^S1 /u)
+    expect(shown().count).toBeLessThanOrEqual(first)
+  })
 })
 
 /** Whether moving event by event stops here. */

@@ -20,7 +20,10 @@ export async function runBackUntil(
   await travel.ensurePaused()
   const { tree } = context
   const { id, earliest, violations } = tree.branch(context.state().shown)
-  const shown = context.shownWorld().count
+  const { moment, stop: current } = context.state()
+  // A step that hits a breakpoint is finished, so the present that stands for the hit may be a few events after it.
+  const isAtHit = moment === null && current?.interruptsPlay === false
+  const shown = isAtHit ? current.event : context.shownWorld().count
   function brokenAt(event: number): string | null {
     const violation = violations.find((each) => each.event === event)
     return violation === undefined ? null : `${shownName(violation)} is violated`
