@@ -9,7 +9,7 @@ import { markMistake } from '../../../playground/debug/why/mark-mistake'
 import type { Symptom } from '../../../playground/debug/why/mistake'
 import type { Branch } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
-import type { Selection } from '../../../playground/store/selection-store'
+import { lookAtEvent, type Selection } from '../../../playground/store/selection-store'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { mistakeActions } from '../../actions/event-actions'
@@ -48,11 +48,11 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
     },
     restMs,
   )
-  const violation = useFrameStore(debugStore, (state) =>
-    shownBranch(state).violations.find((each) => each.event === event),
+  const violations = useFrameStore(debugStore, (state) => shownBranch(state).violations).filter(
+    (each) => each.event === event,
   )
   const wrong = useWrongAnswers().find((each) => each.event === event)
-  const symptom: Symptom | null = violation ?? wrong ?? null
+  const symptom: Symptom | null = violations[0] ?? wrong ?? null
   const links = useReadInBranch(event === null ? null : `${event} ${symptom !== null}`, () =>
     symptom === null
       ? chainOf(cluster, shownBranch(cluster.state()), event ?? 0, null)
@@ -65,9 +65,9 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
     <Section title="Causes" note="the latest first">
       {symptom !== null && (
         <p ref={isRevealed ? revealSymptom : null} className={styles.symptom} tabIndex={-1}>
-          {violation
-            ? `${shownName(violation)}: ${withoutRunIds(violation.detail)}`
-            : wrong?.sentence}
+          {violations
+            .map((each) => `${shownName(each)}: ${withoutRunIds(each.detail)}`)
+            .join('\n') || wrong?.sentence}
         </p>
       )}
       {links === undefined && <p>Looking for the mistake…</p>}
@@ -83,7 +83,26 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
           ))}
         </ol>
       )}
+      {event !== null && symptom !== null && <NextViolation after={event} />}
     </Section>
+  )
+}
+
+/** The header counts all broken rules, but leads only to the first. This leads on to the next. */
+function NextViolation({ after }: { readonly after: number }) {
+  const { cluster, debugStore, viewStore } = useStores()
+  const { run } = useRequest('notice')
+  const next = useFrameStore(debugStore, (state) => {
+    const { violations } = shownBranch(state)
+    const known = violations.filter(({ event }) => event <= after).map(shownName)
+    return violations.find((each) => !known.includes(shownName(each)))
+  })
+  if (next === undefined) return null
+  const show = () => cluster.goTo(next.event).then(() => lookAtEvent(viewStore, next.event))
+  return (
+    <button type="button" className="btn" onClick={() => run(show)}>
+      Broken later: {shownName(next)}
+    </button>
   )
 }
 

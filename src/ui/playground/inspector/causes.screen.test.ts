@@ -34,6 +34,16 @@ it('one click on the verdict leads to the mistake, and a replay with its rule is
   expect(shownBranch(cluster.state()).violations).toEqual([])
 })
 
+it('the causes of one broken rule lead on to the next broken rule', async () => {
+  const scenario = ruleScenarios('oneVotePerTerm').off
+  const { user, press } = await openApp('#/sandbox', { scenario })
+  await user.click(await one('[data-testid=verdict-invariants] button'))
+  await sees('Terms and Votes: ')
+  await press('Broken later: Election Safety')
+  await sees('Election Safety: ')
+  await becomes(() => textsOf('[data-testid=verdict-invariants]'), ['2 safety rules broken'])
+})
+
 it('the story and the timeline mark the mistake by themselves', async () => {
   const { user } = await openApp('#/sandbox', { scenario: ruleScenarios('commitOnlyOwnTerm').off })
   const row = await one('[aria-label=Story] > li[data-mistake=true] button')
