@@ -44,6 +44,23 @@ test('a demo keeps its step through a reload and the browser’s Back', async ({
   await expect(view.button('Present')).toBeVisible()
 })
 
+test('the way back from a “what if” survives reloads', async ({ raft, view }) => {
+  await raft.visit('./#/demo/split-vote')
+  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
+  await view.press('PageDown')
+  await view.actOn('S3', 'Crash')
+  for (let reloads = 0; reloads < 2; reloads++) {
+    await expect(view.button('Back to the demo')).toBeVisible()
+    await expect(view.server('S3')).toHaveAttribute('data-role', 'down')
+    await raft.page.reload()
+    await view.button('Continue where I was').click()
+    await expect(view.button('Continue where I was')).toBeHidden()
+  }
+  await view.button('Back to the demo').click()
+  await expect(view.sentence).toHaveText('S1 and S3 ask the other servers for their votes.')
+  await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
+})
+
 test('a demo leads to its lesson, and an unknown one says so', async ({ raft, view, learn }) => {
   await raft.visit('./#/demo/write')
   await view.pageLink('Go deeper in the lesson').click()

@@ -83,6 +83,17 @@ for (const viewport of [
     })
   })
 
+test('the way back to the lesson survives a reload', async ({ raft, learn, view }) => {
+  await raft.visit('./?speed=1#/learn/in-15-minutes/catch-up')
+  await view.button('Try it').click()
+  await view.command('put x 7')
+  await expect(view.commandResult).toContainText('committed')
+  await raft.page.reload()
+  await view.button('Continue where I was').click()
+  await view.button('Back to the lesson').click()
+  await learn.expectStep(story.say(story.position('catch-up')))
+})
+
 for (const viewport of [
   { width: 390, height: 844 },
   { width: 844, height: 390 },

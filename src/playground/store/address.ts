@@ -2,7 +2,7 @@ import * as v from 'valibot'
 
 import type { Request } from '../../core/world/request'
 import { addNotice, type ClusterStore } from './cluster-store'
-import { withPage } from './navigate'
+import { hasLesson, withPage } from './navigate'
 import { formatRoute, isRouteLike, modeOf, parseRoute, type Page } from '../../route'
 import type { DialogName, ViewState, ViewStore } from './selection-store'
 
@@ -41,6 +41,9 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
       ...(page !== null && !isSame && arrive(left, page)),
       dialog: isFirst ? null : saved.dialog,
     })
+    const learn = isFirst ? parseRoute(saved.leftLesson) : null
+    if (learn?.page === 'lesson')
+      view.setState(({ lastPages }) => ({ lastPages: { ...lastPages, learn } }))
     written = view.getState()
     // A link to a lesson finds its answers by the entry's place.
     if (!isFrame && page?.page !== 'link') save(written, location.hash)
@@ -62,7 +65,10 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
   function save(state: ViewState, fragment: string): void {
     const { route, dialog } = state
     const { solved = [], moves = [] } = route.page === 'lesson' ? route : {}
-    const entry = { place: addressWithoutStep(route), solved, moves, dialog, isDialogEntry }
+    const hasLeftLesson = hasLesson(state) && modeOf(route) !== 'learn'
+    const leftLesson = hasLeftLesson ? formatRoute(state.lastPages.learn) : ''
+    const place = addressWithoutStep(route)
+    const entry = { place, solved, moves, dialog, isDialogEntry, leftLesson }
     saveInEntry(entry, addressOf(fragment, state))
   }
 
@@ -132,6 +138,10 @@ const entrySchema = v.object({
   outdatedMoves: v.fallback(v.string(), ''),
   dialog: v.fallback(v.nullable(v.custom<DialogName>((name) => typeof name === 'string')), null),
   isDialogEntry: v.fallback(v.boolean(), false),
+  /** The address of the lesson whose servers the learner has taken to this page. */
+  leftLesson: v.fallback(v.string(), ''),
+  /** Where the user has taken over, if the shown branch continues a demo. */
+  takeover: v.fallback(v.nullable(v.object({ branch: v.string(), event: v.number() })), null),
   /** The address of the test that has led to a run. */
   exam: v.fallback(v.string(), ''),
   /** How a trace is viewed. Its page validates this. */

@@ -1,5 +1,6 @@
 import { lineOf } from '../debug/branches/branch-relations'
-import type { Branch, DebugState, Debugger } from '../debug/debugger'
+import type { Branch, DebugState, Debugger, Point } from '../debug/debugger'
+import { rememberTakeover, shownDemo } from '../demos/shown-demo'
 import { firstEventOf } from '../../runtime/recording/shared-run'
 import { reasonOf } from '../../core/lib/reason-of'
 import { saveInEntry, savedInEntry } from './address'
@@ -25,7 +26,8 @@ export async function keepOpenBranch(
   flush: () => Promise<void>,
   isRestored = true,
 ): Promise<void> {
-  const before = savedInEntry().branch
+  const { branch: before, takeover } = savedInEntry()
+  if (before !== null && takeover !== null) rememberTakeover(before.id, takeover)
   const isLesson = () => modeOf(view.getState().route) === 'learn'
   const seen = new Set<string>()
   let latest = ''
@@ -49,7 +51,8 @@ export async function keepOpenBranch(
       save(cluster.state())
   })
 
-  function save({ shown, own, moment, branches }: DebugState): void {
+  function save(state: DebugState): void {
+    const { shown, own, moment, branches } = state
     // The entry of a link that is being opened has no run yet.
     if (view.getState().route.page === 'link') return void seen.add(shown)
     const branch = shown === own || isLesson() ? null : { id: shown, event: moment?.event ?? null }
@@ -63,15 +66,22 @@ export async function keepOpenBranch(
     if (now === latest) return
     latest = now
     clearTimeout(timer)
+    const entry = { branch, takeover: takeoverIn(state) }
     const saved = savedInEntry().branch
     if (saved?.id !== branch?.id || (saved?.event === null) !== (branch?.event === null))
-      saveInEntry({ branch })
+      saveInEntry(entry)
     timer = setTimeout(() => {
-      saveInEntry({ branch })
+      saveInEntry(entry)
       // A running branch is stored every few seconds. One that stands still is stored to its end.
       if (branch !== null && clusterStore.getState().world?.perMille === 0) void flush()
     }, debounceMs)
   }
+}
+
+function takeoverIn(state: DebugState): Point | null {
+  const place = shownDemo(state)
+  const isFork = place !== null && place.branch !== state.shown
+  return isFork ? { branch: place.branch, event: place.event } : null
 }
 
 type SavedBranch = { readonly id: string; readonly event: number | null }

@@ -212,9 +212,13 @@ async function backToDemo({ cluster, viewStore }: Stores): Promise<void> {
   const place = shownDemo(cluster.state())
   if (place === null) return
   await cluster.requestLive({ type: 'pause' })
-  await cluster.goTo(place.event, place.branch)
   viewStore.setState({ selection: null })
-  navigate(viewStore, pageOfRun(demoLink(place.demo.name)))
+  const link = demoLink(place.demo.name)
+  // After a reload, the link makes the demo's run again.
+  if (!cluster.state().branches.some(({ id }) => id === place.branch))
+    return navigate(viewStore, { page: 'link', kind: 'demo', link })
+  await cluster.goTo(place.event, place.branch)
+  navigate(viewStore, pageOfRun(link))
 }
 
 async function showNextBranch(page: Stores): Promise<void> {
