@@ -19,7 +19,7 @@ import { recounted } from './copies'
 import { noteDetail } from './details'
 import type { Command, Counts, Obstacle } from './fact'
 import { joinsLoad } from './load'
-import { noteAct, noteCounts, remember, type Observer } from './observer'
+import { noteAct, noteCounts, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
 
 /** The most commands that are followed at a time. Older ones are only counted when they end. */
@@ -98,7 +98,8 @@ export function afterRequest(observer: Observer, request: ClientRequest | Client
 }
 
 /** A command without a client ends when the server replies. */
-export function afterReplies(observer: Observer, { world, sent, decisions }: Applied): void {
+export function afterReplies(observer: StepObserver): void {
+  const { world, sent, decisions } = observer
   for (const { message } of sent) {
     if (message.type !== 'ClientResponse' || message.to in world.clients) continue
     const { from, to, serial, outcome } = message

@@ -11,7 +11,6 @@ import {
 } from '../../../core/raft/index'
 import { addressOf } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
-import type { Applied } from '../../../core/world/applied'
 import {
   atCommit,
   committedCopiesOf,
@@ -23,24 +22,19 @@ import {
 } from './copies'
 import { noteDetail } from './details'
 import type { Command, CommandStage, DecisionOf, ReadBasis } from './fact'
-import { note, remember, type Observer } from './observer'
+import { note, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
 
 type Named = Pick<Command, 'id' | 'operation'>
 
 /** Follows the commands through one decision of a server. */
-export function followCommands(
-  observer: Observer,
-  { decisions, lost }: Applied,
-  raft: RaftNode,
-  decision: ServerDecision,
-): void {
-  const { world, known } = observer
+export function followCommands(observer: StepObserver, decision: ServerDecision): void {
+  const { world, known, raft } = observer
   switch (decision.type) {
     case 'proposed':
-      return afterProposal(observer, raft, decision, lost)
+      return afterProposal(observer, decision)
     case 'appended':
-      for (const command of storedIn(observer, raft, decision.lastIndex - decision.added + 1))
+      for (const command of storedIn(observer, decision.lastIndex - decision.added + 1))
         if (command.committedAt === null && command.entry !== null)
           noteCommand(observer, 'copied', {
             ...command,
@@ -48,18 +42,18 @@ export function followCommands(
           })
       return
     case 'commitLearned':
-      for (const command of storedIn(observer, raft, decision.fromIndex, decision.toIndex))
+      for (const command of storedIn(observer, decision.fromIndex, decision.toIndex))
         if (command.committedAt !== null)
           noteCommand(observer, 'learned', recounted(world, command))
       return
     case 'applied':
-      if (raft.role.type === 'leader') afterExecution(observer, atCommit(raft, decisions), decision)
+      if (raft.role.type === 'leader') afterExecution(observer, decision)
       return
     case 'readForwarded':
     case 'readNoted':
-      return afterRead(observer, raft, decision)
+      return afterRead(observer, decision)
     case 'readAnswered':
-      return afterAnswer(observer, raft, decision, decisions)
+      return afterAnswer(observer, decision)
     case 'truncated':
       for (const command of known.commands)
         if (command.entry?.term === decision.oldTerm && command.entry.index >= decision.fromIndex)
@@ -70,23 +64,18 @@ export function followCommands(
 }
 
 /** The commands whose entries a server has between two indexes. */
-function storedIn({ known }: Observer, { log }: RaftNode, first: number, last = Infinity) {
+function storedIn({ known, raft }: StepObserver, first: number, last = Infinity) {
   return known.commands.filter(
     ({ entry }) =>
       entry !== null &&
       first <= entry.index &&
       entry.index <= last &&
-      termAt(log, entry.index) === entry.term,
+      termAt(raft.log, entry.index) === entry.term,
   )
 }
 
-function afterProposal(
-  observer: Observer,
-  raft: RaftNode,
-  decision: DecisionOf<'proposed'>,
-  lost: Applied['lost'],
-): void {
-  const { world, known } = observer
+function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>): void {
+  const { world, known, raft, lost } = observer
   const entry = { index: decision.index, term: decision.term }
   // The entry may have been replaced later in the same step.
   if (termAt(raft.log, entry.index) !== entry.term || known.commands.every(isOver)) return
@@ -115,11 +104,7 @@ function afterProposal(
 }
 
 /** A leader executes a command's entry, or a later copy of it. */
-function afterExecution(
-  observer: Observer,
-  raft: RaftNode,
-  execution: DecisionOf<'applied'>,
-): void {
+function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>): void {
   const { world, known } = observer
   const { client, serial, index, kind, isRetry, reply } = execution
   const open = findCommand(observer, client, serial)
@@ -128,9 +113,10 @@ function afterExecution(
     const isNews = kind === 'write' && index > open.entry.index && open.repeat === null
     const repeat = isRetry ? 'remembered' : 'executed'
     if (isNews && reply.type !== 'expired')
-      noteCommand(observer, 'repeated', { ...open, server: raft.id, repeat })
+      noteCommand(observer, 'repeated', { ...open, server: observer.raft.id, repeat })
     return
   }
+  const raft = atCommit(observer)
   const entry = positionAt(world, raft, index) ?? { index, term: raft.currentTerm }
   const waiting = known.commands.find((each) => each !== open && isStuckInLog(each))
   noteCommand(observer, 'committed', {
@@ -159,11 +145,11 @@ function isStuckInLog({ entry, obstacle, result, isReplaced }: Command): boolean
 
 /** A server has a read that it can't answer at once. Its decision doesn't say which, so it counts for all that it has. */
 function afterRead(
-  observer: Observer,
-  { id, rules }: RaftNode,
+  observer: StepObserver,
   decision: DecisionOf<'readForwarded' | 'readNoted'>,
 ): void {
   const { world, known } = observer
+  const { id, rules } = observer.raft
   const isForward = decision.type === 'readForwarded'
   const asked = isForward ? id : (decision.from ?? id)
   const forwardedTo = isForward ? decision.to : asked === id ? null : id
@@ -186,18 +172,14 @@ function afterRead(
   }
 }
 
-function afterAnswer(
-  observer: Observer,
-  raft: RaftNode,
-  { client, serial, mode }: DecisionOf<'readAnswered'>,
-  decisions: readonly ServerDecision[],
-): void {
-  const command = findCommand(observer, client, serial)
+function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>): void {
+  const { world, raft } = observer
+  const command = findCommand(observer, answer.client, answer.serial)
   if (command?.result !== null) return
-  const basis = basisOfRead(mode, raft, decisions)
+  const basis = basisOfRead(observer, answer.mode)
   // If a server answers twice in different ways, either reply may be the one that arrives.
   const isSame = (command.readBy[raft.id] ?? { basis }).basis === basis
-  const applied = observer.world.servers[raft.id]?.server?.lastApplied ?? 0
+  const applied = world.servers[raft.id]?.server?.lastApplied ?? 0
   const readBy = { ...command.readBy, [raft.id]: { basis: isSame ? basis : null, applied } }
   rememberCommand(observer, { ...command, server: raft.id, readBy })
   if (basis === 'readIndex' && raft.rules.readWhenApplied)
@@ -208,11 +190,7 @@ function afterAnswer(
  * What the reply to a read relied on. Null if this step doesn't show it, or if a rule is off that a confirmation by a
  * majority needs.
  */
-function basisOfRead(
-  mode: ReadMode,
-  raft: RaftNode,
-  decisions: readonly ServerDecision[],
-): ReadBasis | null {
+function basisOfRead({ raft, decisions }: StepObserver, mode: ReadMode): ReadBasis | null {
   if (mode === 'local' || mode === 'log') return mode
   const isLeased = decisions.some(({ type }) => type === 'leaseRead')
   const isConfirmed = decisions.some(({ type }) => type === 'readConfirmed')

@@ -17,6 +17,7 @@ import { diskOf } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { Command, Copies, DecisionOf, Reach } from './fact'
+import type { StepObserver } from './observer'
 import { isQuorumWeak, votersWhere } from './reach'
 
 /** The voters whose logs hold an entry. It need not be on their disks yet. */
@@ -70,7 +71,7 @@ export function changesAfterCommit(
 }
 
 /** A leader with the members by which it has committed in this step. */
-export function atCommit(leader: RaftNode, decisions: readonly ServerDecision[]): RaftNode {
+export function atCommit({ raft: leader, decisions }: StepObserver): RaftNode {
   const [change] = changesAfterCommit(decisions)
   if (change === undefined) return leader
   const configurations = leader.configurations.filter(({ index }) => index < change.index)

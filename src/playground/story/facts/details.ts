@@ -1,10 +1,9 @@
-import { lastIndex, logIndex, termAt, type RaftNode, type ServerId } from '../../../core/raft/index'
+import { lastIndex, logIndex, termAt, type ServerId } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
-import type { Applied } from '../../../core/world/applied'
 import type { Detail } from './fact'
-import { note, type Observer } from './observer'
+import { note, type Observer, type StepObserver } from './observer'
 
 type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
 
@@ -26,8 +25,8 @@ export const subjects = {
 }
 
 /** Follows the repair of a log, and the copying of a change of members, through one decision of a server. */
-export function followRepairs(observer: Observer, raft: RaftNode, decision: ServerDecision): void {
-  const { id, role } = raft
+export function followRepairs(observer: StepObserver, decision: ServerDecision): void {
+  const { id, role } = observer.raft
   switch (decision.type) {
     case 'appendRefused': {
       const { from: leader, because } = decision
@@ -58,7 +57,9 @@ export function followRepairs(observer: Observer, raft: RaftNode, decision: Serv
 }
 
 /** Notes the messages that substeps show. Most leave a server only once its disk has what they promise. */
-export function afterSending(observer: Observer, server: ServerId, { sent, lost }: Applied): void {
+export function afterSending(observer: StepObserver): void {
+  const { sent, lost } = observer
+  const { id: server } = observer.raft
   if (sent.length + lost.length === 0 || observer.known.stuck.includes(server)) return
   const messages = [...sent, ...lost].map(({ message }) => message)
   const vote = messages.find(

@@ -11,33 +11,23 @@ import {
 } from '../../../core/raft/index'
 import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
-import type { Applied } from '../../../core/world/applied'
 import { leaderOf, membersOf, standingOf } from '../../../core/world/queries'
 import type { ServerSlot } from '../../../core/world/world'
 import type { Ballot, Candidacy, DecisionOf, ElectionNews } from './fact'
-import { note, noteAct, remember, type Observer } from './observer'
+import { note, noteAct, remember, type Observer, type StepObserver } from './observer'
 import { latestLeader, reachOf } from './reach'
 
 /** Follows elections through one decision of a server. */
-export function followElections(
-  observer: Observer,
-  { decisions }: Applied,
-  raft: RaftNode,
-  decision: ServerDecision,
-): void {
+export function followElections(observer: StepObserver, decision: ServerDecision): void {
+  const { raft } = observer
   const { id } = raft
   switch (decision.type) {
     case 'becamePreCandidate':
     case 'becameCandidate':
-      return afterCandidacy(
-        observer,
-        raft,
-        decision,
-        decisions.some(({ type }) => type === 'timedOut'),
-      )
+      return afterCandidacy(observer, decision)
     case 'transferStarted':
     case 'transferGivenUp':
-      return afterTransfer(observer, raft, decision)
+      return afterTransfer(observer, decision)
     case 'timeoutNowTaken':
       if (reachOf(observer.world, id, electionRules(raft.rules)).isQuorum)
         noteNews(observer, {
@@ -67,7 +57,7 @@ export function followElections(
     case 'becameLeader':
       return afterWin(observer, raft, decision)
     case 'becameFollower':
-      return afterStepDown(observer, id, decision)
+      return afterStepDown(observer, decision)
     default:
   }
 }
@@ -133,15 +123,14 @@ export function afterUnseenElection(observer: Observer): void {
 }
 
 function afterTransfer(
-  observer: Observer,
-  raft: RaftNode,
+  observer: StepObserver,
   { type, to }: DecisionOf<'transferStarted' | 'transferGivenUp'>,
 ): void {
-  const { id: server, role } = raft
+  const { id: server, role } = observer.raft
   const successor = type === 'transferStarted' ? to : null
   remember(observer, { successors: { ...observer.known.successors, [server]: successor } })
   if (type === 'transferGivenUp') {
-    const isTimeout = isVoter(currentConfiguration(raft), to)
+    const isTimeout = isVoter(currentConfiguration(observer.raft), to)
     const acceptsWrites = role.type === 'leader' && role.transfer === null
     note(observer, { type: 'handOverGivenUp', server, to, isTimeout, acceptsWrites })
   } else if (role.type === 'leader' && role.transfer?.to === to)
@@ -149,12 +138,10 @@ function afterTransfer(
 }
 
 function afterCandidacy(
-  observer: Observer,
-  raft: RaftNode,
+  observer: StepObserver,
   { type, term }: DecisionOf<'becameCandidate' | 'becamePreCandidate'>,
-  isTimeout: boolean,
 ): void {
-  const { world, known } = observer
+  const { world, known, raft, decisions } = observer
   const { id: server } = raft
   const isPreVote = type === 'becamePreCandidate'
   const reach = reachOf(world, server, electionRules(raft.rules))
@@ -175,6 +162,7 @@ function afterCandidacy(
   )
   const isOutside = members.isCommitted && standingOf(members.configuration, server) === 'outside'
   const candidacy = { server, term, isPreVote, isOutside, ballots, tries: 1 }
+  const isTimeout = decisions.some((each) => each.type === 'timedOut')
   noteNews(observer, { type: 'candidacy', candidacy, isTimeout, lastLeader: known.lastLeader })
 }
 
@@ -198,11 +186,9 @@ function afterWin(
     remember(observer, { ledTerm: term, lastLeader: server, leader: server })
 }
 
-function afterStepDown(
-  observer: Observer,
-  server: ServerId,
-  { term, because, from: sender, wasRole }: DecisionOf<'becameFollower'>,
-): void {
+function afterStepDown(observer: StepObserver, decision: DecisionOf<'becameFollower'>): void {
+  const { term, because, from: sender, wasRole } = decision
+  const { id: server } = observer.raft
   if (wasRole === 'follower') return
   if (wasRole !== 'leader') return afterCandidateEnds(observer)
   if (observer.known.leader === server) remember(observer, { leader: null })

@@ -17,25 +17,20 @@ import {
 } from '../../../core/raft/index'
 import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
-import type { Applied } from '../../../core/world/applied'
 import { committedLog } from '../../../core/world/committed'
 import { configurationIn, logOf, standingOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { commandAt } from './commands'
 import { copiesOf, holds } from './copies'
 import type { DecisionOf, FactOf, MembersChange, Writes } from './fact'
-import { note, noteAct, remember, type Known, type Observer } from './observer'
+import { note, noteAct, remember, type Known, type Observer, type StepObserver } from './observer'
 
 /** The number of terms whose commits are remembered. */
 const maxCommittedTerms = 256
 
 /** Follows commits, replaced entries and snapshots through one decision of a server. */
-export function followEntries(
-  observer: Observer,
-  applied: Applied,
-  raft: RaftNode,
-  decision: ServerDecision,
-): void {
+export function followEntries(observer: StepObserver, decision: ServerDecision): void {
+  const { raft } = observer
   switch (decision.type) {
     case 'committed':
       return rememberCommitted(observer, raft.log, decision.fromIndex, decision.toIndex)
@@ -45,33 +40,30 @@ export function followEntries(
         rememberCommitted(observer, raft.log, decision.fromIndex, decision.toIndex)
       return
     case 'commitWaits':
-      return afterCommitWaits(observer, raft, decision)
+      return afterCommitWaits(observer, decision)
     case 'truncated':
       forgetBehind(observer, raft.id)
-      return afterTruncation(observer, applied, raft, decision)
+      return afterTruncation(observer, decision)
     case 'appended':
-      return afterAppend(observer, raft, decision.from)
+      return afterAppend(observer, decision.from)
     case 'heartbeatAccepted':
       // Without a no-op, a heartbeat is all that a server gets from the leader of a new term.
-      if (lacksOnlyTerm(observer, raft.id)) afterAppend(observer, raft, decision.from)
+      if (lacksOnlyTerm(observer, raft.id)) afterAppend(observer, decision.from)
       return
     case 'becameLeader':
       if (lacksOnlyTerm(observer, raft.id)) forgetBehind(observer, raft.id)
       return
     case 'snapshotInstalled':
       forgetBehind(observer, raft.id)
-      return afterInstall(observer, raft, decision)
+      return afterInstall(observer, decision)
     default:
   }
 }
 
 /** Once for each leader, unless an earlier leader has committed the entry. */
-function afterCommitWaits(
-  observer: Observer,
-  raft: RaftNode,
-  { index, entryTerm, term }: DecisionOf<'commitWaits'>,
-): void {
-  const { world, known } = observer
+function afterCommitWaits(observer: StepObserver, decision: DecisionOf<'commitWaits'>): void {
+  const { world, known, raft } = observer
+  const { index, entryTerm, term } = decision
   if (term === known.waitingTerm || index <= world.committed.index) return
   remember(observer, { waitingTerm: term })
   const entry = { index, term: entryTerm }
@@ -82,22 +74,25 @@ function afterCommitWaits(
 
 /** A server has taken a snapshot. */
 export function afterCompaction(
-  observer: Observer,
-  server: ServerId,
+  observer: StepObserver,
   { lastIncludedIndex: index, baseIndex }: DecisionOf<'compacted'>,
   isByHand: boolean,
 ): void {
-  const snapshot = { type: 'snapshot', servers: [server], sender: null, isByHand, index } as const
+  const snapshot = {
+    type: 'snapshot',
+    servers: [observer.raft.id],
+    sender: null,
+    isByHand,
+    index,
+  } as const
   const taken = { ...snapshot, isNeeded: true, kept: index - baseIndex, discarded: null }
   if (isByHand) noteAct(observer, taken)
   else note(observer, taken)
 }
 
-function afterInstall(
-  observer: Observer,
-  { id, rules }: RaftNode,
-  { from: sender, lastIncludedIndex: index, lastIncludedTerm }: DecisionOf<'snapshotInstalled'>,
-): void {
+function afterInstall(observer: StepObserver, decision: DecisionOf<'snapshotInstalled'>): void {
+  const { id, rules } = observer.raft
+  const { from: sender, lastIncludedIndex: index, lastIncludedTerm } = decision
   // The snapshot is still being written, so the disk has the old log.
   const old = observer.world.servers[id]?.disk.log ?? emptyLog
   const isNeeded = index > old.baseIndex && termAt(old, index) !== lastIncludedTerm
@@ -168,9 +163,9 @@ function hasCaughtUp({ servers, committed }: World, log: Log, leader: ServerId):
   return slot !== undefined && holds(log, committed) && holds(logOf(slot), lastPosition(log))
 }
 
-function afterAppend(observer: Observer, raft: RaftNode, leader: ServerId): void {
+function afterAppend(observer: StepObserver, leader: ServerId): void {
   const { world, known } = observer
-  const { id, log, currentTerm: term } = raft
+  const { id, log, currentTerm: term } = observer.raft
   const missing = known.behind.find(({ server }) => server === id)
   if (missing === undefined || !hasCaughtUp(world, log, leader)) return
   // Following a replaced leader is not catching up.
@@ -181,12 +176,9 @@ function afterAppend(observer: Observer, raft: RaftNode, leader: ServerId): void
     note(observer, { type: 'catchUp', servers: [id], leader, term, writes })
 }
 
-function afterTruncation(
-  observer: Observer,
-  { world, decisions }: Applied,
-  raft: RaftNode,
-  { fromIndex: cutFrom, toIndex, oldTerm }: DecisionOf<'truncated'>,
-): void {
+function afterTruncation(observer: StepObserver, decision: DecisionOf<'truncated'>): void {
+  const { world, raft, decisions } = observer
+  const { fromIndex: cutFrom, toIndex, oldTerm } = decision
   const { id: server, log } = raft
   // The new log is still being written, so the disk has the old entries.
   const old = world.servers[server]?.disk.log

@@ -1,73 +1,62 @@
 import { commitRules, type Configuration, type RaftNode } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
-import type { Applied } from '../../../core/world/applied'
 import { holds, positionAt } from './copies'
-import type { DecisionOf } from './fact'
-import { note, noteAct, remember, type Observer } from './observer'
+import type { DecisionOf, MembersChange } from './fact'
+import { note, noteAct, remember, type StepObserver } from './observer'
 import { isQuorumWeak, reachOf } from './reach'
 
 /** A leader has one change under way at a time, but a replaced leader may have another. */
 const maxChanges = 4
 
 /** Follows changes of members through one decision of a server: refused, appended, committed, and learned by others. */
-export function followMembers(
-  observer: Observer,
-  { decisions }: Applied,
-  raft: RaftNode,
-  decision: ServerDecision,
-): void {
+export function followMembers(observer: StepObserver, decision: ServerDecision): void {
+  const { id: server } = observer.raft
   switch (decision.type) {
     case 'asked': {
       const { ask, outcome } = decision
       if (outcome.type === 'refused')
-        noteAct(observer, { type: 'refusal', server: raft.id, ask, because: outcome.because })
+        noteAct(observer, { type: 'refusal', server, ask, because: outcome.because })
       return
     }
-    case 'configurationTaken': {
-      const isAsked = decisions.some(({ type }) => type === 'asked')
-      return afterConfiguration(observer, raft, decision, isAsked)
-    }
+    case 'configurationTaken':
+      return afterConfiguration(observer, decision)
     case 'committed':
     case 'commitLearned':
-      return afterCommit(observer, raft, decision)
+      return afterCommit(observer, decision)
     default:
   }
 }
 
-function afterConfiguration(
-  observer: Observer,
-  raft: RaftNode,
-  { index, configuration: after, because }: DecisionOf<'configurationTaken'>,
-  isAsked: boolean,
-): void {
-  const { world, known } = observer
-  const { id: server, role, configurations, rules } = raft
-  const before = configurations.findLast((each) => each.index < index)?.configuration ?? after
-  const change = {
-    type: 'members',
-    server,
-    index,
-    before,
-    after,
-    obstacle: null,
-    isQuorumWeak: false,
-    isSuperseded: false,
-  } as const
+function afterConfiguration(observer: StepObserver, taken: DecisionOf<'configurationTaken'>): void {
+  const { world, known, raft, decisions } = observer
+  const { index, configuration: after, because } = taken
+  const before = raft.configurations.findLast((each) => each.index < index)?.configuration ?? after
+  const change = changeAt(raft, index, { before, after })
   if (because === 'byHand') return noteAct(observer, { ...change, stage: 'byHand' })
   const entry = positionAt(world, raft, index)
-  if (because !== 'appended' || role.type !== 'leader' || entry === null) return
+  if (because !== 'appended' || raft.role.type !== 'leader' || entry === null) return
   // Marking a learner for promotion changes no member yet.
   if (membersText(before) === membersText(after)) return
   const changes = [...known.changes, { entry, before, after, isCommitted: false }]
   remember(observer, { changes: changes.slice(-maxChanges) })
-  const reach = reachOf(world, server, commitRules(rules))
-  const appended = {
-    ...change,
-    stage: 'appended',
-    obstacle: reach.isQuorum ? null : reach,
+  const reach = reachOf(world, raft.id, commitRules(raft.rules))
+  const obstacle = reach.isQuorum ? null : reach
+  const noteChange = decisions.some(({ type }) => type === 'asked') ? noteAct : note
+  noteChange(observer, { ...change, stage: 'appended', obstacle })
+}
+
+/** What is the same in the facts of all stages of a change. */
+function changeAt(raft: RaftNode, index: number, { before, after }: MembersChange) {
+  return {
+    type: 'members',
+    server: raft.id,
+    index,
+    before,
+    after,
+    obstacle: null,
+    isQuorumWeak: isQuorumWeak(raft.rules, after),
+    isSuperseded: raft.configurations.some((each) => each.index > index),
   } as const
-  if (isAsked) noteAct(observer, appended)
-  else note(observer, appended)
 }
 
 function membersText({ voters, outgoing, learners }: Configuration): string {
@@ -75,27 +64,18 @@ function membersText({ voters, outgoing, learners }: Configuration): string {
 }
 
 function afterCommit(
-  observer: Observer,
-  { id: server, log, rules, configurations }: RaftNode,
+  observer: StepObserver,
   { fromIndex, toIndex }: DecisionOf<'committed' | 'commitLearned'>,
 ): void {
+  const { raft } = observer
   for (const change of observer.known.changes) {
-    const { entry, before, after, isCommitted } = change
-    if (entry.index < fromIndex || entry.index > toIndex || !holds(log, entry)) continue
+    const { entry, isCommitted } = change
+    if (entry.index < fromIndex || entry.index > toIndex || !holds(raft.log, entry)) continue
     const changes = observer.known.changes.map((each) =>
       each === change ? { ...each, isCommitted: true } : each,
     )
     remember(observer, { changes })
-    note(observer, {
-      type: 'members',
-      stage: isCommitted ? 'learned' : 'committed',
-      server,
-      index: entry.index,
-      before,
-      after,
-      obstacle: null,
-      isQuorumWeak: isQuorumWeak(rules, after),
-      isSuperseded: configurations.some(({ index }) => index > entry.index),
-    })
+    const stage = isCommitted ? 'learned' : 'committed'
+    note(observer, { ...changeAt(raft, entry.index, change), stage })
   }
 }

@@ -129,10 +129,11 @@ export function observeJump(observer: Observer, skipped: number): void {
   if (index > known && skipped > 0) noteCounts(observer, { skipped })
 }
 
-function afterStep(observer: Observer, { server, inputs }: StepReport, applied: Applied): void {
-  const { world, decisions, lost } = applied
+function afterStep(ofEvent: Observer, { server, inputs }: StepReport, applied: Applied): void {
+  const { world, decisions, sent, lost } = applied
   const raft = world.servers[server]?.server?.raft
   if (raft === undefined) return
+  const observer = Object.assign(ofEvent, { raft, decisions, sent, lost })
   let isSnapshotAsked = false
   for (const input of inputs) {
     if (input.type !== 'ask') continue
@@ -140,20 +141,20 @@ function afterStep(observer: Observer, { server, inputs }: StepReport, applied: 
     isSnapshotAsked ||= input.ask.type === 'snapshot'
   }
   for (const decision of inOrderOfCause(decisions)) {
-    if (decision.type === 'compacted') afterCompaction(observer, server, decision, isSnapshotAsked)
-    followElections(observer, applied, raft, decision)
+    if (decision.type === 'compacted') afterCompaction(observer, decision, isSnapshotAsked)
+    followElections(observer, decision)
     if (decision.type === 'applied') countWrite(observer, decision)
-    if (observer.known.commands.length > 0) followCommands(observer, applied, raft, decision)
-    followEntries(observer, applied, raft, decision)
-    followMembers(observer, applied, raft, decision)
-    followRepairs(observer, raft, decision)
+    if (observer.known.commands.length > 0) followCommands(observer, decision)
+    followEntries(observer, decision)
+    followMembers(observer, decision)
+    followRepairs(observer, decision)
   }
-  afterSending(observer, server, applied)
+  afterSending(observer)
   for (const { message } of lost) {
     afterLoss(observer, message)
     afterLostReply(observer, message)
   }
-  afterReplies(observer, applied)
+  afterReplies(observer)
 }
 
 /** A server applies commands at the end of its step, but their commit comes before a change of members that follows from it. */

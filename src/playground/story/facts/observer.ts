@@ -2,9 +2,11 @@ import {
   allRules,
   defaultRaftOptions,
   type Position,
+  type RaftNode,
   type ServerId,
 } from '../../../core/raft/index'
 import { defaultLinks, type LinkRules } from '../../../core/server/links'
+import type { Applied } from '../../../core/world/applied'
 import type { World } from '../../../core/world/world'
 import { causesOf, withLatest, type Latest } from './causes'
 import type {
@@ -24,6 +26,12 @@ export interface Observer {
   readonly world: World
   readonly facts: Fact[]
   known: Known
+}
+
+/** The observer of a server's step. */
+export interface StepObserver extends Observer, Pick<Applied, 'decisions' | 'sent' | 'lost'> {
+  /** The server after its step. */
+  readonly raft: RaftNode
 }
 
 /** What must be remembered from one event to the next. Its size is bounded. */
