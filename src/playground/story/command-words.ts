@@ -6,9 +6,8 @@ import { spellingOf } from '../../core/kv/spelling'
 import type { Command, Copies, Counted, Counts, ReadBasis } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { doing, noMajority, reachText } from './reach-words'
-import type { StepWords } from './story-step'
+import type { StepWords, Words } from './story-step'
 
-type Words = Pick<StepWords, 'title' | 'sentence'>
 type Done = Extract<ClientResult, { readonly type: 'done' }>
 
 /** A command on its way, waiting, or with its outcome. */

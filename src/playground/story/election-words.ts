@@ -4,10 +4,9 @@ import type { Ballot, Candidacy, Resignation, Win } from './facts/fact'
 import type { EpisodeOf, HandOver } from './plot/episodes'
 import { failedVoteOf } from './plot/tell-elections'
 import { doing, noMajority, reachText } from './reach-words'
-import type { StepWords, TermVotes, VoteAnswer } from './story-step'
+import type { StepWords, TermVotes, VoteAnswer, Words } from './story-step'
 
 type Election = EpisodeOf<'election'>
-type Words = Pick<StepWords, 'title' | 'sentence'>
 
 /** The sentence tells what is true at the step's moment. The table of votes also has the answers that came later. */
 export function electionWords(election: Election): StepWords {

@@ -1,4 +1,4 @@
-import type { StoryStep } from './story-step'
+import type { StoryStep, Words } from './story-step'
 import type { MistakeMark } from './timeline/mark'
 
 /** Tells a mistake in the step of its moment, or else in a step of its own. */
@@ -35,11 +35,7 @@ export function withMistake(
 }
 
 /** For a step that may also tell what its server does right at that moment. */
-function wordsAround(
-  title: string,
-  sentence: string,
-  reason: string,
-): Pick<StoryStep, 'title' | 'sentence'> {
+function wordsAround(title: string, sentence: string, reason: string): Words {
   return {
     title: `${title} (the mistake is here)`,
     sentence: `${sentence} The mistake is here. ${reason}`,

@@ -60,6 +60,8 @@ export type Subject = { readonly from: number } & (
 export type Substep = Pick<StoryStep, 'event' | 'title' | 'sentence'> &
   Partial<Pick<StoryStep, 'kind' | 'subject'>>
 
+export type Words = Pick<StoryStep, 'title' | 'sentence'>
+
 /** What a step says. */
 export type StepWords = Omit<StoryStep, 'key' | 'from' | 'event'>
 

@@ -2,7 +2,7 @@ import { hasQuorum, votersOf, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, isCut, ruleOf } from '../../../core/server/links'
 import { configurationIn } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import type { Candidacy, Command, ElectionNews, Fact, Happening, Resignation } from './fact'
+import type { Campaign, Command, ElectionNews, Fact, Happening, Resignation } from './fact'
 
 /**
  * For each topic, the event of its latest fact. `status S1` is the crash, freeze or return of S1, and `link S1>S2` the
@@ -95,8 +95,6 @@ function topicsOfVote(news: ElectionNews): readonly string[] {
       return []
   }
 }
-
-type Campaign = Pick<Candidacy, 'server' | 'term' | 'isPreVote'>
 
 function candidacyTopic({ server, term, isPreVote }: Campaign): string {
   return `${term} ${isPreVote ? 'pre-vote' : 'vote'} for ${server}`

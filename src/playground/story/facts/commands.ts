@@ -1,4 +1,5 @@
 import { isInContact } from '../../../core/explain/contact'
+import type { DecisionOf } from '../../../core/explain/phrase'
 import { decodeCommand } from '../../../core/kv/command'
 import {
   commitRules,
@@ -21,7 +22,7 @@ import {
   tooFewCopiesOf,
 } from './copies'
 import { noteDetail } from './details'
-import type { Command, CommandStage, DecisionOf, ReadBasis } from './fact'
+import type { Command, CommandStage, ReadBasis } from './fact'
 import { note, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
 

@@ -1,3 +1,4 @@
+import type { DecisionOf } from '../../../core/explain/phrase'
 import { digest } from '../../../core/lib/digest'
 import {
   currentConfiguration,
@@ -16,7 +17,7 @@ import type { ServerDecision } from '../../../core/server/step'
 import { diskOf } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
-import type { Command, Copies, DecisionOf, Reach } from './fact'
+import type { Command, Copies, Reach } from './fact'
 import type { StepObserver } from './observer'
 import { isQuorumWeak, votersWhere } from './reach'
 

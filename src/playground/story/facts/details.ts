@@ -1,11 +1,9 @@
+import type { MessageOf } from '../../../core/explain/messages'
 import { lastIndex, logIndex, termAt, type ServerId } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
-import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
 import type { Detail } from './fact'
 import { note, type Observer, type StepObserver } from './observer'
-
-type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
 
 /** Notes something that only a substep tells. */
 export function noteDetail(
@@ -105,14 +103,9 @@ function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>)
 /** A follower's answer may confirm its copy of a command, or the leader for a read. */
 function afterAnswer(
   observer: Observer,
-  {
-    from,
-    to,
-    term,
-    matchIndex,
-    round,
-  }: Extract<Message, { type: 'AppendEntriesResponse'; success: true }>,
+  answer: MessageOf<'AppendEntriesResponse'> & { success: true },
 ): void {
+  const { from, to, term, matchIndex, round } = answer
   for (const { id, entry, mode, committedAt, obstacle, result } of observer.known.commands) {
     if (committedAt !== null || obstacle !== null || result !== null) continue
     if (entry?.term === term && entry.index <= matchIndex)

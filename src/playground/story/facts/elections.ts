@@ -1,3 +1,4 @@
+import type { DecisionOf } from '../../../core/explain/phrase'
 import { digest } from '../../../core/lib/digest'
 import {
   countVotes,
@@ -13,7 +14,7 @@ import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
 import { leaderOf, membersOf, standingOf } from '../../../core/world/queries'
 import type { ServerSlot } from '../../../core/world/world'
-import type { Ballot, Candidacy, DecisionOf, ElectionNews } from './fact'
+import type { Ballot, Campaign, ElectionNews } from './fact'
 import { note, noteAct, remember, type Observer, type StepObserver } from './observer'
 import { latestLeader, reachOf } from './reach'
 
@@ -67,12 +68,8 @@ function noteNews(observer: Observer, news: ElectionNews): void {
   note(observer, { type: 'vote', news, ledTerm: Math.max(ledTerm, unseenTerm), successors })
 }
 
-function noteBallot(
-  observer: Observer,
-  { server, term, isPreVote }: Pick<Candidacy, 'server' | 'term' | 'isPreVote'>,
-  voter: ServerId,
-  ballot: Ballot,
-): void {
+function noteBallot(observer: Observer, campaign: Campaign, voter: ServerId, ballot: Ballot): void {
+  const { server, term, isPreVote } = campaign
   noteNews(observer, { type: 'ballot', server, term, isPreVote, voter, ballot })
 }
 

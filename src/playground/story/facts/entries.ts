@@ -1,3 +1,4 @@
+import type { DecisionOf } from '../../../core/explain/phrase'
 import type { Operation } from '../../../core/kv/operation'
 import { digest } from '../../../core/lib/digest'
 import {
@@ -22,7 +23,7 @@ import { configurationIn, logOf, standingOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { commandAt } from './commands'
 import { copiesOf, holds } from './copies'
-import type { DecisionOf, FactOf, MembersChange, Writes } from './fact'
+import type { FactOf, MembersChange, Writes } from './fact'
 import { note, noteAct, remember, type Known, type Observer, type StepObserver } from './observer'
 
 /** The number of terms whose commits are remembered. */
@@ -69,7 +70,7 @@ function afterCommitWaits(observer: StepObserver, decision: DecisionOf<'commitWa
   const entry = { index, term: entryTerm }
   const operation = commandAt(raft, index)?.operation ?? null
   const copies = copiesOf(world, raft, entry)
-  note(observer, { type: 'commitWaits', server: raft.id, entry, term, operation, copies })
+  note(observer, { type: 'commitWaits', server: raft.id, entry, operation, copies })
 }
 
 /** A server has taken a snapshot. */

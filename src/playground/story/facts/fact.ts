@@ -1,5 +1,6 @@
 import type { ClientResult } from '../../../core/client/client'
 import type { Contact } from '../../../core/explain/contact'
+import type { DecisionOf } from '../../../core/explain/phrase'
 import type { Operation, Reply } from '../../../core/kv/operation'
 import type {
   AdminRefusal,
@@ -9,13 +10,11 @@ import type {
   Position,
   ReadMode,
   ServerId,
-  StepDown,
   VoteRefusal,
 } from '../../../core/raft/index'
 import type { DiskSetting, DiskFault } from '../../../core/server/disk-fault'
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
-import type { ServerDecision } from '../../../core/server/step'
 import type { WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 
@@ -28,10 +27,6 @@ export type Fact = Happening & {
   readonly causes: readonly number[]
 }
 export type FactOf<Type extends Fact['type']> = Extract<Fact, { readonly type: Type }>
-export type DecisionOf<Type extends ServerDecision['type']> = Extract<
-  ServerDecision,
-  { readonly type: Type }
->
 
 export type Happening =
   | Incident
@@ -56,8 +51,7 @@ export type Happening =
 
 /** What a server does on the way to a step. With `resent` and `copyLost`, it is the receiver. */
 export type Detail =
-  | { readonly type: 'requestsSent'; readonly term: number }
-  | { readonly type: 'answerSent'; readonly term: number }
+  | { readonly type: 'requestsSent' | 'answerSent'; readonly term: number }
   | {
       readonly type:
         | 'resent'
@@ -182,21 +176,19 @@ export type Incident =
       /** The uncommitted part of the old log, which a snapshot that was sent has replaced. */
       readonly discarded: { readonly writes: Writes; readonly hasMembers: boolean } | null
     }
-  | {
+  | (MembersChange & {
       readonly type: 'members'
       readonly server: ServerId
       /** A configuration that is set by hand has no entry. Once a change is committed, other servers learn of that. */
       readonly stage: 'byHand' | 'appended' | 'committed' | 'learned'
       readonly index: number
-      readonly before: Configuration
-      readonly after: Configuration
       /** The leader's reach, if that is too small to commit the change. */
       readonly obstacle: ServerReach | null
       /** Whether a rule is off, so that fewer servers than a majority decide. */
       readonly isQuorumWeak: boolean
       /** Whether the server has a later change in its log already. */
       readonly isSuperseded: boolean
-    }
+    })
   /** A server refuses a change of members or a handover. */
   | {
       readonly type: 'refusal'
@@ -209,7 +201,6 @@ export type Incident =
       readonly type: 'commitWaits'
       readonly server: ServerId
       readonly entry: Position
-      readonly term: number
       /** Null if the entry holds no command. */
       readonly operation: Operation | null
       readonly copies: Copies
@@ -275,10 +266,8 @@ export interface Writes {
   readonly first: readonly Operation[]
 }
 
-export interface Resignation {
+export interface Resignation extends Pick<DecisionOf<'becameFollower'>, 'term' | 'because'> {
   readonly server: ServerId
-  readonly term: number
-  readonly because: StepDown
   readonly sender: ServerId
 }
 
@@ -386,29 +375,24 @@ export type ElectionNews =
       /** The winner of the latest election. */
       readonly lastLeader: ServerId | null
     }
-  | ({ readonly type: 'ballot'; readonly voter: ServerId; readonly ballot: Ballot } & Pick<
-      Candidacy,
-      'server' | 'term' | 'isPreVote'
-    >)
+  | ({ readonly type: 'ballot'; readonly voter: ServerId; readonly ballot: Ballot } & Campaign)
   /** An answer has reached a candidate after its term. */
   | { readonly type: 'lateAnswer'; readonly term: number }
-  /** A successor campaigns for this term because a leader has asked it to. */
-  | {
-      readonly type: 'timeoutNow'
-      readonly from: ServerId
-      readonly to: ServerId
-      readonly term: number
-    }
+  | ({ readonly type: 'timeoutNow' } & Takeover)
   /** All candidates have given up, and this leader stays. */
   | { readonly type: 'needless'; readonly leader: ServerId }
   | Win
 
-export interface Win {
+/** A successor campaigns for this term because a leader has asked it to. */
+export interface Takeover {
+  readonly from: ServerId
+  readonly to: ServerId
+  readonly term: number
+}
+
+export interface Win extends Omit<DecisionOf<'becameLeader'>, 'type'> {
   readonly type: 'won'
   readonly server: ServerId
-  readonly term: number
-  readonly votes: number
-  readonly voters: number
   /** The servers whose votes it has counted. */
   readonly electors: readonly ServerId[]
   /** Without some rules, fewer votes than a majority win. */
@@ -431,6 +415,8 @@ export interface Candidacy {
   /** In how many terms in a row, up to this one, the server got these answers. */
   readonly tries: number
 }
+
+export type Campaign = Pick<Candidacy, 'server' | 'term' | 'isPreVote'>
 
 export type Ballot =
   | VoteRefusal

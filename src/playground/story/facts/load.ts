@@ -1,4 +1,4 @@
-import type { ServerDecision } from '../../../core/server/step'
+import type { DecisionOf } from '../../../core/explain/phrase'
 import { findCommand, isOver } from './commands'
 import type { Command } from './fact'
 import { placeInLoad } from './load-put'
@@ -43,10 +43,8 @@ function joinsStreak(observer: Observer, sent: Sent): boolean {
 }
 
 /** Counts a write that is not followed by itself, when the first server executes it. */
-export function countWrite(
-  observer: Observer,
-  { kind, index, client, serial, isRetry }: Extract<ServerDecision, { readonly type: 'applied' }>,
-): void {
+export function countWrite(observer: Observer, execution: DecisionOf<'applied'>): void {
+  const { kind, index, client, serial, isRetry } = execution
   const { lastExecuted, isCounting } = observer.known
   if (kind !== 'write' || index <= lastExecuted) return
   remember(observer, { lastExecuted: index })

@@ -1,7 +1,8 @@
+import type { DecisionOf } from '../../../core/explain/phrase'
 import { commitRules, type Configuration, type RaftNode } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
 import { holds, positionAt } from './copies'
-import type { DecisionOf, MembersChange } from './fact'
+import type { MembersChange } from './fact'
 import { note, noteAct, remember, type StepObserver } from './observer'
 import { isQuorumWeak, reachOf } from './reach'
 

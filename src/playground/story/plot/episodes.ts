@@ -9,6 +9,7 @@ import type {
   Counts,
   Fact,
   Incident,
+  Takeover,
   Win,
 } from '../facts/fact'
 
@@ -70,11 +71,7 @@ interface Election {
     | null
 }
 
-/** A successor campaigns for this term because a leader has asked it to. */
-export interface HandOver {
-  readonly from: ServerId
-  readonly to: ServerId
-  readonly term: number
+export interface HandOver extends Takeover {
   /** Whether the leader has given up, or has chosen another successor, by the election's moment. */
   readonly isLate: boolean
 }

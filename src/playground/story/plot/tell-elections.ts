@@ -1,9 +1,9 @@
-import type { Ballot, Candidacy, ElectionNews, FactOf } from '../facts/fact'
+import type { Ballot, Candidacy, ElectionNews, FactOf, Takeover } from '../facts/fact'
 import { begin, grow, isFinal, lastTold, without, type EpisodeOf, type Episodes } from './episodes'
 
 type Election = EpisodeOf<'election'>
 type Vote = FactOf<'vote'>
-type NewsOf<Type extends ElectionNews['type']> = Extract<ElectionNews, { readonly type: Type }>
+type Answer = Extract<ElectionNews, { readonly type: 'ballot' }>
 
 const maxCandidacies = 12
 
@@ -97,11 +97,7 @@ function tellCandidacy(before: Episodes, fact: Vote, candidacy: Candidacy): Epis
 }
 
 /** A handover and its election are one step, unless something was told between them. */
-function tellHandOver(
-  before: Episodes,
-  fact: Vote,
-  { from, to, term }: NewsOf<'timeoutNow'>,
-): Episodes {
+function tellHandOver(before: Episodes, fact: Vote, { from, to, term }: Takeover): Episodes {
   const last = lastTold(before)
   const isOwn = last?.type === 'handOver' && last.server === from && last.to === to
   const episodes = closeFailedVote(isOwn ? without(before, [last]) : before, term)
@@ -147,7 +143,7 @@ function rankOf({ type }: Ballot): number {
   return order.indexOf(order.includes(type) ? type : 'refused')
 }
 
-function tellBallot(episodes: Episodes, fact: Vote, news: NewsOf<'ballot'>): Episodes {
+function tellBallot(episodes: Episodes, fact: Vote, news: Answer): Episodes {
   const { server, term, isPreVote, voter, ballot } = news
   const election = lastElection(episodes)
   const own = election?.candidacies.find(
