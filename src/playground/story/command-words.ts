@@ -165,7 +165,7 @@ function giveUpWords(command: Command): Words {
 
 /** Why an entry is committed. A server "stores" only what is on its disk. */
 function commitText(command: Command, copies: Copies): string {
-  const { operation, server, tooFew, inherited, isWritten } = command
+  const { operation, server, tooFew, inherited } = command
   const name = commandName(operation)
   if (copies.inDoubt.length > 0)
     return `${server} commits ${name}. ${doing(copies.inDoubt, 'has a damaged disk', 'have damaged disks')}, so the number of copies is not known.`
@@ -176,7 +176,7 @@ function commitText(command: Command, copies: Copies): string {
     return `${logs}. ${server} commits it, although it is from an earlier term. The rule against that is off.`
   if (inherited === 'withLater')
     return `${logs}. It is from an earlier term, so ${server} commits it only together with a newer entry.`
-  if (!isWritten) return `${logs}. A majority has it on disk, so it is committed.`
+  if (!copies.isWritten) return `${logs}. A majority has it on disk, so it is committed.`
   const stores = `${server} stores ${name} on ${reachText(copies)}`
   const isMore = copies.voters.length > Math.floor(copies.configuration.voters.length / 2) + 1
   return isMore

@@ -145,7 +145,6 @@ function send(observer: Observer, sent: Sent): void {
 
 const unsent = {
   copies: null,
-  isWritten: false,
   tooFew: null,
   appendedAt: null,
   committedAt: null,

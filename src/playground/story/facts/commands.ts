@@ -124,7 +124,7 @@ function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>
     ...open,
     server: raft.id,
     entry,
-    ...committedCopiesOf(world, raft, entry),
+    copies: committedCopiesOf(world, raft, entry),
     tooFew: tooFewCopiesOf(world, raft, entry),
     obstacle: null,
     committedAt: world.count,

@@ -27,20 +27,11 @@ export function copiesOf(world: World, raft: RaftNode, entry: Position): Copies 
   const own = entryAt(raft.log, entry.index)
   const isSame = (slot: ServerSlot | undefined) =>
     slot !== undefined && digest(entryAt(logOf(slot), entry.index) ?? own) === digest(own)
-  const known = votersWhere(
-    world,
-    currentConfiguration(raft),
-    (id) => isInLog(world, id, entry) && isSame(world.servers[id]),
-  )
-  return withDoubts(world, entry, known)
+  return copiesAmong(world, currentConfiguration(raft), entry, (id) => isSame(world.servers[id]))
 }
 
-/** The copies of a committed entry, and whether all of them are on disk. */
-export function committedCopiesOf(
-  world: World,
-  raft: RaftNode,
-  entry: Position,
-): Pick<Command, 'copies' | 'isWritten'> {
+/** The copies of a committed entry, among the members that have committed it. */
+export function committedCopiesOf(world: World, raft: RaftNode, entry: Position): Copies {
   const { configuration } = countSince(world, raft, entry, (id) => isInLog(world, id, entry))
   return copiesAmong(world, configuration, entry)
 }
@@ -49,17 +40,21 @@ export function committedCopiesOf(
 export function recounted(world: World, command: Command): Command {
   const { entry, copies, committedAt } = command
   if (entry === null || copies === null || committedAt === null) return command
-  return { ...command, ...copiesAmong(world, copies.configuration, entry) }
+  return { ...command, copies: copiesAmong(world, copies.configuration, entry) }
 }
 
 function copiesAmong(
   world: World,
   configuration: Configuration,
   entry: Position,
-): Pick<Command, 'copies' | 'isWritten'> {
-  const known = votersWhere(world, configuration, (id) => isInLog(world, id, entry))
-  const copies = withDoubts(world, entry, known)
-  return { copies, isWritten: copies.voters.every((id) => isOnDisk(world, id, entry)) }
+  isSame: (id: ServerId) => boolean = () => true,
+): Copies {
+  const known = votersWhere(world, configuration, (id) => isInLog(world, id, entry) && isSame(id))
+  const inDoubt = votersOf(configuration).filter((id) => {
+    const slot = world.servers[id]
+    return slot !== undefined && isDamaged(slot) && holds((slot.writing ?? slot.disk).log, entry)
+  })
+  return { ...known, inDoubt, isWritten: known.voters.every((id) => isOnDisk(world, id, entry)) }
 }
 
 /** The changes of members that a leader appends in a step after its last commit, such as a promotion that waited for it. */
@@ -118,14 +113,6 @@ function countSince(
     counts.findLast(({ isQuorum }) => isQuorum) ??
     votersWhere(world, currentConfiguration(raft), isCounted)
   )
-}
-
-function withDoubts({ servers }: World, entry: Position, known: Reach): Copies {
-  const inDoubt = votersOf(known.configuration).filter((id) => {
-    const slot = servers[id]
-    return slot !== undefined && isDamaged(slot) && holds((slot.writing ?? slot.disk).log, entry)
-  })
-  return { ...known, inDoubt }
 }
 
 function isInLog({ servers }: World, id: ServerId, entry: Position): boolean {

@@ -240,6 +240,8 @@ export interface Reach {
 export interface Copies extends Reach {
   /** Crashed voters that had it before their disks were damaged. With any, the number of copies is not known. */
   readonly inDoubt: readonly ServerId[]
+  /** Whether each of the voters has the entry on its disk too. */
+  readonly isWritten: boolean
 }
 
 /** The voters that a server can exchange messages with. */
@@ -311,8 +313,6 @@ export interface Command {
   readonly entry: Position | null
   /** The voters whose logs hold the entry. */
   readonly copies: Copies | null
-  /** Whether each of those has the committed entry on its disk too. */
-  readonly isWritten: boolean
   /** The confirmed copies on disks at the moment of the commit, if they were no majority. */
   readonly tooFew: Reach | null
   readonly obstacle: Obstacle | null
