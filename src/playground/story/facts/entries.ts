@@ -3,6 +3,7 @@ import type { Operation } from '../../../core/kv/operation'
 import { digest } from '../../../core/lib/digest'
 import {
   emptyLog,
+  entriesBetween,
   entryAt,
   lastIndex,
   lastPosition,
@@ -16,7 +17,6 @@ import {
   type RaftNode,
   type ServerId,
 } from '../../../core/raft/index'
-import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
 import { committedLog } from '../../../core/world/committed'
 import { configurationIn, logOf, standingOf } from '../../../core/world/queries'
@@ -24,14 +24,23 @@ import type { World } from '../../../core/world/world'
 import { commandAt } from './commands'
 import { copiesOf, holds } from './copies'
 import type { FactOf, MembersChange, Writes } from './fact'
-import { note, noteAct, remember, type Known, type Observer, type StepObserver } from './observer'
+import {
+  note,
+  noteAct,
+  remember,
+  type Behind,
+  type Known,
+  type Observer,
+  type StepObserver,
+} from './observer'
 
 /** The number of terms whose commits are remembered. */
 const maxCommittedTerms = 256
 
 /** Follows commits, replaced entries and snapshots through one decision of a server. */
 export function followEntries(observer: StepObserver, decision: ServerDecision): void {
-  const { raft } = observer
+  const { raft, known } = observer
+  const lacksOnlyTerm = known.behind[raft.id]?.toIndex === 0
   switch (decision.type) {
     case 'committed':
       return rememberCommitted(observer, raft.log, decision.fromIndex, decision.toIndex)
@@ -43,19 +52,19 @@ export function followEntries(observer: StepObserver, decision: ServerDecision):
     case 'commitWaits':
       return afterCommitWaits(observer, decision)
     case 'truncated':
-      forgetBehind(observer, raft.id)
+      setBehind(observer, raft.id, null)
       return afterTruncation(observer, decision)
     case 'appended':
       return afterAppend(observer, decision.from)
     case 'heartbeatAccepted':
       // Without a no-op, a heartbeat is all that a server gets from the leader of a new term.
-      if (lacksOnlyTerm(observer, raft.id)) afterAppend(observer, decision.from)
+      if (lacksOnlyTerm) afterAppend(observer, decision.from)
       return
     case 'becameLeader':
-      if (lacksOnlyTerm(observer, raft.id)) forgetBehind(observer, raft.id)
+      if (lacksOnlyTerm) setBehind(observer, raft.id, null)
       return
     case 'snapshotInstalled':
-      forgetBehind(observer, raft.id)
+      setBehind(observer, raft.id, null)
       return afterInstall(observer, decision)
     default:
   }
@@ -120,21 +129,11 @@ export function rememberCommitted(
   remember(observer, { committed: Object.fromEntries(latest), lastWrite })
 }
 
-/** Remembers it if a running server lacks committed writes, so that its catching up is noticed. */
-export function rememberBehind(observer: Observer, server: ServerId): void {
+/** Remembers it if a running server lacks entries up to an index, so that its catching up is noticed. */
+export function rememberBehind(observer: Observer, server: ServerId, toIndex: number): void {
   const log = observer.world.servers[server]?.server?.raft.log
-  const { lastWrite } = observer.known
-  if (log !== undefined && lastIndex(log) < lastWrite)
-    setBehind(observer, server, lastIndex(log) + 1, lastWrite)
-}
-
-/** Remembers that a follower has missed the entries of a message, so that their second sending is told. */
-export function rememberDropped(observer: Observer, message: Message): void {
-  if (message.type !== 'AppendEntries' || message.entries.length === 0) return
-  const { to, prevLogIndex, entries } = message
-  const log = observer.world.servers[to]?.server?.raft.log
-  const last = prevLogIndex + entries.length
-  if (log !== undefined && lastIndex(log) < last) setBehind(observer, to, lastIndex(log) + 1, last)
+  if (log !== undefined && lastIndex(log) < toIndex)
+    setBehind(observer, server, { fromIndex: lastIndex(log) + 1, toIndex })
 }
 
 /** Remembers it if a server restarts in an older term than the leader's, so that its return is noticed without writes. */
@@ -142,20 +141,11 @@ export function rememberOldTerm(observer: Observer, server: ServerId): void {
   const raft = observer.world.servers[server]?.server?.raft
   const { leader, ledTerm } = observer.known
   if (raft !== undefined && leader !== null && raft.currentTerm < ledTerm)
-    setBehind(observer, server, 1, 0)
+    setBehind(observer, server, { fromIndex: 1, toIndex: 0 })
 }
 
-function setBehind(observer: Observer, server: ServerId, fromIndex: number, toIndex: number): void {
-  forgetBehind(observer, server)
-  remember(observer, { behind: [...observer.known.behind, { server, fromIndex, toIndex }] })
-}
-
-function lacksOnlyTerm({ known }: Observer, id: ServerId): boolean {
-  return known.behind.some(({ server, toIndex }) => server === id && toIndex === 0)
-}
-
-function forgetBehind(observer: Observer, id: ServerId): void {
-  remember(observer, { behind: observer.known.behind.filter(({ server }) => server !== id) })
+function setBehind(observer: Observer, server: ServerId, behind: Behind | null): void {
+  remember(observer, { behind: { ...observer.known.behind, [server]: behind } })
 }
 
 /** Whether a log has every committed entry, and none that the leader lacks. */
@@ -167,11 +157,11 @@ function hasCaughtUp({ servers, committed }: World, log: Log, leader: ServerId):
 function afterAppend(observer: StepObserver, leader: ServerId): void {
   const { world, known } = observer
   const { id, log, currentTerm: term } = observer.raft
-  const missing = known.behind.find(({ server }) => server === id)
-  if (missing === undefined || !hasCaughtUp(world, log, leader)) return
+  const missing = known.behind[id]
+  if (missing == null || !hasCaughtUp(world, log, leader)) return
   // Following a replaced leader is not catching up.
   if (missing.toIndex === 0 && term < known.ledTerm) return
-  forgetBehind(observer, id)
+  setBehind(observer, id, null)
   const writes = newWritesIn(log, missing.fromIndex, missing.toIndex)
   if (writes.count > 0 || missing.toIndex === 0)
     note(observer, { type: 'catchUp', servers: [id], leader, term, writes })
@@ -182,23 +172,25 @@ function afterTruncation(observer: StepObserver, decision: DecisionOf<'truncated
   const { fromIndex: cutFrom, toIndex, oldTerm } = decision
   const { id: server, log } = raft
   // The new log is still being written, so the disk has the old entries.
-  const old = world.servers[server]?.disk.log
-  const isOld = old !== undefined && termAt(old, cutFrom) === oldTerm
+  const onDisk = world.servers[server]?.disk.log ?? emptyLog
+  const isOld = termAt(onDisk, cutFrom) === oldTerm
+  const old = isOld ? onDisk : emptyLog
   const fromIndex = isOld ? firstChange(old, log, cutFrom, toIndex) : cutFrom
   if (fromIndex > toIndex) return
-  const term = (isOld ? termAt(old, fromIndex) : null) ?? oldTerm
-  const cut = isOld ? undoneChange(raft, old, fromIndex) : null
+  const term = termAt(old, fromIndex) ?? oldTerm
+  const cut = undoneChange(raft, old, fromIndex)
+  const lost = commandsIn(old, fromIndex, toIndex)
   const proposed = decisions.filter((each) => each.type === 'proposed')
   note(observer, {
     type: 'replacement',
     servers: [server],
     fromIndex,
     oldTerm: term,
-    writes: isOld ? writesIn(old, fromIndex, toIndex) : { count: 0, first: [] },
+    writes: writesOf([...lost.values()]),
     undone: cut === null || isInForce(cut, configurationIn(world)) ? null : cut,
     isDeleted: fromIndex > lastIndex(log),
     justAppended: proposed[0]?.index === fromIndex ? proposed.length : 0,
-    ...retriesOf(world, log, isOld ? commandsIn(old, fromIndex, toIndex) : new Map()),
+    ...retriesOf(world, log, lost),
     wasCommitted: (observer.known.committed[term] ?? 0) >= fromIndex,
     hasAllRules: observer.known.hasAllRules,
   })
@@ -208,11 +200,9 @@ function afterTruncation(observer: StepObserver, decision: DecisionOf<'truncated
 function undoneChange(raft: RaftNode, old: Log, fromIndex: LogIndex): MembersChange | null {
   const before = raft.configurations.findLast(({ index }) => index < fromIndex)?.configuration
   if (before === undefined || !raft.rules.rollBackConfiguration) return null
-  for (let index = fromIndex; index <= lastIndex(old); index = logIndex(index + 1)) {
-    const entry = entryAt(old, index)
-    if (entry?.type === 'configuration') return { before, after: entry.configuration }
-  }
-  return null
+  const cut = entriesBetween(old, fromIndex, lastIndex(old))
+  const change = cut.find((entry) => entry.type === 'configuration')
+  return change === undefined ? null : { before, after: change.configuration }
 }
 
 /** Whether a new leader has made the same change, perhaps among others. */
@@ -255,11 +245,7 @@ function retriesOf(
   }
 }
 
-function writesIn(log: Log, fromIndex: number, toIndex: number): Writes {
-  return writesOf([...commandsIn(log, fromIndex, toIndex).values()])
-}
-
-/** The same without retries of commands that the log has further down. */
+/** The commands in a part of a log, without retries of those that the log has further down. */
 function newWritesIn(log: Log, fromIndex: number, toIndex: number): Writes {
   const commands = [...commandsIn(log, 1, toIndex).values()]
   return writesOf(commands.filter(({ index }) => index >= fromIndex))
@@ -290,6 +276,6 @@ function uncommittedIn({ committed }: Known, log: Log): FactOf<'snapshot'>['disc
     hasMembers ||= entryAt(log, index)?.type === 'configuration'
     index = logIndex(index - 1)
   }
-  const writes = writesIn(log, index + 1, lastIndex(log))
+  const writes = writesOf([...commandsIn(log, index + 1, lastIndex(log)).values()])
   return writes.count > 0 || hasMembers ? { writes, hasMembers } : null
 }

@@ -80,7 +80,7 @@ export function afterReturn(observer: Observer, servers: readonly ServerId[]): v
   const { world, known } = observer
   const rules = electionRules(world.rules)
   remember(observer, { stuck: known.stuck.filter((id) => !reachOf(world, id, rules).isQuorum) })
-  for (const server of servers) rememberBehind(observer, server)
+  for (const server of servers) rememberBehind(observer, server, known.lastWrite)
 }
 
 export function afterLinks(observer: Observer): void {

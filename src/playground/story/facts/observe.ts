@@ -12,7 +12,7 @@ import { followCommands } from './commands'
 import { changesAfterCommit } from './copies'
 import { afterSending, followRepairs } from './details'
 import { afterLoss, afterUnseenElection, followElections, rememberUnseenTerms } from './elections'
-import { afterCompaction, followEntries, rememberCommitted, rememberDropped } from './entries'
+import { afterCompaction, followEntries, rememberBehind, rememberCommitted } from './entries'
 import {
   afterBoot,
   afterCrash,
@@ -77,7 +77,9 @@ export function observe(observer: Observer, { record, applied }: AppliedRecord):
         // A message to a crashed server would have been lost anyway.
         const isDoomed = isServer(to) && world.servers[to]?.server === null
         if (record.reason !== 'byHand' || isDoomed) continue
-        rememberDropped(observer, message)
+        // The second sending of dropped entries is told.
+        if (message.type === 'AppendEntries' && message.entries.length > 0)
+          rememberBehind(observer, message.to, message.prevLogIndex + message.entries.length)
         noteAct(observer, { type: 'byHand', action: 'discard', message, count: 1 })
       }
       return

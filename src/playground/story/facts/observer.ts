@@ -53,7 +53,7 @@ export interface Known {
   /** Servers that are known to reach too few voters. Their further elections are no news. */
   readonly stuck: readonly ServerId[]
   /** Servers that came back without some committed writes, or restarted in an old term. */
-  readonly behind: readonly Behind[]
+  readonly behind: Readonly<Partial<Record<ServerId, Behind | null>>>
   /** For each of the latest terms, the last entry that was committed. */
   readonly committed: Readonly<Record<number, number>>
   /** The index of the last committed command. */
@@ -84,8 +84,7 @@ interface AppendedChange extends MembersChange {
 }
 
 /** The part of the log that a server lacks. It is empty if the server has only missed a term. */
-interface Behind {
-  readonly server: ServerId
+export interface Behind {
   readonly fromIndex: number
   readonly toIndex: number
 }
@@ -111,7 +110,7 @@ export const nothingKnown: Known = {
   lastExecuted: 0,
   changes: [],
   stuck: [],
-  behind: [],
+  behind: {},
   committed: {},
   lastWrite: 0,
   waitingTerm: 0,
