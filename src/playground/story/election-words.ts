@@ -81,7 +81,7 @@ function lossWords(
   )
   const named = mainReasons(others, deposed === null && !isOutside ? 2 : 1)
   const reasons = textOf(named)
-  const isComplete = named.length === reasonsOf(others, true).length
+  const isComplete = named.length === reasonsOf(others).length
   const because = isComplete || isDecisive({ ballots }, named) ? ': ' : ', partly because '
   const terms = termsText(term - tries + 1, term)
   return {
@@ -121,7 +121,7 @@ function refusalTo(candidacy: Candidacy): VotersReason | null {
 
 /** The commonest reasons. A refusal for the log is always among them, because waiting does not end it. */
 function mainReasons(ballots: readonly [string, Ballot][], most: number): readonly VotersReason[] {
-  const all = reasonsOf(ballots, true)
+  const all = reasonsOf(ballots)
   const chosen = [...new Set([...logReasons(ballots), ...all].map(({ text }) => text))].slice(
     0,
     most,
@@ -143,12 +143,12 @@ function hasLostDecidingVote(candidacy: Candidacy): boolean {
     ([, { type }]) => type === 'voteLost' || type === 'granted',
   )
   const hasLost = uncounted.some(([, { type }]) => type === 'voteLost')
-  return hasLost && isDecisive(candidacy, reasonsOf(uncounted, true))
+  return hasLost && isDecisive(candidacy, reasonsOf(uncounted))
 }
 
 /** `S2 and S3 had newer logs; S4 had already voted for S1` */
 export function refusalsText(ballots: readonly [string, Ballot][]): string {
-  return textOf(reasonsOf(ballots, true))
+  return textOf(reasonsOf(ballots))
 }
 
 function textOf(reasons: readonly VotersReason[]): string {
@@ -157,7 +157,7 @@ function textOf(reasons: readonly VotersReason[]): string {
 
 function logReasons(ballots: readonly [string, Ballot][]): readonly VotersReason[] {
   const refusals = ballots.filter(([, { type }]) => type === 'logBehind')
-  return reasonsOf(refusals, true)
+  return reasonsOf(refusals)
 }
 
 function splitWords(rivals: readonly Candidacy[], term: number, deposed: string | null): Words {
@@ -369,61 +369,69 @@ function votesOf({ candidacies, end }: Election): readonly TermVotes[] {
       candidates: own.map(({ server, isPreVote }) => (isPreVote ? `${server} (pre-vote)` : server)),
       rows: voters.map((voter) => ({
         voter,
-        answers: own.map(({ ballots }) => answerOf(ballots[voter], voter, isOver)),
+        answers: own.map(({ ballots }) => ballotWords(ballots[voter], voter, isOver).answer),
       })),
       losers: own.filter((each) => !isWinner(each)).map((each) => loserSentence(each, isOver)),
     }
   })
 }
 
-function answerOf(ballot: Ballot | undefined, voter: string, isOver: boolean): VoteAnswer {
-  const no = (text: string) => ({ type: 'no', text }) as const
-  const missing = (text: string) => ({ type: 'missing', text }) as const
+/** What a voter did instead of adding its vote, said of one voter and of several. */
+type Reason = readonly [one?: string, many?: string]
+
+/** A ballot as a cell in the table of votes, and as the reason why a candidate lacks that vote, if it is one. */
+function ballotWords(ballot: Ballot | undefined, voter: string, isOver: boolean) {
+  const words = (type: VoteAnswer['type'], text: string, ...reason: Reason) => ({
+    answer: { type, text },
+    reason,
+  })
+  const saidYes = (fate: string, fates = fate) =>
+    [`said yes, but its vote ${fate}`, `said yes, but their votes ${fates}`] as const
   switch (ballot?.type) {
     case 'counted':
-      return { type: 'yes', text: 'yes' }
+      return words('yes', 'yes')
     case 'granted':
-      return { type: 'yes', text: isOver ? 'yes, not counted' : 'yes, on its way' }
+      return isOver
+        ? words('yes', 'yes, not counted', ...saidYes('did not arrive in time'))
+        : words('yes', 'yes, on its way')
     case 'voted':
-      return no(`voted for ${ballot.votedFor === voter ? 'itself' : ballot.votedFor}`)
-    case 'logBehind':
-      return no(`has ${logWords[comparedLog(ballot)][0]}`)
-    case 'olderTerm':
-      return no(`is in term ${ballot.currentTerm}`)
-    case 'leaderHeard':
-      return no(
-        ballot.leaderId === null
-          ? 'had just restarted or heard a leader'
-          : ballot.leaderId === voter
-            ? 'leads'
-            : `had heard from ${ballot.leaderId}`,
-      )
+      return ballot.votedFor === voter
+        ? words('no', 'voted for itself', 'had voted for itself', 'had voted for themselves')
+        : words('no', `voted for ${ballot.votedFor}`, `had already voted for ${ballot.votedFor}`)
+    case 'logBehind': {
+      const [one, many] = comparedLog(ballot)
+      return words('no', `has ${one}`, `had ${one}`, `had ${many}`)
+    }
+    case 'olderTerm': {
+      const cell = `is in term ${ballot.currentTerm}`
+      return words('no', cell, 'was in a later term', 'were in a later term')
+    }
+    case 'leaderHeard': {
+      const { leaderId } = ballot
+      if (leaderId === voter) return words('no', 'leads', 'still led')
+      const heard =
+        leaderId === null ? 'restarted or heard from a leader' : `heard from ${leaderId}`
+      const cell = leaderId === null ? 'had just restarted or heard a leader' : `had ${heard}`
+      return words('no', cell, `had ${heard} too recently to vote`)
+    }
     case 'voteLost':
-      return missing('yes, but lost')
+      return words('missing', 'yes, but lost', ...saidYes('was lost', 'were lost'))
     case 'requestLost':
-      return missing('request lost')
+      return words('missing', 'request lost', 'never got the request')
     case 'down':
-      return missing('down')
+      return words('missing', 'down', 'was down', 'were down')
     case 'unanswered':
-      return missing('no reply')
+      return isOver ? words('missing', 'no reply', 'did not reply') : words('missing', 'no reply')
     case undefined:
-      return missing('not asked')
+      return words('missing', 'not asked')
   }
 }
 
-const logWords = {
-  newer: ['a newer log', 'newer logs'],
-  longer: ['a longer log', 'longer logs'],
-  equal: ['an equal log', 'equal logs'],
-} as const
-
-/** The log of a voter that refused. Without some rules, it refuses although its log is not newer. */
-function comparedLog({
-  mine,
-  theirs,
-}: Extract<Ballot, { type: 'logBehind' }>): keyof typeof logWords {
-  if (mine.term < theirs.term) return 'longer'
-  return mine.term === theirs.term && mine.index === theirs.index ? 'equal' : 'newer'
+/** The log of a voter that refused, and those of several. Without some rules, it refuses although its log is not newer. */
+function comparedLog({ mine, theirs }: Extract<Ballot, { type: 'logBehind' }>) {
+  if (mine.term < theirs.term) return ['a longer log', 'longer logs']
+  const isEqual = mine.term === theirs.term && mine.index === theirs.index
+  return isEqual ? ['an equal log', 'equal logs'] : ['a newer log', 'newer logs']
 }
 
 /** `In term 1, S4 got 1 of 5: S2 and S3 had already voted for S1.` */
@@ -442,58 +450,14 @@ interface VotersReason {
 }
 
 /** The reason of the most voters comes first. */
-function reasonsOf(ballots: readonly [string, Ballot][], isOver: boolean): readonly VotersReason[] {
-  const byReason = new Map<string, { reason: Reason; voters: string[] }>()
+function reasonsOf(ballots: readonly [string, Ballot][], isOver = true): readonly VotersReason[] {
+  const byReason = new Map<string, { many: string; voters: string[] }>()
   for (const [voter, ballot] of ballots) {
-    const reason = reasonOf(ballot, voter, isOver)
-    if (reason === null) continue
-    const voters = [...(byReason.get(reason[0])?.voters ?? []), voter]
-    byReason.set(reason[0], { reason, voters })
+    const [one, many] = ballotWords(ballot, voter, isOver).reason
+    if (one === undefined) continue
+    byReason.set(one, { many: many ?? one, voters: [...(byReason.get(one)?.voters ?? []), voter] })
   }
-  return [...byReason.values()]
+  return [...byReason]
+    .map(([one, { many, voters }]) => ({ voters, text: doing(voters, one, many) }))
     .toSorted((a, b) => b.voters.length - a.voters.length)
-    .map(({ reason: [one, many = one], voters }) => ({ voters, text: doing(voters, one, many) }))
-}
-
-/** What a voter did instead of adding its vote, said of one voter and of several. */
-type Reason = readonly [one: string, many?: string]
-
-function reasonOf(ballot: Ballot, voter: string, isOver: boolean): Reason | null {
-  switch (ballot.type) {
-    case 'counted':
-      return null
-    case 'voted':
-      return ballot.votedFor === voter
-        ? ['had voted for itself', 'had voted for themselves']
-        : [`had already voted for ${ballot.votedFor}`]
-    case 'logBehind': {
-      const [one, many] = logWords[comparedLog(ballot)]
-      return [`had ${one}`, `had ${many}`]
-    }
-    case 'olderTerm':
-      return ['was in a later term', 'were in a later term']
-    case 'leaderHeard':
-      if (ballot.leaderId === null)
-        return ['had restarted or heard from a leader too recently to vote']
-      return [
-        ballot.leaderId === voter
-          ? 'still led'
-          : `had heard from ${ballot.leaderId} too recently to vote`,
-      ]
-    case 'voteLost':
-      return ['said yes, but its vote was lost', 'said yes, but their votes were lost']
-    case 'requestLost':
-      return ['never got the request']
-    case 'down':
-      return ['was down', 'were down']
-    case 'granted':
-      return isOver
-        ? [
-            'said yes, but its vote did not arrive in time',
-            'said yes, but their votes did not arrive in time',
-          ]
-        : null
-    case 'unanswered':
-      return isOver ? ['did not reply'] : null
-  }
 }
