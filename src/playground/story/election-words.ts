@@ -2,7 +2,7 @@ import { capital, listed } from '../../core/explain/words'
 import { votersOf } from '../../core/raft/index'
 import type { Ballot, Candidacy, Resignation, Win } from './facts/fact'
 import type { EpisodeOf, HandOver } from './plot/episodes'
-import { failedVoteOf } from './plot/tell-elections'
+import { failedVoteOf, latestTerm } from './plot/tell-elections'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords, TermVotes, VoteAnswer, Words } from './story-step'
 
@@ -17,8 +17,7 @@ export function electionWords(election: Election): StepWords {
 
 /** The candidates of the latest term that are not members, as a sentence before a space. A win is about the winner. */
 function outsidersText({ shown, end }: Election): string {
-  const term = Math.max(...shown.map((each) => each.term))
-  const outsiders = shown.filter((each) => each.term === term && each.isOutside)
+  const outsiders = shown.filter((each) => each.term === latestTerm(shown) && each.isOutside)
   if (outsiders.length === 0 || end?.type === 'won') return ''
   const servers = outsiders.map(({ server }) => server)
   return `${doing(servers, 'is not a member', 'are not members')}. `
@@ -26,7 +25,7 @@ function outsidersText({ shown, end }: Election): string {
 
 function momentWords(election: Election): Words {
   const { end, candidacies } = election
-  const term = Math.max(election.firstTerm, ...candidacies.map((each) => each.term))
+  const term = Math.max(election.firstTerm, latestTerm(candidacies))
   const latest = candidacies.filter((each) => each.term === term && isUp(each.server, candidacies))
   const isPreVote = latest.every((each) => each.isPreVote)
   const askers = latest.filter((each) => each.isPreVote === isPreVote)
@@ -66,7 +65,7 @@ function momentWords(election: Election): Words {
 
 /** Whether a server ran when the latest of these candidacies began. A rival that has crashed asks no more. */
 export function isUp(server: string, candidacies: readonly Candidacy[]): boolean {
-  const term = Math.max(...candidacies.map((each) => each.term))
+  const term = latestTerm(candidacies)
   return candidacies.findLast((each) => each.term === term)?.ballots[server]?.type !== 'down'
 }
 

@@ -1,6 +1,7 @@
 import { count } from '../../core/explain/words'
 import type { Fact } from './facts/fact'
 import type { Episode, Episodes } from './plot/episodes'
+import { termOf } from './plot/tell-elections'
 import { lastPlot } from './timeline/read-plot'
 import type { Violation } from './timeline/mark'
 import type { Timeline } from './timeline/timeline-data'
@@ -182,11 +183,8 @@ function interruptedSubsteps({ interrupted, from }: Episode): readonly Substep[]
 function subjectOf(episode: Episode): Subject | undefined {
   const { from } = episode
   switch (episode.type) {
-    case 'election': {
-      const { end, shown } = episode
-      const term = end?.type === 'won' ? end.term : Math.max(...shown.map((each) => each.term))
-      return { type: 'election', term, from }
-    }
+    case 'election':
+      return { type: 'election', term: termOf(episode), from }
     case 'command': {
       const { entry, server: leader, mode, forwardedTo, asked, from: sent } = episode.command
       const { repeat } = episode.command

@@ -5,7 +5,7 @@ import { changeName } from './entry-words'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
 import type { Episode, EpisodeOf } from './plot/episodes'
 import { factsAbout } from './plot/plot'
-import { failedVoteOf } from './plot/tell-elections'
+import { failedVoteOf, termOf } from './plot/tell-elections'
 import { doing } from './reach-words'
 import type { Substep } from './story-step'
 
@@ -77,7 +77,7 @@ function serversOf(facts: readonly { readonly server: string }[]): readonly stri
 /** The last term of an election: who times out, asks, answers and wins. */
 function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const { trail, shown, end, handOvers, deposed } = election
-  const term = end?.type === 'won' ? end.term : Math.max(...shown.map((each) => each.term))
+  const term = termOf(election)
   const news = trail.flatMap((fact) =>
     fact.type === 'vote' ? { ...fact.news, event: fact.event } : [],
   )

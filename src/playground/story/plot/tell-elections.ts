@@ -40,8 +40,9 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
 export function tellDeposition(episodes: Episodes, fact: FactOf<'stepDown'>): Episodes | null {
   const { server, term, because } = fact
   const open = openElection(episodes)
-  if (open?.deposed !== null || because !== 'higherTerm' || latestTerm(open) !== term) return null
-  if (!open.candidacies.some((each) => each.term === term && !each.isPreVote)) return null
+  if (open?.deposed !== null || because !== 'higherTerm') return null
+  const isAsked = open.candidacies.some((each) => each.term === term && !each.isPreVote)
+  if (!isAsked || latestTerm(open.candidacies) !== term) return null
   const next = { ...open, deposed: { server, term }, shown: open.candidacies }
   return isFinal(episodes, open) ? begin(episodes, fact, next) : grow(episodes, fact, open, next)
 }
@@ -106,14 +107,19 @@ function tellHandOver(before: Episodes, fact: Vote, { from, to, term }: Takeover
   return moveOn(episodes, fact, open, { handOvers }, term)
 }
 
-function latestTerm({ candidacies }: Election): number {
+export function latestTerm(candidacies: readonly Candidacy[]): number {
   return Math.max(...candidacies.map(({ term }) => term))
+}
+
+/** The term that an election's step is about. */
+export function termOf({ end, shown }: Election): number {
+  return end?.type === 'won' ? end.term : latestTerm(shown)
 }
 
 /** The candidacies of an election's last term if voters have refused them and no answer is still to come, else none. */
 export function failedVoteOf(election: Election): readonly Candidacy[] {
   const { candidacies, ledTerm } = election
-  const term = latestTerm(election)
+  const term = latestTerm(candidacies)
   const rivals = candidacies.filter((each) => each.term === term && !each.isPreVote)
   const ballots = new Set(
     rivals.flatMap((each) => Object.values(each.ballots).map(({ type }) => type)),
