@@ -3,7 +3,7 @@ import { describeOperation, describeResult } from '../../core/explain/operation-
 import { capital, count, listed, quoted, shortened, shortOperation } from '../../core/explain/words'
 import { definitionOf, withTexts, type Operation, type Reply } from '../../core/kv/operation'
 import { spellingOf } from '../../core/kv/spelling'
-import type { Command, Copies, Counted, Counts, ReadBasis } from './facts/fact'
+import type { Command, Copies, Counted, ReadBasis } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords, Words } from './story-step'
@@ -296,7 +296,7 @@ const countedWords = {
 } as const satisfies Record<Exclude<Counted, 'skipped'>, readonly [string, string]>
 
 /** A load, endless elections or the early part of a long run, in numbers. */
-export function sumWords(counts: Counts): StepWords {
+export function sumWords({ counts }: EpisodeOf<'sum'>): StepWords {
   const { skipped = 0, writes = 0 } = counts
   const parts = Object.entries(countedWords).flatMap(([what, [name, how]]) => {
     const n = counts[what as Counted] ?? 0

@@ -8,8 +8,17 @@ import type { StepWords, TermVotes, VoteAnswer, Words } from './story-step'
 
 type Election = EpisodeOf<'election'>
 
+/** The words for each type of episode that is about who leads. */
+export const leadershipWords = {
+  election: electionWords,
+  stuck: stuckWords,
+  handOver: handOverWords,
+  handOverGivenUp: handOverGivenUpWords,
+  stepDown: stepDownWords,
+}
+
 /** The sentence tells what is true at the step's moment. The table of votes also has the answers that came later. */
-export function electionWords(election: Election): StepWords {
+function electionWords(election: Election): StepWords {
   const votes = election.candidacies.length === 0 ? {} : { votes: votesOf(election) }
   const { title, sentence } = momentWords({ ...election, candidacies: election.shown })
   return { kind: 'election', title, sentence: `${outsidersText(election)}${sentence}`, ...votes }
@@ -303,7 +312,7 @@ function troubleText({ lateAnswers, candidacies, event }: Election, term: number
   return lost.length > 1 ? ' Requests or votes are lost.' : ''
 }
 
-export function stuckWords(episode: EpisodeOf<'stuck'>): StepWords {
+function stuckWords(episode: EpisodeOf<'stuck'>): StepWords {
   const { servers, isPreVote, reach, isOutdated } = episode
   const ask = `${doing(servers, 'asks', 'ask')} for ${isPreVote ? 'pre-votes' : 'votes'}`
   const keepsTerm =
@@ -319,7 +328,7 @@ export function stuckWords(episode: EpisodeOf<'stuck'>): StepWords {
   }
 }
 
-export function handOverWords({ server, to }: EpisodeOf<'handOver'>): StepWords {
+function handOverWords({ server, to }: EpisodeOf<'handOver'>): StepWords {
   return {
     kind: 'election',
     title: `${server} begins a handover to ${to}`,
@@ -327,7 +336,7 @@ export function handOverWords({ server, to }: EpisodeOf<'handOver'>): StepWords 
   }
 }
 
-export function handOverGivenUpWords(episode: EpisodeOf<'handOverGivenUp'>): StepWords {
+function handOverGivenUpWords(episode: EpisodeOf<'handOverGivenUp'>): StepWords {
   const { server, to, isTimeout, acceptsWrites } = episode
   const title = `${server} gives up the handover to ${to}`
   const why = isTimeout ? 'its time has run out' : `it no longer counts ${to} as a voter`
@@ -335,7 +344,7 @@ export function handOverGivenUpWords(episode: EpisodeOf<'handOverGivenUp'>): Ste
   return { kind: 'election', title, sentence: `${title}, because ${why}.${effect}` }
 }
 
-export function stepDownWords(resignation: Resignation): StepWords {
+function stepDownWords(resignation: Resignation): StepWords {
   const title = `${resignation.server} steps down`
   return { kind: 'stepDown', title, sentence: resignationSentence(resignation) }
 }

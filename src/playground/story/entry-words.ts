@@ -8,7 +8,17 @@ import { commandName } from './command-words'
 import { doing, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
-export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
+/** The words for each type of episode that is about logs or members. */
+export const entryWords = {
+  replacement: replacementWords,
+  catchUp: catchUpWords,
+  snapshot: snapshotWords,
+  members: membersWords,
+  refusal: refusalWords,
+  commitWaits: commitWaitsWords,
+}
+
+function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
   const { servers, writes, fromIndex, isDeleted, hasRetry, wasCommitted, hasAllRules } = episode
   const { committedAt, undone } = episode
   const copies = servers.length === 1 && writes.count === 1 ? 'copy' : 'copies'
@@ -60,7 +70,7 @@ function retriedText(indexes: readonly number[]): string {
     : 'Each command was sent more than once, and is committed.'
 }
 
-export function catchUpWords({ servers, leader, term, writes }: EpisodeOf<'catchUp'>): StepWords {
+function catchUpWords({ servers, leader, term, writes }: EpisodeOf<'catchUp'>): StepWords {
   const title = doing(servers, 'catches up', 'catch up')
   if (writes.count === 0) {
     const follow = servers.length === 1 ? 'it now follows' : 'they now follow'
@@ -77,7 +87,7 @@ function writesText({ count: n, first }: Writes): string {
   return n <= names.length ? listed(names) : count(n, 'command')
 }
 
-export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
+function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
   const { servers, sender, isByHand, isNeeded, index, kept, discarded } = episode
   const kind = 'snapshot'
   const isOne = servers.length === 1
@@ -120,7 +130,7 @@ export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
   return { kind, title, sentence: `${title}${cause}. ${effect}` }
 }
 
-export function membersWords(episode: EpisodeOf<'members'>): StepWords {
+function membersWords(episode: EpisodeOf<'members'>): StepWords {
   const { server, stage, after, obstacle } = episode
   const kind = 'members'
   const voters = listed(after.voters, 9)
@@ -141,12 +151,12 @@ export function membersWords(episode: EpisodeOf<'members'>): StepWords {
   return { kind, title, sentence: `${title}${detail}` }
 }
 
-export function refusalWords({ server, ask, because }: EpisodeOf<'refusal'>): StepWords {
+function refusalWords({ server, ask, because }: EpisodeOf<'refusal'>): StepWords {
   const title = `${server} refuses to ${describeAdminRequest(ask)}`
   return { kind: 'members', title, sentence: `${title}, because ${describeRefusal(because)}.` }
 }
 
-export function commitWaitsWords(episode: EpisodeOf<'commitWaits'>): StepWords {
+function commitWaitsWords(episode: EpisodeOf<'commitWaits'>): StepWords {
   const { server, entry, operation, copies } = episode
   const name = operation === null ? `index ${entry.index}` : commandName(operation)
   const where =

@@ -18,7 +18,18 @@ import { commandName } from './command-words'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
-export function crashWords(episode: EpisodeOf<'crash'>): StepWords {
+/** The words for faults of servers and messages, their repairs, and changes of options. */
+export const faultWords = {
+  crash: crashWords,
+  restart: restartWords,
+  record: recordWords,
+  disk: diskWords,
+  diskMode: diskModeWords,
+  byHand: byHandWords,
+  options: optionsWords,
+}
+
+function crashWords(episode: EpisodeOf<'crash'>): StepWords {
   const { servers, leader, failure, fault, unsavedTerm } = episode
   const kind = 'fault'
   const crashes = doing(servers, 'crashes', 'crash')
@@ -67,7 +78,7 @@ function damageText(fault: DiskFault): string {
   }
 }
 
-export function restartWords(episode: EpisodeOf<'restart'>): StepWords {
+function restartWords(episode: EpisodeOf<'restart'>): StepWords {
   const { servers, fault, isDropped, lostEntries, lostWrite, forgets } = episode
   const restarts = doing(servers, 'restarts', 'restart')
   const words = (title: string, sentence: string) => ({ kind: 'repair', title, sentence }) as const
@@ -106,7 +117,7 @@ export function restartWords(episode: EpisodeOf<'restart'>): StepWords {
   return words(restarts, `${restarts} ${rest}.`)
 }
 
-export function recordWords({ record }: EpisodeOf<'record'>): StepWords {
+function recordWords({ record }: EpisodeOf<'record'>): StepWords {
   const { server } = record
   switch (record.type) {
     case 'freeze': {
@@ -131,7 +142,7 @@ export function recordWords({ record }: EpisodeOf<'record'>): StepWords {
   }
 }
 
-export function diskWords(episode: EpisodeOf<'disk'>): StepWords {
+function diskWords(episode: EpisodeOf<'disk'>): StepWords {
   const { server, delayMs, isFull, isFrozen } = episode
   if (!isFull && delayMs === 0) {
     const title = `${server}’s disk works normally`
@@ -144,7 +155,7 @@ export function diskWords(episode: EpisodeOf<'disk'>): StepWords {
   return { kind: 'fault', title, sentence: `${title}. ${effect}.` }
 }
 
-export function diskModeWords({ mode }: EpisodeOf<'diskMode'>): StepWords {
+function diskModeWords({ mode }: EpisodeOf<'diskMode'>): StepWords {
   const title = `Disk writes are ${mode === 'hand' ? 'held' : 'no longer held'}`
   if (mode === 'auto') return { kind: 'repair', title, sentence: `${title}.` }
   const sentence = `${title}. While time is paused, each waits until it is released.`
@@ -158,7 +169,7 @@ const handling = {
   duplicate: ['duplicated', 'A copy follows it.', 'A copy follows each.'],
 } as const
 
-export function byHandWords({ action, message, count: n }: EpisodeOf<'byHand'>): StepWords {
+function byHandWords({ action, message, count: n }: EpisodeOf<'byHand'>): StepWords {
   const [done, ofOne, ofMany] = handling[action]
   const title = `${n === 1 ? `${messageText(message)} is` : `${n} messages are`} ${done}`
   // Not “by hand”: a scenario does this too, also in place of a link that lost the message.
@@ -175,7 +186,7 @@ function messageText(message: Message): string {
   return isVote ? `${from}’s vote for ${to}` : `${from}’s ${messageName(message)} to ${to}`
 }
 
-export function optionsWords({ before, after }: EpisodeOf<'options'>): StepWords {
+function optionsWords({ before, after }: EpisodeOf<'options'>): StepWords {
   const kind = 'options'
   const rules = ruleNames.filter((name) => before.rules[name] !== after.rules[name])
   const options = optionList

@@ -1,35 +1,14 @@
 import { count } from '../../core/explain/words'
 import type { Fact } from './facts/fact'
-import type { Episode, Episodes } from './plot/episodes'
+import type { Episode, EpisodeOf, Episodes } from './plot/episodes'
 import { termOf } from './plot/tell-elections'
 import { lastPlot } from './timeline/read-plot'
 import type { Violation } from './timeline/mark'
 import type { Timeline } from './timeline/timeline-data'
 import { commandWords, sumWords } from './command-words'
-import {
-  electionWords,
-  handOverGivenUpWords,
-  handOverWords,
-  stepDownWords,
-  stuckWords,
-} from './election-words'
-import {
-  catchUpWords,
-  commitWaitsWords,
-  membersWords,
-  refusalWords,
-  replacementWords,
-  snapshotWords,
-} from './entry-words'
-import {
-  byHandWords,
-  crashWords,
-  diskModeWords,
-  diskWords,
-  optionsWords,
-  recordWords,
-  restartWords,
-} from './fault-words'
+import { leadershipWords } from './election-words'
+import { entryWords } from './entry-words'
+import { faultWords } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
 import { withMistake } from './mistake-steps'
 import type { StepWords, StoryStep, Subject, Substep } from './story-step'
@@ -210,53 +189,19 @@ function subjectOf(episode: Episode): Subject | undefined {
   }
 }
 
+const episodeWords: { [Type in Episode['type']]: (episode: EpisodeOf<Type>) => StepWords } = {
+  command: commandWords,
+  sum: sumWords,
+  links: linksWords,
+  bridge: bridgeWords,
+  ...leadershipWords,
+  ...entryWords,
+  ...faultWords,
+}
+
 function wordsOf(episode: Episode): StepWords {
-  switch (episode.type) {
-    case 'command':
-      return commandWords(episode)
-    case 'sum':
-      return sumWords(episode.counts)
-    case 'election':
-      return electionWords(episode)
-    case 'handOver':
-      return handOverWords(episode)
-    case 'handOverGivenUp':
-      return handOverGivenUpWords(episode)
-    case 'stuck':
-      return stuckWords(episode)
-    case 'stepDown':
-      return stepDownWords(episode)
-    case 'links':
-      return linksWords(episode)
-    case 'bridge':
-      return bridgeWords(episode)
-    case 'crash':
-      return crashWords(episode)
-    case 'restart':
-      return restartWords(episode)
-    case 'disk':
-      return diskWords(episode)
-    case 'diskMode':
-      return diskModeWords(episode)
-    case 'record':
-      return recordWords(episode)
-    case 'byHand':
-      return byHandWords(episode)
-    case 'options':
-      return optionsWords(episode)
-    case 'replacement':
-      return replacementWords(episode)
-    case 'catchUp':
-      return catchUpWords(episode)
-    case 'snapshot':
-      return snapshotWords(episode)
-    case 'members':
-      return membersWords(episode)
-    case 'refusal':
-      return refusalWords(episode)
-    case 'commitWaits':
-      return commitWaitsWords(episode)
-  }
+  // The compiler doesn't see that the episode fits the function under its own type.
+  return episodeWords[episode.type](episode as never)
 }
 
 /** One step for each event at which rules are broken. */
