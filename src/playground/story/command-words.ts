@@ -56,6 +56,7 @@ function openWords(command: Command): Words {
   const [full, name] = [fullName(command), commandName(operation)]
   const to = server ?? asked
   const goes = `${full} goes to ${to}`
+  const waits = (sentence: string) => ({ title: `${goes}, and waits`, sentence })
   if (copies?.inDoubt.length === 0) {
     // A log in memory is ahead of its disk, so the entry is not called stored.
     const logs = `${name} is in the logs of ${reachText(copies)}`
@@ -63,12 +64,8 @@ function openWords(command: Command): Words {
       ? `, but too few replies reach ${to}, so the client waits.`
       : `. That is ${isCommitWeak ? 'too few' : noMajority(copies)}, so the client waits.`
     const enough = isCommitWeak ? 'enough servers have it' : 'a majority has it on disk'
-    return obstacle === null
-      ? {
-          title: goes,
-          sentence: `${logs}. It is committed once ${to} knows that ${enough}.`,
-        }
-      : { title: `${goes}, and waits`, sentence: `${logs}${why}` }
+    if (obstacle !== null) return waits(`${logs}${why}`)
+    return { title: goes, sentence: `${logs}. It is committed once ${to} knows that ${enough}.` }
   }
   const sends = command.isResent ? `The client sends ${full} again,` : `A client sends ${full}`
   const route =
@@ -87,20 +84,13 @@ function openWords(command: Command): Words {
         sentence: `A client sends ${full}. No server leads, so the client waits.`,
       }
     case 'noMajority':
-      return {
-        title: `${goes}, and waits`,
-        sentence: `${route}, which cannot exchange messages with a majority.`,
-      }
+      return waits(`${route}, which cannot exchange messages with a majority.`)
     case 'noContact':
-      return {
-        title: `${goes}, and waits`,
-        sentence: `${route}, but cannot exchange messages with it.`,
-      }
+      return waits(`${route}, but cannot exchange messages with it.`)
     case 'ownTerm':
-      return {
-        title: `${goes}, and waits`,
-        sentence: `${forwardedTo ?? to} holds ${full} until it has committed an entry of its own term. Only then does it know what is committed.`,
-      }
+      return waits(
+        `${forwardedTo ?? to} holds ${full} until it has committed an entry of its own term. Only then does it know what is committed.`,
+      )
     case 'down':
     case 'frozen': {
       const next =
@@ -238,10 +228,9 @@ function endWords(command: Command, result: ClientResult): Words {
   const { operation } = command
   const server = command.answeredBy ?? command.server
   const full = fullName(command)
-  const asked = server ?? 'The server'
   const refused = (why: string) => ({
     title: `${server ?? 'The cluster'} refuses ${full}`,
-    sentence: `${asked} refuses ${full}, because ${why}.`,
+    sentence: `${server ?? 'The server'} refuses ${full}, because ${why}.`,
   })
   switch (result.type) {
     case 'done':

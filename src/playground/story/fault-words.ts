@@ -84,11 +84,10 @@ function restartWords(episode: EpisodeOf<'restart'>): StepWords {
   const words = (title: string, sentence: string) => ({ kind: 'repair', title, sentence }) as const
   const lost = lostWrite === null ? count(lostEntries, 'entry', 'entries') : commandName(lostWrite)
   const has = (type: DiskFault['type']) => singleFaultsOf(fault).some((each) => each.type === type)
-  if (has('erase'))
-    return words(
-      `${restarts} with an empty disk`,
-      `${restarts} with an empty disk. It has forgotten its term, its vote and its log.`,
-    )
+  if (has('erase')) {
+    const title = `${restarts} with an empty disk`
+    return words(title, `${title}. It has forgotten its term, its vote and its log.`)
+  }
   const isLossByTear = lostEntries === 0 || !has('loseEntries')
   if (isLossByTear && (isDropped || (has('tearLast') && lostEntries > 0))) {
     const effect = lostEntries === 0 ? '' : `, so its log loses ${lost}`
@@ -98,11 +97,8 @@ function restartWords(episode: EpisodeOf<'restart'>): StepWords {
       `${restarts} and finds its last write incomplete. It drops that write${effect}.`,
     )
   }
-  if (lostEntries > 0)
-    return words(
-      `${restarts} without ${lost}`,
-      `${restarts} without ${lost}, which its disk has lost.`,
-    )
+  const without = `${restarts} without ${lost}`
+  if (lostEntries > 0) return words(without, `${without}, which its disk has lost.`)
   if (forgets !== null) {
     const what = forgets === 'term' ? 'term and vote' : 'vote'
     const forget = servers.length === 1 ? `forgets its ${what}` : `each forgets its ${what}`
