@@ -3,6 +3,7 @@ import type { DecisionOf } from '../../../core/explain/phrase'
 import { decodeCommand } from '../../../core/kv/command'
 import {
   commitRules,
+  currentConfiguration,
   entryAt,
   readRules,
   termAt,
@@ -14,7 +15,7 @@ import { addressOf } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
 import {
   atCommit,
-  committedCopiesOf,
+  copiesAmong,
   copiesOf,
   isCommitWeak,
   positionAt,
@@ -117,14 +118,14 @@ function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>
       noteCommand(observer, 'repeated', { ...open, server: observer.raft.id, repeat })
     return
   }
-  const raft = atCommit(observer)
+  const raft = atCommit(observer, index)
   const entry = positionAt(world, raft, index) ?? { index, term: raft.currentTerm }
   const waiting = known.commands.find((each) => each !== open && isStuckInLog(each))
   noteCommand(observer, 'committed', {
     ...open,
     server: raft.id,
     entry,
-    copies: committedCopiesOf(world, raft, entry),
+    copies: copiesAmong(world, currentConfiguration(raft), entry),
     tooFew: tooFewCopiesOf(world, raft, entry),
     obstacle: null,
     committedAt: world.count,

@@ -1,4 +1,3 @@
-import type { DecisionOf } from '../../../core/explain/phrase'
 import { digest } from '../../../core/lib/digest'
 import {
   currentConfiguration,
@@ -13,7 +12,6 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
-import type { ServerDecision } from '../../../core/server/step'
 import { diskOf } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
@@ -30,20 +28,8 @@ export function copiesOf(world: World, raft: RaftNode, entry: Position): Copies 
   return copiesAmong(world, currentConfiguration(raft), entry, (id) => isSame(world.servers[id]))
 }
 
-/** The copies of a committed entry, among the members that have committed it. */
-export function committedCopiesOf(world: World, raft: RaftNode, entry: Position): Copies {
-  const { configuration } = countSince(world, raft, entry, (id) => isInLog(world, id, entry))
-  return copiesAmong(world, configuration, entry)
-}
-
-/** A committed command with the copies that it has now, among the members that committed it. */
-export function recounted(world: World, command: Command): Command {
-  const { entry, copies, committedAt } = command
-  if (entry === null || copies === null || committedAt === null) return command
-  return { ...command, copies: copiesAmong(world, copies.configuration, entry) }
-}
-
-function copiesAmong(
+/** The same among certain members. */
+export function copiesAmong(
   world: World,
   configuration: Configuration,
   entry: Position,
@@ -57,21 +43,26 @@ function copiesAmong(
   return { ...known, inDoubt, isWritten: known.voters.every((id) => isOnDisk(world, id, entry)) }
 }
 
-/** The changes of members that a leader appends in a step after its last commit, such as a promotion that waited for it. */
-export function changesAfterCommit(
-  decisions: readonly ServerDecision[],
-): readonly DecisionOf<'configurationTaken'>[] {
-  const commit = decisions.findLastIndex(({ type }) => type === 'committed')
-  if (commit < 0) return []
-  return decisions.slice(commit).filter((each) => each.type === 'configurationTaken')
+/** A committed command with the copies that it has now, among the members that committed it. */
+export function recounted(world: World, command: Command): Command {
+  const { entry, copies, committedAt } = command
+  if (entry === null || copies === null || committedAt === null) return command
+  return { ...command, copies: copiesAmong(world, copies.configuration, entry) }
 }
 
-/** A leader with the members by which it has committed in this step. */
-export function atCommit({ raft: leader, decisions }: StepObserver): RaftNode {
-  const [change] = changesAfterCommit(decisions)
-  if (change === undefined) return leader
-  const configurations = leader.configurations.filter(({ index }) => index < change.index)
-  return { ...leader, configurations }
+/**
+ * A leader with the members by which it has committed an index in this step. It may have changed them since, as with a
+ * promotion that waited for the commit.
+ */
+export function atCommit({ raft, decisions }: StepObserver, index: number): RaftNode {
+  const commit = decisions.findIndex((each) => each.type === 'committed' && each.toIndex >= index)
+  const later = commit < 0 ? [] : decisions.slice(commit)
+  const change = later.find((each) => each.type === 'configurationTaken')
+  const configurations = raft.configurations.filter(
+    (each) => each.index < (change?.index ?? Infinity),
+  )
+  // A snapshot in the same step may have dropped the earlier ones.
+  return configurations.length === 0 ? raft : { ...raft, configurations }
 }
 
 /** The copies that a leader's commit rests on, if they are no majority. `world` is that of the commit. */
@@ -83,12 +74,8 @@ export function tooFewCopiesOf(world: World, leader: RaftNode, entry: Position):
     !isWeak ||
     id === leader.id ||
     (role.type === 'leader' && (role.progress[id]?.matchIndex ?? 0) >= entry.index)
-  const copies = countSince(
-    world,
-    leader,
-    entry,
-    (id) => isOnDisk(world, id, entry) && isConfirmed(id),
-  )
+  const isCounted = (id: ServerId) => isOnDisk(world, id, entry) && isConfirmed(id)
+  const copies = votersWhere(world, currentConfiguration(leader), isCounted)
   return copies.isQuorum ? null : copies
 }
 
@@ -96,23 +83,6 @@ export function tooFewCopiesOf(world: World, leader: RaftNode, entry: Position):
 export function isCommitWeak({ rules }: RaftNode, configuration: Configuration): boolean {
   const waitsForDisks = rules.answerWhenDurable && rules.countOwnCopyWhenDurable
   return !waitsForDisks || isQuorumWeak(rules, configuration)
-}
-
-/** The members may have changed since the commit, even in the same step. Then the earlier ones are counted. */
-function countSince(
-  world: World,
-  raft: RaftNode,
-  entry: Position,
-  isCounted: (id: ServerId) => boolean,
-): Reach {
-  const first = raft.configurations.findLastIndex(({ index }) => index < entry.index)
-  const counts = raft.configurations
-    .slice(Math.max(0, first))
-    .map(({ configuration }) => votersWhere(world, configuration, isCounted))
-  return (
-    counts.findLast(({ isQuorum }) => isQuorum) ??
-    votersWhere(world, currentConfiguration(raft), isCounted)
-  )
 }
 
 function isInLog({ servers }: World, id: ServerId, entry: Position): boolean {

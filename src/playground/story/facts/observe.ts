@@ -9,7 +9,6 @@ import { currentLeaderOf } from '../../../core/world/queries'
 import type { AppliedRecord } from '../../../core/world/recorded-step'
 import { afterClientStep, afterReplies, afterRequest, afterLostReply } from './clients'
 import { followCommands } from './commands'
-import { changesAfterCommit } from './copies'
 import { afterSending, followRepairs } from './details'
 import { afterLoss, afterUnseenElection, followElections, rememberUnseenTerms } from './elections'
 import { afterCompaction, followEntries, rememberBehind, rememberCommitted } from './entries'
@@ -161,7 +160,9 @@ function afterStep(ofEvent: Observer, { server, inputs }: StepReport, applied: A
 
 /** A server applies commands at the end of its step, but their commit comes before a change of members that follows from it. */
 function inOrderOfCause(decisions: readonly ServerDecision[]): readonly ServerDecision[] {
-  const changes: readonly ServerDecision[] = changesAfterCommit(decisions)
+  const commit = decisions.findLastIndex(({ type }) => type === 'committed')
+  const later = commit < 0 ? [] : decisions.slice(commit)
+  const changes = later.filter(({ type }) => type === 'configurationTaken')
   if (changes.length === 0) return decisions
   return [...decisions.filter((each) => !changes.includes(each)), ...changes]
 }
