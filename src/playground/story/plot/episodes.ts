@@ -7,10 +7,10 @@ import type {
   CommandStage,
   Counted,
   Counts,
+  ElectionNews,
   Fact,
   Incident,
   Takeover,
-  Win,
 } from '../facts/fact'
 
 /** The facts that make one step of the story. They describe the world at `event`. */
@@ -64,11 +64,7 @@ interface Election {
   /** The events at which answers came after their term, up to the second. */
   readonly lateAnswers: readonly number[]
   /** Null while it goes on. It has `failed` if its votes were split or refused, or a leader has stepped down, and the next term is another election. */
-  readonly end:
-    | Win
-    | { readonly type: 'needless'; readonly leader: ServerId }
-    | { readonly type: 'failed' }
-    | null
+  readonly end: Extract<ElectionNews, { type: 'won' | 'needless' }> | { type: 'failed' } | null
 }
 
 export interface HandOver extends Takeover {
