@@ -46,6 +46,15 @@ it('a leader goes back for the follower whose refusal was told', async () => {
   )
 })
 
+it('a heal opens into the moments by which the logs are repaired', async () => {
+  expect((await sentencesOf('partition')).slice(-4)).toEqual([
+    'The network heals. No link is cut any more.',
+    'S3 sends its entries to S2, which has another one at index 2.',
+    'S1 hears of term 2 from S3, and steps down.',
+    expect.stringMatching(/^S1 and S2 replace x=2/u),
+  ])
+})
+
 it('a write that a crash interrupts tells once who has stored it', async () => {
   expect((await sentencesOf('leader-crash')).filter((each) => /x=2 on disk/u.test(each))).toEqual([
     'S2 and S3 have x=2 on disk, and tell S1 so.',

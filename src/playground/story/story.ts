@@ -61,8 +61,7 @@ export function storyOf({
 /** A step also has the substeps of the next one that come before its own moment, as when two writes overlap. */
 function withOverlap(step: StoryStep, i: number, steps: readonly StoryStep[]): StoryStep {
   const next = steps[i + 1]
-  // A heal is told at the step-down that follows it, and its other effects must not come first.
-  if (next === undefined || step.kind === 'repair') return step
+  if (next === undefined) return step
   const own = step.substeps ?? []
   const earlier = (next.substeps ?? [])
     .filter(({ event }) => event < step.event && own.every((each) => each.event !== event))
@@ -131,9 +130,14 @@ function withHeals(episodes: Episodes, violations: readonly StoryStep[]): readon
   const parts = new Set(healed.flatMap(({ heal, end }) => [heal.key, end.key]))
   return [
     ...steps.filter(({ key }) => !parts.has(key)),
-    ...healed.map(({ heal, end }) => ({ ...stepOf(heal), ...healWords(end), event: end.event })),
+    ...healed.map(({ heal, end }) => healedStep(stepOf(heal), stepOf(end), healWords(end))),
     ...violations,
   ]
+}
+
+/** In detail, the heal and the step-down keep their own moments. */
+function healedStep(heal: StoryStep, end: StoryStep, words: StepWords): StoryStep {
+  return { ...heal, ...words, event: end.event, substeps: [...(heal.substeps ?? []), heal, end] }
 }
 
 function stepOf(episode: Episode): StoryStep {
