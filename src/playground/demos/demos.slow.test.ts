@@ -49,7 +49,7 @@ it('a leader goes back for the follower whose refusal was told', async () => {
 it('a heal opens into the moments by which the logs are repaired', async () => {
   expect((await sentencesOf('partition')).slice(-4)).toEqual([
     'The network heals. No link is cut any more.',
-    'S3 sends its entries to S2, which has another one at index 2.',
+    'S3 sends its entries to S1 and S2, which have another one at index 2.',
     'S1 hears of term 2 from S3, and steps down.',
     expect.stringMatching(/^S1 and S2 replace x=2/u),
   ])

@@ -1,4 +1,4 @@
-import { capital } from '../../core/explain/words'
+import { capital, listed } from '../../core/explain/words'
 import { commandName, fullName } from './command-words'
 import { isUp, oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
@@ -312,9 +312,16 @@ function addRepair(trail: readonly Fact[], add: Add): void {
       `${server} refuses ${leader}’s message, because ${why}.`,
     )
   }
-  const conflict = detailsIn(trail, 'conflictSent').at(-1)
+  const conflicts = detailsIn(trail, 'conflictSent')
+  const conflict = conflicts.at(-1)
+  const followers = conflicts
+    .filter(
+      ({ event, detail }) => event === conflict?.event && detail.index === conflict.detail.index,
+    )
+    .map(({ detail }) => detail.follower)
+  const has = followers.length === 1 ? 'has' : 'have'
   const entries = `${conflict?.server} sends its entries`
-  const other = `to ${conflict?.detail.follower}, which has another one at index ${conflict?.detail.index}`
+  const other = `to ${listed(followers, 5)}, which ${has} another one at index ${conflict?.detail.index}`
   add(conflict, entries, `${entries} ${other}.`)
   const back = detailsIn(trail, 'backtracked').findLast(
     ({ detail }) => refused === undefined || detail.follower === refused.server,
