@@ -6,7 +6,7 @@ import { leaderAppendOnly } from './leader-append-only'
 import { leaderCompleteness } from './leader-completeness'
 import { logMatching } from './log-matching'
 import { stateMachineSafety } from './state-machine-safety'
-import { became, boot, violationsOf, lead, step, type RecordMaker } from './testing/moves'
+import { became, boot, crash, violationsOf, lead, step, type RecordMaker } from './testing/moves'
 
 interface Row {
   readonly why: string
@@ -340,6 +340,19 @@ const safe: readonly Row[] = [
     begins: 1,
     isBroken: true,
   },
+  ...[
+    { why: 'the command', log: '1a 1b', isBroken: false },
+    { why: 'another command than the one', log: '1a 2c', isBroken: true },
+  ].map(({ why, log, isBroken }) => ({
+    why: `${why} that a server had applied which was down when the run began`,
+    moves: [
+      step('S1', { log: '1a 1b', commit: 2, applied: 2 }),
+      crash('S1'),
+      step('S2', { log, commit: 2, applied: 2 }),
+    ],
+    begins: 2,
+    isBroken,
+  })),
 ]
 
 describe.each([

@@ -1,4 +1,4 @@
-import { entriesBetween, firstIndex, logIndex, type ServerId } from '../raft/index'
+import { entriesBetween, firstIndex, logIndex, termAt, type ServerId } from '../raft/index'
 import type { Server } from '../server/server'
 import type { World } from '../world/world'
 import {
@@ -33,7 +33,15 @@ export function stateMachineSafety(first: World): Checker {
     const fell = isSameLife ? checkNoRegression(before, server) : null
     const from = isSameLife ? before.lastApplied : 0
     if (fell !== null || (isSameLife && from === server.lastApplied)) return fell
-    return checkEntries(server, from) ?? checkValues(server)
+    return checkEntries(server, from) ?? checkValues(server) ?? checkFirstCommit(server, from)
+  }
+
+  /** The servers that had applied the first world's last committed entry may have been down since. */
+  function checkFirstCommit({ id, raft, lastApplied }: Server, after: number): Violation | null {
+    const { index, term } = first.committed
+    const isApplied = after < index && index <= lastApplied
+    if (!isApplied || (termAt(raft.log, index) ?? term) === term) return null
+    return violation(`${id} applied another entry at index ${index} than the committed one.`)
   }
 
   function checkEntries({ id, raft, lastApplied }: Server, after: number): Violation | null {

@@ -25,6 +25,7 @@ import type { ServerDecision } from '../../server/step'
 import { quietly } from '../../world/applied'
 import { apply, type Applied } from '../../world/apply'
 import { inFlightOf } from '../../world/flight'
+import { noteCommitted } from '../../world/committed'
 import { newWorld } from '../../world/new-world'
 import { plainHeader } from '../../world/testing/header'
 import type { World } from '../../world/world'
@@ -177,7 +178,7 @@ function moved(
       how === 'boot'
         ? { type: 'boot', ...seen, ...unremarkable }
         : { type: 'step', ...seen, n: 1, inputs: [] },
-    applied: outcomeOf({ ...world, servers }, outcome),
+    applied: outcomeOf(noteCommitted({ ...world, servers }), outcome),
   }
 }
 
