@@ -17,20 +17,26 @@ export function lostInStep(
   lost: readonly LostMessage[],
   from: number,
   subject: Subject | undefined,
+  world: World,
 ): readonly InFlight[] {
   const byLink = new Map<string, InFlight>()
   for (const { flight, event, isCutOff } of lost) {
-    const isOwn = subject !== undefined && event >= subject.from && isAbout(flight.message, subject)
+    const isOwn =
+      subject !== undefined && event >= subject.from && isAbout(flight.message, subject, world)
     if (isOwn || (event >= from && !isCutOff && !isQuiet(flight, null)))
       byLink.set(`${flight.from}>${flight.to}`, flight)
   }
   return [...byLink.values()].slice(-maxLost)
 }
 
-function isAbout(message: Message, subject: Subject): boolean {
+function isAbout(message: Message, subject: Subject, world: World): boolean {
   if (subject.type === 'election') return isOfElection(message) && message.term === subject.term
   if (message.type === 'ClientResponse') return message.outcome.type === 'done'
-  return subject.type === 'entry' && carries(message, subject.leader, subject.index)
+  if (subject.type !== 'entry' || message.type !== 'AppendEntries') return false
+  // A leader that is elected again copies the entry anew.
+  const raft = world.servers[subject.leader]?.server?.raft
+  const isOfEarlierTerm = raft?.role.type === 'leader' && message.term < raft.currentTerm
+  return !isOfEarlierTerm && carries(message, subject.leader, subject.index)
 }
 
 /** Whether a message only distracts from a step, as a new leader's no-op does from its election. */

@@ -126,6 +126,18 @@ settle`)
     expect(textsOf('[data-aside]')).not.toContain('sent again')
   })
 
+  it('does not show what its leader has lost in an earlier term', async () => {
+    await openInDetail(`${elected}settle
+put A x=1 @S1
+drop AE S1>S2,S3,S4,S5
+crash S1
+restart S1
+timeout S1
+settle`)
+    await seesTexts('[data-label]', ['5 of 5 copies confirmed'])
+    expect(textsOf('[data-lost]')).toEqual([])
+  })
+
   it('says why the leader does not count its own copy yet', async () => {
     await openInDetail(`${elected}settle\nopt disk=hand\nput A x=1 @S1`)
     await seesTexts('[data-label]', ['0 of 5 copies confirmed'])

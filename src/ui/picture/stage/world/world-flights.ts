@@ -64,7 +64,7 @@ export function createTraffic(
     const ended = lost.filter(
       ({ flight, isRandom }) => !isRandom || perMille === 0 || partGone(flight, world.at) >= 0.5,
     )
-    return lostInStep(ended, step.from, step.subject)
+    return lostInStep(ended, step.from, step.subject, world)
   }
   return ({ perMille }, state) => ({
     flights({ size }) {
