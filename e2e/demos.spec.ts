@@ -61,6 +61,20 @@ test('the way back from a “what if” survives reloads', async ({ raft, view }
   await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
 })
 
+test('a new “what if” ends the offer to continue an earlier one', async ({ raft, view }) => {
+  await raft.visit('./#/demo/split-vote')
+  await view.actOn('S3', 'Crash')
+  await expect(view.sentence).toHaveText(/^S3 crashes/u)
+  await raft.page.reload()
+  await expect(view.button('Continue where I was')).toBeVisible()
+  await view.button('Back to the demo').click()
+  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
+  await view.actOn('S2', 'Crash')
+  await expect(view.sentence).toHaveText(/^S2 crashes/u)
+  await expect(raft.page).toHaveURL(/#\/sandbox$/u)
+  await expect(view.button('Continue where I was')).toBeHidden()
+})
+
 test('a demo leads to its lesson, and an unknown one says so', async ({ raft, view, learn }) => {
   await raft.visit('./#/demo/write')
   await view.pageLink('Go deeper in the lesson').click()

@@ -32,10 +32,14 @@ export function keepAcrossReload(
   const current = () => left().filter((run) => run.name === beforeReload || !isRunRemade())
   reloadStore.setState({ offer: earlier.at(-1) ?? null, next: earlier.at(-2) ?? null })
   const { own } = cluster.state()
-  // The user has asked for a new cluster.
   cluster.watch((state) => {
-    if (state.own !== own && reloadStore.getState().offer !== null)
-      reloadStore.setState({ offer: null })
+    const { offer, next } = reloadStore.getState()
+    if (offer === null) return
+    // The user has asked for a new cluster.
+    if (state.own !== own) reloadStore.setState({ offer: null })
+    // The user has begun another branch. The offered one stays in the list of branches.
+    else if (state.live !== own && offer.name !== beforeReload)
+      reloadStore.setState({ offer: next, next: null })
   })
   addEventListener('pagehide', () => {
     const runs = current()
