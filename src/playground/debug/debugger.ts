@@ -69,7 +69,7 @@ export interface Stop {
   /** `S2 becomes leader`. */
   readonly sentence: string
   readonly breakpoint: Breakpoint
-  /** Whether the view went to the hit by itself, so that *Play* goes on from it. */
+  /** Whether the view went to the hit by itself, so that *Play* goes on from it. Missing if a search of recorded events found the hit. */
   readonly interruptsPlay?: boolean
 }
 

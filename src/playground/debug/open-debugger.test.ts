@@ -356,6 +356,15 @@ describe('stopping', () => {
     expect(debug.state().stop?.sentence).toMatch(/^S1 /u)
     expect(shown().count).toBeLessThanOrEqual(first)
   })
+
+  it('runs back to the event of a stop if that hits another breakpoint too', async () => {
+    const breakpoint = { type: 'role', server: null, role: 'candidate' } as const
+    debug.setBreakpoints([{ id: 1, breakpoint, isOn: true }])
+    await debug.request(timeout)
+    await patiently(() => expect(debug.state().stop?.event).toBeLessThan(shown().count))
+    await debug.runBackUntil({ ...breakpoint, server: s1 })
+    expect(debug.state().stop?.sentence).toBe('S1 becomes candidate')
+  })
 })
 
 /** Whether moving event by event stops here. */

@@ -1,4 +1,5 @@
 import { shownName } from '../../../core/invariants/shown-name'
+import { digest } from '../../../core/lib/digest'
 import { RequestError } from '../../../core/lib/request-error'
 import type { Breakpoint } from '../../../runtime/recording/breakpoint'
 import { hitBy } from '../breakpoints/hits'
@@ -21,8 +22,9 @@ export async function runBackUntil(
   const { tree } = context
   const { id, earliest, violations } = tree.branch(context.state().shown)
   const { moment, stop: current } = context.state()
-  // A step that hits a breakpoint is finished, so the present that stands for the hit may be a few events after it.
-  const isAtHit = moment === null && current?.interruptsPlay === false
+  // A step runs to its end, so time may stand a few events after the hit that the page shows.
+  const isAtStop = moment === null && current?.interruptsPlay === false
+  const isAtHit = isAtStop && digest(current.breakpoint) === digest(breakpoint)
   const shown = isAtHit ? current.event : context.shownWorld().count
   function brokenAt(event: number): string | null {
     const violation = violations.find((each) => each.event === event)
