@@ -28,7 +28,7 @@ export function copiesOf(world: World, raft: RaftNode, entry: Position): Copies 
   return copiesAmong(world, currentConfiguration(raft), entry, (id) => isSame(world.servers[id]))
 }
 
-/** The same among certain members. */
+/** The voters of a configuration whose logs hold an entry. */
 export function copiesAmong(
   world: World,
   configuration: Configuration,

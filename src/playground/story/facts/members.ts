@@ -46,7 +46,7 @@ function afterConfiguration(observer: StepObserver, taken: DecisionOf<'configura
   noteChange(observer, { ...change, stage: 'appended', obstacle })
 }
 
-/** What is the same in the facts of all stages of a change. */
+/** The fields that a change's fact has at every stage. */
 function changeAt(raft: RaftNode, index: number, { before, after }: MembersChange) {
   return {
     type: 'members',

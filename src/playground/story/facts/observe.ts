@@ -130,11 +130,12 @@ export function observeJump(observer: Observer, skipped: number): void {
   if (index > known && skipped > 0) noteCounts(observer, { skipped })
 }
 
-function afterStep(ofEvent: Observer, { server, inputs }: StepReport, applied: Applied): void {
+function afterStep(base: Observer, { server, inputs }: StepReport, applied: Applied): void {
   const { world, decisions, sent, lost } = applied
   const raft = world.servers[server]?.server?.raft
   if (raft === undefined) return
-  const observer = Object.assign(ofEvent, { raft, decisions, sent, lost })
+  // Not a copy: what is remembered must reach the caller's observer.
+  const observer = Object.assign(base, { raft, decisions, sent, lost })
   let isSnapshotAsked = false
   for (const input of inputs) {
     if (input.type !== 'ask') continue
