@@ -75,6 +75,15 @@ test('a new “what if” ends the offer to continue an earlier one', async ({ r
   await expect(view.button('Continue where I was')).toBeHidden()
 })
 
+test('a demo has no way back to a lesson that was left before it', async ({ raft, view }) => {
+  await raft.visit('./#/learn/in-15-minutes/catch-up')
+  await view.button('Try it').click()
+  await expect(view.button('Back to the lesson')).toBeVisible()
+  await raft.page.evaluate(() => (location.hash = '#/demo/write'))
+  await expect(view.button('All demos')).toBeVisible()
+  await expect(view.button('Back to the lesson')).toBeHidden()
+})
+
 test('a demo leads to its lesson, and an unknown one says so', async ({ raft, view, learn }) => {
   await raft.visit('./#/demo/write')
   await view.pageLink('Go deeper in the lesson').click()

@@ -94,6 +94,23 @@ test('the way back to the lesson survives a reload', async ({ raft, learn, view 
   await learn.expectStep(story.say(story.position('catch-up')))
 })
 
+test('a lesson’s answers survive a reload in the sandbox', async ({ raft, learn, view }) => {
+  const lesson = lessonFile('first-leader')
+  const solved = () => raft.page.evaluate(() => history.state.solved)
+  await raft.visit('./?speed=1#/learn/first-leader/one-vote')
+  await learn.answer(lesson.right(lesson.position('one-vote'))).click()
+  await expect(learn.reason).toContainText('Right.')
+  await view.press('End')
+  await learn.pressUntil('PageDown', 'The end.')
+  await view.button('Try it yourself').click()
+  await expect(view.button('Back to the lesson')).toBeVisible()
+  await raft.page.reload()
+  await expect(view.commandLine).toBeVisible()
+  await raft.page.goBack()
+  await learn.expectStep('The end.')
+  expect(await solved()).toEqual(['one-vote'])
+})
+
 for (const viewport of [
   { width: 390, height: 844 },
   { width: 844, height: 390 },

@@ -2,11 +2,11 @@ import { rootOf } from '../debug/branches/branch-relations'
 import type { DebugState, Point } from '../debug/debugger'
 import { demoOfRun, type Demo } from './demos'
 
-/** A reload opens a “what if” without its demo. For such a branch, this is the point at which the user had taken over. */
-const takeovers = new Map<string, Point>()
+/** A reload opens a “what if” without its demo. This is that branch, and the point at which it had left the demo. */
+let restored: { readonly branch: string; readonly demoPoint: Point } | null = null
 
-export function rememberTakeover(branch: string, point: Point): void {
-  takeovers.set(branch, point)
+export function restoreDemoPoint(branch: string, demoPoint: Point): void {
+  restored = { branch, demoPoint }
 }
 
 /** The demo that the shown branch is or continues, and the point at which the user has taken over. Null for other runs. */
@@ -16,7 +16,11 @@ export function shownDemo({
 }: DebugState): (Point & { readonly demo: Demo }) | null {
   const root = rootOf(branches, shown)
   if (root === undefined) return null
-  const point = takeovers.get(root.branch) ?? { branch: root.branch, event: root.until }
+  // A run's id gets a suffix if the run is shortened, or opened twice.
+  const point =
+    restored !== null && root.branch.startsWith(restored.branch)
+      ? restored.demoPoint
+      : { branch: root.branch, event: root.until }
   const demo = demoOfRun(point.branch)
   return demo === undefined ? null : { ...point, demo }
 }

@@ -41,9 +41,7 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
       ...(page !== null && !isSame && arrive(left, page)),
       dialog: isFirst ? null : saved.dialog,
     })
-    const learn = isFirst ? parseRoute(saved.leftLesson) : null
-    if (learn?.page === 'lesson')
-      view.setState(({ lastPages }) => ({ lastPages: { ...lastPages, learn } }))
+    if (isFirst) restoreLeftLesson(view, saved)
     written = view.getState()
     // A link to a lesson finds its answers by the entry's place.
     if (!isFrame && page?.page !== 'link') save(written, location.hash)
@@ -64,9 +62,10 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
 
   function save(state: ViewState, fragment: string): void {
     const { route, dialog } = state
-    const { solved = [], moves = [] } = route.page === 'lesson' ? route : {}
     const hasLeftLesson = hasLesson(state) && modeOf(route) !== 'learn'
-    const leftLesson = hasLeftLesson ? formatRoute(state.lastPages.learn) : ''
+    const page = hasLeftLesson ? state.lastPages.learn : route
+    const { solved = [], moves = [] } = page.page === 'lesson' ? page : {}
+    const leftLesson = hasLeftLesson ? formatRoute(page) : ''
     const place = addressWithoutStep(route)
     const entry = { place, solved, moves, dialog, isDialogEntry, leftLesson }
     saveInEntry(entry, addressOf(fragment, state))
@@ -79,6 +78,15 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
     // One move may close a dialog and open a page.
     queueMicrotask(write)
   })
+}
+
+/** After a reload, “Back to the lesson” leads to the same step, with the same answers. */
+function restoreLeftLesson(view: ViewStore, { leftLesson, solved, moves }: Entry): void {
+  const page = parseRoute(leftLesson)
+  if (page?.page !== 'lesson') return
+  view.setState(({ lastPages }) => ({
+    lastPages: { ...lastPages, learn: { ...page, solved, moves } },
+  }))
 }
 
 /** The view after Back, Forward or a new address. */
@@ -141,7 +149,7 @@ const entrySchema = v.object({
   /** The address of the lesson whose servers the learner has taken to this page. */
   leftLesson: v.fallback(v.string(), ''),
   /** Where the user has taken over, if the shown branch continues a demo. */
-  takeover: v.fallback(v.nullable(v.object({ branch: v.string(), event: v.number() })), null),
+  demoPoint: v.fallback(v.nullable(v.object({ branch: v.string(), event: v.number() })), null),
   /** The address of the test that has led to a run. */
   exam: v.fallback(v.string(), ''),
   /** How a trace is viewed. Its page validates this. */

@@ -1,6 +1,6 @@
 import { lineOf } from '../debug/branches/branch-relations'
 import type { Branch, DebugState, Debugger, Point } from '../debug/debugger'
-import { rememberTakeover, shownDemo } from '../demos/shown-demo'
+import { restoreDemoPoint, shownDemo } from '../demos/shown-demo'
 import { firstEventOf } from '../../runtime/recording/shared-run'
 import { reasonOf } from '../../core/lib/reason-of'
 import { saveInEntry, savedInEntry } from './address'
@@ -26,8 +26,8 @@ export async function keepOpenBranch(
   flush: () => Promise<void>,
   isRestored = true,
 ): Promise<void> {
-  const { branch: before, takeover } = savedInEntry()
-  if (before !== null && takeover !== null) rememberTakeover(before.id, takeover)
+  const { branch: before, demoPoint } = savedInEntry()
+  if (before !== null && demoPoint !== null) restoreDemoPoint(before.id, demoPoint)
   const isLesson = () => modeOf(view.getState().route) === 'learn'
   const seen = new Set<string>()
   let latest = ''
@@ -66,7 +66,7 @@ export async function keepOpenBranch(
     if (now === latest) return
     latest = now
     clearTimeout(timer)
-    const entry = { branch, takeover: takeoverIn(state) }
+    const entry = { branch, demoPoint: demoPointIn(state) }
     const saved = savedInEntry().branch
     if (saved?.id !== branch?.id || (saved?.event === null) !== (branch?.event === null))
       saveInEntry(entry)
@@ -78,7 +78,7 @@ export async function keepOpenBranch(
   }
 }
 
-function takeoverIn(state: DebugState): Point | null {
+function demoPointIn(state: DebugState): Point | null {
   const place = shownDemo(state)
   const isFork = place !== null && place.branch !== state.shown
   return isFork ? { branch: place.branch, event: place.event } : null

@@ -47,6 +47,7 @@ export function keyStateOf(stores: Stores): KeyState {
   const shown = shownOf(debug)
   const playback = playbacks.get(stores.clusterStore)?.getState()
   const isInLesson = modeOf(view.route) === 'learn'
+  const demo = shownDemo(debug)
   return {
     ...shown,
     ...(playback === undefined ? beforePlayback(stores) : playbackPart(playback, shown.isPast)),
@@ -55,8 +56,8 @@ export function keyStateOf(stores: Stores): KeyState {
     isBusy: debug.work !== null,
     branches: listedBranches(debug).length,
     isInLesson,
-    hasLeftLesson: hasLesson(view) && !isInLesson,
-    hasLeftDemo: (shownDemo(debug)?.branch ?? debug.shown) !== debug.shown,
+    hasLeftLesson: hasLesson(view) && !isInLesson && demo === null,
+    hasLeftDemo: demo !== null && demo.branch !== debug.shown,
     isPresenting: view.route.isPresenting,
     selection: view.selection,
     world: cluster.world,
