@@ -241,7 +241,7 @@ function addRead({ trail, command }: EpisodeOf<'command'>, add: Add): void {
   if (command.obstacle !== null && command.result === null) return
   const [noted] = detailsIn(trail, 'readNoted').slice(-1)
   const answers = detailsIn(trail, 'roundAnswered').filter(
-    ({ event }) => event > (noted?.event ?? Infinity),
+    ({ event, detail }) => detail.leader === noted?.server && event > noted.event,
   )
   const answer = `${doing(serversOf(answers), 'answers', 'answer')} that ${noted?.server} still leads.`
   add(answers.at(-1), 'The followers answer', answer)

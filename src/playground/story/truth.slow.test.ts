@@ -50,6 +50,10 @@ function checkRun(seed: number, ruleOff: RuleName | undefined) {
   return checkStory(first, steps)
 }
 
+it('answers to a later leader are not told as confirming the one that first had a read', () => {
+  expect(checkRun(1027, 'giveUpTransfer').falseOnes).toEqual([])
+})
+
 const cases = [...ruleNames, ...Array.from({ length: 15 }, () => undefined)]
 
 it.each(

@@ -113,6 +113,6 @@ function afterAnswer(
     const role = observer.world.servers[to]?.server?.raft.role
     const isAwaited = role?.type === 'leader' && role.reads.some((read) => read.round === round)
     if (isAwaited && (mode === 'readIndex' || mode === 'lease'))
-      noteDetail(observer, id, from, { type: 'roundAnswered' })
+      noteDetail(observer, id, from, { type: 'roundAnswered', leader: to })
   }
 }

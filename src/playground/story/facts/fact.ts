@@ -60,10 +60,10 @@ export type Detail =
         | 'copyStored'
         | 'readForwarded'
         | 'readNoted'
-        | 'roundAnswered'
         | 'readConfirmed'
         | 'refusalSent'
     }
+  | { readonly type: 'roundAnswered'; readonly leader: ServerId }
   | { readonly type: 'redirected'; readonly leaderId: ServerId }
   | { readonly type: 'changeCopied'; readonly index: number }
   | {
