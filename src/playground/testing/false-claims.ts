@@ -372,11 +372,14 @@ const claims: readonly Claim[] = [
     (facts, term, tallies) =>
       decisionsOf(facts, 'becameLeader').every((each) => each.term !== Number(term)) &&
       listOf(tallies).every((tally) => {
-        const id = tally.slice(0, 2)
+        const [id = ''] = tally.split(' ')
         const voters = decisionsOf(facts, 'voteCounted', id)
           .filter((each) => each.term === Number(term) && each.granted && !each.isPreVote)
           .map(({ from }) => from)
-        return tally === `${id} has ${new Set<string>([id, ...voters]).size}`
+        // A candidate that is no voter in its own configuration has no vote of its own.
+        const slot = facts.world.servers[serverId(id)]
+        const own = slot && votersOf(placedOf(slot).configuration).filter((each) => each === id)
+        return tally === `${id} has ${new Set([...(own ?? []), ...voters]).size}`
       }),
   ],
   [
