@@ -54,6 +54,10 @@ it('answers to a later leader are not told as confirming the one that first had 
   expect(checkRun(1027, 'giveUpTransfer').falseOnes).toEqual([])
 })
 
+it('a handover that was given up is late also when the successor’s term ends the leadership', () => {
+  expect(checkRun(468, undefined).falseOnes).toEqual([])
+})
+
 const cases = [...ruleNames, ...Array.from({ length: 15 }, () => undefined)]
 
 it.each(

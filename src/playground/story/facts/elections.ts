@@ -189,5 +189,6 @@ function afterStepDown(observer: StepObserver, decision: DecisionOf<'becameFollo
   if (wasRole === 'follower') return
   if (wasRole !== 'leader') return afterCandidateEnds(observer)
   if (observer.known.leader === server) remember(observer, { leader: null })
-  note(observer, { type: 'stepDown', server, term, because, sender })
+  const { successors } = observer.known
+  note(observer, { type: 'stepDown', server, term, because, sender, successors })
 }

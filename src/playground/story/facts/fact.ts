@@ -92,7 +92,7 @@ export type Incident =
     }
   /** A new server starts during a partition, with links to all of its sides. */
   | { readonly type: 'bridge'; readonly server: ServerId; readonly sides: number }
-  | ({ readonly type: 'stepDown' } & Resignation)
+  | ({ readonly type: 'stepDown'; readonly successors: Successors } & Resignation)
   | {
       readonly type: 'restart'
       readonly servers: readonly ServerId[]

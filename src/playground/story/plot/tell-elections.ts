@@ -1,4 +1,4 @@
-import type { Ballot, Candidacy, ElectionNews, FactOf, Takeover } from '../facts/fact'
+import type { Ballot, Candidacy, ElectionNews, Fact, FactOf, Takeover } from '../facts/fact'
 import { begin, grow, isFinal, lastTold, without, type EpisodeOf, type Episodes } from './episodes'
 
 type Election = EpisodeOf<'election'>
@@ -43,8 +43,8 @@ export function tellDeposition(episodes: Episodes, fact: FactOf<'stepDown'>): Ep
   if (open?.deposed !== null || because !== 'higherTerm') return null
   const isAsked = open.candidacies.some((each) => each.term === term && !each.isPreVote)
   if (!isAsked || latestTerm(open.candidacies) !== term) return null
-  const next = { ...open, deposed: { server, term }, shown: open.candidacies }
-  return isFinal(episodes, open) ? begin(episodes, fact, next) : grow(episodes, fact, open, next)
+  const { ledTerm } = open
+  return moveOn(episodes, { ...fact, ledTerm }, open, { deposed: { server, term } })
 }
 
 /**
@@ -53,7 +53,7 @@ export function tellDeposition(episodes: Episodes, fact: FactOf<'stepDown'>): Ep
  */
 function moveOn(
   episodes: Episodes,
-  fact: Vote,
+  fact: Fact & Pick<Vote, 'ledTerm' | 'successors'>,
   open: Election | undefined,
   change: Partial<Election>,
   firstTerm = 0,
