@@ -51,6 +51,12 @@ it('a candidate that has crashed does not ask together with the next one', async
   expect(sentences(story).at(-1)).toMatch(/\. S2 asks the other servers for their votes\.$/u)
 })
 
+it('a command for a certain server that has waited for its session is no retry', async () => {
+  const { story } = await runOf([(world) => ({ ...put('1')(world), server: leader(world) })])
+  expect(sentences(inDetail(story))).toContainEqual(expect.stringMatching(/^S\d appends x=1 /u))
+  expect(sentences(inDetail(story)).join(' ')).not.toContain('again')
+})
+
 describe('a change of members', () => {
   it('is only in a log until it is committed', async () => {
     expect(await told('remove S4; part S1|S2,S3,S4,S5; settle')).toEqual([

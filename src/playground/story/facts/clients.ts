@@ -74,7 +74,8 @@ function afterAttempt(observer: Observer, message: Message): void {
   const { from, to: asked, serial } = message
   const command = findCommand(observer, from, serial)
   if (command === undefined || command.from === observer.world.count) return
-  const isResent = command.asked !== null
+  const pending = observer.world.clients[from]?.pending.find((each) => each.serial === serial)
+  const isResent = (pending?.attempts ?? 0) > 1
   if (isResent && !command.isResent) noteDetail(observer, command.id, asked, { type: 'resent' })
   if (command.server === null && asked !== command.asked) {
     const next = { ...command, asked, isResent }
