@@ -46,6 +46,12 @@ it('a leader goes back for the follower whose refusal was told', async () => {
   )
 })
 
+it('answers without any vote do not suggest that some server has voted', async () => {
+  expect(await sentencesOf('figure-8')).toContain(
+    'The answer is no: S2 and S3 had already voted for S1.',
+  )
+})
+
 it('a heal opens into the moments by which the logs are repaired', async () => {
   expect((await sentencesOf('partition')).slice(-4)).toEqual([
     'The network heals. No link is cut any more.',

@@ -152,11 +152,9 @@ function answersText(
   const refused = ballots
     .filter(({ ballot }) => ['logBehind', 'leaderHeard', 'voted'].includes(ballot.type))
     .map(({ voter, ballot }): [string, Ballot] => [voter, ballot])
-  const no = candidates === 1 && refused.length > 0
-  return [
-    ...yes,
-    ...(no ? [`Not every server gives its vote: ${refusalsText(refused)}.`] : []),
-  ].join(' ')
+  if (candidates > 1 || refused.length === 0) return yes.join(' ')
+  const no = yes.length === 0 ? 'The answer is no' : 'Not every server gives its vote'
+  return [...yes, `${no}: ${refusalsText(refused)}.`].join(' ')
 }
 
 function lastAt(trail: readonly Fact[], stage: CommandStage): FactOf<'command'> | undefined {
