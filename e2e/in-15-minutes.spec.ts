@@ -118,12 +118,13 @@ for (const viewport of [
   test.describe(`“Try it” on a phone, ${viewport.width} pixels wide`, () => {
     test.use({ viewport })
 
-    test('shows the servers, the command line and one way back', async ({ raft, view }) => {
+    test('shows the servers, the tools and one way back', async ({ raft, view }) => {
       const [toLesson, live] = [view.button('Back to the lesson'), view.button('Live')]
       await raft.visit('./?speed=1#/learn/in-15-minutes/catch-up')
       await view.button('Try it').click()
       await expect(view.text(/^Your turn/).first()).toBeVisible()
-      for (const part of [view.server('S1'), view.server('S4'), view.commandLine, toLesson])
+      const tools = [view.commandLine, view.button('Crash')]
+      for (const part of [view.server('S1'), view.server('S4'), ...tools, toLesson])
         await expect(part).toBeInViewport({ ratio: 0.99 })
       await expect(live).toBeHidden()
       await view.button('Previous step').click()

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
-import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { kindOf, outline } from '../../../course/lesson/outline'
@@ -138,7 +137,7 @@ export function TryItButton({
     navigate(viewStore, { page: 'sandbox' })
     setPresenting(viewStore, false)
     viewStore.setState({ selection: null })
-    addNotice(clusterStore, `Your turn, with the lesson’s servers. ${taskIn(world)}`, 'info')
+    addNotice(clusterStore, `Your turn. ${taskIn(world)}`, 'info')
     run(async () => {
       // After Back, the step is a past moment of the lesson's run.
       if (cluster.state().moment !== null) await cluster.fork()
@@ -152,16 +151,15 @@ export function TryItButton({
   )
 }
 
-/** Something worth trying with the servers as a lesson leaves them. */
+/** Something worth trying with the servers as a lesson leaves them. On a phone, a third line would hide the tools. */
 export function taskIn(world: World): string {
   const servers = Object.values(world.servers)
   const crashed = servers.find(({ status }) => status === 'down')
   if (crashed !== undefined)
     return `Send “put x=7”, then restart ${crashed.id}. When does its log get the write?`
   if (world.links.cuts.length > 0)
-    return 'Send “put x=7”, then heal the network. Which logs change, and when?'
+    return 'Send “put x=7”, then heal the network. Which logs change?'
   if (servers.length < 3)
     return 'Send “put x=7”, crash a server, then send “get x”. What brings the answer?'
-  const first = leaderOf(world) === null ? 'Wait for a leader, send' : 'Send'
-  return `${first} “put x=7”, then crash the leader. Who takes over, and does “get x” still find 7?`
+  return 'Send “put x=7”, then crash the leader. Does “get x” still find 7?'
 }

@@ -284,7 +284,7 @@ right "Lead" "It needs votes."`)
     await app.press('Try it yourself')
     await arrivesAt('#/sandbox')
     expect(noticesOf(app)[0]).toBe(
-      'Your turn, with the lesson’s servers. Send “put x=7”, then restart S3. When does its log get the write?',
+      'Your turn. Send “put x=7”, then restart S3. When does its log get the write?',
     )
     await waitFor(() => expect(app.requests.at(-1)).toEqual({ type: 'play' }))
     const servers = () => Object.keys(app.clusterStore.getState().world?.servers ?? {})
