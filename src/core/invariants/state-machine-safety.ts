@@ -36,12 +36,14 @@ export function stateMachineSafety(first: World): Checker {
     return checkEntries(server, from) ?? checkValues(server) ?? checkFirstCommit(server, from)
   }
 
-  /** The servers that had applied the first world's last committed entry may have been down since. */
+  /** Compares the term at the first world's last committed index, because the servers that had applied it may be down. */
   function checkFirstCommit({ id, raft, lastApplied }: Server, after: number): Violation | null {
     const { index, term } = first.committed
     const isApplied = after < index && index <= lastApplied
     if (!isApplied || (termAt(raft.log, index) ?? term) === term) return null
-    return violation(`${id} applied another entry at index ${index} than the committed one.`)
+    return violation(
+      `${id} applied an entry at index ${index} that differs from the committed one.`,
+    )
   }
 
   function checkEntries({ id, raft, lastApplied }: Server, after: number): Violation | null {

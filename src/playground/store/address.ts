@@ -62,10 +62,10 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
 
   function save(state: ViewState, fragment: string): void {
     const { route, dialog } = state
-    const hasLeftLesson = hasLesson(state) && modeOf(route) !== 'learn'
-    const page = hasLeftLesson ? state.lastPages.learn : route
+    const isOutsideLesson = hasLesson(state) && modeOf(route) !== 'learn'
+    const page = isOutsideLesson ? state.lastPages.learn : route
     const { solved = [], moves = [] } = page.page === 'lesson' ? page : {}
-    const leftLesson = hasLeftLesson ? formatRoute(page) : ''
+    const leftLesson = isOutsideLesson ? formatRoute(page) : ''
     const place = addressWithoutStep(route)
     const entry = { place, solved, moves, dialog, isDialogEntry, leftLesson }
     saveInEntry(entry, addressOf(fragment, state))
@@ -146,7 +146,7 @@ const entrySchema = v.object({
   outdatedMoves: v.fallback(v.string(), ''),
   dialog: v.fallback(v.nullable(v.custom<DialogName>((name) => typeof name === 'string')), null),
   isDialogEntry: v.fallback(v.boolean(), false),
-  /** The address of the lesson whose servers the learner has taken to this page. */
+  /** The address of the lesson whose servers the learner has taken to this page. `solved` and `moves` are then that lesson's. */
   leftLesson: v.fallback(v.string(), ''),
   /** Where the user has taken over, if the shown branch continues a demo. */
   demoPoint: v.fallback(v.nullable(v.object({ branch: v.string(), event: v.number() })), null),

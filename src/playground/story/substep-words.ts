@@ -153,7 +153,10 @@ function answersText(
     .filter(({ ballot }) => ['logBehind', 'leaderHeard', 'voted'].includes(ballot.type))
     .map(({ voter, ballot }): [string, Ballot] => [voter, ballot])
   if (candidates > 1 || refused.length === 0) return yes.join(' ')
-  const no = yes.length === 0 ? 'The answer is no' : 'Not every server gives its vote'
+  const no =
+    yes.length === 0
+      ? 'No other server has given its vote so far'
+      : 'Not every server gives its vote'
   return [...yes, `${no}: ${refusalsText(refused)}.`].join(' ')
 }
 
