@@ -18,7 +18,7 @@ function why(server: string): string {
 describe('why a server is as it is', () => {
   it.each([
     ['S1', /^It leads term 3, but S2 is in a later term/],
-    ['S2', /^It has not heard from a leader in term 4/],
+    ['S2', /^It knows no leader in term 4/],
     ['S3', /^It asks for votes. It has 1 of 5 and needs 3/],
     ['S4', /Its disk has term 3 and 10 entries/],
     ['S5', /^It follows S1/],

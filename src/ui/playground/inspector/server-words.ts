@@ -87,7 +87,7 @@ function followerWhy(
   if (!isServed && current.isCommitted && standingOf(current.configuration, id) === 'outside')
     return 'It was removed, but its own log does not say so. When its election timer ends, it asks for votes.'
   return leaderId === null
-    ? `It has not heard from a leader in term ${currentTerm}. When its election timer ends, it asks for votes.`
+    ? `It knows no leader in term ${currentTerm}. When its election timer ends, it asks for votes.`
     : `It follows ${leaderId}. If it hears nothing until its election timer ends, it asks for votes.`
 }
 
