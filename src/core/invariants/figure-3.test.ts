@@ -341,10 +341,10 @@ const safe: readonly Row[] = [
     isBroken: true,
   },
   ...[
-    { why: 'the command', log: '1a 1b', isBroken: false },
-    { why: 'another command than the one', log: '1a 2c', isBroken: true },
+    { why: 'the same command', log: '1a 1b', isBroken: false },
+    { why: 'another command', log: '1a 2c', isBroken: true },
   ].map(({ why, log, isBroken }) => ({
-    why: `${why} that a server had applied which was down when the run began`,
+    why: `${why}, while the server that applied the first is down from the start`,
     moves: [
       step('S1', { log: '1a 1b', commit: 2, applied: 2 }),
       crash('S1'),

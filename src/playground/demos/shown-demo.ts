@@ -2,7 +2,7 @@ import { rootOf } from '../debug/branches/branch-relations'
 import type { DebugState, Point } from '../debug/debugger'
 import { demoOfRun, type Demo } from './demos'
 
-/** A reload opens a “what if” without its demo. This is that branch, and the point at which it had left the demo. */
+/** After a reload, a “what if” has no parent branch. This remembers where it left its demo. */
 let restored: { readonly branch: string; readonly demoPoint: Point } | null = null
 
 export function restoreDemoPoint(branch: string, demoPoint: Point): void {

@@ -22,7 +22,7 @@ export async function runBackUntil(
   const { tree } = context
   const { id, earliest, violations } = tree.branch(context.state().shown)
   const { moment, stop: current } = context.state()
-  // A step runs to its end, so time may stand a few events after the hit that the page shows.
+  // A step finishes even if it hits a breakpoint, so the present can be a few events past the hit.
   const isAtStop = moment === null && current?.interruptsPlay === false
   const isAtHit = isAtStop && digest(current.breakpoint) === digest(breakpoint)
   const shown = isAtHit ? current.event : context.shownWorld().count

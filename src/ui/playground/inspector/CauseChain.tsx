@@ -61,13 +61,12 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
   if (symptom === null && (links == null || links.length < 2)) return null
   // Only an event's panel begins with the chain. Any other one stays where it is.
   const isRevealed = selection.type === 'event'
+  const broken = violations.map((each) => `${shownName(each)}: ${withoutRunIds(each.detail)}`)
   return (
     <Section title="Causes" note="the latest first">
       {symptom !== null && (
         <p ref={isRevealed ? revealSymptom : null} className={styles.symptom} tabIndex={-1}>
-          {violations
-            .map((each) => `${shownName(each)}: ${withoutRunIds(each.detail)}`)
-            .join('\n') || wrong?.sentence}
+          {broken.length > 0 ? broken.join('\n') : wrong?.sentence}
         </p>
       )}
       {links === undefined && <p>Looking for the mistake…</p>}
