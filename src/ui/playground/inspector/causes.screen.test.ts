@@ -44,6 +44,18 @@ it('the causes of one broken rule lead on to the next broken rule', async () => 
   await becomes(() => textsOf('[data-testid=verdict-invariants]'), ['2 safety rules broken'])
 })
 
+it('the causes name all rules that one event breaks', async () => {
+  const scenario = ruleScenarios('snapshotCarriesSessions').off
+  const { user, press } = await openApp('#/sandbox', { scenario })
+  // A wrong answer comes first.
+  await user.click(await one('[data-testid=verdict-invariants] button'))
+  await press('Broken later: State Machine Safety')
+  await sees('State Machine Safety: ')
+  expect(textsOf('[aria-label=Inspector] p')).toContainEqual(
+    expect.stringMatching(/^State Machine Safety: .*Exactly Once: /u),
+  )
+})
+
 it('the story and the timeline mark the mistake by themselves', async () => {
   const { user } = await openApp('#/sandbox', { scenario: ruleScenarios('commitOnlyOwnTerm').off })
   const row = await one('[aria-label=Story] > li[data-mistake=true] button')
