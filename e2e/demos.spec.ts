@@ -49,6 +49,7 @@ test('the way back from a “what if” survives reloads', async ({ raft, view }
   await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
   await view.press('PageDown')
   await view.actOn('S3', 'Crash')
+  await expect(raft.page).toHaveURL(/#\/sandbox$/u)
   for (let reloads = 0; reloads < 2; reloads++) {
     await expect(view.button('Back to the demo')).toBeVisible()
     await expect(view.server('S3')).toHaveAttribute('data-role', 'down')
@@ -61,10 +62,24 @@ test('the way back from a “what if” survives reloads', async ({ raft, view }
   await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
 })
 
+test('a reload while a “what if” is being continued offers it again', async ({ raft, view }) => {
+  await raft.visit('./#/demo/split-vote')
+  await view.actOn('S3', 'Crash')
+  await expect(view.sentence).toHaveText(/^S3 crashes/u)
+  await expect(raft.page).toHaveURL(/#\/sandbox$/u)
+  // Continuing needs this file, which never arrives.
+  await raft.page.route('**/newer-write-*.js', () => {})
+  await raft.page.reload({ waitUntil: 'commit' })
+  await view.button('Continue where I was').click()
+  await raft.page.reload({ waitUntil: 'commit' })
+  await expect(view.button('Continue where I was')).toBeEnabled()
+})
+
 test('a new “what if” ends the offer to continue an earlier one', async ({ raft, view }) => {
   await raft.visit('./#/demo/split-vote')
   await view.actOn('S3', 'Crash')
   await expect(view.sentence).toHaveText(/^S3 crashes/u)
+  await expect(raft.page).toHaveURL(/#\/sandbox$/u)
   await raft.page.reload()
   await expect(view.button('Continue where I was')).toBeVisible()
   await view.button('Back to the demo').click()

@@ -109,14 +109,13 @@ function preloadNext({ viewStore }: Stores): void {
 
 /** Starts what the page works without: the rest of the site, `window.raft`, stored branches, windows, and offline use. */
 function startServices(stores: Stores, opened: OpenCluster): void {
+  // First, because a reload loses the user's run until this has loaded.
+  keepBranches(stores, opened).catch(unlessKept)
   preloadNext(stores)
   stores.viewStore.subscribe(() => preloadNext(stores))
   whenIdle(loadRest)
   // On a busy machine the browser may never be idle.
-  whenIdle(() => {
-    void giveApi(stores)
-    keepBranches(stores, opened).catch(unlessKept)
-  }, 1000)
+  whenIdle(() => void giveApi(stores), 1000)
   whenIdle(() => {
     offerWindows(opened).catch(unlessKept)
     keepOffline(() =>

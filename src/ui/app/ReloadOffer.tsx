@@ -1,3 +1,5 @@
+import { useState } from 'react'
+
 import { grouped } from '../../core/explain/words'
 import { beforeReload } from '../../playground/debug/branches/branch-names'
 import type { LeftRun } from '../../playground/sharing/before-reload'
@@ -24,16 +26,18 @@ function reloadWords({ id, name }: LeftRun, recording: string | null): string {
 export function ReloadOffer() {
   const { cluster, clusterStore, debugStore } = useStores()
   const { run } = useRequest('notice')
+  const [isContinuing, setIsContinuing] = useState(false)
   const { offer, next } = useFrameStore(reloadStore, (state) => state)
   const { recording, isOwnLive } = useFrameStore(debugStore, ({ own, shown, live }) => ({
     recording: shown === live ? null : shown,
     isOwnLive: live === own,
   }))
   if (offer === null || (offer.name === beforeReload && !isOwnLive)) return null
-  const onContinue = () => {
-    dismiss()
+  // The offer stays until its run is continued, so that a failure or another reload doesn't lose the run.
+  const onContinue = () =>
     run(async () => {
-      await continueRun(cluster, offer)
+      setIsContinuing(true)
+      await continueRun(cluster, offer).finally(() => setIsContinuing(false))
       const { earliest } = shownBranch(cluster.state())
       if (earliest > 0) {
         const gone = `The steps before event ${grouped(earliest)} are no longer stored.`
@@ -41,11 +45,10 @@ export function ReloadOffer() {
       }
       reloadStore.setState({ offer: next, next: null })
     })
-  }
   return (
     <div className={styles.notice}>
       <p>{reloadWords(offer, recording)}</p>
-      <button type="button" className="btn ink" onClick={onContinue}>
+      <button type="button" className="btn ink" disabled={isContinuing} onClick={onContinue}>
         Continue where I was
       </button>
       <button type="button" aria-label="Dismiss the offer to continue" onClick={dismiss}>

@@ -188,6 +188,16 @@ describe('the offer after a reload', () => {
     await seesTexts('p', ['The reload ended the branch that you were in.'])
   })
 
+  it('stays if the run does not open', async () => {
+    reloadStore.setState({
+      offer: { id: 'old', name: 'before reload', length: 9, at: 0, text: '' },
+    })
+    const app = await open('#/sandbox')
+    await app.press('Continue where I was')
+    await becomes(() => app.clusterStore.getState().notices.length, 1)
+    await sees(restarted)
+  })
+
   it('can be dismissed', async () => {
     const offer = { id: 'old', name: 'before reload', length: 9, at: 0, text: '' }
     reloadStore.setState({ offer })
