@@ -102,6 +102,12 @@ describe('after the last step', () => {
       }
       expect(debug.state().branches).toHaveLength(1)
     })
+
+    it('runs on for only two rounds of heartbeats after the last substep', async () => {
+      await debug.request(request)
+      for (let presses = 0; presses < titles.length; presses++) await debug.move('nextSubstep')
+      expect(branch().length - shown()).toBeLessThan(30)
+    })
   })
 
   it('does not run on when Next only returns to a substep', async () => {

@@ -156,7 +156,7 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
   const live = context.live()
   const view = context.state().moment?.event
   const present = () => context.tree.last(context.live())
-  const told = shownStory(context, isDetailed).at(-1)
+  const told = shownStory(context, isDetailed).findLast(({ event }) => event <= start.count)
   // A step that only grows, such as an election with one more vote, is not new until it says something else.
   const hasStep = () => {
     if (isDetailed && mayStillGrow(context, start.count)) return false
