@@ -44,7 +44,7 @@ function crashWords(episode: EpisodeOf<'crash'>): StepWords {
   const unsaved =
     unsavedTerm === null || servers.length > 1
       ? ''
-      : ` It had not finished writing term ${unsavedTerm} to its disk.`
+      : ` It was still writing term ${unsavedTerm} to its disk.`
   return { kind, title: subject, sentence: `${subject}.${unsaved} ${runningText(episode)}` }
 }
 

@@ -41,7 +41,7 @@ it('a dropped copy is named, and so is its second sending', async () => {
 it('a candidate that crashes during its write loses its term, and asks no more', async () => {
   const story = await told('crash S1; opt disk=hand; timeout S4; crash S4; timeout S2')
   expect(story.slice(-2)).toEqual([
-    'S4 crashes. It had not finished writing term 2 to its disk. 3 of 5 servers still run, which is a majority.',
+    'S4 crashes. It was still writing term 2 to its disk. 3 of 5 servers still run, which is a majority.',
     'S2 times out and asks for votes in term 2.',
   ])
 })
