@@ -48,14 +48,17 @@ test('the way back from a “what if” survives reloads', async ({ raft, view }
   await raft.visit('./#/demo/split-vote')
   await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
   await view.press('PageDown')
+  await raft.page.waitForFunction(() => history.state.branch?.event === 9)
   await view.actOn('S3', 'Crash')
   await expect(raft.page).toHaveURL(/#\/sandbox$/u)
   for (let reloads = 0; reloads < 2; reloads++) {
     await expect(view.button('Back to the demo')).toBeVisible()
     await expect(view.server('S3')).toHaveAttribute('data-role', 'down')
+    const left = await raft.page.evaluate(() => history.state.branch.id)
     await raft.page.reload()
     await view.button('Continue where I was').click()
     await expect(view.button('Continue where I was')).toBeHidden()
+    await raft.page.waitForFunction((id) => (history.state.branch?.id ?? id) !== id, left)
   }
   await view.button('Back to the demo').click()
   await expect(view.sentence).toHaveText('S1 and S3 ask the other servers for their votes.')
