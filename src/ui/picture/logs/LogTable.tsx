@@ -103,7 +103,9 @@ function Table({ grid, selection, marked, onPick, onKey }: TableProps & { readon
       }
       tabIndex={onKey && 0}
       onKeyDown={(event) => onKey?.(event, grid)}
-      onClick={({ target }) => {
+      onClick={({ target, detail, currentTarget }) => {
+        // After a click with a pointer, the arrow keys step through the run as before.
+        if (detail > 0) currentTarget.blur()
         const picked = pick(target)
         if (picked !== null) onPick(picked)
       }}

@@ -103,6 +103,8 @@ describe('the logs of the playground', () => {
     await user.click(await one('#log-S2-2'))
     await becomes(() => attributesOf('td[aria-selected=true]', 'id'), ['log-S2-2'])
     const readouts = [...textsOf(readout)]
+    const table = await one('table')
+    table.focus()
     for (const [key, id] of [
       ['ArrowDown', 'log-S3-2'],
       ['ArrowLeft', 'log-S3-1'],
@@ -114,6 +116,7 @@ describe('the logs of the playground', () => {
       readouts.push(...textsOf(readout))
     }
     await user.click(await one('#log-S1-3'))
+    table.focus()
     await user.keyboard('{Control>}{ArrowDown}{/Control}')
     expect(viewStore.getState().selection).toEqual({ type: 'entry', server: 'S1', index: 3 })
     await becomes(() => attributesOf('td[aria-selected=true]', 'id'), ['log-S1-3'])
@@ -163,6 +166,8 @@ describe('the logs of the playground', () => {
       ]
     `)
     await app.user.click(await one('#log-S1-2'))
+    const table = await one('table')
+    table.focus()
     await app.user.keyboard('{ArrowRight}')
     await becomes(() => rowsOf('td[aria-selected=true]', 'id', 'colspan'), ['log-S1-3 | 2'])
   })
