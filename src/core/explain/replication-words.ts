@@ -12,12 +12,13 @@ export const replicationWords = {
         : `hears from its leader ${from}: their logs match up to index ${prevLogIndex}`,
       '§5.2',
     ),
-  truncated: ({ fromIndex, toIndex, oldTerm, newTerm }, { isTranscript }) =>
-    phrase(
-      `${isTranscript === true ? 'removes' : 'replaces'} ${range(fromIndex, toIndex)}: ` +
-        `term ${oldTerm} here, term ${newTerm} at the leader`,
-      '§5.3',
-    ),
+  truncated: ({ fromIndex, toIndex, oldTerm, newTerm }, { isTranscript }) => {
+    const entries = range(fromIndex, toIndex)
+    if (newTerm === null)
+      return phrase(`removes ${entries}: the leader’s message ends before that`, '§5.3')
+    const verb = isTranscript === true || newTerm === oldTerm ? 'removes' : 'replaces'
+    return phrase(`${verb} ${entries}: term ${oldTerm} here, term ${newTerm} at the leader`, '§5.3')
+  },
   appendRefused,
   matchAdvanced: ({ follower, matchIndex }) =>
     phrase(`knows that ${follower} has all entries up to index ${matchIndex}`, '§5.3'),

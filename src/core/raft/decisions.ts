@@ -90,7 +90,8 @@ export type Decision =
       readonly fromIndex: LogIndex
       readonly toIndex: LogIndex
       readonly oldTerm: Term
-      readonly newTerm: Term
+      /** Null if the message ends before `fromIndex`. That deletes entries only if a rule is off. */
+      readonly newTerm: Term | null
     }
   | { readonly type: 'appendRefused'; readonly from: ServerId; readonly because: AppendRefusal }
   | { readonly type: 'matchAdvanced'; readonly follower: ServerId; readonly matchIndex: LogIndex }

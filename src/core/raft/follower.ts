@@ -143,7 +143,7 @@ function deleteFrom(t: Transition, fromIndex: LogIndex, newTerm: Term | undefine
     fromIndex,
     toIndex: lastIndex(node.log),
     oldTerm: termAt(node.log, fromIndex) ?? term(0),
-    newTerm: newTerm ?? node.currentTerm,
+    newTerm: newTerm ?? null,
   })
   node.log = cutFrom(node.log, fromIndex)
   node.storedIndex = logIndex(Math.min(node.storedIndex, fromIndex - 1))

@@ -102,7 +102,7 @@ function stored(substep: Substep, message: AppendEntries): readonly RuleLine[] {
       ? fails(conflict, entries.length === 0 ? 'no new entries' : noConflict(substep, message))
       : holds(
           conflict,
-          `index ${cut.fromIndex} has term ${cut.oldTerm} here, ${cut.newTerm} there: ` +
+          `index ${cut.fromIndex} has term ${cut.oldTerm} here, ${cut.newTerm ?? 'no entry'} there: ` +
             `${indexes(cut.fromIndex, cut.toIndex)} deleted${cutAlways(substep)}`,
           true,
         )

@@ -79,7 +79,7 @@ function linkOf(mistake: Mistake, before: World, step: RecordedStep): Link {
   const { event, rule } = mistake
   const other = rule === null ? null : withRule(rule, before, step)
   const [told, otherwise] = [textsOf(step), other === null ? [] : textsOf(other)]
-  const prevented = told.filter((text) => !otherwise.includes(text))
+  const prevented = told.filter((text) => !otherwise.includes(text)).map(asBelief)
   const instead = otherwise.filter((text) => !told.includes(text))
   const reason =
     rule === null
@@ -90,6 +90,11 @@ function linkOf(mistake: Mistake, before: World, step: RecordedStep): Link {
   const [decision = ''] = isWrong ? prevented : told
   const sentence = (isWrong ? prevented : ['A rule is not followed here.', ...told]).join(' ')
   return { event, sentence, mistake: { ...mistake, decision, isWrong, reason, note } }
+}
+
+/** What a server concludes only because a rule is off need not be true. */
+function asBelief(sentence: string): string {
+  return sentence.replace(/^(S\d+) knows /u, '$1 believes ')
 }
 
 function textsOf(step: RecordedStep): readonly string[] {

@@ -273,7 +273,7 @@ function KeptLimit() {
   if (!isKept) return null
   return (
     <p className="kicker">
-      {maxBranches} branches survive a reload, named ones first, each with its last{' '}
+      {maxBranches} of your own branches survive a reload, named ones first, each with its last{' '}
       {grouped(maxEvents)} events. Your cluster’s run is kept as “{beforeReload}”.
     </p>
   )

@@ -110,6 +110,6 @@ function notCommitted(world: World, view: LogsView, stored: Stored, term: number
   if (!stored.isQuorum) return `${on}: needs ${neededText(configuration)}`
   const leaderTerm = world.servers[leader]?.server?.raft.currentTerm ?? term
   return term < leaderTerm
-    ? `${on}: it will be committed with the first entry of term ${leaderTerm} (§5.4.2)`
+    ? `${on}: it must wait for an entry of term ${leaderTerm} (§5.4.2)`
     : `${on}: ${leader} does not know of the majority yet`
 }
