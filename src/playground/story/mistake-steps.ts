@@ -14,7 +14,7 @@ export function withMistake(
     const isOnlyViolation = next.kind === 'violation' && !next.title.includes(';')
     const title = isOnlyViolation ? `${act}; ${next.title}` : next.title
     const words = wordsAround(title, next.sentence, reason)
-    return steps.with(place, { ...next, ...words, isMistake: true, substeps })
+    return steps.with(place, { ...next, ...words, isMistake: true, whyEvent: event, substeps })
   }
   const words = isWrong
     ? { title: `The mistake: ${act}`, sentence: `The mistake: ${decision} ${reason}` }

@@ -119,7 +119,8 @@ export type Selection =
   | { readonly type: 'link'; readonly a: Peer; readonly b: Peer }
   | { readonly type: 'message'; readonly id: MessageId }
   | { readonly type: 'entry'; readonly server: ServerId; readonly index: LogIndex }
-  | { readonly type: 'client'; readonly client: string }
+  /** With `serial`, one of its commands. */
+  | { readonly type: 'client'; readonly client: string; readonly serial?: number }
   /** One record of the run that is shown, by its number. */
   | { readonly type: 'event'; readonly event: number }
 

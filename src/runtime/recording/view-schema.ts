@@ -21,7 +21,7 @@ const selection = v.variant('type', [
   typed('link', { a: peer, b: peer }),
   typed('message', { id: messageId }),
   typed('entry', { server, index: count }),
-  typed('client', { client }),
+  typed('client', { client, serial: v.optional(count) }),
   typed('event', { event: count }),
 ])
 

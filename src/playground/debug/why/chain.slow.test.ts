@@ -119,6 +119,24 @@ it('the chain of a win ends at the crash before it, and has no mistake', async (
   expect(links.some(({ mistake }) => mistake !== undefined)).toBe(false)
 })
 
+it('the chain of a stale read ends at the fault that keeps its server behind', async () => {
+  const missed = 'part S1,S2|S3\nput B x=2 @S1\nsettle\nget C x @S3 mode=local'
+  const links = await chainOfSymptom(await ran(`${elected}settle\n${missed}`))
+  expect(links.map(({ sentence }) => sentence)).toEqual([
+    expect.stringContaining('from its own memory'),
+    expect.stringMatching(/cut|partition/iu),
+  ])
+})
+
+it.each([
+  ['ignoreFormerMembers', 'S1 believes that S3 has all entries'],
+  ['confirmReads', 'S1 believes from heartbeat round 0 that it leads'],
+  ['truncateOnlyOnConflict', 'S2 removes index 2: the leader’s message ends before that'],
+] as const)('the mistake without %s is not told as right', async (rule, words) => {
+  const links = await chainOfSymptom(await ran(ruleScenarios(rule).off))
+  expect(links.at(-1)?.sentence).toContain(words)
+})
+
 describe('a commit on a minority', () => {
   const led = `cluster S1 S2 S3
 node S1 role=leader term=1 vote=S1 log=1:x~1 commit=1

@@ -9,10 +9,14 @@ import type { Timeline } from '../../story/timeline/timeline-data'
 /** The event at which something that is selected became what it is in a world. Null if the story has no fact about it. */
 export function effectOf(
   selection: Selection,
-  { plot }: Timeline,
+  { plot, mistakes, violations }: Timeline,
   world: World | null,
 ): number | null {
-  if (selection.type === 'event') return selection.event
+  if (selection.type === 'event') {
+    if (violations.some(({ event }) => event === selection.event)) return selection.event
+    // A mistake is shown in the chain of its symptom.
+    return mistakes.find(({ event }) => event === selection.event)?.symptomAt ?? selection.event
+  }
   if (world === null) return null
   const isServer = selection.type === 'server'
   if (isServer && world.servers[selection.server]?.server?.raft.role.type !== 'leader') return null
@@ -36,8 +40,13 @@ function isAbout(fact: Fact, selection: Selection, { servers }: World): boolean 
         termAt(logOf(slot), entry.index) === entry.term
       )
     }
-    case 'client':
-      return fact.type === 'command' && fact.command.id.startsWith(`${selection.client} `)
+    case 'client': {
+      // The client does not wait until followers learn of the commit.
+      if (fact.type !== 'command' || fact.stage === 'learned') return false
+      const { client, serial } = selection
+      const { id } = fact.command
+      return serial === undefined ? id.startsWith(`${client} `) : id === `${client} ${serial}`
+    }
     default:
       return false
   }

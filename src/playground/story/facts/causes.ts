@@ -1,6 +1,6 @@
 import { hasQuorum, votersOf, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, isCut, ruleOf } from '../../../core/server/links'
-import { configurationIn } from '../../../core/world/queries'
+import { configurationIn, currentLeaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import type { Campaign, Command, ElectionNews, Fact, Happening, Resignation } from './fact'
 
@@ -182,11 +182,22 @@ function causesOfStage(command: Command, past: Past): readonly Cause[] {
   const before = [from, appendedAt ?? Infinity, committedAt ?? Infinity].findLast(
     (at) => at < world.count,
   )
+  const faults = faultsOfStaleRead(command, past)
+  if (faults.length > 0) return faults
   const server = command.server ?? asked
   if (obstacle === null || server === null) return [before]
   if (obstacle === 'ownTerm') return [before, `win ${forwardedTo ?? server}`]
   if (obstacle === 'noMajority') return faultsAround(past, forwardedTo ?? server)
   return faultsOn(world, server, forwardedTo ?? server)
+}
+
+/** The faults from before a read that keep the leader's entries from the server that has answered it. None if that server was up to date. */
+function faultsOfStaleRead(read: Command, { world, latest }: Past): readonly Cause[] {
+  const { answeredBy, readBy, from } = read
+  const leader = currentLeaderOf(world)
+  if (answeredBy === null || leader === null || read.latest === null) return []
+  if ((readBy[answeredBy]?.applied ?? Infinity) >= read.latest.index) return []
+  return faultsOn(world, leader, answeredBy).filter((topic) => (latest[topic] ?? from) < from)
 }
 
 function causesOfDetail(

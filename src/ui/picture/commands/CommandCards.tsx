@@ -79,7 +79,8 @@ function Card({ card, isNamed, isOptional }: CardProps) {
   const { viewStore } = useStores()
   const { layout } = useStage()
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
-    return selection?.type === 'client' && selection.client === client
+    if (selection?.type !== 'client' || selection.client !== client) return false
+    return selection.serial === undefined || selection.serial === serial
   })
   const isAnsweredWrong = useWrongAnswers().some(
     (wrong) =>
@@ -115,7 +116,7 @@ function Card({ card, isNamed, isOptional }: CardProps) {
         data-client={name}
         data-old={isOld}
         data-state={isWrong ? 'wrong' : card.state}
-        onClick={() => select(viewStore, isSelected ? null : { type: 'client', client })}
+        onClick={() => select(viewStore, isSelected ? null : { type: 'client', client, serial })}
       >
         <Icon name="client" />
         <span className={styles.request}>

@@ -56,7 +56,7 @@ export function commandRow(command: SentCommand, world: World): CommandRow {
     selection:
       place !== null && isInLog(place, world)
         ? { type: 'entry', ...place }
-        : { type: 'client', client },
+        : { type: 'client', client, serial: command.serial },
   }
 }
 

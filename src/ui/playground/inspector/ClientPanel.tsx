@@ -2,6 +2,7 @@ import { describeOperation } from '../../../core/explain/operation-words'
 import { peerName } from '../../../core/explain/words'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields, PanelHead } from '../../parts/Section'
+import type { Selection } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { usePolled } from '../../parts/use-polled'
@@ -12,8 +13,13 @@ import { panelRestMs } from './use-steady-world'
 
 const most = 12
 
+interface ClientPanelProps {
+  readonly selection: Extract<Selection, { readonly type: 'client' }>
+}
+
 /** One client: the server that it takes for the leader, and its pending commands. */
-export function ClientPanel({ id }: { readonly id: string }) {
+export function ClientPanel({ selection }: ClientPanelProps) {
+  const id = selection.client
   const { cluster, clusterStore } = useStores()
   const { client, now } = usePolled(() => {
     const shown = clusterStore.getState().world?.clients[id]
@@ -21,7 +27,7 @@ export function ClientPanel({ id }: { readonly id: string }) {
     const isWaiting = shown !== undefined && shown.pending.length > 0
     return { client: shown, now: isWaiting ? cluster.worldNow() : 0 }
   }, panelRestMs)
-  if (client === undefined) return <ScenarioClient id={id} />
+  if (client === undefined) return <ScenarioClient selection={selection} />
   const { pending } = client
   return (
     <>
@@ -33,7 +39,7 @@ export function ClientPanel({ id }: { readonly id: string }) {
           ? 'It knows no leader, so it asks one server after another.'
           : `It believes that ${client.leaderHint} is the leader, and asks it first.`}
       </p>
-      <CauseChain selection={{ type: 'client', client: id }} />
+      <CauseChain selection={selection} />
       <Section title="Session">
         <Fields
           of={[
@@ -67,7 +73,8 @@ export function ClientPanel({ id }: { readonly id: string }) {
 }
 
 /** A scenario's client has no state besides its last request. */
-function ScenarioClient({ id }: { readonly id: string }) {
+function ScenarioClient({ selection }: ClientPanelProps) {
+  const id = selection.client
   const { clusterStore } = useStores()
   const last = useFrameStore(clusterStore, (state) => lastRequestOf(state, id))
   if (last === null) return <PanelHead title={peerName(id)}>no longer exists</PanelHead>
@@ -84,7 +91,7 @@ function ScenarioClient({ id }: { readonly id: string }) {
           ['answer', answer],
         ]}
       />
-      <CauseChain selection={{ type: 'client', client: id }} />
+      <CauseChain selection={selection} />
     </>
   )
 }

@@ -46,7 +46,7 @@ function Selected({ selection }: { readonly selection: Selection }) {
     case 'entry':
       return <EntryPanel server={selection.server} index={selection.index} />
     case 'client':
-      return <ClientPanel id={selection.client} />
+      return <ClientPanel selection={selection} />
     case 'event':
       return <EventPanel event={selection.event} />
   }

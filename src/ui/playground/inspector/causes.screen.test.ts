@@ -167,3 +167,37 @@ it('Run back until goes to the latest earlier hit, and says if there is none', a
   expect([await leaderAtStop(), await leaderAtStop()]).toEqual(['S2', 'S1'])
   await expect(cluster.runBackUntil(breakpoint)).rejects.toThrow('No earlier event')
 })
+
+it('each card of one client has the causes of its own command', async () => {
+  const apart = 'part S1,S2|S3,S4,S5\nput c.a x=2 @S1\nsettle\ntimeout S3\nsettle'
+  const scenario = `${elected}${apart}\nput c.b x=3 @S3\nsettle\nhb S3\nsettle`
+  const { user } = await openApp('#/sandbox', { scenario })
+  await user.click(await one('[data-client][aria-label*="x=2"]'))
+  await becomes(() => /cut|partition/iu.test(textsOf(links).at(-1) ?? ''), true)
+  await user.click(await one('[data-client][aria-label*="x=3"]'))
+  await becomes(() => textsOf(links)[0]?.includes('S3 commits'), true)
+})
+
+it('Why on the mistake’s step offers the replay with its rule', async () => {
+  const { user } = await openApp('#/sandbox', { scenario: ruleScenarios('commitOnlyOwnTerm').off })
+  const step = '[aria-label=Story] > li[data-mistake=true]'
+  await user.click(await one(`${step} button`))
+  await sees('Why', await one(step))
+  await user.click(await one(`${step} button:nth-of-type(2)`))
+  await sees('Replay with the rule on')
+})
+
+it('an entry names a cut link before any copy has reached it', async () => {
+  const scenario = `${elected}part S1|S2,S3,S4,S5\nput A x=1 @S1`
+  const { viewStore } = await openApp('#/sandbox', { scenario })
+  viewStore.setState({ selection: { type: 'entry', server: serverId('S1'), index: logIndex(1) } })
+  await sees('S2 missing: its log ends at 0; the link from S1 is cut')
+})
+
+it('the arrow keys step after a click on an entry', async () => {
+  const scenario = `${elected}put A x=1 @S1\nsettle\nput B x=2 @S1\nsettle`
+  const { user, cluster } = await openApp('#/sandbox', { scenario })
+  await user.click(await one('#log-S1-1'))
+  await user.keyboard('{ArrowLeft}')
+  await becomes(() => cluster.state().moment !== null, true)
+})

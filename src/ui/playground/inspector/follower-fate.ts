@@ -1,4 +1,5 @@
 import { termAt, type Position, type ServerId } from '../../../core/raft/index'
+import { isCut } from '../../../core/server/links'
 import { diskOf } from '../../../core/world/disk-of'
 import { currentLeaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -49,7 +50,8 @@ export function whyNotCounted(
   if (decision?.type === 'appendRefused' && decision.from === raft.id && !isLostSince)
     return `it has refused entries of ${raft.id}`
   const copy = losses.findLast((each) => each.to === id && carries(each, raft.id, index))
-  if (copy === undefined) return null
+  if (copy === undefined)
+    return isCut(world.links, raft.id, id) ? `the link from ${raft.id} is cut` : null
   const isCutOff = lost.some((each) => each.flight.message === copy && each.isCutOff)
   return isCutOff ? 'a copy was lost at a cut link' : 'a copy was sent, and lost'
 }

@@ -373,7 +373,7 @@ describe('an entry', () => {
   it('that is not committed is only stored', async () => {
     await inspect(sample, entry('S1', 11))
     expect(section('On disk')).toMatchInlineSnapshot(
-      `"On disk on 2 of 5 S1 stored S2 stored; S1 does not know that yet S3 missing: its log ends at 9 S4 missing: its log ends at 10; it is down S5 has an entry of term 2 instead"`,
+      `"On disk on 2 of 5 S1 stored S2 stored; S1 does not know that yet S3 missing: its log ends at 9; the link from S1 is cut S4 missing: its log ends at 10; it is down S5 has an entry of term 2 instead"`,
     )
   })
 

@@ -131,7 +131,7 @@ describe('the stage', () => {
     fireEvent.click(await one('[data-link=S2-S3] > :last-child'))
     expect(selection()).toEqual({ type: 'link', a: 'S2', b: 'S3' })
     click(/^Client A/u)
-    expect(selection()).toEqual({ type: 'client', client: 'A' })
+    expect(selection()).toEqual({ type: 'client', client: 'A', serial: 1 })
     viewStore.setState({ marked: [{ type: 'server', server: s1 }] })
     await becomes(pressed, ['S1'])
   })
