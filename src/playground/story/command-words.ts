@@ -72,7 +72,7 @@ function openWords(command: Command): Words {
     forwardedTo === null ? `${sends} to ${to}` : `${to} forwards ${full} to ${forwardedTo}`
   switch (obstacle) {
     case null:
-      return to === null
+      return asked === null && command.entry === null
         ? {
             title: `${full} waits for a session`,
             sentence: `${full} waits. Its client first needs a session, which a leader opens.`,

@@ -1,10 +1,11 @@
 import { createStore } from 'zustand/vanilla'
 
 import { decodeCommand } from '../../core/kv/command'
-import { definitionOf } from '../../core/kv/operation'
+import { definitionOf, type Operation } from '../../core/kv/operation'
 import { entries } from '../../core/lib/persistent-map'
-import { entryAt, logIndex, type ServerId } from '../../core/raft/index'
+import { entryAt, lastIndex, logIndex, type Log, type ServerId } from '../../core/raft/index'
 import { committedLog } from '../../core/world/committed'
+import { logOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -28,17 +29,37 @@ export function useCommandTarget() {
 
 /** A new value for each command, so that its entry can be followed. */
 export function nextValue(world: World | null): string {
-  return String(Math.max(1, ...Object.values(world?.clients ?? {}).map((one) => one.nextSerial)))
+  const clients = Object.values(world?.clients ?? {})
+  const operations = [
+    ...clients.flatMap(({ pending }) => pending.map(({ operation }) => operation)),
+    ...Object.values(world?.servers ?? {}).flatMap((slot) => recentOperations(logOf(slot))),
+  ]
+  const used = new Set(operations.flatMap((each) => (each.type === 'put' ? each.value : [])))
+  let value = Math.max(1, ...clients.map(({ nextSerial }) => nextSerial))
+  while (used.has(String(value))) value++
+  return String(value)
+}
+
+/** About as many entries as the screen shows of a log. */
+const recentEntries = 8
+
+function recentOperations(log: Log): readonly Operation[] {
+  const indexes = Array.from({ length: recentEntries }, (_, i) => lastIndex(log) - i)
+  return indexes.flatMap((index) => operationAt(log, index) ?? [])
+}
+
+function operationAt(log: Log, index: number): Operation | null {
+  const entry = index > log.baseIndex ? entryAt(log, logIndex(index)) : undefined
+  const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
+  return command?.type === 'operation' ? command.operation : null
 }
 
 /** The key of the last committed write that a log still has. Otherwise any key with a value, or x. */
 export function lastWrittenKey(world: World): string {
   const log = committedLog(world)
   for (let index = world.committed.index; index > log.baseIndex; index--) {
-    const entry = entryAt(log, logIndex(index))
-    const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
-    if (command?.type === 'operation' && !definitionOf(command.operation).isRead)
-      return command.operation.key
+    const operation = operationAt(log, index)
+    if (operation !== null && !definitionOf(operation).isRead) return operation.key
   }
   for (const { server } of Object.values(world.servers))
     if (server !== null) for (const [key] of entries(server.store.values)) return key

@@ -41,7 +41,8 @@ export function afterClientStep(
   const latest = given.length === 0 ? [] : pending.slice(-given.length)
   for (const { serial, operation, pinned: server, lastAsked, request } of latest) {
     const mode = request.type === 'read' ? (request.mode ?? world.options.reads) : null
-    const sent = { id: `${client} ${serial}`, operation, mode, server, asked: server ?? lastAsked }
+    const asked = request.type === 'queued' ? null : (server ?? lastAsked)
+    const sent = { id: `${client} ${serial}`, operation, mode, server, asked }
     if (given.includes(operation)) send(observer, sent)
   }
   if (observer.known.commands.length > 0)
@@ -77,7 +78,8 @@ function afterAttempt(observer: Observer, message: Message): void {
   const pending = observer.world.clients[from]?.pending.find((each) => each.serial === serial)
   const isResent = (pending?.attempts ?? 0) > 1
   if (isResent && !command.isResent) noteDetail(observer, command.id, asked, { type: 'resent' })
-  if (command.server === null && asked !== command.asked) {
+  const isFirst = command.asked === null && command.entry === null
+  if ((command.server === null || isFirst) && asked !== command.asked) {
     const next = { ...command, asked, isResent }
     const obstacle = obstacleFor(observer.world, next)
     // Without a leader, it is no news which server the client tries.
