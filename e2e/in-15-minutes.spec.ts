@@ -83,6 +83,16 @@ for (const viewport of [
     })
   })
 
+test('Learn leads back to the step at which the lesson was left', async ({ raft, learn, view }) => {
+  const step = story.position('catch-up')
+  await raft.visit('./?speed=1#/learn/in-15-minutes/catch-up')
+  await learn.expectStep(story.say(step))
+  await learn.press('ArrowRight', story.say(step + 1))
+  await view.pageLink('Learn').click()
+  await view.button('Raft in 15 minutes').click()
+  await learn.expectStep(story.say(step + 1))
+})
+
 test('the way back to the lesson survives a reload', async ({ raft, learn, view }) => {
   await raft.visit('./?speed=1#/learn/in-15-minutes/catch-up')
   await view.button('Try it').click()

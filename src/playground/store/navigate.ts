@@ -36,7 +36,7 @@ export function withPage(
     case 'debug':
       return { route: next, lastPages: { ...lastPages, debug: debugPage(page.tab) } }
     case 'lesson':
-      return { route: next, lastPages: { ...lastPages, learn: page } }
+      return { route: next, lastPages: { ...lastPages, learn: page, lesson: page } }
     case 'exam':
       return { route: next, lastPages: { ...lastPages, exam: page } }
     case 'lessons':

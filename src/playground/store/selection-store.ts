@@ -46,8 +46,8 @@ export interface ViewState {
   readonly marked: readonly Selection[]
   /** The page that is shown. `navigate` changes it. */
   readonly route: Route
-  /** The page that each mode returns to, and the page of the test that a question's run returns to. */
-  readonly lastPages: Readonly<Record<Mode, Page> & { exam?: Page }>
+  /** The page that each mode returns to, the page of the test that a question's run returns to, and the last lesson. */
+  readonly lastPages: Readonly<Record<Mode, Page> & { exam?: Page; lesson?: Page }>
   readonly dialog: DialogName | null
   readonly stage: StageView
   /** The branches that are compared; null: the one that is shown and the nearest one. */

@@ -1,10 +1,11 @@
 import { useEffect, useRef, useState } from 'react'
 
-import { formatRoute, lessonLink } from '../../../route'
+import { ending, formatRoute, lessonLink, lessonPage } from '../../../route'
 import { chapters, readLesson, type Chapter } from '../../../course/lesson/course'
 import { kindOf, progressName, shortLesson } from '../../../course/lesson/outline'
 import { practiceName, practiceTitle, type Practice } from '../../../course/practice/practice'
-import { useOpenLesson } from '../../parts/stores'
+import { navigate } from '../../../playground/store/navigate'
+import { useStores } from '../../parts/stores'
 import styles from './CourseList.module.css'
 import { GlossaryDialog } from '../lesson/Glossary'
 import { Card, DoneMark, ListPage, ListSection, useDone } from './CourseList'
@@ -84,7 +85,12 @@ function StartButtons({
   readonly isNew: boolean
   readonly next: string | undefined
 }) {
-  const openLesson = useOpenLesson()
+  const { viewStore } = useStores()
+  function openLesson(name: string): void {
+    const { lesson } = viewStore.getState().lastPages
+    const isBegun = lesson?.page === 'lesson' && lesson.name === name && lesson.step !== ending
+    navigate(viewStore, isBegun ? lesson : lessonPage(name))
+  }
   const button = (label: string, name: string, isMain: boolean) => (
     <button type="button" className={isMain ? 'btn ink' : 'btn'} onClick={() => openLesson(name)}>
       {label}
