@@ -5,6 +5,8 @@ export interface Demo {
   readonly question: string
   /** The lesson that goes deeper. */
   readonly lesson: string
+  /** Other names of its topic, for the search. */
+  readonly words?: string
 }
 
 export const demos: readonly Demo[] = [
@@ -25,6 +27,7 @@ export const demos: readonly Demo[] = [
     title: 'A write',
     question: 'When is a write committed?',
     lesson: 'commit',
+    words: 'log replication',
   },
   {
     name: 'lost-message',
@@ -37,24 +40,28 @@ export const demos: readonly Demo[] = [
     title: 'The leader crashes during a write',
     question: 'A majority has the write. Does it survive?',
     lesson: 'failover',
+    words: 'failover',
   },
   {
     name: 'partition',
     title: 'A partition',
     question: 'With a leader on each side, whose write counts?',
     lesson: 'minority-leader',
+    words: 'network split brain',
   },
   {
     name: 'retry',
     title: 'A retry that runs once',
     question: 'A client sends its command again. Does it count twice?',
     lesson: 'sessions',
+    words: 'exactly once idempotent',
   },
   {
     name: 'stale-read',
     title: 'A stale read',
     question: 'Why can’t a leader answer from its memory?',
     lesson: 'readindex',
+    words: 'linearizability',
   },
   {
     name: 'figure-8',
@@ -67,12 +74,14 @@ export const demos: readonly Demo[] = [
     title: 'A snapshot',
     question: 'How does a server catch up once the entries are gone?',
     lesson: 'snapshot',
+    words: 'log compaction',
   },
   {
     name: 'new-member',
     title: 'A new member',
     question: 'How does a server join a cluster that runs?',
     lesson: 'one-at-a-time',
+    words: 'membership change reconfiguration',
   },
 ]
 

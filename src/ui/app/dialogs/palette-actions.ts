@@ -148,9 +148,9 @@ function lessonOffers(file: LessonFile): readonly NamedOffer[] {
   return named({ openLesson }, file, { openLesson: words.join(' ').toLowerCase() })
 }
 
-function demoOffers({ name, title, question }: Demo): readonly NamedOffer[] {
+function demoOffers({ name, title, question, words = '' }: Demo): readonly NamedOffer[] {
   const open = goes(`Demo: ${title}`, { page: 'link', kind: 'demo', link: demoLink(name) })
-  return named({ open }, null, { open: `${name} ${question.toLowerCase()}` })
+  return named({ open }, null, { open: `${name} ${question.toLowerCase()} ${words}` })
 }
 
 /** Only the inspector reads the event's record, so the search can't offer a replay without it. */

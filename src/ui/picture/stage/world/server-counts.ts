@@ -97,7 +97,7 @@ function copiesKnownTo({ id, server }: ServerSlot, index: number): Count | null 
     (voter) => (voter === id ? raft.storedIndex : (progress[voter]?.matchIndex ?? 0)) >= index,
     (counted) =>
       mustWait
-        ? `${counted} copies, but it needs an entry of term ${raft.currentTerm}`
+        ? `${counted} confirmed, but it needs an entry of term ${raft.currentTerm}`
         : `${counted} copies confirmed`,
   )
 }

@@ -77,7 +77,7 @@ it('the leader’s count says that an entry of an old term must wait', async () 
     `${elected.replace('noop=true', 'noop=false')}settle\n${inherited}\nhb S2\nsettle`,
   )
   await goTo('S2 may not commit x=1 yet')
-  await seesTexts('[data-label=S2]', ['3 of 5 copies, but it needs an entry of term 2'])
+  await seesTexts('[data-label=S2]', ['3 of 5 confirmed, but it needs an entry of term 2'])
 })
 
 it('the leader’s label says that a retry is not executed again', async () => {
