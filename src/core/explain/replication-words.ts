@@ -79,7 +79,7 @@ function answerIgnored({ from, because, term, currentTerm }: DecisionOf<'answerI
     return phrase(`ignores ${from}’s answer: it refuses a message of an earlier term`, '§5.1')
   if (because === 'formerMember')
     return phrase(
-      `ignores ${from}’s answer: it is from before ${from} was added again, or asked again about its log`,
+      `ignores ${from}’s answer: it is from before ${from} was added again, or was asked again about its log`,
       'thesis §4',
     )
   return because === 'stale'

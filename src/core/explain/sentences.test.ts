@@ -245,7 +245,7 @@ const table: readonly (readonly [string, ServerDecision])[] = [
     { type: 'answerIgnored', from: S3, because: 'stale', term: t(3), currentTerm: t(4) },
   ],
   [
-    'S2 ignores S3’s answer: it is from before S3 was added again, or asked again about its log (thesis §4).',
+    'S2 ignores S3’s answer: it is from before S3 was added again, or was asked again about its log (thesis §4).',
     { type: 'answerIgnored', from: S3, because: 'formerMember', term: t(4), currentTerm: t(4) },
   ],
   [

@@ -111,7 +111,7 @@ export type Decision =
       readonly from: ServerId
       /**
        * olderRequest: it refuses a request that this server sent in an earlier term. formerMember: it is from before
-       * the follower was added again, or asked again about its log.
+       * the follower was added again, or was asked again about its log.
        */
       readonly because: 'stale' | 'notLeader' | 'olderRequest' | 'formerMember'
       /** The term of the answer, and this server's own. */

@@ -87,6 +87,11 @@ it('a catching up goes back to the restart', async () => {
   expect(await chainOf(missed, 'catchUp')).toEqual(['catchUp', 'restart'])
 })
 
+it('a fault is no cause of a read whose value is up to date', async () => {
+  const missed = 'cut S1>S5; put A y=1 @S1; settle; get B x @S5 mode=local'
+  expect(await chainOf(missed, 'ended')).toEqual(['ended'])
+})
+
 it('a fault that has ended is no cause', async () => {
   expect(await chainOf('cut S1>S3; heal; timeout S3', 'candidacy')).toEqual(['candidacy'])
 })

@@ -3,6 +3,7 @@ import { describeOperation, describeResult } from '../../core/explain/operation-
 import { capital, count, listed, quoted, shortened, shortOperation } from '../../core/explain/words'
 import { definitionOf, withTexts, type Operation, type Reply } from '../../core/kv/operation'
 import { spellingOf } from '../../core/kv/spelling'
+import { isStale } from './facts/causes'
 import type { Command, Copies, Counted, ReadBasis } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { doing, noMajority, reachText } from './reach-words'
@@ -204,11 +205,9 @@ function readWords(command: Command, result: Done): Words {
   const answer = value === null ? `that ${key} is absent` : `with ${key}=${value}`
   const known = answeredBy === null ? undefined : readBy[answeredBy]
   const basis = mode === 'log' ? mode : (known?.basis ?? null)
-  const isStale =
-    latest !== null && latest.value !== reply.value && (known?.applied ?? Infinity) < latest.index
   const reason = basis === null ? '' : `, ${readReasons[basis]}`
   const title = `${fullName({ operation, mode })} returns ${value ?? 'nothing'}`
-  if (isStale) {
+  if (latest !== null && isStale(command)) {
     const truth =
       latest.value === null ? `The deletion of ${key}` : `${key}=${quoted(latest.value)}`
     const how = basis === 'local' ? ', from its own memory' : reason

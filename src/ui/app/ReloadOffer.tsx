@@ -47,7 +47,7 @@ export function ReloadOffer() {
     })
   return (
     <div className={styles.notice}>
-      <p>{reloadWords(offer, recording)}</p>
+      <p>{isContinuing ? 'Opening your run…' : reloadWords(offer, recording)}</p>
       <button type="button" className="btn ink" disabled={isContinuing} onClick={onContinue}>
         Continue where I was
       </button>

@@ -97,12 +97,13 @@ function stored(substep: Substep, message: AppendEntries): readonly RuleLine[] {
   const learned = decisionIn(substep, 'commitLearned')
   const { entries, prevLogIndex } = message
   const last = prevLogIndex + entries.length
+  const theirs = cut?.newTerm == null ? 'and the message ends before it' : `${cut.newTerm} there`
   const third =
     cut === null
       ? fails(conflict, entries.length === 0 ? 'no new entries' : noConflict(substep, message))
       : holds(
           conflict,
-          `index ${cut.fromIndex} has term ${cut.oldTerm} here, ${cut.newTerm ?? 'no entry'} there: ` +
+          `index ${cut.fromIndex} has term ${cut.oldTerm} here, ${theirs}: ` +
             `${indexes(cut.fromIndex, cut.toIndex)} deleted${cutAlways(substep)}`,
           true,
         )

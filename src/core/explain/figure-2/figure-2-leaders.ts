@@ -91,7 +91,7 @@ export function followerAnswered(
 const whyIgnored = {
   olderRequest: 'it answers a message of an earlier term',
   formerMember:
-    'the answer is from before its sender was added again, or asked again about its log',
+    'the answer is from before its sender was added again, or was asked again about its log',
   stale: 'the answer was overtaken by a later one',
 }
 

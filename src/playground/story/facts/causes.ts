@@ -191,13 +191,19 @@ function causesOfStage(command: Command, past: Past): readonly Cause[] {
   return faultsOn(world, server, forwardedTo ?? server)
 }
 
-/** The faults from before a read that keep the leader's entries from the server that has answered it. None if that server was up to date. */
+/** The faults from before a read that keep the leader's entries from the server that has answered it. None unless the answer is stale. */
 function faultsOfStaleRead(read: Command, { world, latest }: Past): readonly Cause[] {
-  const { answeredBy, readBy, from } = read
+  const { answeredBy, from } = read
   const leader = currentLeaderOf(world)
-  if (answeredBy === null || leader === null || read.latest === null) return []
-  if ((readBy[answeredBy]?.applied ?? Infinity) >= read.latest.index) return []
+  if (answeredBy === null || leader === null || !isStale(read)) return []
   return faultsOn(world, leader, answeredBy).filter((topic) => (latest[topic] ?? from) < from)
+}
+
+/** Whether a read's answer has missed a write that was committed before the read was sent. */
+export function isStale({ result, latest, answeredBy, readBy }: Command): boolean {
+  if (result?.type !== 'done' || result.reply.type !== 'ok') return false
+  if (latest === null || answeredBy === null || latest.value === result.reply.value) return false
+  return (readBy[answeredBy]?.applied ?? Infinity) < latest.index
 }
 
 function causesOfDetail(
