@@ -33,7 +33,7 @@ test('a demo keeps its step through a reload and the browser’s Back', async ({
   await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
   await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
   await view.press('PageDown')
-  await raft.page.waitForFunction(() => history.state.branch?.event === 9)
+  await raft.page.waitForFunction(() => history.state.branch?.event === 8)
   await raft.page.reload()
   await expect(view.sentence).toHaveText(second)
   await view.actOn('S3', 'Crash')
@@ -48,7 +48,7 @@ test('the way back from a “what if” survives reloads', async ({ raft, view }
   await raft.visit('./#/demo/split-vote')
   await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
   await view.press('PageDown')
-  await raft.page.waitForFunction(() => history.state.branch?.event === 9)
+  await raft.page.waitForFunction(() => history.state.branch?.event === 8)
   await view.actOn('S3', 'Crash')
   await expect(raft.page).toHaveURL(/#\/sandbox$/u)
   for (let reloads = 0; reloads < 2; reloads++) {

@@ -1,8 +1,12 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 
 import { newWorld } from '../../core/world/new-world'
 import { replayFrom } from '../../core/world/replay'
+import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
+import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { lessons } from '../../runtime/scenario/testing/scenario-files'
+import { openDebugger } from '../debug/open-debugger'
+import { shownBranch } from '../store/debug-store'
 import { gapsOfStory, nothingToTell } from '../testing/completeness'
 import { checkStory } from '../testing/false-claims'
 import { demos, findDemo } from './demos'
@@ -85,3 +89,20 @@ it.each(demos)(
     }
   },
 )
+
+it.each(demos)('a write after $name needs no new session, and is executed', async (demo) => {
+  const { run } = await recordDemo(demo)
+  const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
+  await cluster.open(run)
+  await cluster.move('end')
+  await cluster.fork()
+  const put = { type: 'put', key: 'z', value: '9', server: null, mode: null, as: null } as const
+  const answer = vi.fn()
+  void cluster.request(put).then(answer)
+  for (let left = 2000; left > 0 && answer.mock.calls.length === 0; left--)
+    await cluster.request({ type: 'step' })
+  expect(answer.mock.calls).toMatchObject([[{ type: 'done', reply: { type: 'ok' } }]])
+  const { id, length } = shownBranch(cluster.state())
+  const { clients } = await cluster.worldAt(length, id)
+  expect(Object.values(clients)).toMatchObject([{ lastSession: 0 }])
+})

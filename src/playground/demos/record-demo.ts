@@ -21,7 +21,9 @@ interface RecordedDemo {
 
 /** Records a demo in the simulator. Its run opens at `event`, or else at its first substep. */
 export async function recordDemo(demo: Demo, event: number | null = null): Promise<RecordedDemo> {
-  const { header, first, steps } = await recordScenario(files[`./${demo.name}.raft`] ?? '')
+  const text = files[`./${demo.name}.raft`] ?? ''
+  // A teacher's first write must not begin with the opening of a session.
+  const { header, first, steps } = await recordScenario(text, { hasPageSession: true })
   const substeps = inDetail(storyOf(steps.reduce(extendTimeline, newTimeline(first))))
   const worldAt = (at: number) => steps.find((step) => step.event === at)?.applied.world ?? first
   // A later release may have a shorter demo than the one that was left.

@@ -20,7 +20,10 @@ interface Recording {
 }
 
 /** Runs a scenario in the simulator. Throws if it has an error, or if an expectation fails. */
-export async function recordScenario(text: string): Promise<Recording> {
+export async function recordScenario(
+  text: string,
+  { hasPageSession = false } = {},
+): Promise<Recording> {
   const parsed = parseScenario(text)
   if (parsed.type === 'bad') throw errorOf(parsed.errors)
   const { lines } = parsed.scenario
@@ -28,7 +31,7 @@ export async function recordScenario(text: string): Promise<Recording> {
     statement?.type === 'expect' ? statement.expectations : [],
   )
   const cluster = openSimulatedCluster(scenarioHeader)
-  const running = startScenario(parsed.scenario, cluster)
+  const running = startScenario({ lines, hasPageSession }, cluster)
   const steps: RecordedStep[] = []
   let header = scenarioHeader
   let deciding: RecordedStep | undefined

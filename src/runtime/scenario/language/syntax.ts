@@ -11,6 +11,8 @@ import type { Link, MessageCode, Pattern } from './pattern'
 /** A scenario as data: its lines in order, including comments and blank lines. */
 export interface Scenario {
   readonly lines: readonly ScenarioLine[]
+  /** Whether the page's client has a session from the start, like the scenario's own clients. No line sets this. */
+  readonly hasPageSession?: boolean
 }
 
 /**

@@ -1,3 +1,4 @@
+import { newClient, pageClientOptions } from '../../../core/client/client'
 import { encodeCommand } from '../../../core/kv/command'
 import { encodeStore } from '../../../core/kv/snapshot'
 import { emptyStore, withSessions, type Store } from '../../../core/kv/store'
@@ -19,6 +20,7 @@ import {
   type Role,
   type ServerId,
 } from '../../../core/raft/index'
+import { clientId } from '../../../core/server/messages'
 import { bootServer } from '../../../core/server/boot'
 import type { Disk } from '../../../core/server/disk'
 import { executeEntries } from '../../../core/server/execute'
@@ -57,7 +59,9 @@ export function firstWorld(scenario: Scenario, options: ScenarioOptions): World 
     options: options.options,
     rules: options.rules,
   }
-  const store = withSessions(emptyStore(), [declaredClient, ...clientsOf(scenario)])
+  const clients = scenario.hasPageSession === true ? pageClientWithSession(header) : {}
+  const sessions = [declaredClient, ...clientsOf(scenario), ...Object.keys(clients)]
+  const store = withSessions(emptyStore(), sessions)
   const slots = [...voters, ...spares].map((id) => {
     const initial = initialStateOf(scenario, id)
     const known = initial.conf ?? (voters.includes(id) ? voters : [])
@@ -69,8 +73,21 @@ export function firstWorld(scenario: Scenario, options: ScenarioOptions): World 
   return noteCommitted({
     ...newWorld(header),
     disk: options.disk,
+    clients,
     servers: Object.fromEntries(led.map((slot) => [slot.id, slot])),
   })
+}
+
+function pageClientWithSession({ run, servers, spares, seed, links }: RunHeader): World['clients'] {
+  const id = clientId(`C1.${run}`)
+  const client = newClient({
+    id,
+    servers: [...servers, ...spares],
+    options: pageClientOptions,
+    seed,
+    links: links.version,
+  })
+  return { [id]: { ...client, session: id } }
 }
 
 /** The header of the run in which the scenario is prepared. */
