@@ -100,7 +100,8 @@ async function readCommands(source: Source, timeline: Timeline, world: World, mo
   return newest.map((command): SentCommand => {
     const firstAsked = starts.find(({ id }) => id === command.id)?.server ?? null
     const places = removed.filter(({ id }) => id === command.id).map(({ place }) => place)
-    const replaced = places.find(({ server }) => server === firstAsked) ?? places[0] ?? null
+    const asked = command.pinned ?? firstAsked
+    const replaced = places.find(({ server }) => server === asked) ?? places[0] ?? null
     return { ...command, firstAsked, replaced }
   })
 }

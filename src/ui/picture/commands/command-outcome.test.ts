@@ -19,7 +19,7 @@ import { pageCommandReader } from './page-commands'
 const [S1, S2, S3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 
 /** Three servers led by S1, after `put x 1` was committed at index 3. */
-async function sandbox(header = plainHeader) {
+async function sandbox(header = plainHeader, hasFirstPut = true) {
   const { cluster, clusterStore } = openStores(openSimulatedCluster(header), {})
   const read = commandReader(cluster)
   const world = () => clusterStore.getState().world!
@@ -56,8 +56,10 @@ async function sandbox(header = plainHeader) {
     await stepUntil(() => leaderOf(world()) === S3)
   }
   await ask({ type: 'timeout', server: S1, timer: 'election' })
-  await send('put x 1')
-  await until('committed at index 3')
+  if (hasFirstPut) {
+    await send('put x 1')
+    await until('committed at index 3')
+  }
   return { cluster, clusterStore, world, rows, texts, cards, stepUntil, until, send, ask, split }
 }
 
@@ -160,6 +162,26 @@ it('names the server that was asked, even if its follower replaced the entry fir
   await until('S2 replaced')
   await ask(heal)
   await until('S1 replaced its entry at index 4')
+})
+
+it('names the chosen server also if the command had to wait for its session', async () => {
+  const [S4, S5] = [serverId('S4'), serverId('S5')]
+  const header = { ...plainHeader, servers: [S1, S2, S3, S4, S5] }
+  const { ask, send, until, stepUntil, world } = await sandbox(header, false)
+  await stepUntil(() => leaderOf(world()) === S1)
+  await ask({
+    type: 'partition',
+    groups: [
+      [S1, S2],
+      [S3, S4, S5],
+    ],
+  })
+  await send('put x 2 @S1')
+  await stepUntil(() => world().at > 1_500_000)
+  await ask({ type: 'partition', groups: [[S1], [S2, S3, S4, S5]] })
+  await until('S2 replaced')
+  await ask(heal)
+  await until('S1 replaced its entry')
 })
 
 it('a put to any server says that the old leader had it first, and who answered', async () => {
