@@ -21,8 +21,8 @@ export interface SentenceContext {
   readonly isJoint: boolean
   /** See `AppliedRecord`. */
   readonly isTranscript?: boolean
-  /** Rules that are switched off require fewer votes. */
-  readonly rules: Pick<Rules, 'majorityElects' | 'bothHalvesDecide'>
+  /** Rules that are switched off require fewer votes, or no confirmation. */
+  readonly rules: Pick<Rules, 'majorityElects' | 'bothHalvesDecide' | 'confirmReads'>
 }
 
 export type DecisionOf<Type extends ServerDecision['type']> = Extract<

@@ -58,18 +58,20 @@ const failures: Readonly<Record<Reply['type'], string>> = {
 
 /** Reads that do not go through the log, and what makes them safe (§8; thesis §6.4). */
 export const readingWords = {
-  readNoted({ readIndex, round, from }) {
+  readNoted({ readIndex, round, from }, { rules }) {
     const read = from === null ? 'a read' : `a read of ${from}`
+    const check = rules.confirmReads ? `, to be confirmed by round ${round}` : ''
     return readIndex === null
       ? phrase(`keeps ${read} until it has committed an entry of its own term`, '§8')
-      : phrase(`notes ${read} at index ${readIndex}, to be confirmed by round ${round}`, '§8')
+      : phrase(`notes ${read} at index ${readIndex}${check}`, '§8')
   },
   readForwarded: ({ to }) => phrase(`asks ${to} up to which index a read must wait`, 'thesis §6.4'),
-  readConfirmed: ({ round, readIndex }) =>
-    phrase(
-      `knows from heartbeat round ${round} that it leads: a read may use entries up to index ${readIndex}`,
-      '§8',
-    ),
+  readConfirmed({ round, readIndex }, { rules }) {
+    const basis = rules.confirmReads
+      ? `knows from heartbeat round ${round} that it leads`
+      : 'does not check that it still leads'
+    return phrase(`${basis}: a read may use entries up to index ${readIndex}`, '§8')
+  },
   leaseRead({ leaseEnd, now, readIndex }) {
     const left = (leaseEnd - now) / 1000
     return phrase(
