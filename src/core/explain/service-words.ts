@@ -69,7 +69,7 @@ export const readingWords = {
   readConfirmed({ round, readIndex }, { rules }) {
     const basis = rules.confirmReads
       ? `knows from heartbeat round ${round} that it leads`
-      : 'does not check that it still leads'
+      : 'believes that it still leads'
     return phrase(`${basis}: a read may use entries up to index ${readIndex}`, '§8')
   },
   leaseRead({ leaseEnd, now, readIndex }) {

@@ -130,7 +130,7 @@ it('the chain of a stale read ends at the fault that keeps its server behind', a
 
 it.each([
   ['ignoreFormerMembers', 'S1 believes that S3 has all entries'],
-  ['confirmReads', 'S1 does not check that it still leads'],
+  ['confirmReads', 'S1 believes that it still leads'],
   ['truncateOnlyOnConflict', 'S2 removes index 2: the leader’s message ends before that'],
 ] as const)('the mistake without %s is not told as right', async (rule, words) => {
   const links = await chainOfSymptom(await ran(ruleScenarios(rule).off))
