@@ -7,6 +7,12 @@ interface ReloadState {
   readonly offer: LeftRun | null
   /** If that run is a branch: the own cluster's, which is offered when the user returns from the branch. */
   readonly next: LeftRun | null
+  /** Whether the page is still opening the branch that it showed. That would replace a run that is continued meanwhile. */
+  readonly isRestoring: boolean
 }
 
-export const reloadStore = createStore<ReloadState>(() => ({ offer: null, next: null }))
+export const reloadStore = createStore<ReloadState>(() => ({
+  offer: null,
+  next: null,
+  isRestoring: false,
+}))

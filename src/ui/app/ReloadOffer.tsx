@@ -27,7 +27,7 @@ export function ReloadOffer() {
   const { cluster, clusterStore, debugStore } = useStores()
   const { run } = useRequest('notice')
   const [isContinuing, setIsContinuing] = useState(false)
-  const { offer, next } = useFrameStore(reloadStore, (state) => state)
+  const { offer, next, isRestoring } = useFrameStore(reloadStore, (state) => state)
   const { recording, isOwnLive } = useFrameStore(debugStore, ({ own, shown, live }) => ({
     recording: shown === live ? null : shown,
     isOwnLive: live === own,
@@ -48,7 +48,12 @@ export function ReloadOffer() {
   return (
     <div className={styles.notice}>
       <p>{isContinuing ? 'Opening your run…' : reloadWords(offer, recording)}</p>
-      <button type="button" className="btn ink" disabled={isContinuing} onClick={onContinue}>
+      <button
+        type="button"
+        className="btn ink"
+        disabled={isRestoring || isContinuing}
+        onClick={onContinue}
+      >
         Continue where I was
       </button>
       <button type="button" aria-label="Dismiss the offer to continue" onClick={dismiss}>

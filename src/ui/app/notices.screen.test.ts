@@ -188,6 +188,15 @@ describe('the offer after a reload', () => {
     await seesTexts('p', ['The reload ended the branch that you were in.'])
   })
 
+  it('can be taken only once the page has opened the branch that it showed', async () => {
+    const offer = { id: 'old', name: 'before reload', length: 9, at: 0, text: '' }
+    reloadStore.setState({ offer, isRestoring: true })
+    await open('#/sandbox')
+    await seesTexts('button:disabled', ['Continue where I was'])
+    reloadStore.setState({ isRestoring: false })
+    await seesTexts('button:disabled', [])
+  })
+
   it('stays if the run does not open', async () => {
     reloadStore.setState({
       offer: { id: 'old', name: 'before reload', length: 9, at: 0, text: '' },
