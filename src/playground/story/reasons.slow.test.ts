@@ -11,7 +11,7 @@ import { runScenario } from '../../runtime/scenario/run/run'
 import { openDebugger } from '../debug/open-debugger'
 import { add, crashLeader, leader, put, read, runOf } from '../testing/acted-run'
 import { linkedRun } from '../testing/linked-run'
-import { inDetail, openedStep, storyOf } from './story'
+import { inDetail, isPartOf, storyOf } from './story'
 import type { StoryStep } from './story-step'
 
 const sentences = (story: readonly StoryStep[]) => story.map(({ sentence }) => sentence)
@@ -200,9 +200,10 @@ describe('elections that fail', () => {
 
 describe('in detail', () => {
   const titlesOf = (story: readonly StoryStep[], title: RegExp) => {
-    const at = story.findLastIndex((step) => title.test(step.title))
-    const step = story[at] ?? expect.unreachable()
-    return openedStep(step, story[at - 1]?.event ?? 0).map((each) => each.title)
+    const step = story.findLast((each) => title.test(each.title)) ?? expect.unreachable()
+    return inDetail(story)
+      .filter((each) => isPartOf(each, step))
+      .map((each) => each.title)
   }
 
   it('an election and a write each open into their moments', async () => {
@@ -236,6 +237,24 @@ describe('in detail', () => {
     expect(titlesOf(story, /replace x=2/u)).toEqual([
       'S3 sends its entries',
       'S1 and S2 replace x=2',
+      'S1 and S2 confirm it',
+    ])
+  })
+
+  it.each([
+    ['', 'S1 has no confirmation of index 2 from S5, so it sends its entries from there on.'],
+    [
+      'snapshot S1; hb S1; settle; ',
+      'S1 no longer has the entries that it would send to S5, so it sends its snapshot.',
+    ],
+  ])('a repair without a refusal is sent, taken and confirmed: %s', async (lines, sends) => {
+    const story = await storyAfter(
+      `crash S5; put A x=1 @S1; settle; ${lines}restart S5; hb S1; settle`,
+    )
+    expect(sentences(inDetail(story)).slice(-3)).toEqual([
+      sends,
+      expect.stringMatching(/^S5 (?:catches up|installs)/u),
+      'S5 tells S1 that its log now matches the leader’s up to index 2.',
     ])
   })
 

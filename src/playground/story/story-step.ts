@@ -35,6 +35,8 @@ export interface StoryStep {
   readonly votes?: readonly TermVotes[]
   /** How it came about. Some may lie before the previous step's moment: `inDetail` leaves those out. */
   readonly substeps?: readonly Substep[]
+  /** A substep after its moment: the followers' answer to a repair. */
+  readonly answer?: Substep | undefined
   /** Whether it is the last step and still under way. Then its substeps may lie after its moment, and stand in for it. */
   readonly isUnderWay?: boolean
   readonly subject?: Subject | undefined

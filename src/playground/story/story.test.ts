@@ -107,7 +107,7 @@ describe('the story of a partition with a write on each side', () => {
 
   it('is the same array through heartbeats and retries', () => {
     expect(storyAt(1225)).toBe(storyAt(623))
-    expect(storyAt(-1)).toBe(storyAt(1253))
+    expect(storyAt(-1)).toBe(storyAt(1254))
     expect(lastPlot(at(timelines, 1800).plot) === lastPlot(at(timelines, 1300).plot)).toBe(true)
   })
 

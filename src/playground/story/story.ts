@@ -12,7 +12,7 @@ import { faultWords } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
 import { withMistake } from './mistake-steps'
 import type { StepWords, StoryStep, Subject, Substep } from './story-step'
-import { isUnderWay, repairSubsteps, substepsOf, substepsSoFar } from './substep-words'
+import { answerOf, isUnderWay, repairSubsteps, substepsOf, substepsSoFar } from './substep-words'
 import { violationWords } from './violation-words'
 
 /** Two sentences of the same moment are both said up to this length. */
@@ -89,16 +89,25 @@ const detailedStories = new WeakMap<readonly StoryStep[], readonly StoryStep[]>(
 export function inDetail(story: readonly StoryStep[]): readonly StoryStep[] {
   const known = detailedStories.get(story)
   if (known !== undefined) return known
-  const detailed = story.flatMap((step, i) => openedStep(step, story[i - 1]?.event ?? 0))
+  const detailed = story
+    .flatMap((step, i) => openedStep(step, story[i - 1]?.event ?? 0))
+    // An answer is left out if the next step has begun by then.
+    .filter(({ event }, i, all) => event < (all[i + 1]?.event ?? Infinity))
   detailedStories.set(story, detailed)
   return detailed
 }
 
-/** The substeps of a step since the previous step's moment, up to its own. Without any, the step itself. */
-export function openedStep(step: StoryStep, previous: number): readonly StoryStep[] {
+/** Whether a part of the story in detail is this step, or one of its substeps. */
+export function isPartOf(part: StoryStep, step: StoryStep): boolean {
+  return part.key === step.key || part.key.startsWith(`${step.key}/`)
+}
+
+/** The substeps of a step since the previous step's moment. Without any, the step itself. */
+function openedStep(step: StoryStep, previous: number): readonly StoryStep[] {
   const own = step.substeps?.filter(({ event }) => event > previous) ?? []
-  const { isUnderWay = false } = step
+  const { isUnderWay = false, answer } = step
   const all = isUnderWay || own.at(-1)?.event === step.event ? own : [...own, step]
+  if (answer !== undefined) all.push(answer)
   if (all.length === 1 && !isUnderWay) return [step]
   const { key } = step
   return all.map((each, i) => {
@@ -145,7 +154,8 @@ function stepOf(episode: Episode): StoryStep {
   if (known !== undefined) return known
   const { key, from, event } = episode
   const substeps = [...interruptedSubsteps(episode), ...substepsOf(episode)]
-  const step = { ...wordsOf(episode), key, from, event, substeps, subject: subjectOf(episode) }
+  const [subject, answer] = [subjectOf(episode), answerOf(episode)]
+  const step = { ...wordsOf(episode), key, from, event, substeps, subject, answer }
   toldEpisodes.set(episode, step)
   return step
 }

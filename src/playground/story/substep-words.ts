@@ -24,7 +24,7 @@ export function substepsOf(episode: Episode): readonly Substep[] {
       addRequest(episode, add)
       addWrite(episode, add)
       addRead(episode, add)
-    } else addRepair(episode.trail, add)
+    } else addRepair(latestRepair(episode.trail), add)
   })
 }
 
@@ -313,23 +313,58 @@ function addRepair(trail: readonly Fact[], add: Add): void {
       `${server} refuses ${leader}’s message, because ${why}.`,
     )
   }
-  const conflicts = detailsIn(trail, 'conflictSent')
-  const conflict = conflicts.at(-1)
-  const followers = conflicts
-    .filter(
-      ({ event, detail }) => event === conflict?.event && detail.index === conflict.detail.index,
-    )
-    .map(({ detail }) => detail.follower)
-  const has = followers.length === 1 ? 'has' : 'have'
-  const entries = `${conflict?.server} sends its entries`
-  const other = `to ${listed(followers, 5)}, which ${has} another one at index ${conflict?.detail.index}`
-  add(conflict, entries, `${entries} ${other}.`)
   const back = detailsIn(trail, 'backtracked').findLast(
     ({ detail }) => refused === undefined || detail.follower === refused.server,
   )
   const begins = `It now sends ${back?.detail.follower} the entries from index ${back?.detail.nextIndex} on.`
   add(back, `${back?.server} goes back`, `${back?.server} goes back in its log. ${begins}`)
-  const [sent] = detailsIn(trail, 'snapshotSent')
+  if (back === undefined) addEntriesSent(trail, add)
+  const sent = detailsIn(trail, 'snapshotSent').at(-1)
   const lacks = `${sent?.server} no longer has the entries that it would send to ${sent?.detail.follower}`
   add(sent, `${sent?.server} sends its snapshot`, `${lacks}, so it sends its snapshot.`)
+}
+
+function addEntriesSent(trail: readonly Fact[], add: Add): void {
+  const all = detailsIn(trail, 'entriesSent')
+  const sent = all.at(-1)
+  if (sent === undefined) return
+  const { index, isConflict } = sent.detail
+  const followers = all
+    .filter(({ event }) => event === sent.event)
+    .filter(({ detail }) => detail.index === index && detail.isConflict === isConflict)
+    .map(({ detail }) => detail.follower)
+  const title = `${sent.server} sends its entries`
+  const has = followers.length === 1 ? 'has' : 'have'
+  const sentence = isConflict
+    ? `${title} to ${listed(followers, 5)}, which ${has} another one at index ${index}.`
+    : `${sent.server} has no confirmation of index ${index} from ${listed(followers, 5)}, so it sends its entries from there on.`
+  add(sent, title, sentence)
+}
+
+/** The followers' answers after a repair. They are not told if a refusal has shown how a follower answers. */
+export function answerOf({ trail, event }: Episode): Substep | undefined {
+  const all = detailsIn(trail, 'matchSent')
+  const last = all.at(-1)
+  if (last === undefined || last.event <= event) return undefined
+  if (detailsIn(latestRepair(trail), 'refused').length > 0) return undefined
+  const { leader, matchIndex } = last.detail
+  const servers = serversOf(
+    all.filter(({ detail }) => detail.leader === leader && detail.matchIndex === matchIndex),
+  )
+  const match = servers.length === 1 ? 'its log now matches' : 'their logs now match'
+  return {
+    event: last.event,
+    kind: 'repair',
+    title: `${doing(servers, 'confirms', 'confirm')} it`,
+    sentence: `${doing(servers, 'tells', 'tell')} ${leader} that ${match} the leader’s up to index ${matchIndex}.`,
+  }
+}
+
+/** The details of the latest leader's repair. An earlier leader may have begun one too. */
+function latestRepair(trail: readonly Fact[]): readonly Fact[] {
+  const leaderOf = ({ server, detail }: FactOf<'detail'>) =>
+    'follower' in detail ? server : detail.type === 'refused' ? detail.leader : null
+  const details = trail.filter((fact) => fact.type === 'detail')
+  const latest = details.map(leaderOf).findLast((id) => id !== null)
+  return details.filter((fact) => (leaderOf(fact) ?? latest) === latest)
 }

@@ -225,6 +225,27 @@ const claims: readonly Claim[] = [
       decisionsOf(facts, 'becameLeader', id).every((each) => each.term !== Number(term)),
   ],
   [
+    new RegExp(`(S\\d) has no confirmation of index (\\d+) from ${names}`, 'u'),
+    ({ world }, leader, index, ids) => {
+      const role = raftOf(world, leader)?.role
+      const progress = role?.type === 'leader' ? role.progress : {}
+      return listOf(ids).every((id) => (progress[serverId(id)]?.matchIndex ?? 0) < Number(index))
+    },
+  ],
+  [
+    about(String.raw`tells? (S\d) that .* now match.* up to index (\d+)`),
+    ({ past }, ids, leader, index) => {
+      const senders = past
+        .flatMap(({ applied }) => [...applied.sent, ...applied.lost])
+        .map(({ message }) => message)
+        .filter(
+          (each) => each.to === leader && 'matchIndex' in each && each.matchIndex === Number(index),
+        )
+        .map(({ from }) => from)
+      return listOf(ids).every((id) => senders.includes(serverId(id)))
+    },
+  ],
+  [
     about(String.raw`catch(?:es)? up: (?:it|they) now follows? (S\d) in term (\d+)`),
     ({ world }, ids, leader, term) =>
       listOf(ids).every((id) => {

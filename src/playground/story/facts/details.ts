@@ -3,7 +3,7 @@ import { lastIndex, logIndex, termAt, type ServerId } from '../../../core/raft/i
 import { isCut } from '../../../core/server/links'
 import type { ServerDecision } from '../../../core/server/step'
 import type { Detail } from './fact'
-import { note, type Observer, type StepObserver } from './observer'
+import { note, remember, type Observer, type StepObserver } from './observer'
 
 /** Notes something that only a substep tells. */
 export function noteDetail(
@@ -40,12 +40,6 @@ export function followRepairs(observer: StepObserver, decision: ServerDecision):
         nextIndex,
       })
     }
-    case 'snapshotSent': {
-      const { to: follower, offset } = decision
-      if (offset === 0)
-        noteDetail(observer, subjects.logOf(follower), id, { type: 'snapshotSent', follower })
-      return
-    }
     case 'configurationTaken':
       if (decision.because === 'appended' && role.type !== 'leader')
         noteDetail(observer, subjects.members, id, { type: 'changeCopied', index: decision.index })
@@ -67,8 +61,11 @@ export function afterSending(observer: StepObserver): void {
     const type = vote.type === 'RequestVote' ? 'requestsSent' : 'answerSent'
     noteDetail(observer, subjects.election, server, { type, term: vote.term })
   }
+  for (const { message } of sent)
+    if (message.type === 'AppendEntries' || message.type === 'InstallSnapshot')
+      afterRepairSent(observer, message)
   for (const message of messages) {
-    if (message.type === 'AppendEntries') afterEntries(observer, message)
+    if ('matchIndex' in message) afterMatch(observer, message.to, message.matchIndex)
     if (message.type === 'ClientResponse') afterRedirect(observer, message)
     if (message.type !== 'AppendEntriesResponse') continue
     if (message.success) afterAnswer(observer, message)
@@ -76,20 +73,44 @@ export function afterSending(observer: StepObserver): void {
   }
 }
 
-/** A leader sends a follower entries that will replace some of its own. */
-function afterEntries(observer: Observer, message: MessageOf<'AppendEntries'>): void {
-  const { from, to: follower, term: leadersTerm, prevLogIndex, prevLogTerm, entries } = message
+/** Notes a message that repairs a follower's log, unless the follower can't get it or would refuse it. */
+function afterRepairSent(
+  observer: Observer,
+  message: MessageOf<'AppendEntries' | 'InstallSnapshot'>,
+): void {
+  const { from, to: follower, term } = message
   const { servers, links } = observer.world
   const raft = servers[follower]?.server?.raft
-  if (raft === undefined || prevLogIndex >= lastIndex(raft.log)) return
-  if (leadersTerm < raft.currentTerm || isCut(links, from, follower)) return
-  const { log } = raft
-  const first = entries.findIndex(
-    ({ term }, i) => (termAt(log, logIndex(prevLogIndex + 1 + i)) ?? term) !== term,
+  if (raft === undefined || term < raft.currentTerm || isCut(links, from, follower)) return
+  function noteRepair(detail: Detail, toIndex: number): void {
+    remember(observer, { repairs: { ...observer.known.repairs, [follower]: toIndex } })
+    noteDetail(observer, subjects.logOf(follower), from, detail)
+  }
+  if (message.type === 'InstallSnapshot') {
+    if (message.offset === 0)
+      noteRepair({ type: 'snapshotSent', follower }, message.lastIncludedIndex)
+    return
+  }
+  const { prevLogIndex, prevLogTerm, entries } = message
+  const isBehind = observer.known.behind[follower] != null
+  if (!isBehind && prevLogIndex >= lastIndex(raft.log)) return
+  if (termAt(raft.log, prevLogIndex) !== prevLogTerm) return
+  const place = entries.findIndex(
+    (entry, i) => termAt(raft.log, logIndex(prevLogIndex + 1 + i)) !== entry.term,
   )
-  if (first < 0 || termAt(log, prevLogIndex) !== prevLogTerm) return
-  const index = prevLogIndex + 1 + first
-  noteDetail(observer, subjects.logOf(follower), from, { type: 'conflictSent', follower, index })
+  const isConflict = prevLogIndex + 1 + place <= lastIndex(raft.log)
+  if (place < 0 || (!isConflict && !isBehind)) return
+  const index = prevLogIndex + 1 + (isConflict ? place : 0)
+  noteRepair({ type: 'entriesSent', follower, index, isConflict }, prevLogIndex + entries.length)
+}
+
+/** Notes a follower's first answer that confirms its repair. */
+function afterMatch(observer: StepObserver, leader: ServerId, matchIndex: number | null): void {
+  const { id } = observer.raft
+  const { repairs } = observer.known
+  if (matchIndex === null || matchIndex < (repairs[id] ?? Infinity)) return
+  remember(observer, { repairs: { ...repairs, [id]: null } })
+  noteDetail(observer, subjects.logOf(id), id, { type: 'matchSent', leader, matchIndex })
 }
 
 function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>): void {

@@ -72,7 +72,14 @@ export type Detail =
       readonly because: Exclude<AppendRefusal, { type: 'olderTerm' }>
     }
   | { readonly type: 'backtracked'; readonly follower: ServerId; readonly nextIndex: number }
-  | { readonly type: 'conflictSent'; readonly follower: ServerId; readonly index: number }
+  | {
+      readonly type: 'entriesSent'
+      readonly follower: ServerId
+      /** The first index at which the follower has another entry, or without a conflict the message's first. */
+      readonly index: number
+      readonly isConflict: boolean
+    }
+  | { readonly type: 'matchSent'; readonly leader: ServerId; readonly matchIndex: number }
   | { readonly type: 'snapshotSent'; readonly follower: ServerId }
 
 /** A fact that is a step of the story by itself. Where it lists `servers`, it has one, and a step may have more. */

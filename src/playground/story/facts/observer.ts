@@ -54,6 +54,8 @@ export interface Known {
   readonly stuck: readonly ServerId[]
   /** Servers that came back without some committed writes, or restarted in an old term. */
   readonly behind: Readonly<Partial<Record<ServerId, Behind | null>>>
+  /** For each follower that has not answered its repair yet, the last index that was sent. */
+  readonly repairs: Readonly<Partial<Record<ServerId, number | null>>>
   /** For each of the latest terms, the last entry that was committed. */
   readonly committed: Readonly<Record<number, number>>
   /** The index of the last committed command. */
@@ -111,6 +113,7 @@ export const nothingKnown: Known = {
   changes: [],
   stuck: [],
   behind: {},
+  repairs: {},
   committed: {},
   lastWrite: 0,
   waitingTerm: 0,

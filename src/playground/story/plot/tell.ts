@@ -35,7 +35,7 @@ export function tell(episodes: Episodes, fact: Fact): Episodes {
     case 'replacement':
       return tellReplacement(episodes, fact)
     case 'detail':
-      return episodes
+      return fact.detail.type === 'matchSent' ? tellMatch(episodes, fact) : episodes
     case 'sum':
       return tally(episodes, fact, fact.counts)
     case 'load': {
@@ -51,6 +51,13 @@ export function tell(episodes: Episodes, fact: Fact): Episodes {
       return both ? grow(episodes, fact, last, both) : begin(episodes, fact, fact)
     }
   }
+}
+
+/** A follower's answer joins the trail of its repair. The step's moment stays where the log has changed. */
+function tellMatch(episodes: Episodes, fact: FactOf<'detail'>): Episodes {
+  const last = episodes.at(-1)
+  const isOwn = last?.trail.some((each) => each.type === 'detail' && each.subject === fact.subject)
+  return last && isOwn ? episodes.with(-1, { ...last, trail: [...last.trail, fact] }) : episodes
 }
 
 /** A change's step grows until its commit is known to all, unless it waits or something else is told meanwhile. */

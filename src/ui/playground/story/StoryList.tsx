@@ -3,7 +3,7 @@ import { Fragment, memo, useLayoutEffect, useRef, useState, type ReactNode } fro
 import { grouped } from '../../../core/explain/words'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { lookAtEvent } from '../../../playground/store/selection-store'
-import { openedStep } from '../../../playground/story/story'
+import { isPartOf } from '../../../playground/story/story'
 import type { StoryStep, TermVotes } from '../../../playground/story/story-step'
 import { useIsDetailed, useStory, useStoryInGrain } from '../../actions/playback/use-story'
 import { rove } from '../../parts/roving'
@@ -51,12 +51,12 @@ function Steps({ end }: { readonly end: ReactNode }) {
   const { steps } = useStory()
   // In detail, a step is the current one from its first substep on.
   const shown = useStoryInGrain()
-  const event = shown.steps[shown.current]?.event ?? -1
-  const current = event < 0 ? -1 : steps.findIndex((step) => step.event >= event || step.isUnderWay)
+  const told = shown.steps[shown.current]
+  const current = steps.findIndex((step) => told !== undefined && isPartOf(told, step))
   const isDetailed = useIsDetailed()
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
   const earliest = useFrameStore(useStores().debugStore, (state) => shownBranch(state).earliest)
-  const { paneProps } = useFollow(isLive, isLive ? steps : shown.steps[shown.current]?.key)
+  const { paneProps } = useFollow(isLive, isLive ? steps : told?.key)
   return (
     <div className={styles.pane} {...paneProps}>
       {steps.length === 0 ? (
@@ -77,7 +77,10 @@ function Steps({ end }: { readonly end: ReactNode }) {
                 isTabStop={i === Math.max(0, current)}
               >
                 {isDetailed && i === current ? (
-                  <Substeps substeps={openedStep(step, steps[i - 1]?.event ?? 0)} shown={event} />
+                  <Substeps
+                    substeps={shown.steps.filter((each) => isPartOf(each, step))}
+                    shown={told?.event ?? 0}
+                  />
                 ) : null}
               </Row>
             </Fragment>
