@@ -7,7 +7,7 @@ import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { lessons } from '../../runtime/scenario/testing/scenario-files'
 import { openDebugger } from '../debug/open-debugger'
 import { shownBranch } from '../store/debug-store'
-import { gapsOfStory, nothingToTell } from '../testing/completeness'
+import { gapsOfStory } from '../testing/completeness'
 import { checkStory } from '../testing/false-claims'
 import { demos, findDemo } from './demos'
 import { recordDemo } from './record-demo'
@@ -20,8 +20,7 @@ it.each(demos)('the story of $name is complete and true', async (demo) => {
   const first = newWorld(run.header)
   const steps = [...replayFrom(first, run)]
   expect(run.moment).toBe(substeps[0]?.event)
-  // The rules of completeness ask nothing of a change of members that succeeds.
-  expect(gapsOfStory(first, steps)).toEqual(demo.name === 'new-member' ? [nothingToTell] : [])
+  expect(gapsOfStory(first, steps)).toEqual([])
   expect(checkStory(first, steps).falseOnes).toEqual([])
   expect(lessons.map(({ name }) => name.replaceAll(/^.*?\d+-|\.raft$/gu, ''))).toContain(
     demo.lesson,

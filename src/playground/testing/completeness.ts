@@ -51,11 +51,37 @@ export function gapsOfStory(first: World, steps: readonly RecordedStep[]): reado
     (old) => !story.some(({ event, sentence }) => event === old.event && sentence === old.sentence),
   )
   return [
-    ...untold
+    ...[...untold, ...untoldWaits(steps, story)]
       .filter(({ event }) => !isCounted(event))
       .map(({ event, what }) => `${event}: ${what}`),
     ...moved.filter(({ event }) => !isCounted(event)).map((step) => `moved: ${step.sentence}`),
   ]
+}
+
+/** The commands that are open for two election timeouts, without a step by then that says what they wait for. */
+function untoldWaits(
+  steps: readonly RecordedStep[],
+  story: readonly StoryStep[],
+): readonly Pick<Duty, 'event' | 'what'>[] {
+  const sentAt = new Map<string, number>()
+  const checked = new Set<string>()
+  const words = /waits|which is (?:down|frozen)|committed once|again/u
+  return steps.flatMap(({ event: now, applied: { world } }) =>
+    Object.entries(world.clients).flatMap(([client, { pending }]) =>
+      pending.flatMap(({ serial, submittedAt, operation }) => {
+        const id = `${client} ${serial}`
+        const event = sentAt.get(id) ?? now
+        sentAt.set(id, event)
+        const isLong = world.at - submittedAt > 2 * world.options.electionTimeoutMax
+        if (!isLong || !isFirst(checked, id)) return []
+        const isTold = story
+          .filter((step) => event <= step.event && step.from <= now)
+          .map(({ title, sentence }) => `${title}. ${sentence}`)
+          .some((text) => named(operation.key).test(text) && words.test(text))
+        return isTold ? [] : { event, what: `the long wait of ${id}` }
+      }),
+    ),
+  )
 }
 
 /** The first act after an event that is not a part of the same one. */
@@ -97,11 +123,11 @@ function actsOf({ record, applied, event }: RecordedStep, before: World): readon
           const sent = request.type === 'ClientRead' ? request : sentIn(request.command)?.operation
           return sent === undefined ? [] : command(sent)
         }),
-        ...applied.decisions.flatMap((each) =>
-          each.type === 'asked' && each.outcome.type === 'refused'
-            ? act('a refusal', /refuses/u)
-            : [],
-        ),
+        ...applied.decisions.flatMap((each) => {
+          if (each.type !== 'asked') return []
+          if (each.outcome.type === 'refused') return act('a refusal', /refuses/u)
+          return 'server' in each.ask ? act('a change of members', named(each.ask.server)) : []
+        }),
       ]
     default:
       return []
