@@ -203,6 +203,14 @@ for (const viewport of [
     expect(early.labelCount).toBeGreaterThanOrEqual(labelCount)
   })
 
+test('an exercise takes no notes before it can keep them', async ({ page, learn }) => {
+  await learn.delayApp()
+  await page.goto('./?speed=0#/learn/one-by-one', { waitUntil: 'commit' })
+  const note = learn.earlyText.getByLabel('Promise')
+  await note.pressSequentially('speed')
+  await expect(note).toHaveValue('')
+})
+
 test('a lesson’s link plays without the texts of other lessons', async ({ page, learn }) => {
   await page.route('**/assets/course-texts-*.js', () => {})
   await page.goto('./?speed=0#/learn/figure-8', { waitUntil: 'commit' })

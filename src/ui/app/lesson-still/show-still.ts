@@ -107,6 +107,8 @@ function isComplete(root: Element, frame: Element): boolean {
 /** The parts of a picture that are drawn for a size in pixels. Style sheets lay out the rest of the page. */
 const drawings = '[data-stage], section[data-form], [data-timing] div:has(> svg)'
 
+const controls = '[data-slide], button:not(p *), input, select'
+
 function draw(frame: HTMLElement, markup: Markup, step: StepStill): void {
   frame.replaceChildren(nodeAt(markup, step.page))
   const header = step.headers[innerWidth < 600 ? 'phone' : 'wide']
@@ -116,8 +118,7 @@ function draw(frame: HTMLElement, markup: Markup, step: StepStill): void {
   const stage = frame.querySelector<HTMLElement>('[data-stage]')
   if (stage !== null) placeLabels(stage, step)
   // The words can be read and scrolled, but no control works yet.
-  for (const control of frame.querySelectorAll<HTMLElement>('[data-slide], button:not(p *)'))
-    control.inert = true
+  for (const control of frame.querySelectorAll<HTMLElement>(controls)) control.inert = true
 }
 
 /** Gives an element the size that it was drawn for, and scales it into the middle of the room that the page gave it. */
