@@ -63,3 +63,11 @@ it.each([
   expect(serverWhy(world, world.servers[S3]!)).toBe(`The server has crashed. ${words}`)
   expect(serverView(world, S3)?.note).toBe(note)
 })
+
+it('a crashed server’s disk has its snapshot', async () => {
+  const { clusterStore } = await played(
+    'put A x=1 @S1; settle; hb S1; settle; snapshot S3; crash S3',
+  )
+  const world = clusterStore.getState().world!
+  expect(serverWhy(world, world.servers[S3]!)).toMatch(/has term 1, a snapshot and 0 entries\.$/u)
+})

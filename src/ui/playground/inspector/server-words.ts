@@ -38,7 +38,8 @@ function diskText(slot: ServerSlot): string {
     return 'Its disk is damaged, and only its next start finds out what is left.'
   const { serial, currentTerm, log } = diskOf(slot)
   if (serial === 0 && currentTerm === 0) return 'Its disk is empty.'
-  return `Its disk has term ${currentTerm} and ${count(lastIndex(log) - log.baseIndex, 'entry', 'entries')}.`
+  const snapshot = log.baseIndex > 0 ? ', a snapshot' : ''
+  return `Its disk has term ${currentTerm}${snapshot} and ${count(lastIndex(log) - log.baseIndex, 'entry', 'entries')}.`
 }
 
 function roleWhy(world: World, raft: RaftNode, configuration: Configuration): string {
