@@ -128,3 +128,24 @@ test('an embedded demo begins at its first substep', async ({ page }) => {
   await demo.expectText('S1 asks the other servers for their votes.')
   expect(article.problems).toEqual([])
 })
+
+for (const [place, query] of [
+  ['the page', ''],
+  ['a frame', '?embed'],
+])
+  test(`in ${place}, Next reaches the answer that ends a repair`, async ({ page }) => {
+    await page.goto(`./${query}#/demo/lost-message`)
+    for (const words of [
+      /1 of 3 servers/u,
+      /is dropped/u,
+      /on disk, and tells/u,
+      /so it commits/u,
+      /no confirmation/u,
+      /next messages/u,
+      /S3 catches up/u,
+    ]) {
+      await expect(page.getByRole('paragraph').filter({ hasText: words }).first()).toBeVisible()
+      await page.getByRole('button', { name: /^Next/u }).press('Enter')
+    }
+    await expect(page.getByText(/its log now matches/u).first()).toBeVisible()
+  })

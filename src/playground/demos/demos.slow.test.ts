@@ -106,3 +106,9 @@ it.each(demos)('a write after $name needs no new session, and is executed', asyn
   const { clients } = await cluster.worldAt(length, id)
   expect(Object.values(clients)).toMatchObject([{ lastSession: 0 }])
 })
+
+it('a replacement marks the entry that the old leader has lost while it stepped down', async () => {
+  const { substeps } = await recordDemo(findDemo('partition') ?? expect.unreachable())
+  const [stepDown, replacement] = substeps.slice(-3)
+  expect(replacement?.changesFrom).toBe(stepDown?.event)
+})

@@ -20,7 +20,10 @@ const maxLoadEvents = 10_000
 export function rangeOf(story: readonly StoryStep[], first: number, last: number): StepRange {
   const steps = story.slice(first, last + 1)
   const after = Math.min(...steps.map(({ from }) => from)) - 1
-  return { story, first, last, after: Math.max(0, after), until: steps.at(-1)?.event ?? 0 }
+  const { event = 0, answer } = steps.at(-1) ?? {}
+  const isAnswerNext = answer !== undefined && answer.event < (story[last + 1]?.from ?? Infinity)
+  const until = isAnswerNext ? answer.event : event
+  return { story, first, last, after: Math.max(0, after), until }
 }
 
 /**

@@ -9,6 +9,7 @@ import { parseScenario } from '../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { runScenario } from '../../runtime/scenario/run/run'
 import { openDebugger } from '../debug/open-debugger'
+import { rangeOf } from '../sharing/step-range'
 import { add, crashLeader, leader, put, read, runOf } from '../testing/acted-run'
 import { linkedRun } from '../testing/linked-run'
 import { inDetail, isPartOf, storyOf } from './story'
@@ -258,6 +259,41 @@ describe('in detail', () => {
     ])
   })
 
+  const missed = 'crash S5; put A x=1 @S1; settle'
+
+  it.each(['cut S5>S1; hb S1', 'hb S1; crash S1'])(
+    'a repair has no answer that the leader can’t get: %s',
+    async (lines) => {
+      const story = await storyAfter(`${missed}; restart S5; ${lines}; settle`)
+      expect(inDetail(story).at(-1)?.title).toBe('S5 catches up')
+    },
+  )
+
+  it('a second copy of a snapshot does not move its answer', async () => {
+    const once = `${missed}; snapshot S1; restart S5; hb S1; deliver IS`
+    const { answer } = (await storyAfter(once)).at(-1) ?? {}
+    expect(answer?.title).toBe('S5 confirms it')
+    expect((await storyAfter(`${once}; hb S1; settle`)).at(-1)?.answer).toEqual(answer)
+  })
+
+  it('shared steps that end in a repair have its answer', async () => {
+    const story = await storyAfter(`${missed}; restart S5; hb S1; settle`)
+    expect(rangeOf(story, 0, story.length - 1).until).toBe(story.at(-1)?.answer?.event)
+  })
+
+  it('a repair is that of the latest leader', async () => {
+    const refused = 'timeout S2; settle; restart S5; hb S2; deliver AE S2>S5; drop AER; crash S2'
+    const story = await storyAfter(`${missed}; ${refused}; timeout S3; settle`)
+    expect(titlesOf(story, /catches up/u)).toEqual(['S5 refuses', 'S3 goes back', 'S5 catches up'])
+  })
+
+  it('an answer is left out once the next step has begun', () => {
+    const words = { kind: 'repair', title: '', sentence: '' } as const
+    const repair = { ...words, key: 'a', from: 1, event: 1, answer: { ...words, event: 3 } }
+    const next = { ...words, key: 'b', from: 2, event: 4, substeps: [{ ...words, event: 2 }] }
+    expect(inDetail([repair, next]).map(({ event }) => event)).toEqual([1, 2, 4])
+  })
+
   it('the message of a deposed leader is no part of a repair', async () => {
     const two = 'part S1|S2,S3,S4,S5; put A x=1 @S1; timeout S3; settle'
     const behind = 'part S1|S5|S2,S3,S4; put B y=2 @S3; settle; heal; hb S1; hb S3'
@@ -315,6 +351,16 @@ describe('in detail', () => {
     const story = inDetail(await storyAfter(`${lines}; crash S5`)).slice(-titles.length - 1)
     expect(story.map(({ title }) => title)).toEqual([...titles, 'S5 crashes'])
     expect(story.filter(({ kind }) => kind === 'fault')).toHaveLength(1)
+  })
+
+  it('a substep stays with its own step when another comes between', async () => {
+    const story = await storyAfter(
+      'get A x @S1 mode=readindex; deliver AE; get B x @S2 mode=local; settle',
+    )
+    expect(titlesOf(story, /local/u)).toEqual(['get x (local) returns nothing'])
+    expect(titlesOf(story, /^get x returns/u)).toEqual(
+      expect.arrayContaining(['S1 checks that it leads', 'The followers answer']),
+    )
   })
 
   it('an interrupted election tells once that its candidate asks for votes', async () => {

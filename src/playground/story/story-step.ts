@@ -20,7 +20,7 @@ export interface StoryStep {
   /** The first event that leads to the step. What differs from the world before it has changed. */
   readonly from: number
   /** Stands in for `from` as the start of the changes, if they began before the previous step's moment. */
-  readonly changesFrom?: number
+  readonly changesFrom?: number | undefined
   /** The moment that shows the step. It increases strictly along the story. */
   readonly event: number
   /** The row of the list: "S1 and S2 replace x=2". */
@@ -57,10 +57,10 @@ export type Subject = { readonly from: number } & (
 
 /**
  * A real moment on the way to a step. Its sentence doesn't give away what comes later. It has its own kind and subject
- * if it belongs to something that the step has interrupted.
+ * if it belongs to another step, whose key is `owner`.
  */
 export type Substep = Pick<StoryStep, 'event' | 'title' | 'sentence'> &
-  Partial<Pick<StoryStep, 'kind' | 'subject'>>
+  Partial<Pick<StoryStep, 'kind' | 'subject'>> & { readonly owner?: string }
 
 export type Words = Pick<StoryStep, 'title' | 'sentence'>
 

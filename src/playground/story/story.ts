@@ -65,7 +65,7 @@ function withOverlap(step: StoryStep, i: number, steps: readonly StoryStep[]): S
   const own = step.substeps ?? []
   const earlier = (next.substeps ?? [])
     .filter(({ event }) => event < step.event && own.every((each) => each.event !== event))
-    .map((each) => ({ kind: next.kind, subject: next.subject, ...each }))
+    .map((each) => ({ kind: next.kind, subject: next.subject, owner: next.key, ...each }))
   if (earlier.length === 0) return step
   return { ...step, substeps: [...own, ...earlier].toSorted((a, b) => a.event - b.event) }
 }
@@ -90,7 +90,7 @@ export function inDetail(story: readonly StoryStep[]): readonly StoryStep[] {
   const known = detailedStories.get(story)
   if (known !== undefined) return known
   const detailed = story
-    .flatMap((step, i) => openedStep(step, story[i - 1]?.event ?? 0))
+    .flatMap((step, i) => openedStep(step, story[i - 1]?.event ?? 0, story))
     // An answer is left out if the next step has begun by then.
     .filter(({ event }, i, all) => event < (all[i + 1]?.event ?? Infinity))
   detailedStories.set(story, detailed)
@@ -103,18 +103,25 @@ export function isPartOf(part: StoryStep, step: StoryStep): boolean {
 }
 
 /** The substeps of a step since the previous step's moment. Without any, the step itself. */
-function openedStep(step: StoryStep, previous: number): readonly StoryStep[] {
+function openedStep(
+  step: StoryStep,
+  previous: number,
+  story: readonly StoryStep[],
+): readonly StoryStep[] {
   const own = step.substeps?.filter(({ event }) => event > previous) ?? []
   const { isUnderWay = false, answer } = step
-  const all = isUnderWay || own.at(-1)?.event === step.event ? own : [...own, step]
+  const all: Substep[] = isUnderWay || own.at(-1)?.event === step.event ? own : [...own, step]
   if (answer !== undefined) all.push(answer)
   if (all.length === 1 && !isUnderWay) return [step]
-  const { key } = step
+  const { key, isMistake = false, changesFrom } = step
   return all.map((each, i) => {
     const { kind, subject, event, title, sentence } = { ...step, ...each }
     const from = (all[i - 1]?.event ?? Math.min(step.from, event) - 1) + 1
-    const isMistake = step.isMistake === true && event === step.event
-    return { key: `${key}/${i}`, kind, subject, from, event, title, sentence, isMistake }
+    const marks = event === step.event && { isMistake, changesFrom }
+    // A step that is joined to another has lost its key.
+    const isBorrowed = each.owner !== undefined && story.some((other) => other.key === each.owner)
+    const prefix = isBorrowed ? `${each.owner}/${key}` : key
+    return { key: `${prefix}/${i}`, kind, subject, from, event, title, sentence, ...marks }
   })
 }
 
@@ -170,7 +177,9 @@ function interruptedSubsteps({ interrupted, from }: Episode): readonly Substep[]
   const substeps: readonly Substep[] = isUnderWay(episode)
     ? substepsSoFar(episode, news).map((each) => ({ ...each, kind, subject }))
     : repairSubsteps(loose).map((each) => ({ ...each, kind: 'repair', subject: undefined }))
-  return substeps.filter(({ event }) => episode.event < event && event < from)
+  return substeps
+    .filter(({ event }) => episode.event < event && event < from)
+    .map((each) => ({ ...each, owner: episode.key }))
 }
 
 function subjectOf(episode: Episode): Subject | undefined {

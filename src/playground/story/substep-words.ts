@@ -24,7 +24,7 @@ export function substepsOf(episode: Episode): readonly Substep[] {
       addRequest(episode, add)
       addWrite(episode, add)
       addRead(episode, add)
-    } else addRepair(latestRepair(episode.trail), add)
+    } else addRepair(episode.trail, add)
   })
 }
 
@@ -293,7 +293,8 @@ function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
 }
 
 /** How a leader finds where a follower's log parts from its own. Of several tries, the first and the last are told. */
-function addRepair(trail: readonly Fact[], add: Add): void {
+function addRepair(facts: readonly Fact[], add: Add): void {
+  const trail = latestRepair(facts)
   const [refused] = detailsIn(trail, 'refused')
   if (refused !== undefined) {
     const {
@@ -318,21 +319,26 @@ function addRepair(trail: readonly Fact[], add: Add): void {
   )
   const begins = `It now sends ${back?.detail.follower} the entries from index ${back?.detail.nextIndex} on.`
   add(back, `${back?.server} goes back`, `${back?.server} goes back in its log. ${begins}`)
-  if (back === undefined) addEntriesSent(trail, add)
+  if (back === undefined) addEntriesSent(facts, add)
   const sent = detailsIn(trail, 'snapshotSent').at(-1)
   const lacks = `${sent?.server} no longer has the entries that it would send to ${sent?.detail.follower}`
   add(sent, `${sent?.server} sends its snapshot`, `${lacks}, so it sends its snapshot.`)
 }
 
-function addEntriesSent(trail: readonly Fact[], add: Add): void {
-  const all = detailsIn(trail, 'entriesSent')
+/** The messages that are on their way before the first follower's log changes. */
+function addEntriesSent(facts: readonly Fact[], add: Add): void {
+  const changedAt = facts.find(({ type }) => type === 'replacement' || type === 'catchUp')?.event
+  const all = detailsIn(latestRepair(facts), 'entriesSent').filter(
+    ({ event }) => event < (changedAt ?? Infinity),
+  )
   const sent = all.at(-1)
   if (sent === undefined) return
   const { index, isConflict } = sent.detail
-  const followers = all
-    .filter(({ event }) => event === sent.event)
+  const receivers = all
+    .filter(({ event }) => isConflict || event === sent.event)
     .filter(({ detail }) => detail.index === index && detail.isConflict === isConflict)
     .map(({ detail }) => detail.follower)
+  const followers = [...new Set(receivers)].toSorted()
   const title = `${sent.server} sends its entries`
   const has = followers.length === 1 ? 'has' : 'have'
   const sentence = isConflict

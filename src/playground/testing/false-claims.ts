@@ -236,7 +236,7 @@ const claims: readonly Claim[] = [
     about(String.raw`tells? (S\d) that .* now match.* up to index (\d+)`),
     ({ past }, ids, leader, index) => {
       const senders = past
-        .flatMap(({ applied }) => [...applied.sent, ...applied.lost])
+        .flatMap(({ applied }) => applied.sent)
         .map(({ message }) => message)
         .filter(
           (each) => each.to === leader && 'matchIndex' in each && each.matchIndex === Number(index),

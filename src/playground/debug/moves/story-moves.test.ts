@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 
+import { serverId } from '../../../core/raft/index'
 import { s1, s2 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
@@ -160,6 +161,29 @@ describe('after the last step', () => {
       expect(inDetail(story()).at(-2)?.title).toBe('S2 refuses')
     })
   })
+
+  it.each([1, 2, 3, 4, 5, 6])(
+    'tells the repair of two logs as Back will, seed %i',
+    async (seed) => {
+      const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
+      debug = openDebugger(openSimulatedCluster({ ...plainHeader, servers, seed }))
+      await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+      await steps(60)
+      await debug.request({ type: 'partition', groups: [[s1, s2], servers.slice(2)] })
+      await debug.request({ type: 'put', key: 'y', value: '2', server: s1, mode: null, as: client })
+      await steps(300)
+      await debug.request({ type: 'heal', from: null, to: null })
+      const told: string[] = []
+      for (let presses = 0; presses < 8; presses++) {
+        await debug.move('nextSubstep')
+        told.push(inDetail(story()).findLast(({ event }) => event <= shown())?.sentence ?? '')
+      }
+      expect(told).toContainEqual(expect.stringMatching(/^S1 and S2 replace/u))
+      expect(inDetail(story()).map(({ sentence }) => sentence)).toEqual(
+        expect.arrayContaining(told),
+      )
+    },
+  )
 
   it('stops in detail when the followers learn of a commit', async () => {
     const put = { type: 'put', key: 'y', value: '2', server: null, mode: null, as: null } as const

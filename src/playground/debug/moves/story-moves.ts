@@ -50,14 +50,16 @@ export async function nextStep(
 
 /**
  * Whether the first substep after an event is the story's last, and may still grow: more voters may answer, or the
- * next heartbeat may bring the commit to the followers.
+ * next heartbeat may bring the commit to the followers. Any substep of a repair may grow, by another follower.
  */
 function mayStillGrow(context: DebuggerContext, after: number): boolean {
   const [next, later] = shownStory(context, true).filter(({ event }) => event > after)
-  if (next === undefined || later !== undefined) return false
+  if (next === undefined) return false
+  const isRepair = ['repair', 'replacement', 'snapshot'].includes(next.kind)
+  if (later !== undefined && !isRepair) return false
   const { count, servers } = context.tree.last(context.live())
   const isRecent = count - next.event < limits.quietEventsPerServer * Object.keys(servers).length
-  return isRecent || shownStory(context, false).at(-1)?.isUnderWay === true
+  return isRecent || (later === undefined && shownStory(context, false).at(-1)?.isUnderWay === true)
 }
 
 /**

@@ -1,7 +1,16 @@
 import type { MessageOf } from '../../../core/explain/messages'
-import { lastIndex, logIndex, termAt, type ServerId } from '../../../core/raft/index'
+import {
+  lastIndex,
+  logIndex,
+  termAt,
+  type RaftMessage,
+  type RaftNode,
+  type ServerId,
+} from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
 import type { ServerDecision } from '../../../core/server/step'
+import type { World } from '../../../core/world/world'
+import { holds } from './copies'
 import type { Detail } from './fact'
 import { note, remember, type Observer, type StepObserver } from './observer'
 
@@ -61,11 +70,12 @@ export function afterSending(observer: StepObserver): void {
     const type = vote.type === 'RequestVote' ? 'requestsSent' : 'answerSent'
     noteDetail(observer, subjects.election, server, { type, term: vote.term })
   }
-  for (const { message } of sent)
+  for (const { message } of sent) {
     if (message.type === 'AppendEntries' || message.type === 'InstallSnapshot')
       afterRepairSent(observer, message)
+    if ('matchIndex' in message) afterMatch(observer, message)
+  }
   for (const message of messages) {
-    if ('matchIndex' in message) afterMatch(observer, message.to, message.matchIndex)
     if (message.type === 'ClientResponse') afterRedirect(observer, message)
     if (message.type !== 'AppendEntriesResponse') continue
     if (message.success) afterAnswer(observer, message)
@@ -73,22 +83,30 @@ export function afterSending(observer: StepObserver): void {
   }
 }
 
+/** The receiver of a message, unless it is down, cut off from the sender, or in a later term. */
+function receiverOf({ servers, links }: World, { from, to, term }: RaftMessage): RaftNode | null {
+  const raft = servers[to]?.server?.raft
+  return raft === undefined || term < raft.currentTerm || isCut(links, from, to) ? null : raft
+}
+
 /** Notes a message that repairs a follower's log, unless the follower can't get it or would refuse it. */
 function afterRepairSent(
   observer: Observer,
   message: MessageOf<'AppendEntries' | 'InstallSnapshot'>,
 ): void {
-  const { from, to: follower, term } = message
-  const { servers, links } = observer.world
-  const raft = servers[follower]?.server?.raft
-  if (raft === undefined || term < raft.currentTerm || isCut(links, from, follower)) return
+  const { from, to: follower } = message
+  const raft = receiverOf(observer.world, message)
+  if (raft === null) return
   function noteRepair(detail: Detail, toIndex: number): void {
-    remember(observer, { repairs: { ...observer.known.repairs, [follower]: toIndex } })
+    const { repairs } = observer.known
+    if (repairs[follower] !== toIndex)
+      remember(observer, { repairs: { ...repairs, [follower]: toIndex } })
     noteDetail(observer, subjects.logOf(follower), from, detail)
   }
   if (message.type === 'InstallSnapshot') {
-    if (message.offset === 0)
-      noteRepair({ type: 'snapshotSent', follower }, message.lastIncludedIndex)
+    const { offset, lastIncludedIndex: index, lastIncludedTerm: term } = message
+    if (offset === 0 && !holds(raft.log, { index, term }))
+      noteRepair({ type: 'snapshotSent', follower }, index)
     return
   }
   const { prevLogIndex, prevLogTerm, entries } = message
@@ -105,12 +123,16 @@ function afterRepairSent(
 }
 
 /** Notes a follower's first answer that confirms its repair. */
-function afterMatch(observer: StepObserver, leader: ServerId, matchIndex: number | null): void {
-  const { id } = observer.raft
+function afterMatch(
+  observer: Observer,
+  answer: Extract<RaftMessage, { matchIndex: unknown }>,
+): void {
+  const { from: id, to: leader, matchIndex } = answer
   const { repairs } = observer.known
   if (matchIndex === null || matchIndex < (repairs[id] ?? Infinity)) return
   remember(observer, { repairs: { ...repairs, [id]: null } })
-  noteDetail(observer, subjects.logOf(id), id, { type: 'matchSent', leader, matchIndex })
+  if (receiverOf(observer.world, answer)?.role.type === 'leader')
+    noteDetail(observer, subjects.logOf(id), id, { type: 'matchSent', leader, matchIndex })
 }
 
 function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>): void {

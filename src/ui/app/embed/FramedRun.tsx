@@ -129,12 +129,13 @@ function useRunPlayer() {
     if (moment === null || moment.isEnd) await cluster.move('start')
     send({ type: 'toggle' })
   }
-  const hasNext = current + 1 < steps.length
+  const hasNext = inItsGrain.current + 1 < inItsGrain.steps.length
   const hasPreviousIn = ([first]: readonly StoryStep[]) => event > (first?.event ?? Infinity)
   const hasPrevious = hasPreviousIn(inItsGrain.steps)
   function move(to: AnyMove): void {
     const isOn = to === 'nextStep' || to === 'nextSubstep'
-    if (isOn && !hasNext) return
+    const story = shownStoryOf(cluster.state(), to === 'nextSubstep')
+    if (isOn && story.current + 1 >= story.steps.length) return
     if (to === 'previousStep' && !hasPreviousIn(steps)) return
     if (to === 'previousSubstep' && !hasPreviousIn(inDetail(steps))) return
     setByEvents(to === 'next' || to === 'previous')

@@ -3,8 +3,8 @@ import type { ComponentProps } from 'react'
 import { speed } from '../../../core/explain/words'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { grains } from '../../../playground/store/selection-store'
-import { storyOf } from '../../../playground/story/story'
+import { grains, type Grain } from '../../../playground/store/selection-store'
+import { inDetail, storyOf } from '../../../playground/story/story'
 import { ActionButton } from '../../actions/ActionButton'
 import type { Action } from '../../actions/action'
 import { isOwnWork, wayToLive } from '../../actions/playback/live'
@@ -27,8 +27,8 @@ import type { Moves } from './player'
 export function useMoves(): Moves {
   const { whyNot: whyNotBack } = useTimeOffer(timeActions.previous)
   const { debugStore, viewStore } = useStores()
-  const isByEvent = useFrameStore(viewStore, ({ grain }) => grain === 'event')
-  const hasNext = useFrameStore(debugStore, (state) => hasNextStep(state, isByEvent))
+  const grain = useFrameStore(viewStore, (state) => state.grain)
+  const hasNext = useFrameStore(debugStore, (state) => hasNextStep(state, grain))
   return {
     move: useMove(),
     whyNot(to) {
@@ -39,12 +39,12 @@ export function useMoves(): Moves {
 }
 
 /** The live branch always has a next step, because it can run on. */
-function hasNextStep(state: DebugState, isByEvent: boolean): boolean {
+function hasNextStep(state: DebugState, grain: Grain): boolean {
   if (state.shown === state.live) return true
   const { timeline, length } = shownBranch(state)
-  return (
-    (isByEvent ? length : (storyOf(timeline).at(-1)?.event ?? 0)) > (state.moment?.event ?? length)
-  )
+  const steps = grain === 'substep' ? inDetail(storyOf(timeline)) : storyOf(timeline)
+  const end = grain === 'event' ? length : (steps.at(-1)?.event ?? 0)
+  return end > (state.moment?.event ?? length)
 }
 
 /** Plays or pauses: the cluster in the present, the recording in the past. */
