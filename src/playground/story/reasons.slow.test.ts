@@ -363,10 +363,23 @@ describe('in detail', () => {
     )
   })
 
-  it('an interrupted election tells once that its candidate asks for votes', async () => {
-    const story = await storyAfter('crash S1; timeout S2; crash S5')
-    expect(sentences(inDetail(story)).filter((each) => each.includes('asks'))).toHaveLength(1)
+  it('an interrupted repair has its earlier substeps', async () => {
+    const story = await storyAfter(`${missed}; restart S5; crash S4; hb S1; snapshot S2; settle`)
+    expect(titlesOf(story, /catches up/u)[0]).toBe('S1 sends its entries')
   })
+
+  it('a write that also repairs a follower is told from its beginning', async () => {
+    const story = await storyAfter(`${missed}; restart S5; put B y=2 @S1; settle; hb S1; settle`)
+    expect(inDetail(story).map(({ title }) => title)).toContain('S1 appends y=2')
+  })
+
+  it.each(['crash S5', 'crash S5; settle'])(
+    'an interrupted election tells once that its candidate asks for votes: %s',
+    async (lines) => {
+      const story = await storyAfter(`crash S1; timeout S2; ${lines}`)
+      expect(sentences(inDetail(story)).filter((each) => each.includes('asks'))).toHaveLength(1)
+    },
+  )
 
   it('a write that is under way keeps the substeps that it has interrupted', async () => {
     const story = await storyAfter('put A x=1 @S1; deliver AE; put B y=2 @S1')

@@ -62,7 +62,12 @@ export function storyOf({
 function withOverlap(step: StoryStep, i: number, steps: readonly StoryStep[]): StoryStep {
   const next = steps[i + 1]
   if (next === undefined) return step
-  const own = step.substeps ?? []
+  // An interrupted repair has no step yet, so the next one may turn out to be its owner.
+  const isClaimed = ({ owner, event, title }: Substep) =>
+    owner === undefined &&
+    event < step.event &&
+    next.substeps?.some((each) => each.event === event && each.title === title)
+  const own = step.substeps?.filter((each) => !isClaimed(each)) ?? []
   const earlier = (next.substeps ?? [])
     .filter(({ event }) => event < step.event && own.every((each) => each.event !== event))
     .map((each) => ({ kind: next.kind, subject: next.subject, owner: next.key, ...each }))
@@ -175,11 +180,9 @@ function interruptedSubsteps({ interrupted, from }: Episode): readonly Substep[]
   // An election's own sentence has said that its candidates ask for votes.
   const news = loose.filter((fact) => fact.type !== 'detail' || fact.detail.type !== 'requestsSent')
   const substeps: readonly Substep[] = isUnderWay(episode)
-    ? substepsSoFar(episode, news).map((each) => ({ ...each, kind, subject }))
+    ? substepsSoFar(episode, news).map((each) => ({ ...each, kind, subject, owner: episode.key }))
     : repairSubsteps(loose).map((each) => ({ ...each, kind: 'repair', subject: undefined }))
-  return substeps
-    .filter(({ event }) => episode.event < event && event < from)
-    .map((each) => ({ ...each, owner: episode.key }))
+  return substeps.filter(({ event }) => episode.event < event && event < from)
 }
 
 function subjectOf(episode: Episode): Subject | undefined {
@@ -257,7 +260,9 @@ function joined(steps: readonly StoryStep[]): StoryStep {
       substeps:
         [before, step]
           .map(({ substeps = [] }) => substeps.filter(({ event }) => event < step.event))
-          .findLast(({ length }) => length > 0) ?? [],
+          .toSorted((a, b) => b.length - a.length)[0] ?? [],
+      // A violation has none, so it stays the last thing that is told.
+      answer: step.answer,
       subject: step.subject ?? before.subject,
       key: before.key,
       from: Math.min(before.from, step.from),

@@ -108,7 +108,10 @@ function addElection(election: EpisodeOf<'election'>, add: Add): void {
 
   const requests = sent('requestsSent').filter((each) => isEarly(each) && isUp(each.server, shown))
   const asks = doing(serversOf(requests), 'asks', 'ask')
-  const request = requests.findLast(({ event }) => event > (candidates.at(-1)?.event ?? 0))
+  // If an act has interrupted the election, its earlier step has told the requests.
+  const request = requests.findLast(
+    ({ event }) => event > (candidates.at(-1)?.event ?? election.from),
+  )
   // Next makes a timeout and its requests happen at once, so while they are the latest news, they are told together.
   const isLatest = election.end === null && sent('answerSent').length === 0
   const reason = isLatest ? `${cause} ${begins} ` : ''

@@ -150,6 +150,15 @@ describe('after the last step', () => {
       expect(debug.state().branches).toHaveLength(1)
     })
 
+    it('does not run ahead of them while a breakpoint is on', async () => {
+      debug.setBreakpoints([
+        { id: 1, breakpoint: { type: 'overwritten', server: null }, isOn: true },
+      ])
+      await debug.move('nextSubstep')
+      // The follower's disk write is a part of the same request.
+      expect(branch().length).toBe((story().at(-1)?.event ?? 0) + 1)
+    })
+
     it('takes a request at a substep in the same branch, and drops the rest', async () => {
       await debug.move('nextSubstep')
       await debug.request({ type: 'crash', server: s1, fault: null })
@@ -162,17 +171,30 @@ describe('after the last step', () => {
     })
   })
 
+  /** S1 and S2 have an entry that the new leader will replace. */
+  async function healPartition(seed: number) {
+    const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
+    debug = openDebugger(openSimulatedCluster({ ...plainHeader, servers, seed }))
+    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+    await steps(60)
+    await debug.request({ type: 'partition', groups: [[s1, s2], servers.slice(2)] })
+    await debug.request({ type: 'put', key: 'y', value: '2', server: s1, mode: null, as: client })
+    await steps(300)
+    await debug.request({ type: 'heal', from: null, to: null })
+  }
+
+  it('shows the replacement that hits a breakpoint, not the answer to it', async () => {
+    await healPartition(1)
+    debug.setBreakpoints([{ id: 1, breakpoint: { type: 'overwritten', server: null }, isOn: true }])
+    for (let left = 8; left > 0 && debug.state().stop === null; left--)
+      await debug.move('nextSubstep')
+    expect(shownTitle()).toMatch(/replaces y=2/u)
+  })
+
   it.each([1, 2, 3, 4, 5, 6])(
     'tells the repair of two logs as Back will, seed %i',
     async (seed) => {
-      const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
-      debug = openDebugger(openSimulatedCluster({ ...plainHeader, servers, seed }))
-      await debug.request({ type: 'timeout', server: s1, timer: 'election' })
-      await steps(60)
-      await debug.request({ type: 'partition', groups: [[s1, s2], servers.slice(2)] })
-      await debug.request({ type: 'put', key: 'y', value: '2', server: s1, mode: null, as: client })
-      await steps(300)
-      await debug.request({ type: 'heal', from: null, to: null })
+      await healPartition(seed)
       const told: string[] = []
       for (let presses = 0; presses < 8; presses++) {
         await debug.move('nextSubstep')

@@ -56,7 +56,8 @@ function mayStillGrow(context: DebuggerContext, after: number): boolean {
   const [next, later] = shownStory(context, true).filter(({ event }) => event > after)
   if (next === undefined) return false
   const isRepair = ['repair', 'replacement', 'snapshot'].includes(next.kind)
-  if (later !== undefined && !isRepair) return false
+  // A breakpoint's hit on the way would skip the substeps before it.
+  if (later !== undefined && (!isRepair || context.breakpointState.isLooking())) return false
   const { count, servers } = context.tree.last(context.live())
   const isRecent = count - next.event < limits.quietEventsPerServer * Object.keys(servers).length
   return isRecent || (later === undefined && shownStory(context, false).at(-1)?.isUnderWay === true)
@@ -76,8 +77,12 @@ async function runOnToSubstep(
   await runOn(context, true)
   const { moment, stop } = context.state()
   if (moment?.event !== count) return
-  const next = shownStory(context, true).find(({ event }) => event > count)
-  if (stop === null && next !== undefined) await goToStep(context, travel, next, playing)
+  const next = shownStory(context, true).find(({ event }) =>
+    stop === null ? event > count : event === stop.event,
+  )
+  // The events after a violation are evidence, so no request may drop them.
+  if (next !== undefined && stop?.breakpoint.type !== 'violation')
+    await goToStep(context, travel, next, playing)
   else if (playing?.cut !== 'leave') travel.backToPresent()
 }
 
