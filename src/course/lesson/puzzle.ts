@@ -20,6 +20,8 @@ export interface Progress {
   readonly lost: string | null
   /** The event before the single message or other action after which a `lost` line held; otherwise null. */
   readonly beforeLoss: number | null
+  /** The event before the action that first made the goal hold at a step that was not judged. */
+  readonly beforePassing?: number | null
 }
 
 /**
@@ -56,8 +58,10 @@ export function progressIn(
     add(step)
     if (isMidAction(before)) continue
     const isJudged = i >= firstJudged || violated.size > 0
-    if (isJudged && progress.moves <= mostMoves && holds(condition))
-      return { ...progress, isReached: true, lost: null, beforeLoss: null }
+    if (progress.moves <= mostMoves && holds(condition)) {
+      if (isJudged) return { ...progress, isReached: true, lost: null, beforeLoss: null }
+      progress = { ...progress, beforePassing: progress.beforePassing ?? beforeAction }
+    }
     if (progress.lost !== null) continue
     const why = lost.find((each) => holds(each.condition))
     if (why !== undefined) progress = { ...progress, lost: why.text, beforeLoss: beforeAction }

@@ -47,6 +47,8 @@ const titles: Partial<Record<PuzzleState['state'], string>> = {
   lost: 'The goal can no longer be reached. ',
 }
 
+const passedGoal = 'You went past the goal. To stop there, deliver one message at a time.'
+
 /** What the learner can do in a puzzle, or how it has ended. */
 export function Board(props: BoardProps) {
   const note = noteOn(props.puzzle)
@@ -58,14 +60,15 @@ export function Board(props: BoardProps) {
   )
 }
 
-/** Says so if the picture is not the end of the learner's kept moves. */
-function noteOn({ state, shown, player }: PuzzleState): string | null {
+/** Says so if the picture is not the end of the learner's kept moves, or if those have gone past the goal. */
+function noteOn({ state, shown, player, beforePassing }: PuzzleState): string | null {
   if (shown === 'timed')
     return 'You have let time run, so this run is not kept. Your moves from before are kept.'
   if (state === 'elsewhere') return 'This moment is not part of the puzzle. Your moves are kept.'
   if (shown === 'solution') return 'This is your last solution. Changes to it are not kept.'
   if (shown === 'other')
     return 'You are looking at another moment. Your moves are kept, unless you make a new move from here.'
+  if (state === 'open' && beforePassing != null) return passedGoal
   return state !== 'loading' && player.playback.getState().hasRefusedMove === true
     ? 'One of your earlier moves is no longer possible, so the board has stopped before it.'
     : null
@@ -102,7 +105,11 @@ function MovesOrOutcome({ puzzle, prediction }: BoardProps) {
           <button type="button" className="btn ink" onClick={undoLoss}>
             Go back
           </button>
-          <span>The mistake may be an earlier one. If going back doesn’t help, start again.</span>
+          <span>
+            {puzzle.beforePassing == null
+              ? 'The mistake may be an earlier one. If going back doesn’t help, start again.'
+              : passedGoal}
+          </span>
         </p>
       )}
       {codes !== null && <SolutionLink codes={codes} />}

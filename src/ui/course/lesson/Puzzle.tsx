@@ -26,7 +26,9 @@ import {
 } from '../player/puzzle-attempt'
 
 export interface PuzzleState
-  extends Travel, Pick<BoardProgress, 'moves' | 'lost' | 'codes' | 'worldBefore'> {
+  extends
+    Travel,
+    Pick<BoardProgress, 'moves' | 'lost' | 'codes' | 'worldBefore' | 'beforePassing'> {
   readonly goal: Goal
   readonly keptName: KeptMoves['name']
   /** predicting: its question comes before the board. elsewhere: the page shows another run than the puzzle's. */
@@ -51,7 +53,7 @@ interface Travel {
   readonly lookForward: () => void
   /** Takes back the latest move, which may still be waiting. */
   readonly undo: () => void
-  /** Goes back to the moment before the action after which the board noticed the dead end. */
+  /** Goes back to the moment before the action after which the board noticed the dead end, or before a goal that was passed. */
   readonly undoLoss: () => void
 }
 
@@ -108,10 +110,10 @@ function travelIn(
     const from = how === 'look' ? pointShown(cluster) : endOfMoves()
     const run = await readRun(player, cluster, from)
     if (run === null) return
-    const { beforeLoss } = boardProgress(goal, run)
+    const { beforeLoss, beforePassing } = boardProgress(goal, run)
     const { deliveredAll } = player.playback.getState()
     let event = eventsBeforeActions(run).at(-1)
-    if (how === 'undoLoss') event = beforeLoss ?? event
+    if (how === 'undoLoss') event = beforePassing ?? beforeLoss ?? event
     if (how === 'undo' && deliveredAll?.to === from.event) event = deliveredAll.from
     if (event === undefined) return
     await goTo(event, from.branch)

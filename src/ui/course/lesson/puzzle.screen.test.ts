@@ -82,11 +82,31 @@ describe('a puzzle', () => {
     await pressWhenFree(app, 'Deliver everything (2)')
     await waitFor(() => expect(find('#log-S1-2').getAttribute('aria-label')).toContain('applied'))
     await waitFor(() => expect(pieces()).toHaveLength(3))
+    await sees('You went past the goal.')
     await app.press('Undo')
     await move(app, 'S1→S2 AppendEntries with entry 2, term 1', 'Deliver S1→S2')
     await hasMade(2)
     expect(app.viewStore.getState().lessonsDone).toEqual([])
     await move(app, 'S1→S3 AppendEntries with entry 2, term 1', 'Deliver S1→S3')
+    await sees('Solved.')
+  })
+
+  it('goes back from a dead end to just before the goal that was passed', async () => {
+    const lines = [
+      'cluster S1 S2 S3',
+      'goal "One vote" S2.term == 1 and S3.term == 0',
+      'lost "S1 leads." leaders == 1',
+      'timeout S1',
+      'say "Begin."',
+      'deliver RV S1>S2',
+      'say "Done."',
+    ]
+    const app = await openSlides(scenarioLink(lines.join('\n')))
+    await pressWhenFree(app, 'Deliver everything (2)')
+    await sees('The goal can no longer be reached.')
+    await sees('You went past the goal.')
+    await app.press('Go back')
+    await move(app, 'S1→S2 RequestVote, term 1', 'Deliver S1→S2')
     await sees('Solved.')
   })
 
