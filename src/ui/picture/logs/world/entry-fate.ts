@@ -1,4 +1,6 @@
 import { logIndex, termAt, type ServerId } from '../../../../core/raft/index'
+import { canSend } from '../../../../core/explain/contact'
+import { entries } from '../../../../core/lib/persistent-map'
 import { diskOf } from '../../../../core/world/disk-of'
 import type { World } from '../../../../core/world/world'
 import type { Aside } from '../logs-model'
@@ -13,9 +15,9 @@ export interface FollowedEntry {
 }
 
 /** A few words on what has become of the entry at a server. Null if its row says enough. */
-export function fateOf(followed: FollowedEntry, row: Row, { servers }: World): Aside | null {
+export function fateOf(followed: FollowedEntry, row: Row, world: World): Aside | null {
   const index = logIndex(followed.index)
-  const leader = servers[followed.leader]?.server?.raft
+  const leader = world.servers[followed.leader]?.server?.raft
   if (leader?.role.type !== 'leader' || row.status === 'down') return null
   const term = termAt(leader.log, index)
   const wasLost = followed.lostTo.includes(row.id)
@@ -23,11 +25,21 @@ export function fateOf(followed: FollowedEntry, row: Row, { servers }: World): A
   if (term === null || index <= row.snapshotIndex) return null
   if (row.id === leader.id) return leader.storedIndex < index ? note('not on', 'disk yet') : null
   const own = termAt(row.log, index)
+  if (own === null && wasLost && isOnItsWay(followed, row.id, world)) return note('sent again')
   // Beside another entry at that index, the note must say whose copy it means.
-  const lost = own === null ? note('sent, lost') : note(`${leader.id}’s copy`, 'is lost')
+  const lost = own === null ? note('sent, lost') : note('copy from', `${leader.id} is lost`)
   if (own !== term) return wasLost ? { ...lost, fate: 'lost' } : null
   if (index <= row.commitIndex) return wasLost ? note('sent again') : null
   if (termAt(diskOf(row.slot).log, index) !== term) return note('not on', 'disk yet')
   const isConfirmed = (leader.role.progress[row.id]?.matchIndex ?? 0) >= index
   return isConfirmed ? note('stored,', 'confirmed') : note('stored')
+}
+
+function isOnItsWay({ leader, index }: FollowedEntry, to: ServerId, world: World): boolean {
+  if (!canSend(world, leader, to)) return false
+  return [...entries(world.inFlight)].some(([, { message }]) => {
+    if (message.type !== 'AppendEntries' || message.from !== leader || message.to !== to)
+      return false
+    return message.prevLogIndex < index && index <= message.prevLogIndex + message.entries.length
+  })
 }

@@ -109,6 +109,11 @@ deliver AER S2>S1
     await seesTexts('[data-lost]', [])
   })
 
+  it('does not call a second copy lost while it is on its way', async () => {
+    await openInDetail(`${lostCopy}deliver AER S3>S1\nhb S1\ndeliver AE S1>S2`)
+    await becomes(() => textsOf('[data-aside]').at(-1), 'sent again')
+  })
+
   it('does not take what another leader has lost at the same index for its own', async () => {
     const { goTo } = await openInDetail(`${elected}settle
 part S1,S2|S3,S4,S5
