@@ -224,12 +224,17 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   if (command.obstacle === null && goesOn) add(stored.at(-1), 'The followers store it', has)
 
   const [committed, learned] = [lastAt(trail, 'committed'), lastAt(trail, 'learned')]
-  if (committed === undefined || learned === undefined) return
+  if (committed === undefined || committed.event === episode.event) return
   const knows = `${server} now knows that a majority has stored ${name}`
   add(committed, `A majority has ${name}`, `${knows}, so it commits the entry and applies it.`)
   // Any other outcome needs the sentence of its step.
   const isPlain = repeat === null && reply?.type === 'ok' && (result?.type ?? 'done') === 'done'
   if (operation.type !== 'put' || !isPlain) return
+  if (learned === undefined) {
+    if (result !== null)
+      add(episode, 'The client has its reply', `The client hears that ${name} is committed.`)
+    return
+  }
   const late = followersOf(command).filter((id) => !followersOf(committed.command).includes(id))
   const copiesSince = late.length === 0 ? '' : ` ${doing(late, 'has', 'have')} it now too.`
   const replied = result === null ? '' : ' The client has its reply.'

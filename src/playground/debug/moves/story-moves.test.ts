@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { s1, s2 } from '../../../core/server/testing/servers'
@@ -216,6 +216,18 @@ describe('after the last step', () => {
     for (let presses = 0; presses < 10 && !isLearned(); presses++) await debug.move('nextSubstep')
     expect(isLearned()).toBe(true)
     expect(story().at(-1)?.event).toBe(shown())
+  })
+
+  it('tells a commit at its own moment, also if the reply comes before the followers learn of it', async () => {
+    const put = { type: 'put', key: 'y', value: '2', server: null, mode: null, as: null } as const
+    const answer = vi.fn()
+    void debug.request(put).then(answer)
+    for (let left = 500; left > 0 && answer.mock.calls.length === 0; left--) await steps(1)
+    expect(
+      inDetail(story())
+        .slice(-2)
+        .map(({ title }) => title),
+    ).toEqual(['A majority has y=2', 'The client has its reply'])
   })
 
   it('gives up after four election timeouts of heartbeats', async () => {
