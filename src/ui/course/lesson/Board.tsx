@@ -47,7 +47,8 @@ const titles: Partial<Record<PuzzleState['state'], string>> = {
   lost: 'The goal can no longer be reached. ',
 }
 
-const passedGoal = 'You went past the goal. To stop there, deliver one message at a time.'
+const passedGoal = 'You went past the goal. '
+const howToStop = 'To stop at the goal, select each message and deliver it by itself.'
 
 /** What the learner can do in a puzzle, or how it has ended. */
 export function Board(props: BoardProps) {
@@ -68,9 +69,10 @@ function noteOn({ state, shown, player, beforePassing }: PuzzleState): string | 
   if (shown === 'solution') return 'This is your last solution. Changes to it are not kept.'
   if (shown === 'other')
     return 'You are looking at another moment. Your moves are kept, unless you make a new move from here.'
-  if (state === 'open' && beforePassing != null) return passedGoal
-  return state !== 'loading' && player.playback.getState().hasRefusedMove === true
-    ? 'One of your earlier moves is no longer possible, so the board has stopped before it.'
+  if (state !== 'loading' && player.playback.getState().hasRefusedMove === true)
+    return 'One of your earlier moves is no longer possible, so the board has stopped before it.'
+  return state === 'open' && beforePassing != null
+    ? `${passedGoal}Undo takes that back. ${howToStop}`
     : null
 }
 
@@ -78,7 +80,8 @@ function MovesOrOutcome({ puzzle, prediction }: BoardProps) {
   const { clusterStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world)
   const { state, shown, lost, codes, player, undoLoss } = puzzle
-  const title = titles[state] ?? ''
+  const isPassed = state === 'lost' && puzzle.beforePassing != null
+  const title = isPassed ? passedGoal : (titles[state] ?? '')
   const why = state === 'solved' ? (player.lesson.steps.at(-1)?.say.text ?? '') : (lost ?? '')
   useSpoken(title + why)
   // A screen reader can still find the last announcement, so an outcome must not outlast its picture.
@@ -106,9 +109,9 @@ function MovesOrOutcome({ puzzle, prediction }: BoardProps) {
             Go back
           </button>
           <span>
-            {puzzle.beforePassing == null
-              ? 'The mistake may be an earlier one. If going back doesn’t help, start again.'
-              : passedGoal}
+            {isPassed
+              ? howToStop
+              : 'The mistake may be an earlier one. If going back doesn’t help, start again.'}
           </span>
         </p>
       )}

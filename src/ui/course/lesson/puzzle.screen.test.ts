@@ -103,8 +103,7 @@ describe('a puzzle', () => {
     ]
     const app = await openSlides(scenarioLink(lines.join('\n')))
     await pressWhenFree(app, 'Deliver everything (2)')
-    await sees('The goal can no longer be reached.')
-    await sees('You went past the goal.')
+    await sees('You went past the goal. S1 leads.')
     await app.press('Go back')
     await move(app, 'S1→S2 RequestVote, term 1', 'Deliver S1→S2')
     await sees('Solved.')
