@@ -88,6 +88,10 @@ describe.each(['light', 'dark'])('in the %s theme', (theme) => {
     expect(Math.min(...distances)).toBeGreaterThan(clearDistance)
   })
 
+  it.each(Object.entries(visions))('terms 2 and 4 of Figure 8 differ clearly with %s', (_, eye) => {
+    expect(distance(strong(2), strong(4), eye)).toBeGreaterThan(clearDistance)
+  })
+
   it.each(terms)('a solid and a pale cell of term %i can be read', (term) => {
     const text = colourAfter('--on-strong:', theme)
     expect(contrast(text, strong(term))).toBeGreaterThan(leastContrast)

@@ -48,7 +48,7 @@ export const fileColours: Readonly<Record<string, string>> = {
   t1: '#1c42ad',
   t2: '#00785f',
   t3: '#712087',
-  t4: '#4c7410',
+  t4: '#313f00',
   t5: '#004e71',
   t6: '#6c6837',
   t7: '#512eaf',
