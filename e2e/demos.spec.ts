@@ -133,7 +133,7 @@ for (const [place, query] of [
   ['the page', ''],
   ['a frame', '?embed'],
 ])
-  test(`in ${place}, Next reaches the answer that ends a repair`, async ({ page }) => {
+  test(`in ${place}, Next reaches the answer that ends a repair`, async ({ page, view }) => {
     await page.goto(`./${query}#/demo/lost-message`)
     for (const words of [
       /1 of 3 servers/u,
@@ -144,8 +144,8 @@ for (const [place, query] of [
       /next messages/u,
       /S3 catches up/u,
     ]) {
-      await expect(page.getByRole('paragraph').filter({ hasText: words }).first()).toBeVisible()
-      await page.getByRole('button', { name: /^Next/u }).press('Enter')
+      await expect(view.paragraph(words).first()).toBeVisible()
+      await view.button(/^Next/u).press('Enter')
     }
-    await expect(page.getByText(/its log now matches/u).first()).toBeVisible()
+    await expect(view.paragraph(/its log now matches/u).first()).toBeVisible()
   })

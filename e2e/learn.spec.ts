@@ -206,7 +206,7 @@ for (const viewport of [
 test('an exercise takes no notes before it can keep them', async ({ page, learn }) => {
   await learn.delayApp()
   await page.goto('./?speed=0#/learn/one-by-one', { waitUntil: 'commit' })
-  const note = learn.earlyText.getByLabel('Promise')
+  const note = learn.earlyNote('Promise')
   await note.pressSequentially('speed')
   await expect(note).toHaveValue('')
 })

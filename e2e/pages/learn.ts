@@ -138,6 +138,10 @@ export class Learn {
     return this.page.locator('#lesson-frame')
   }
 
+  earlyNote(label: string): Locator {
+    return this.earlyText.getByLabel(label)
+  }
+
   get earlyStage(): Locator {
     return this.earlyText.locator('[data-stage]')
   }

@@ -85,6 +85,10 @@ export class Screen {
     return this.page.getByText(words)
   }
 
+  paragraph(words: RegExp): Locator {
+    return this.page.getByRole('paragraph').filter({ hasText: words })
+  }
+
   button(name: string | RegExp): Locator {
     return this.page.getByRole('button', { name, exact: true })
   }
