@@ -6,6 +6,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { openApp } from '../../app/testing/open-app'
 import { attributesOf, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
 import { CommandList } from './CommandList'
+import { pageCommandReader } from './page-commands'
 
 const list = (most: number) => createElement(CommandList, { most, hint: 'Send one.' })
 
@@ -58,4 +59,20 @@ it('lists the last commands with their outcomes, newest first, and selects an en
 it('has a hint until there is a command', async () => {
   await openApp('#/sandbox', { only: list(2) })
   await seesTexts('p', ['Send one.'])
+})
+
+it('keeps two cards in their order when the first command is answered', async () => {
+  const { cluster, clusterStore } = await openWithCommands(list(3))
+  const read = pageCommandReader(cluster)
+  const cards = () => read(clusterStore.getState().world ?? expect.unreachable())
+  for (let i = 0; i < 4; i++) await cluster.request({ type: 'step' })
+  cluster
+    .request({ type: 'put', key: 'w', value: '4', server: s1, mode: null, as: null })
+    .catch(() => {})
+  while ((await cards()).every(({ result }) => result === null))
+    await cluster.request({ type: 'step' })
+  expect(await cards()).toMatchObject([
+    { operation: { key: 'z' }, result: { type: 'done' } },
+    { operation: { key: 'w' }, result: null },
+  ])
 })

@@ -34,7 +34,7 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
 }
 
 /**
- * The commands that get a card, the open ones first. A server has the command that it answered last, and two of its
+ * The commands that get a card, in their order, so that no two cards swap places. A server has the command that it answered last, and two of its
  * open ones, or only the oldest if it has more. At most two answered commands have a card.
  */
 function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
@@ -50,7 +50,8 @@ function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
   const keptAnswered = answered.filter(
     (command) => command === answered.findLast(({ server }) => server === command.server),
   )
-  return [...keptOpen, ...keptAnswered.slice(-2)]
+  const kept = new Set([...keptOpen, ...keptAnswered.slice(-2)])
+  return commands.filter((command) => kept.has(command))
 }
 
 function stateOf(command: SentCommand, world: World): CommandState {
