@@ -136,7 +136,7 @@ for (const [place, query] of [
   test(`in ${place}, Next reaches the answer that ends a repair`, async ({ page, view }) => {
     await page.goto(`./${query}#/demo/lost-message`)
     for (const words of [
-      /1 of 3 servers/u,
+      /begins to copy/u,
       /is dropped/u,
       /on disk, and tells/u,
       /so it commits/u,

@@ -20,9 +20,9 @@ const maxLoadEvents = 10_000
 export function rangeOf(story: readonly StoryStep[], first: number, last: number): StepRange {
   const steps = story.slice(first, last + 1)
   const after = Math.min(...steps.map(({ from }) => from)) - 1
-  const { event = 0, answer } = steps.at(-1) ?? {}
-  const isAnswerNext = answer !== undefined && answer.event < (story[last + 1]?.from ?? Infinity)
-  const until = isAnswerNext ? answer.event : event
+  const { event = 0, substeps = [] } = steps.at(-1) ?? {}
+  const own = substeps.filter((each) => each.event < (story[last + 1]?.from ?? Infinity))
+  const until = Math.max(event, ...own.map((each) => each.event))
   return { story, first, last, after: Math.max(0, after), until }
 }
 

@@ -8,13 +8,14 @@ export function withMistake(
 ): readonly StoryStep[] {
   const { length: place } = steps.filter((step) => step.event < event)
   const next = steps[place]
-  const substeps = next?.substeps?.filter((each) => each.event < event) ?? []
+  const substeps = next?.substeps?.filter((each) => each.event !== event) ?? []
   const [act = ''] = decision.split(/[:.]/u)
   if (next?.event === event) {
     const isOnlyViolation = next.kind === 'violation' && !next.title.includes(';')
     const title = isOnlyViolation ? `${act}; ${next.title}` : next.title
     const words = wordsAround(title, next.sentence, reason)
-    return steps.with(place, { ...next, ...words, isMistake: true, whyEvent: event, substeps })
+    const marks = { isMistake: true, isUnderWay: false, whyEvent: event }
+    return steps.with(place, { ...next, ...words, ...marks, substeps })
   }
   const words = isWrong
     ? { title: `The mistake: ${act}`, sentence: `The mistake: ${decision} ${reason}` }
@@ -30,8 +31,9 @@ export function withMistake(
   if (next === undefined || next.from > event) return steps.toSpliced(place, 0, own)
   // It happens on the way to the next step, and takes over the first part of that way.
   const { from, subject } = next
-  const rest = { ...next, from: event + 1 }
-  return steps.toSpliced(place, 1, { ...own, from, subject, substeps }, rest)
+  const first = { ...own, from, subject, substeps: substeps.filter((each) => each.event < event) }
+  const rest = { ...next, from: event + 1, substeps: substeps.filter((each) => each.event > event) }
+  return steps.toSpliced(place, 1, first, rest)
 }
 
 /** For a step that may also tell what its server does right at that moment. */

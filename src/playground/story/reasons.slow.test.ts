@@ -271,14 +271,15 @@ describe('in detail', () => {
 
   it('a second copy of a snapshot does not move its answer', async () => {
     const once = `${missed}; snapshot S1; restart S5; hb S1; deliver IS`
-    const { answer } = (await storyAfter(once)).at(-1) ?? {}
+    const answer = inDetail(await storyAfter(once)).at(-1)
     expect(answer?.title).toBe('S5 confirms it')
-    expect((await storyAfter(`${once}; hb S1; settle`)).at(-1)?.answer).toEqual(answer)
+    expect(inDetail(await storyAfter(`${once}; hb S1; settle`)).at(-1)).toEqual(answer)
   })
 
   it('shared steps that end in a repair have its answer', async () => {
     const story = await storyAfter(`${missed}; restart S5; hb S1; settle`)
-    expect(rangeOf(story, 0, story.length - 1).until).toBe(story.at(-1)?.answer?.event)
+    const { until } = rangeOf(story, 0, story.length - 1)
+    expect(inDetail(story).at(-1)).toMatchObject({ event: until, title: 'S5 confirms it' })
   })
 
   it('a repair is that of the latest leader', async () => {
@@ -287,11 +288,11 @@ describe('in detail', () => {
     expect(titlesOf(story, /catches up/u)).toEqual(['S5 refuses', 'S3 goes back', 'S5 catches up'])
   })
 
-  it('an answer is left out once the next step has begun', () => {
+  it('the substeps of steps that overlap are told in the order of their events', () => {
     const words = { kind: 'repair', title: '', sentence: '' } as const
-    const repair = { ...words, key: 'a', from: 1, event: 1, answer: { ...words, event: 3 } }
+    const repair = { ...words, key: 'a', from: 1, event: 1, substeps: [{ ...words, event: 3 }] }
     const next = { ...words, key: 'b', from: 2, event: 4, substeps: [{ ...words, event: 2 }] }
-    expect(inDetail([repair, next]).map(({ event }) => event)).toEqual([1, 2, 4])
+    expect(inDetail([repair, next]).map(({ event }) => event)).toEqual([1, 2, 3, 4])
   })
 
   it('the message of a deposed leader is no part of a repair', async () => {

@@ -33,11 +33,9 @@ export interface StoryStep {
   readonly isMistake?: boolean
   /** The votes of an election, for each of its latest terms. */
   readonly votes?: readonly TermVotes[]
-  /** How it came about. Some may lie before the previous step's moment: `inDetail` leaves those out. */
+  /** How it came about, and how it went on. They may lie among those of other steps. */
   readonly substeps?: readonly Substep[]
-  /** A substep after its moment: the followers' answer to a repair. */
-  readonly answer?: Substep | undefined
-  /** Whether it is the last step and still under way. Then its substeps may lie after its moment, and stand in for it. */
+  /** Whether it tells of a command or an election that has not ended at its moment. In detail, its substeps stand in for it. */
   readonly isUnderWay?: boolean
   readonly subject?: Subject | undefined
 }
@@ -55,12 +53,9 @@ export type Subject = { readonly from: number } & (
   | { readonly type: 'read'; readonly leader: ServerId | null }
 )
 
-/**
- * A real moment on the way to a step. Its sentence doesn't give away what comes later. It has its own kind and subject
- * if it belongs to another step, whose key is `owner`.
- */
-export type Substep = Pick<StoryStep, 'event' | 'title' | 'sentence'> &
-  Partial<Pick<StoryStep, 'kind' | 'subject'>> & { readonly owner?: string }
+/** A real moment of a step. Its sentence doesn't give away what comes later. */
+export type Substep = Pick<StoryStep, 'event' | 'title' | 'sentence' | 'subject'> &
+  Partial<Pick<StoryStep, 'kind'>>
 
 export type Words = Pick<StoryStep, 'title' | 'sentence'>
 

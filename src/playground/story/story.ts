@@ -1,7 +1,6 @@
 import { count } from '../../core/explain/words'
-import type { Fact } from './facts/fact'
 import type { Episode, EpisodeOf, Episodes } from './plot/episodes'
-import { termOf } from './plot/tell-elections'
+import { haveSameSubject } from './plot/plot'
 import { lastPlot } from './timeline/read-plot'
 import type { Violation } from './timeline/mark'
 import type { Timeline } from './timeline/timeline-data'
@@ -11,8 +10,8 @@ import { entryWords } from './entry-words'
 import { faultWords } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
 import { withMistake } from './mistake-steps'
-import type { StepWords, StoryStep, Subject, Substep } from './story-step'
-import { answerOf, isUnderWay, repairSubsteps, substepsOf, substepsSoFar } from './substep-words'
+import type { StepWords, StoryStep, Substep } from './story-step'
+import { isUnderWay, subjectOf, substepsOf } from './substeps'
 import { violationWords } from './violation-words'
 
 /** Two sentences of the same moment are both said up to this length. */
@@ -21,8 +20,6 @@ const longestJoined = 130
 interface Told {
   readonly violations: Timeline['violations']
   readonly mistakes: Timeline['mistakes']
-  /** Null unless the last step is under way. */
-  readonly loose: readonly Fact[] | null
   readonly steps: readonly StoryStep[]
 }
 
@@ -35,12 +32,9 @@ export function storyOf({
   violations,
   mistakes,
 }: Pick<Timeline, 'plot' | 'violations' | 'mistakes'>): readonly StoryStep[] {
-  const { episodes, loose: allLoose } = lastPlot(plot)
-  const last = episodes.at(-1)
-  const loose = last !== undefined && isUnderWay(last) ? allLoose : null
+  const { episodes } = lastPlot(plot)
   const cached = stories.get(episodes)
-  if (cached?.violations === violations && cached.mistakes === mistakes && cached.loose === loose)
-    return cached.steps
+  if (cached?.violations === violations && cached.mistakes === mistakes) return cached.steps
   const all = withHeals(episodes, violationSteps(violations, episodes))
   const moments = [...new Set(all.map(({ event }) => event))].toSorted((a, b) => a - b)
   const told = moments.map((event, i) => {
@@ -52,52 +46,30 @@ export function storyOf({
     const marks = step.kind === 'replacement' && { changesFrom: step.from }
     return { ...step, ...marks, from: earliest }
   })
-  const marked = mistakes.reduce<readonly StoryStep[]>(withMistake, told.map(withOverlap))
-  const steps = last && loose ? withStepUnderWay(marked, last, loose) : marked
-  stories.set(episodes, { violations, mistakes, loose, steps })
+  const steps = mistakes.reduce<readonly StoryStep[]>(withMistake, told)
+  stories.set(episodes, { violations, mistakes, steps })
   return steps
-}
-
-/** A step also has the substeps of the next one that come before its own moment, as when two writes overlap. */
-function withOverlap(step: StoryStep, i: number, steps: readonly StoryStep[]): StoryStep {
-  const next = steps[i + 1]
-  if (next === undefined) return step
-  // An interrupted repair has no step yet, so the next one may turn out to be its owner.
-  const isClaimed = ({ owner, event, title }: Substep) =>
-    owner === undefined &&
-    event < step.event &&
-    next.substeps?.some((each) => each.event === event && each.title === title)
-  const own = step.substeps?.filter((each) => !isClaimed(each)) ?? []
-  const earlier = (next.substeps ?? [])
-    .filter(({ event }) => event < step.event && own.every((each) => each.event !== event))
-    .map((each) => ({ kind: next.kind, subject: next.subject, owner: next.key, ...each }))
-  if (earlier.length === 0) return step
-  return { ...step, substeps: [...own, ...earlier].toSorted((a, b) => a.event - b.event) }
-}
-
-/** Gives the last step the substeps that it has so far, so that Next tells them while they happen. */
-function withStepUnderWay(
-  steps: readonly StoryStep[],
-  episode: Episode,
-  loose: readonly Fact[],
-): readonly StoryStep[] {
-  const [last, previous] = [steps.at(-1), steps.at(-2)?.event ?? 0]
-  if (last?.key !== episode.key) return steps
-  const own = substepsSoFar(episode, loose).filter(({ event }) => event > previous)
-  const substeps = [...interruptedSubsteps(episode), ...own]
-  return own.length === 0 ? steps : steps.with(-1, { ...last, substeps, isUnderWay: true })
 }
 
 const detailedStories = new WeakMap<readonly StoryStep[], readonly StoryStep[]>()
 
-/** A story with its substeps in the place of each step that has any. Their keys begin with that of their step. */
+/** The substeps of all steps, in the order of their events. Their keys begin with that of their step. */
 export function inDetail(story: readonly StoryStep[]): readonly StoryStep[] {
   const known = detailedStories.get(story)
   if (known !== undefined) return known
-  const detailed = story
-    .flatMap((step, i) => openedStep(step, story[i - 1]?.event ?? 0, story))
-    // An answer is left out if the next step has begun by then.
-    .filter(({ event }, i, all) => event < (all[i + 1]?.event ?? Infinity))
+  const parts = story.flatMap(partsOf)
+  const moments = new Set(story.map(({ key, event }) => `${key}/${event}`))
+  // Only one is told at an event: a step's own moment, or else one whose subject the picture can show.
+  function rankOf({ key, subject }: StoryStep): number {
+    if (moments.has(key)) return 2
+    return subject === undefined ? 0 : 1
+  }
+  const byEvent = new Map(
+    parts.toSorted((a, b) => rankOf(a) - rankOf(b)).map((part) => [part.event, part]),
+  )
+  const detailed = [...byEvent.values()]
+    .toSorted((a, b) => a.event - b.event)
+    .map((part, i, all) => ({ ...part, from: Math.max(part.from, (all[i - 1]?.event ?? -1) + 1) }))
   detailedStories.set(story, detailed)
   return detailed
 }
@@ -107,27 +79,17 @@ export function isPartOf(part: StoryStep, step: StoryStep): boolean {
   return part.key === step.key || part.key.startsWith(`${step.key}/`)
 }
 
-/** The substeps of a step since the previous step's moment. Without any, the step itself. */
-function openedStep(
-  step: StoryStep,
-  previous: number,
-  story: readonly StoryStep[],
-): readonly StoryStep[] {
-  const own = step.substeps?.filter(({ event }) => event > previous) ?? []
-  const { isUnderWay = false, answer } = step
-  const all: Substep[] = isUnderWay || own.at(-1)?.event === step.event ? own : [...own, step]
-  if (answer !== undefined) all.push(answer)
-  if (all.length === 1 && !isUnderWay) return [step]
-  const { key, isMistake = false, changesFrom } = step
-  return all.map((each, i) => {
-    const { kind, subject, event, title, sentence } = { ...step, ...each }
-    const from = (all[i - 1]?.event ?? Math.min(step.from, event) - 1) + 1
-    const marks = event === step.event && { isMistake, changesFrom }
-    // A step that is joined to another has lost its key.
-    const isBorrowed = each.owner !== undefined && story.some((other) => other.key === each.owner)
-    const prefix = isBorrowed ? `${each.owner}/${key}` : key
-    return { key: `${prefix}/${i}`, kind, subject, from, event, title, sentence, ...marks }
-  })
+/** The substeps of a step, with its own moment unless they stand in for it. */
+function partsOf(step: StoryStep): readonly StoryStep[] {
+  const { key, substeps = [], isMistake = false, changesFrom } = step
+  if (substeps.length === 0) return [{ ...step, key: `${key}/${step.event}` }]
+  const from = Math.min(step.from, ...substeps.map(({ event }) => event))
+  return (step.isUnderWay ? substeps : [step, ...substeps]).map(
+    ({ kind = step.kind, subject, event, title, sentence }) => {
+      const marks = event === step.event && { isMistake, changesFrom }
+      return { key: `${key}/${event}`, kind, subject, from, event, title, sentence, ...marks }
+    },
+  )
 }
 
 /** The index of the last step that has happened at an event, or -1. */
@@ -137,7 +99,7 @@ export function stepAt(story: readonly StoryStep[], event: number): number {
 
 /** The steps of the episodes, and then the violations. A heal is one step with the old leader's step-down. */
 function withHeals(episodes: Episodes, violations: readonly StoryStep[]): readonly StoryStep[] {
-  const steps = episodes.map(stepOf)
+  const steps = stepsOf(episodes)
   const healed = episodes.flatMap((heal, i) => {
     const end = episodes[i + 1]
     if (heal.type !== 'links' || end?.type !== 'stepDown' || end.because !== 'higherTerm') return []
@@ -161,58 +123,32 @@ function healedStep(heal: StoryStep, end: StoryStep, words: StepWords): StorySte
   return { ...heal, ...words, event: end.event, substeps: [...(heal.substeps ?? []), heal, end] }
 }
 
+/** If a command goes on in another step, that one gets the substeps which lead to it. */
+function stepsOf(episodes: Episodes): readonly StoryStep[] {
+  const handedOn = new Map<Episode, readonly Substep[]>()
+  return episodes.map((episode, i) => {
+    const step = stepOf(episode)
+    if (episode.type !== 'command') return step
+    const substeps = [...(handedOn.get(episode) ?? []), ...(step.substeps ?? [])]
+    const until = step.isUnderWay ? (episodes[i + 1]?.event ?? Infinity) : step.event
+    const later = substeps.filter(({ event }) => event > until)
+    const next = later[0] && episodes.slice(i + 1).find((each) => haveSameSubject(each, episode))
+    if (next === undefined) return handedOn.has(episode) ? { ...step, substeps } : step
+    handedOn.set(next, later)
+    return { ...step, substeps: substeps.filter(({ event }) => event <= until) }
+  })
+}
+
 function stepOf(episode: Episode): StoryStep {
   const known = toldEpisodes.get(episode)
   if (known !== undefined) return known
   const { key, from, event } = episode
-  const substeps = [...interruptedSubsteps(episode), ...substepsOf(episode)]
-  const [subject, answer] = [subjectOf(episode), answerOf(episode)]
-  const step = { ...wordsOf(episode), key, from, event, substeps, subject, answer }
+  const [subject, substeps] = [subjectOf(episode), substepsOf(episode)]
+  const hasStandIn = substeps.some((each) => from <= each.event && each.event <= event)
+  const detail = { subject, substeps, isUnderWay: isUnderWay(episode) && hasStandIn }
+  const step = { ...wordsOf(episode), key, from, event, ...detail }
   toldEpisodes.set(episode, step)
   return step
-}
-
-/** The moments of the election, the command or else the repair that was under way before an act. */
-function interruptedSubsteps({ interrupted, from }: Episode): readonly Substep[] {
-  if (interrupted === null) return []
-  const { episode, loose } = interrupted
-  const { kind, subject } = stepOf(episode)
-  // An election's own sentence has said that its candidates ask for votes.
-  const news = loose.filter((fact) => fact.type !== 'detail' || fact.detail.type !== 'requestsSent')
-  const substeps: readonly Substep[] = isUnderWay(episode)
-    ? substepsSoFar(episode, news).map((each) => ({ ...each, kind, subject, owner: episode.key }))
-    : repairSubsteps(loose).map((each) => ({ ...each, kind: 'repair', subject: undefined }))
-  return substeps.filter(({ event }) => episode.event < event && event < from)
-}
-
-function subjectOf(episode: Episode): Subject | undefined {
-  const { from } = episode
-  switch (episode.type) {
-    case 'election':
-      return { type: 'election', term: termOf(episode), from }
-    case 'command': {
-      const { entry, server: leader, mode, forwardedTo, asked, from: sent } = episode.command
-      const { repeat } = episode.command
-      const isRetry = repeat === 'only' || (repeat === 'remembered' && episode.stage === 'repeated')
-      const retryAt = isRetry ? episode.event : undefined
-      if (entry !== null && leader !== null)
-        return { type: 'entry', leader, index: entry.index, from: sent, retryAt }
-      return mode === null
-        ? undefined
-        : { type: 'read', leader: forwardedTo ?? leader ?? asked, from: sent }
-    }
-    case 'commitWaits':
-      return { type: 'entry', leader: episode.server, index: episode.entry.index, from }
-    case 'members': {
-      const { index, trail } = episode
-      const leader = trail
-        .filter((fact) => fact.type === 'members')
-        .find((fact) => fact.index === index && fact.stage !== 'learned')?.server
-      return leader && { type: 'entry', leader, index, from }
-    }
-    default:
-      return undefined
-  }
 }
 
 const episodeWords: { [Type in Episode['type']]: (episode: EpisodeOf<Type>) => StepWords } = {
@@ -256,13 +192,11 @@ function joined(steps: readonly StoryStep[]): StoryStep {
       ...before,
       ...step,
       whyEvent: step.whyEvent ?? before.whyEvent ?? step.event,
-      // The joined sentence takes the place of a last substep.
-      substeps:
-        [before, step]
-          .map(({ substeps = [] }) => substeps.filter(({ event }) => event < step.event))
-          .toSorted((a, b) => b.length - a.length)[0] ?? [],
-      // A violation has none, so it stays the last thing that is told.
-      answer: step.answer,
+      // The joined sentence is told in detail too.
+      isUnderWay: false,
+      substeps: [before, step]
+        .flatMap(({ substeps = [] }) => substeps)
+        .filter(({ event }) => event !== step.event),
       subject: step.subject ?? before.subject,
       key: before.key,
       from: Math.min(before.from, step.from),

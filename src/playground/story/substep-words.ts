@@ -3,65 +3,15 @@ import { commandName, fullName } from './command-words'
 import { isUp, oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
-import type { Episode, EpisodeOf } from './plot/episodes'
-import { factsAbout } from './plot/plot'
-import { failedVoteOf, termOf } from './plot/tell-elections'
+import type { EpisodeOf } from './plot/episodes'
+import { termOf } from './plot/tell-elections'
 import { doing } from './reach-words'
-import type { Substep } from './story-step'
 
 /** Adds a substep at the event of a fact, unless the trail lacks that fact. It must say nothing of what comes later. */
-type Add = (fact: Pick<Fact, 'event'> | undefined, title: string, sentence: string) => void
+export type Add = (fact: Pick<Fact, 'event'> | undefined, title: string, sentence: string) => void
 
 /** Stands for the moment of a step that is still under way. */
-const notEnded = Infinity
-
-/** The moments that show how a step came about, in order. Only a substep that is added for the episode itself replaces the step's sentence. */
-export function substepsOf(episode: Episode): readonly Substep[] {
-  return collect(episode, (add) => {
-    if (episode.type === 'election') addElection(episode, add)
-    else if (episode.type === 'members') addMembers(episode, add)
-    else if (episode.type === 'command') {
-      addRequest(episode, add)
-      addWrite(episode, add)
-      addRead(episode, add)
-    } else addRepair(episode.trail, add)
-  })
-}
-
-/** The substeps of the repairs among some facts, which have no step yet. */
-export function repairSubsteps(facts: readonly Fact[]): readonly Substep[] {
-  return collect({ event: notEnded }, (add) => addRepair(facts, add))
-}
-
-function collect(end: Pick<Episode, 'event'>, addAll: (add: Add) => void): readonly Substep[] {
-  const byEvent = new Map<number, Substep>()
-  // Of two substeps at one event, the second is kept.
-  addAll((fact, title, sentence) => {
-    if (fact !== undefined && (fact === end || fact.event < end.event))
-      byEvent.set(fact.event, { event: fact.event, title, sentence })
-  })
-  return [...byEvent.values()].toSorted((a, b) => a.event - b.event)
-}
-
-/** The substeps of an episode that is under way, also those that have come since it has last grown. */
-export function substepsSoFar(episode: Episode, loose: readonly Fact[]): readonly Substep[] {
-  const trail = [...episode.trail, ...factsAbout(episode, loose)]
-  return substepsOf({ ...episode, trail, event: notEnded })
-}
-
-/** Whether an election or a command goes its usual way, and has not ended. */
-export function isUnderWay(episode: Episode): boolean {
-  if (episode.type === 'command') {
-    const { obstacle, committedAt, result, repeat } = episode.command
-    return [obstacle, committedAt, result, repeat].every((each) => each === null)
-  }
-  if (episode.type !== 'election' || episode.end !== null) return false
-  const { deposed, candidacies } = episode
-  // The voters' answers tell a leader's end only if it has voted.
-  const ballots = candidacies.map((each) => each.ballots[deposed?.server ?? '']?.type)
-  if (deposed !== null && !ballots.includes('granted') && !ballots.includes('counted')) return false
-  return episode.shown.at(-1)?.isPreVote === false && failedVoteOf(episode).length === 0
-}
+export const notEnded = Infinity
 
 function detailsIn<Type extends Detail['type']>(trail: readonly Fact[], type: Type) {
   return trail.filter(
@@ -75,7 +25,7 @@ function serversOf(facts: readonly { readonly server: string }[]): readonly stri
 }
 
 /** The last term of an election: who times out, asks, answers and wins. */
-function addElection(election: EpisodeOf<'election'>, add: Add): void {
+export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const { trail, shown, end, handOvers, deposed } = election
   const term = termOf(election)
   const news = trail.flatMap((fact) =>
@@ -168,7 +118,7 @@ function lastAt(trail: readonly Fact[], stage: CommandStage): FactOf<'command'> 
 }
 
 /** The client's part of a command. A step that tells of a wait says why by itself. */
-function addRequest({ trail, command, stage }: EpisodeOf<'command'>, add: Add): void {
+export function addRequest({ trail, command }: EpisodeOf<'command'>, add: Add): void {
   const [full, name] = [fullName(command), commandName(command.operation)]
   const sent = lastAt(trail, 'sent')
   const redirect = detailsIn(trail, 'redirected').at(-1)
@@ -176,11 +126,16 @@ function addRequest({ trail, command, stage }: EpisodeOf<'command'>, add: Add): 
     const { server, detail } = redirect
     const told = `${server} does not lead, so it tells the client to send ${full} to ${detail.leaderId}.`
     add(redirect, `${server} names the leader`, told)
-  } else if (sent?.command.asked != null && sent.command.obstacle === null)
+  }
+  if (sent?.command.asked != null && sent.command.obstacle === null)
     add(sent, `The client sends ${full}`, `The client sends ${full} to ${sent.command.asked}.`)
-  const [resent] = stage === 'sent' ? [] : detailsIn(trail, 'resent')
+  const [resent] = detailsIn(trail, 'resent')
   const retry = `The client has no result, so it sends ${full} again, to ${resent?.server}.`
-  add(resent, 'The client tries again', retry)
+  // A client that follows a redirect is no news.
+  const isRedirected = detailsIn(trail, 'redirected').some(
+    ({ event }) => event < (resent?.event ?? 0),
+  )
+  if (!isRedirected) add(resent, 'The client tries again', retry)
   const [again] = detailsIn(trail, 'appendedAgain')
   const session = 'It looks at the client’s session only when it applies an entry.'
   add(
@@ -190,7 +145,7 @@ function addRequest({ trail, command, stage }: EpisodeOf<'command'>, add: Add): 
   )
 }
 
-function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
+export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const { trail, command } = episode
   const { operation, server, repeat, reply, result } = command
   const name = commandName(operation)
@@ -204,7 +159,10 @@ function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const isAlone = command.copies?.configuration.voters.length === 1
   const copy = isAlone ? '' : ', and begins to copy it to the followers'
   const isRetry = episode.stage === 'sent' && appended?.command.isResent === true
-  const cause = isRetry ? 'The client has sent the same command again. ' : ''
+  const cause =
+    isRetry && detailsIn(trail, 'resent').length === 0
+      ? 'The client has sent the same command again. '
+      : ''
   add(appended, appends, `${cause}${appends} to its own log${copy}.${loss}`)
   if (isRetry && repeat === 'only') {
     const knows = `${server} knows ${name} from the client’s session`
@@ -246,7 +204,7 @@ function followersOf({ copies, server }: Command): readonly string[] {
   return copies?.voters.filter((id) => id !== server) ?? []
 }
 
-function addRead({ trail, command }: EpisodeOf<'command'>, add: Add): void {
+export function addRead({ trail, command }: EpisodeOf<'command'>, add: Add): void {
   if (command.obstacle !== null && command.result === null) return
   const [noted] = detailsIn(trail, 'readNoted').slice(-1)
   const answers = detailsIn(trail, 'roundAnswered').filter(
@@ -273,13 +231,13 @@ const readWords = {
   ],
 } as const
 
-function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
+export function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
   const { trail, index } = episode
   const change = changeName(episode)
   const own = trail.filter((fact) => fact.type === 'members').filter((fact) => fact.index === index)
   const appended = own.find(({ stage }) => stage === 'appended')
   const committed = own.find(({ stage }) => stage === 'committed')
-  if (appended === undefined || committed === undefined) return
+  if (appended === undefined) return
   const appends = `${appended.server} appends ${change} to its log.`
   add(
     appended,
@@ -287,7 +245,7 @@ function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
     `${appends} It uses the new members at once.`,
   )
   const copies = detailsIn(trail, 'changeCopied').filter(
-    ({ detail, event }) => detail.index === index && event < committed.event,
+    ({ detail, event }) => detail.index === index && event < (committed?.event ?? Infinity),
   )
   const copy = `${doing(serversOf(copies), 'has', 'have')} appended the change.`
   add(
@@ -295,13 +253,14 @@ function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
     'The followers copy it',
     `${copy} A server always uses the latest members in its log.`,
   )
+  if (committed === undefined) return
   const commits = `${capital(change)} is on a majority, so ${committed.server} commits it.`
   if (committed.event < episode.event && !committed.isQuorumWeak)
     add(committed, 'The change is committed', commits)
 }
 
 /** How a leader finds where a follower's log parts from its own. Of several tries, the first and the last are told. */
-function addRepair(facts: readonly Fact[], add: Add): void {
+export function addRepair(facts: readonly Fact[], add: Add): void {
   const trail = latestRepair(facts)
   const [refused] = detailsIn(trail, 'refused')
   if (refused !== undefined) {
@@ -356,22 +315,20 @@ function addEntriesSent(facts: readonly Fact[], add: Add): void {
 }
 
 /** The followers' answers after a repair. They are not told if a refusal has shown how a follower answers. */
-export function answerOf({ trail, event }: Episode): Substep | undefined {
+export function addAnswers(trail: readonly Fact[], add: Add): void {
   const all = detailsIn(trail, 'matchSent')
   const last = all.at(-1)
-  if (last === undefined || last.event <= event) return undefined
-  if (detailsIn(latestRepair(trail), 'refused').length > 0) return undefined
+  if (last === undefined || detailsIn(latestRepair(trail), 'refused').length > 0) return
   const { leader, matchIndex } = last.detail
   const servers = serversOf(
     all.filter(({ detail }) => detail.leader === leader && detail.matchIndex === matchIndex),
   )
   const match = servers.length === 1 ? 'its log now matches' : 'their logs now match'
-  return {
-    event: last.event,
-    kind: 'repair',
-    title: `${doing(servers, 'confirms', 'confirm')} it`,
-    sentence: `${doing(servers, 'tells', 'tell')} ${leader} that ${match} the leader’s up to index ${matchIndex}.`,
-  }
+  add(
+    last,
+    `${doing(servers, 'confirms', 'confirm')} it`,
+    `${doing(servers, 'tells', 'tell')} ${leader} that ${match} the leader’s up to index ${matchIndex}.`,
+  )
 }
 
 /** The details of the latest leader's repair. An earlier leader may have begun one too. */

@@ -57,7 +57,7 @@ const isolateLeader: Act = (world) => ({
   type: 'partition',
   groups: [[leader(world)], servers.filter((id) => id !== leader(world))],
 })
-const heal: Act = () => ({ type: 'heal', from: null, to: null })
+export const heal: Act = () => ({ type: 'heal', from: null, to: null })
 export const snapshot: Act = (world) => ({ type: 'snapshot', server: leader(world) })
 export const tear: Act = (world) => ({
   type: 'crash',
@@ -72,7 +72,7 @@ export const crashFollower: Act = (world) => ({
   fault: null,
 })
 export const handOver: Act = (world) => ({ type: 'transfer', server: null, to: follower(world) })
-const cutOffTwo: Act = (world) => {
+export const cutOffTwo: Act = (world) => {
   const two = [leader(world), follower(world)]
   return { type: 'partition', groups: [two, servers.filter((id) => !two.includes(id))] }
 }

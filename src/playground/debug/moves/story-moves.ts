@@ -1,10 +1,12 @@
+import { obeysAll } from '../../../core/raft/index'
 import { nextEvent } from '../../../core/world/next-events'
 import type { World } from '../../../core/world/world'
 import { afterMs, frameMs } from '../../../runtime/cluster/task-queue'
 import { isAtPause } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
-import { inDetail, stepAt, storyOf } from '../../story/story'
+import { inDetail, isPartOf, stepAt, storyOf } from '../../story/story'
 import type { StoryStep } from '../../story/story-step'
+import { lastPlot } from '../../story/timeline/read-plot'
 import type { EventTime } from '../../story/timeline/timeline-data'
 import { eventBetweenSteps } from './between-steps'
 import type { Travel } from './go-to'
@@ -24,6 +26,8 @@ const limits = {
   events: 5000,
   /** About two rounds of heartbeats. */
   quietEventsPerServer: 8,
+  /** Enough for the leader to reach another follower with the same entries. */
+  repairEventsPerServer: 16,
 }
 /** Enough events to hold a change of links, and nine servers and their clients that apply it. */
 const recentEvents = 32
@@ -49,18 +53,26 @@ export async function nextStep(
 }
 
 /**
- * Whether the first substep after an event is the story's last, and may still grow: more voters may answer, or the
- * next heartbeat may bring the commit to the followers. Any substep of a repair may grow, by another follower.
+ * Whether the first substep after an event may still grow: more voters may answer, or the next heartbeat may bring the
+ * commit to the followers. That of a command is complete once the command has a later one, and the servers stop there,
+ * so that the client gets no reply which a request would undo.
  */
 function mayStillGrow(context: DebuggerContext, after: number): boolean {
-  const [next, later] = shownStory(context, true).filter(({ event }) => event > after)
-  if (next === undefined) return false
-  const isRepair = ['repair', 'replacement', 'snapshot'].includes(next.kind)
-  // A breakpoint's hit on the way would skip the substeps before it.
-  if (later !== undefined && (!isRepair || context.breakpointState.isLooking())) return false
-  const { count, servers } = context.tree.last(context.live())
-  const isRecent = count - next.event < limits.quietEventsPerServer * Object.keys(servers).length
-  return isRecent || (later === undefined && shownStory(context, false).at(-1)?.isUnderWay === true)
+  const [next, ...later] = shownStory(context, true).filter(({ event }) => event > after)
+  const step = next && shownStory(context, false).findLast((each) => isPartOf(next, each))
+  if (next === undefined || step === undefined) return false
+  const { count, servers, rules } = context.tree.last(context.live())
+  // A breakpoint's hit or a violation on the way would skip the substeps before it.
+  const mayStop = context.breakpointState.isLooking() || !obeysAll(rules)
+  if (mayStop && later.length > 0) return false
+  const isCommand = step.kind === 'command' || step.kind === 'outcome'
+  const { loose } = lastPlot(context.tree.branch(context.live()).timeline.plot)
+  const hasRepairBegun = loose.some(({ event }) => after < event && event < next.event)
+  if (isCommand && !hasRepairBegun && later.some((each) => isPartOf(each, step))) return false
+  const perServer =
+    step.kind === 'replacement' ? limits.repairEventsPerServer : limits.quietEventsPerServer
+  const isRecent = count - next.event < perServer * Object.keys(servers).length
+  return isRecent || (later.length === 0 && step.isUnderWay === true)
 }
 
 /**

@@ -88,9 +88,6 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
   if (command.committedAt !== null && command.repeat === null)
     noteDetail(observer, command.id, raft.id, { type: 'appendedAgain' })
   if (command.committedAt !== null || command.entry?.term === entry.term) return
-  for (const { message } of lost)
-    if (message.type === 'AppendEntries' && message.entries.length > 0)
-      noteDetail(observer, command.id, message.to, { type: 'copyLost' })
   const copies = copiesOf(world, raft, entry)
   noteCommand(observer, 'appended', {
     ...command,
@@ -103,6 +100,9 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
     isMoved: command.entry !== null,
     isCommitWeak: isCommitWeak(raft, copies.configuration),
   })
+  for (const { message } of lost)
+    if (message.type === 'AppendEntries' && message.entries.length > 0)
+      noteDetail(observer, command.id, message.to, { type: 'copyLost' })
 }
 
 /** A leader executes a command's entry, or a later copy of it. */

@@ -31,6 +31,10 @@ export const subjects = {
   logOf: (server: ServerId): string => `log of ${server}`,
 }
 
+export function isOfLog(subject: string): boolean {
+  return subject.startsWith('log of ')
+}
+
 /** Follows the repair of a log, and the copying of a change of members, through one decision of a server. */
 export function followRepairs(observer: StepObserver, decision: ServerDecision): void {
   const { id, role } = observer.raft

@@ -26,17 +26,8 @@ interface Span {
   readonly event: number
   /** The event of the user's act with which it begins, or null. */
   readonly act: number | null
-  /** The latest facts that have led to it, oldest first. Its substeps are chosen from them. */
+  /** The latest facts about it, oldest first, also from after its moment. Its substeps are chosen from them. */
   readonly trail: readonly Fact[]
-  /** What was under way when the user acted, so that its substeps stay in the story. */
-  readonly interrupted: Interrupted | null
-}
-
-export interface Interrupted {
-  /** The episode before the act, as it was then. */
-  readonly episode: Episode
-  /** The facts since that episode's moment. */
-  readonly loose: readonly Fact[]
 }
 
 type Content =
@@ -93,10 +84,7 @@ export function begin(episodes: Episodes, { event, isAct }: Fact, content: Conte
   const { length } = episodes.filter(({ from }) => from === event)
   const key = `${content.type} ${event}.${length}`
   const act = isAct ? event : null
-  return shorten([
-    ...episodes,
-    { ...content, key, from: event, event, act, trail: [], interrupted: null },
-  ])
+  return shorten([...episodes, { ...content, key, from: event, event, act, trail: [] }])
 }
 
 /** Puts a later state of an episode in its place, and moves its moment to a fact. */
@@ -106,8 +94,8 @@ export function grow(
   episode: Episode,
   content: Content,
 ): Episodes {
-  const { key, from, act, trail, interrupted } = episode
-  const grown = { ...content, key, from, event, act, trail, interrupted }
+  const { key, from, act, trail } = episode
+  const grown = { ...content, key, from, event, act, trail }
   return [...without(episodes, [episode]), grown]
 }
 
@@ -224,7 +212,6 @@ function summed(episodes: Episodes, start: number, end: number): Episodes {
     event: last.event,
     act: null,
     trail: [],
-    interrupted: null,
     counts,
   }
   return episodes.toSpliced(start, end - start, sum)

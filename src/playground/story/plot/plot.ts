@@ -1,16 +1,16 @@
 import { digest } from '../../../core/lib/digest'
 import type { World } from '../../../core/world/world'
-import { subjects } from '../facts/details'
+import { isOfLog, subjects } from '../facts/details'
 import type { Fact } from '../facts/fact'
 import { nothingKnown, type Known, type Observer } from '../facts/observer'
-import type { Episode, Episodes, Interrupted } from './episodes'
+import type { Episode, Episodes } from './episodes'
 import { tell } from './tell'
 
 /** The episodes of a run so far, and what must be remembered to continue them. Its size is bounded. */
 export interface Plot {
   readonly known: Known
   readonly episodes: Episodes
-  /** The latest facts that are in no episode's trail yet. */
+  /** The latest details of repairs. A repair has an episode only once the follower's log has changed. */
   readonly loose: readonly Fact[]
   /** The facts of the event that has made this plot. */
   readonly facts: readonly Fact[]
@@ -30,41 +30,53 @@ export function extendPlot(plot: Plot, world: World, look: (observer: Observer) 
   return next === plot ? plot : { ...next, facts }
 }
 
-/** An episode that begins or grows takes the loose facts of its subjects into its trail. */
+/** A fact joins the trail of the latest episode about its subject. */
 function withFact(plot: Plot, fact: Fact): Plot {
   const episodes = tell(plot.episodes, fact)
-  if (episodes === plot.episodes && !isNewDetail(plot, fact)) return plot
-  const all = subjectsOf(fact).length === 0 ? plot.loose : [...plot.loose, fact].slice(-maxTrail)
-  const last = episodes.at(-1)
-  if (last?.event !== fact.event || plot.episodes.includes(last))
-    return { ...plot, episodes, loose: all }
-  const own = factsAbout(last, all)
-  const trail = [...last.trail, ...own].slice(-maxTrail)
-  const loose = all.filter((each) => !own.includes(each))
-  const interrupted = last.act === fact.event ? interruptedIn(plot) : null
-  const grown = { ...last, trail, interrupted: last.interrupted ?? interrupted }
-  return { ...plot, episodes: episodes.with(-1, grown), loose }
+  const told = episodes === plot.episodes ? plot : withLooseTaken(plot, episodes, fact)
+  if (fact.type === 'detail' && isOfLog(fact.subject)) {
+    const recent = plot.loose.filter(({ event }) => event > (episodes.at(-1)?.event ?? 0))
+    return isNew(fact, recent) ? { ...told, loose: [...told.loose, fact].slice(-maxTrail) } : told
+  }
+  const owner = told.episodes.findLast((each) => haveSameSubject(each, fact))
+  if (owner === undefined || (told === plot && !isNew(fact, owner.trail))) return told
+  return { ...told, episodes: withTrail(told.episodes, owner, [fact]) }
 }
 
-function interruptedIn({ episodes, loose }: Plot): Interrupted | null {
+/** A repair takes its loose details. An act gets a copy of the latest ones, since their repair may now never end. */
+function withLooseTaken(before: Plot, episodes: Episodes, fact: Fact): Plot {
   const last = episodes.at(-1)
-  const since = loose.filter(({ event }) => event > (last?.event ?? Infinity))
-  if (last === undefined || since.length === 0) return null
-  return { episode: { ...last, interrupted: null }, loose: since }
+  if (last?.event !== fact.event || before.loose.length === 0) return { ...before, episodes }
+  if (fact.isAct) {
+    const loose = before.loose.filter(({ event }) => event > (before.episodes.at(-1)?.event ?? 0))
+    return { ...before, episodes: withTrail(episodes, last, loose), loose }
+  }
+  const own = before.loose.filter((each) => haveSameSubject(each, last))
+  const loose = before.loose.filter((each) => !own.includes(each))
+  return { ...before, episodes: withTrail(episodes, last, own), loose }
 }
 
-export function factsAbout(episode: Episode, facts: readonly Fact[]): readonly Fact[] {
-  return facts.filter((fact) => subjectsOf(fact).some((one) => subjectsOf(episode).includes(one)))
+function withTrail(episodes: Episodes, owner: Episode, facts: readonly Fact[]): Episodes {
+  const trail = [...owner.trail, ...facts].slice(-maxTrail)
+  return episodes.with(episodes.lastIndexOf(owner), { ...owner, trail })
 }
 
 /** Whether a fact that changes no step may make a substep. A detail that is repeated, as in a retry, is kept once. */
-function isNewDetail({ episodes, loose }: Plot, fact: Fact): boolean {
-  if (fact.type !== 'detail') return fact.type === 'command' && fact.stage !== 'asked'
-  const since = episodes.at(-1)?.event ?? 0
+function isNew(fact: Fact, trail: readonly Fact[]): boolean {
+  if (fact.type !== 'detail') return isAtLeader(fact)
   const content = contentOf(fact)
-  return !loose.some(
-    (each) => each.event > since && each.type === 'detail' && contentOf(each) === content,
-  )
+  return !trail
+    .slice(trail.findLastIndex(isAtLeader) + 1)
+    .some((each) => each.type === 'detail' && contentOf(each) === content)
+}
+
+/** Whether a leader has taken a command, so that its copies or confirmations begin anew. */
+function isAtLeader(fact: Fact): boolean {
+  return fact.type === 'command' && (fact.stage === 'appended' || fact.stage === 'noted')
+}
+
+export function haveSameSubject(one: Fact | Episode, other: Fact | Episode): boolean {
+  return subjectsOf(other).some((subject) => subjectsOf(one).includes(subject))
 }
 
 function contentOf(fact: Fact): number {

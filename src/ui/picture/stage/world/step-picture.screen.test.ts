@@ -29,7 +29,8 @@ async function openInDetail(scenario: string) {
   await one('button[data-server]')
   app.viewStore.setState({ grain: 'substep' })
   async function goTo(title: string): Promise<void> {
-    const { steps } = shownStoryOf(app.cluster.state(), true)
+    const state = app.cluster.state()
+    const steps = [...shownStoryOf(state, true).steps, ...shownStoryOf(state).steps]
     expect(steps.map((step) => step.title)).toContain(title)
     await app.cluster.goTo(steps.find((step) => step.title === title)?.event ?? 0)
   }

@@ -1,0 +1,72 @@
+import { expect, it } from 'vitest'
+
+import { defaultRaftOptions, paperOptions, serverId } from '../../../core/raft/index'
+import type { Request } from '../../../core/world/request'
+import { plainHeader } from '../../../core/world/testing/header'
+import type { World } from '../../../core/world/world'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { shownBranch } from '../../store/debug-store'
+import { inDetail, storyOf } from '../../story/story'
+import { cutOffTwo, heal, put, randomActs, read } from '../../testing/acted-run'
+import { openDebugger } from '../open-debugger'
+
+const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
+
+/** A paused cluster with a leader, in which a user acts and presses Next in detail. */
+async function pausedSandbox(seed: number) {
+  const options = seed % 3 === 0 ? paperOptions : defaultRaftOptions
+  const debug = openDebugger(openSimulatedCluster({ ...plainHeader, servers, seed, options }))
+  const shown = () => debug.state().moment?.event ?? shownBranch(debug.state()).length
+  const substepsSince = (start: number) =>
+    inDetail(storyOf(shownBranch(debug.state()).timeline))
+      .filter(({ event }) => start < event && event <= shown())
+      .map(({ event, sentence }) => `${event} ${sentence}`)
+  for (let i = 0; i < 80; i++) await debug.request({ type: 'step' })
+
+  /** Returns what Next has told, and what Back would now tell of the same events. */
+  return async (act: (world: World) => Request, presses: number) => {
+    // A command resolves only when it is answered, and the simulated cluster does all else within this task.
+    debug.request(act(await debug.worldAt(shown(), debug.state().live))).catch(() => {})
+    await new Promise((resolve) => setTimeout(resolve))
+    const start = shown()
+    const byNext: string[] = []
+    while (byNext.length < presses) {
+      const before = shown()
+      await debug.move('nextSubstep')
+      const told = substepsSince(before).at(-1)
+      if (told === undefined) break
+      byNext.push(told)
+    }
+    return { byNext, byBack: substepsSince(start) }
+  }
+}
+
+it.each([1, 2, 3])('tells a read that overlaps a write as Back will, seed %i', async (seed) => {
+  const play = await pausedSandbox(seed)
+  await play(put('1'), 10)
+  await play(put('7'), 1)
+  const { byNext, byBack } = await play(read, 12)
+  expect(byNext).toEqual(byBack)
+  expect(byNext.join(' ')).toContain('notes its commit index')
+  expect(byNext.join(' ')).toContain('x=7 on disk')
+})
+
+it.each([1, 2, 3])('tells a retry after a partition as Back will, seed %i', async (seed) => {
+  const play = await pausedSandbox(seed)
+  await play(put('1'), 10)
+  await play(cutOffTwo, 0)
+  const waiting = await play(put('3'), 20)
+  expect(waiting.byNext).toEqual(waiting.byBack)
+  expect(waiting.byNext.join(' ')).toContain('sends put x=3 again')
+  const healed = await play(heal, 12)
+  expect(healed.byNext).toEqual(healed.byBack)
+})
+
+// Back may tell less, because elections that fail alike become one step.
+it.each([1, 2, 3, 4, 5, 6])('skips no substep among random acts, seed %i', async (seed) => {
+  const play = await pausedSandbox(seed)
+  for (const [i, act] of randomActs(seed).entries()) {
+    const { byNext, byBack } = await play(act, i % 2 === 0 ? (seed + i) % 4 : 9)
+    expect(byNext).toEqual(expect.arrayContaining(byBack))
+  }
+})
