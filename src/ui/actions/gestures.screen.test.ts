@@ -125,8 +125,8 @@ describe('Split the vote', () => {
     expect(story()).toMatch(/The votes split in term \d: S\d has \d, S\d has \d and S\d has \d/)
   })
 
-  it('begins at its first substep in detail', async () => {
-    const { cluster, viewStore, perform, split } = await openClass(4, 1, { sticky: false })
+  it.each([false, true])('begins at its first substep in detail, sticky: %s', async (sticky) => {
+    const { cluster, viewStore, perform, split } = await openClass(4, 1, { sticky })
     viewStore.setState({ grain: 'substep' })
     await perform(split())
     const { steps, current } = shownStoryOf(cluster.state(), true)

@@ -28,8 +28,10 @@ export async function splitVote(page: Stores): Promise<void> {
     if (isRunning) await cluster.request({ type: 'play' })
   }
   if (isRunning || viewStore.getState().grain !== 'substep') return
-  // In detail, Next goes through the election from its beginning.
-  const first = shownStoryOf(cluster.state(), true).steps.find(({ event }) => event > world.count)
+  // In detail, Next goes through the election from the first change in the picture.
+  const first = shownStoryOf(cluster.state(), true).steps.find(
+    ({ event, kind }) => event > world.count && kind !== 'options',
+  )
   if (first !== undefined) await cluster.pauseAt(first.event)
 }
 

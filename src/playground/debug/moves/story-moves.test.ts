@@ -237,6 +237,12 @@ describe('after the last step', () => {
     expect((debug.worldNow() - before) / 300_000).toBeCloseTo(4, 0)
   })
 
+  it('goes back in detail to the last substep, after Next has found no other', async () => {
+    await debug.move('nextSubstep')
+    await debug.move('previousSubstep')
+    expect(shown()).toBe(inDetail(story()).at(-1)?.event)
+  })
+
   it('stays there in a branch whose servers don’t run', async () => {
     const { live } = debug.state()
     const last = story().at(-1)?.event ?? 0

@@ -121,7 +121,13 @@ export async function previousStep(
   const first = Math.max(earliest + 1, count - recentEvents)
   const recent = await context.tree.events(state.shown, first, count)
   const isBetween = eventBetweenSteps(state, story[current], recent) !== null
-  await travel.goTo(story[isBetween ? current : current - 1]?.event ?? earliest)
+  // Next has run past the last substep, and has found no other.
+  const isPastLast =
+    isDetailed &&
+    state.moment === null &&
+    state.ranOn?.event === count &&
+    story[current]?.event !== count
+  await travel.goTo(story[isBetween || isPastLast ? current : current - 1]?.event ?? earliest)
 }
 
 function shownStory({ tree, state }: DebuggerContext, isDetailed: boolean): readonly StoryStep[] {

@@ -57,6 +57,10 @@ function Steps({ end }: { readonly end: ReactNode }) {
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
   const earliest = useFrameStore(useStores().debugStore, (state) => shownBranch(state).earliest)
   const { paneProps } = useFollow(isLive, isLive ? steps : told?.key)
+  function placeOf({ event }: StoryStep, i: number): RowProps['place'] {
+    if (i === current) return 'current'
+    return i < current || event < (told?.event ?? 0) ? 'earlier' : 'later'
+  }
   return (
     <div className={styles.pane} {...paneProps}>
       {steps.length === 0 ? (
@@ -73,7 +77,8 @@ function Steps({ end }: { readonly end: ReactNode }) {
               <TestSteps from={steps[i - 1]?.event ?? 0} before={step.event} />
               <Row
                 step={step}
-                place={i < current ? 'earlier' : i === current ? 'current' : 'later'}
+                place={placeOf(step, i)}
+                event={isDetailed ? momentInDetail(step) : step.event}
                 isTabStop={i === Math.max(0, current)}
               >
                 {isDetailed && i === current ? (
@@ -93,6 +98,10 @@ function Steps({ end }: { readonly end: ReactNode }) {
   )
 }
 
+function momentInDetail({ event, isUnderWay, substeps = [] }: StoryStep): number {
+  return isUnderWay ? Math.max(...substeps.map((each) => each.event)) : event
+}
+
 /** In the run of a test: the lines of the test that began between two steps. */
 function TestSteps({ from, before }: { readonly from: number; readonly before: number }) {
   const all = useFrameStore(useStores().debugStore, (state) => shownBranch(state).testSteps)
@@ -109,14 +118,16 @@ function TestSteps({ from, before }: { readonly from: number; readonly before: n
 interface RowProps {
   readonly step: StoryStep
   readonly place: 'earlier' | 'current' | 'later'
+  /** Where a press on it goes. */
+  readonly event: number
   readonly isTabStop: boolean
   readonly children: ReactNode
 }
 
-const Row = memo(function Row({ step, place, isTabStop, children }: RowProps) {
+const Row = memo(function Row({ step, place, event, isTabStop, children }: RowProps) {
   const { cluster, viewStore } = useStores()
   const { run } = useRequest('notice')
-  const { kind, event, title, sentence, votes, whyEvent = event } = step
+  const { kind, title, sentence, votes, whyEvent = step.event } = step
   const [isOpen, setOpen] = useState(false)
   const row = useRef<HTMLLIElement>(null)
   useLayoutEffect(() => {

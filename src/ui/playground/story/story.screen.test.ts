@@ -58,6 +58,15 @@ describe('the story', () => {
     await becomes(() => app.viewStore.getState().selection, { type: 'event', event: 25 })
   })
 
+  it('goes in detail to the last substep of an interrupted write', async () => {
+    const scenario = `${story}\nput c1.a y=2 @S1\ndeliver AE S1>S2\ncrash S1`
+    const app = await openApp('#/sandbox', { scenario, only })
+    app.viewStore.setState({ grain: 'substep' })
+    await drawn()
+    await app.press('put y=2 goes to S1')
+    await seesTexts('li li[aria-current=step]', ['The followers store it'])
+  })
+
   it('is walked by the arrow keys, round its ends', async () => {
     const { user } = await openApp('#/sandbox', { scenario: story, only })
     await sees('Votes')
