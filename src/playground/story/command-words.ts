@@ -84,8 +84,10 @@ function openWords(command: Command): Words {
         title: `${full} waits for a leader`,
         sentence: `A client sends ${full}. No server leads, so the client waits.`,
       }
-    case 'noMajority':
-      return waits(`${route}, which cannot exchange messages with a majority.`)
+    case 'noMajority': {
+      const need = command.mode === 'readIndex' ? ' This kind of read waits for one.' : ''
+      return waits(`${route}, which cannot exchange messages with a majority.${need}`)
+    }
     case 'noContact':
       return waits(`${route}, but cannot exchange messages with it.`)
     case 'ownTerm':

@@ -279,7 +279,7 @@ function rivalsText(rivals: readonly Candidacy[]): string {
 }
 
 /** What became of the election's terms before this one; null if there were none. */
-function failedTermsText(election: Election, term: number): string | null {
+export function failedTermsText(election: Election, term: number): string | null {
   const { candidacies, ledTerm } = election
   const firstTerm = Math.max(election.firstTerm, ledTerm + 1)
   if (firstTerm >= term) return null

@@ -161,7 +161,7 @@ describe('a read', () => {
   it('at a follower keeps the step in which it waits', async () => {
     const waits = 'crash S3; crash S4; crash S5; get A x @S2 mode=readindex; settle'
     expect((await told(`${waits}; restart S3; hb S1; settle`, options)).slice(1, 3)).toEqual([
-      'S2 forwards get x to S1, which cannot exchange messages with a majority.',
+      'S2 forwards get x to S1, which cannot exchange messages with a majority. This kind of read waits for one.',
       expect.stringMatching(/^S3 restarts/u),
     ])
   })
@@ -352,6 +352,26 @@ describe('in detail', () => {
     const story = inDetail(await storyAfter(`${lines}; crash S5`)).slice(-titles.length - 1)
     expect(story.map(({ title }) => title)).toEqual([...titles, 'S5 crashes'])
     expect(story.filter(({ kind }) => kind === 'fault')).toHaveLength(1)
+  })
+
+  const behind = `${missed}; timeout S2; settle; restart S5`
+
+  it.each([
+    ['put A x=1 @S1; deliver AE S1>S2; crash S1; settle', /S2 has x=1 on disk.*S1 crashes/u],
+    ['crash S1; timeout S2; deliver RV S2>S3; crash S3; settle', /S3 votes for S2.*S3 crashes/u],
+    ['crash S1; timeout S2; drop RV; timeout S2; drop RV; timeout S2', /Term 2 has no winner/u],
+    [
+      `${behind}; put B y=2 @S2; deliver AE S2>S5; deliver AER S5>S2; deliver AE S2>S3; deliver AE S2>S4; deliver AER; crash S4; settle`,
+      /S5 refuses.*S2 goes back.*S4 crashes/u,
+    ],
+    ['get A x @S2 mode=local', /sends get x \(local\)\. S2 replies/u],
+  ])('“%s” tells what has led to its end', async (lines, words) => {
+    expect(sentences(inDetail(await storyAfter(lines))).join(' ')).toMatch(words)
+  })
+
+  it('a write does not take the answer of the repair before it', async () => {
+    const story = await storyAfter(`${behind}; hb S2; settle; put B x=2 @S2; crash S3`)
+    expect(titlesOf(story, /x=2/u)).toEqual(['S2 appends x=2'])
   })
 
   it('a substep stays with its own step when another comes between', async () => {

@@ -74,7 +74,7 @@ export function inDetail(story: readonly StoryStep[]): readonly StoryStep[] {
   return detailed
 }
 
-/** Whether a part of the story in detail is this step, or one of its substeps. */
+/** Whether a part of the story, in either grain, is this step, or one of its substeps. */
 export function isPartOf(part: StoryStep, step: StoryStep): boolean {
   return part.key === step.key || part.key.startsWith(`${step.key}/`)
 }
@@ -113,7 +113,9 @@ function withHeals(episodes: Episodes, violations: readonly StoryStep[]): readon
   const parts = new Set(healed.flatMap(({ heal, end }) => [heal.key, end.key]))
   return [
     ...steps.filter(({ key }) => !parts.has(key)),
-    ...healed.map(({ heal, end }) => healedStep(stepOf(heal), stepOf(end), healWords(end))),
+    ...healed.map(({ heal, end }) =>
+      healedStep(stepOf(heal, episodes), stepOf(end, episodes), healWords(end)),
+    ),
     ...violations,
   ]
 }
@@ -127,24 +129,30 @@ function healedStep(heal: StoryStep, end: StoryStep, words: StepWords): StorySte
 function stepsOf(episodes: Episodes): readonly StoryStep[] {
   const handedOn = new Map<Episode, readonly Substep[]>()
   return episodes.map((episode, i) => {
-    const step = stepOf(episode)
+    const step = stepOf(episode, episodes)
     if (episode.type !== 'command') return step
     const substeps = [...(handedOn.get(episode) ?? []), ...(step.substeps ?? [])]
     const until = step.isUnderWay ? (episodes[i + 1]?.event ?? Infinity) : step.event
     const later = substeps.filter(({ event }) => event > until)
     const next = later[0] && episodes.slice(i + 1).find((each) => haveSameSubject(each, episode))
     if (next === undefined) return handedOn.has(episode) ? { ...step, substeps } : step
-    handedOn.set(next, later)
+    handedOn.set(
+      next,
+      later.filter(({ event }) => event !== next.event),
+    )
     return { ...step, substeps: substeps.filter(({ event }) => event <= until) }
   })
 }
 
-function stepOf(episode: Episode): StoryStep {
+function stepOf(episode: Episode, all: Episodes): StoryStep {
   const known = toldEpisodes.get(episode)
   if (known !== undefined) return known
   const { key, from, event } = episode
-  const [subject, substeps] = [subjectOf(episode), substepsOf(episode)]
-  const hasStandIn = substeps.some((each) => from <= each.event && each.event <= event)
+  const acts = all.map(({ act }) => act ?? 0).filter((act) => act > event)
+  const [subject, substeps] = [subjectOf(episode), substepsOf(episode, acts)]
+  // A command's sending must be told at its moment. A candidacy may be told with its requests.
+  const latest = episode.type === 'command' ? event : Infinity
+  const hasStandIn = substeps.some((each) => from <= each.event && each.event <= latest)
   const detail = { subject, substeps, isUnderWay: isUnderWay(episode) && hasStandIn }
   const step = { ...wordsOf(episode), key, from, event, ...detail }
   toldEpisodes.set(episode, step)

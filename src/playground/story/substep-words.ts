@@ -1,6 +1,6 @@
 import { capital, listed } from '../../core/explain/words'
-import { commandName, fullName } from './command-words'
-import { isUp, oldLeaderText, refusalsText } from './election-words'
+import { commandName, commandWords, fullName } from './command-words'
+import { failedTermsText, isUp, oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
@@ -54,17 +54,20 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   if (handOvers.some((each) => each.term === term && ids.join() === each.to))
     cause = `${ids[0]} is asked to take over.`
   const begins = `${ids.length > 1 ? 'Each' : 'It'} begins term ${term}, and votes for itself.`
-  add(candidates.at(-1), `${doing(ids, 'begins', 'begin')} term ${term}`, `${cause} ${begins}`)
+  const candidate = candidates.at(-1)
+  // Answers in earlier terms may have come after this moment, so they are left out.
+  const failed =
+    candidate && failedTermsText({ ...election, candidacies: [], event: candidate.event }, term)
+  const start = `${failed ?? ''} ${cause} ${begins}`.trim()
 
   const requests = sent('requestsSent').filter((each) => isEarly(each) && isUp(each.server, shown))
   const asks = doing(serversOf(requests), 'asks', 'ask')
   // If an act has interrupted the election, its earlier step has told the requests.
-  const request = requests.findLast(
-    ({ event }) => event > (candidates.at(-1)?.event ?? election.from),
-  )
+  const request = requests.findLast(({ event }) => event > (candidate?.event ?? election.from))
   // Next makes a timeout and its requests happen at once, so while they are the latest news, they are told together.
-  const isLatest = election.end === null && sent('answerSent').length === 0
-  const reason = isLatest ? `${cause} ${begins} ` : ''
+  const isLatest = candidate && request && end === null && sent('answerSent').length === 0
+  if (!isLatest) add(candidate, `${doing(ids, 'begins', 'begin')} term ${term}`, start)
+  const reason = isLatest ? `${start} ` : ''
   add(request, `${asks} for votes`, `${reason}${asks} the other servers for their votes.`)
 
   const answer = sent('answerSent').at(-1)
@@ -204,32 +207,40 @@ function followersOf({ copies, server }: Command): readonly string[] {
   return copies?.voters.filter((id) => id !== server) ?? []
 }
 
-export function addRead({ trail, command }: EpisodeOf<'command'>, add: Add): void {
-  if (command.obstacle !== null && command.result === null) return
+export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
+  const { trail, command } = episode
+  if (command.obstacle !== null && command.result === null && episode.event !== notEnded) return
+  const read = fullName(command)
+  if (command.mode === 'local' && command.result !== null && command.from === episode.event) {
+    const { title, sentence } = commandWords(episode)
+    add(episode, title, `A client sends ${read}. ${sentence}`)
+  }
   const [noted] = detailsIn(trail, 'readNoted').slice(-1)
   const answers = detailsIn(trail, 'roundAnswered').filter(
     ({ event, detail }) => detail.leader === noted?.server && event > noted.event,
   )
   const answer = `${doing(serversOf(answers), 'answers', 'answer')} that ${noted?.server} still leads.`
   add(answers.at(-1), 'The followers answer', answer)
-  for (const [type, [title, sentence]] of Object.entries(readWords)) {
-    const fact = detailsIn(trail, type as keyof typeof readWords).at(-1)
+  function addLatest(type: Detail['type'], title: string, sentence: string): void {
+    const fact = detailsIn(trail, type).at(-1)
     add(fact, `${fact?.server} ${title}`, `${fact?.server} ${sentence}`)
   }
-}
-
-/** What a server does with a read, as a title and as a sentence after its name. */
-const readWords = {
-  readForwarded: ['asks the leader', 'does not lead, so it asks the leader what is committed.'],
-  readNoted: [
+  addLatest(
+    'readForwarded',
+    'asks the leader',
+    'does not lead, so it asks the leader what is committed.',
+  )
+  addLatest(
+    'readNoted',
     'checks that it leads',
-    'notes its commit index, and asks the followers whether it still leads.',
-  ],
-  readConfirmed: [
+    `notes its commit index for ${read}, and asks the followers whether it still leads.`,
+  )
+  addLatest(
+    'readConfirmed',
     'reads its store',
-    'answers: a majority has confirmed the leader, and what was committed is applied.',
-  ],
-} as const
+    `reads its store for ${read}: a majority has confirmed the leader, and what was committed is applied.`,
+  )
+}
 
 export function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
   const { trail, index } = episode

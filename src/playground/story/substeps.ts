@@ -1,20 +1,32 @@
 import type { Fact } from './facts/fact'
 import type { Episode } from './plot/episodes'
+import { isAtLeader } from './plot/plot'
 import { failedVoteOf, termOf } from './plot/tell-elections'
 import type { Subject, Substep } from './story-step'
 import * as words from './substep-words'
 
-/** The moments that show how a step came about, and how it has gone on since. Of two at one event, the second counts. */
-export function substepsOf(episode: Episode): readonly Substep[] {
-  if (episode.type === 'election' && isUnderWay(episode)) return collect(asUnended(episode))
-  const { trail, event: moment } = episode
-  const isLater = ({ event }: Pick<Fact, 'event'>) => event > moment
-  const atMoment = { ...episode, trail: trail.filter((fact) => !isLater(fact)) }
-  const earlier = collect(isUnderWay(episode) ? asUnended(atMoment) : atMoment)
-  const later = trail.some(isLater) ? collect(asUnended(episode)).filter(isLater) : []
-  // A substep that has grown since the moment is told once.
-  const hasGrown = ({ title }: Substep) => later.some((each) => each.title === title)
-  return [...earlier.filter((each) => !hasGrown(each)), ...later]
+/**
+ * The moments that show how a step came about, and how it has gone on since. Of two at one event, the second counts.
+ * `acts` are the events of the user's later acts. A substep does not grow beyond one, or into another leader's try.
+ */
+export function substepsOf(episode: Episode, acts: readonly number[]): readonly Substep[] {
+  const until = (end: number) => ({
+    ...episode,
+    trail: episode.trail.filter(({ event }) => event <= end),
+  })
+  const substeps = isUnderWay(episode) ? [] : [...collect(until(episode.event))]
+  let start = isUnderWay(episode) ? -1 : episode.event
+  const tries = episode.trail.filter(isAtLeader).map(({ event }) => event - 1)
+  const ends = [...acts, ...tries, Infinity]
+    .filter((end) => end >= episode.event)
+    .toSorted((a, b) => a - b)
+  for (const end of ends) {
+    const isBetween = ({ event }: Pick<Fact, 'event'>) => start < event && event <= end
+    if (episode.trail.some(isBetween))
+      substeps.push(...collect(asUnended(until(end))).filter(isBetween))
+    start = end
+  }
+  return substeps
 }
 
 /** An episode with all that its trail knows, and without a moment. */

@@ -7,7 +7,7 @@ import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { shownBranch } from '../../store/debug-store'
 import { inDetail, storyOf } from '../../story/story'
-import { cutOffTwo, heal, put, randomActs, read } from '../../testing/acted-run'
+import { crashLeader, cutOffTwo, heal, put, randomActs, read } from '../../testing/acted-run'
 import { openDebugger } from '../open-debugger'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
@@ -60,6 +60,15 @@ it.each([1, 2, 3])('tells a retry after a partition as Back will, seed %i', asyn
   expect(waiting.byNext.join(' ')).toContain('sends put x=3 again')
   const healed = await play(heal, 12)
   expect(healed.byNext).toEqual(healed.byBack)
+})
+
+it.each([1, 2, 3])('tells a write whose leader crashes as Back will, seed %i', async (seed) => {
+  const play = await pausedSandbox(seed)
+  await play(put('1'), 10)
+  await play(put('2'), 1)
+  const { byNext, byBack } = await play(crashLeader, 20)
+  expect(byNext).toEqual(byBack)
+  expect(byNext.filter((each) => each.includes('from an earlier term'))).toHaveLength(1)
 })
 
 // Back may tell less, because elections that fail alike become one step.

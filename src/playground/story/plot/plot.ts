@@ -35,6 +35,8 @@ function withFact(plot: Plot, fact: Fact): Plot {
   const episodes = tell(plot.episodes, fact)
   const told = episodes === plot.episodes ? plot : withLooseTaken(plot, episodes, fact)
   if (fact.type === 'detail' && isOfLog(fact.subject)) {
+    // `tell` has given a follower's answer to its repair.
+    if (fact.detail.type === 'matchSent') return told
     const recent = plot.loose.filter(({ event }) => event > (episodes.at(-1)?.event ?? 0))
     return isNew(fact, recent) ? { ...told, loose: [...told.loose, fact].slice(-maxTrail) } : told
   }
@@ -48,8 +50,11 @@ function withLooseTaken(before: Plot, episodes: Episodes, fact: Fact): Plot {
   const last = episodes.at(-1)
   if (last?.event !== fact.event || before.loose.length === 0) return { ...before, episodes }
   if (fact.isAct) {
-    const loose = before.loose.filter(({ event }) => event > (before.episodes.at(-1)?.event ?? 0))
-    return { ...before, episodes: withTrail(episodes, last, loose), loose }
+    const since = (start: number) => before.loose.filter(({ event }) => event >= start)
+    const latest = since((before.episodes.at(-1)?.event ?? 0) + 1)
+    // Details that have led to no step between two acts are forgotten, so that no later repair tells them.
+    const loose = since(Math.max(0, ...before.episodes.map(({ act }) => act ?? 0)))
+    return { ...before, episodes: withTrail(episodes, last, latest), loose }
   }
   const own = before.loose.filter((each) => haveSameSubject(each, last))
   const loose = before.loose.filter((each) => !own.includes(each))
@@ -71,7 +76,7 @@ function isNew(fact: Fact, trail: readonly Fact[]): boolean {
 }
 
 /** Whether a leader has taken a command, so that its copies or confirmations begin anew. */
-function isAtLeader(fact: Fact): boolean {
+export function isAtLeader(fact: Fact): boolean {
   return fact.type === 'command' && (fact.stage === 'appended' || fact.stage === 'noted')
 }
 

@@ -35,9 +35,10 @@ function effectOf(episodes: Episodes, own: readonly Told[], fact: FactOf<'comman
       return isOpen ? 'grows' : 'begins'
     case 'learned':
       // A commit without a majority is shown when it happens, together with what it breaks.
-      return isAtCommit && command.tooFew === null ? 'grows' : 'none'
+      // So is that of an inherited entry, whose reason no substep tells.
+      return isAtCommit && command.tooFew === null && command.inherited === null ? 'grows' : 'none'
     case 'repeated':
-      return isAtCommit && told.command.isResent ? 'grows' : 'begins'
+      return isAtCommit && told.command.isResent && !isAppendedAgain(told) ? 'grows' : 'begins'
     case 'ended':
       return effectOfEnd(fact, told, isOpen, isLast)
     default: {
@@ -51,6 +52,11 @@ function effectOf(episodes: Episodes, own: readonly Told[], fact: FactOf<'comman
       return command.obstacle === null || isKnown ? 'none' : 'begins'
     }
   }
+}
+
+/** Whether a retry has reached the leader after the commit. */
+function isAppendedAgain({ trail }: Told): boolean {
+  return trail.some((fact) => fact.type === 'detail' && fact.detail.type === 'appendedAgain')
 }
 
 function effectOfEnd(

@@ -34,8 +34,9 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
 }
 
 /**
- * The commands that get a card, in their order, so that no two cards swap places. A server has the command that it answered last, and two of its
- * open ones, or only the oldest if it has more. At most two answered commands have a card.
+ * The commands that get a card, in their order, so that no two cards swap places.
+ * A server has the command that it answered last, and two of its open ones, or only the oldest if it has more.
+ * At most two answered commands have a card.
  */
 function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
   const isOpen = ({ result }: CommandState) => result === null || result.type === 'unknown'

@@ -28,9 +28,8 @@ async function openInDetail(scenario: string) {
   const app = await openApp('#/sandbox', { scenario, only })
   await one('button[data-server]')
   app.viewStore.setState({ grain: 'substep' })
-  async function goTo(title: string): Promise<void> {
-    const state = app.cluster.state()
-    const steps = [...shownStoryOf(state, true).steps, ...shownStoryOf(state).steps]
+  async function goTo(title: string, { isDetailed = true } = {}): Promise<void> {
+    const { steps } = shownStoryOf(app.cluster.state(), isDetailed)
     expect(steps.map((step) => step.title)).toContain(title)
     await app.cluster.goTo(steps.find((step) => step.title === title)?.event ?? 0)
   }
@@ -177,7 +176,7 @@ deliver AE S1>S5 nth=1
 drop AE S1>S5
 drop AE S1>S4
 settle`)
-    await goTo('get y goes to S1')
+    await goTo('get y goes to S1', { isDetailed: false })
     await seesTexts('[data-label]', ['1 of 5 confirm that S1 leads'])
     await goTo('get x returns nothing')
     await seesTexts('[data-label]', ['3 of 5 confirm that S1 leads'])
