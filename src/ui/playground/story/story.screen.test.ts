@@ -59,7 +59,7 @@ describe('the story', () => {
   })
 
   it('goes in detail to the last substep of an interrupted write', async () => {
-    const scenario = `${story}\nput c1.a y=2 @S1\ndeliver AE S1>S2\ncrash S1`
+    const scenario = `${story}\nput c1.b y=2 @S1\ndeliver AE S1>S2\ncrash S1`
     const app = await openApp('#/sandbox', { scenario, only })
     app.viewStore.setState({ grain: 'substep' })
     await drawn()
