@@ -83,7 +83,7 @@ export function isPartOf(part: StoryStep, step: StoryStep): boolean {
 function partsOf(step: StoryStep): readonly StoryStep[] {
   const { key, substeps = [], isMistake = false, changesFrom } = step
   if (substeps.length === 0) return [{ ...step, key: `${key}/${step.event}` }]
-  const from = Math.min(step.from, ...substeps.map(({ event }) => event))
+  const from = Math.min(step.from, ...substeps.map(({ event, subject }) => subject?.from ?? event))
   return (step.isUnderWay ? substeps : [step, ...substeps]).map(
     ({ kind = step.kind, subject, event, title, sentence }) => {
       const marks = event === step.event && { isMistake, changesFrom }
