@@ -364,9 +364,24 @@ describe('in detail', () => {
       `${behind}; put B y=2 @S2; deliver AE S2>S5; deliver AER S5>S2; deliver AE S2>S3; deliver AE S2>S4; deliver AER; crash S4; settle`,
       /S5 refuses.*S2 goes back.*S4 crashes/u,
     ],
+    ['put A x=1 @S1; deliver AE; drop AER; hb S1; settle', /are dropped.*have x=1 on disk/u],
+    ['crash S1; timeout S2; deliver RV S2>S3; timeout S5; crash S4; settle', /S2 and S5 time out/u],
+    [
+      'crash S1; timeout S2; deliver RV S2>S3; deliver RV S2>S4; timeout S5; drop RV; timeout S5; deliver RVR; settle',
+      /leads term 2.*for S5/u,
+    ],
     ['get A x @S2 mode=local', /sends get x \(local\)\. S2 replies/u],
   ])('“%s” tells what has led to its end', async (lines, words) => {
     expect(sentences(inDetail(await storyAfter(lines))).join(' ')).toMatch(words)
+  })
+
+  it('a write tells its commit although an inherited entry has the same one', async () => {
+    const inherited = 'put A x=1 @S1; deliver AE; crash S1; timeout S2; settle'
+    const story = await storyAfter(
+      `${inherited}; put B y=2 @S2; settle; hb S2; settle`,
+      'noop=false',
+    )
+    expect(inDetail(story).at(-1)?.sentence).toMatch(/y=2.*so it is committed/u)
   })
 
   it('a write does not take the answer of the repair before it', async () => {

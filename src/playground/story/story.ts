@@ -59,11 +59,9 @@ export function inDetail(story: readonly StoryStep[]): readonly StoryStep[] {
   if (known !== undefined) return known
   const parts = story.flatMap(partsOf)
   const moments = new Set(story.map(({ key, event }) => `${key}/${event}`))
-  // Only one is told at an event: a step's own moment, or else one whose subject the picture can show.
-  function rankOf({ key, subject }: StoryStep): number {
-    if (moments.has(key)) return 2
-    return subject === undefined ? 0 : 1
-  }
+  // Only one is told at an event: a step's own moment, or else the one with the newest subject.
+  const rankOf = ({ key, subject }: StoryStep) =>
+    moments.has(key) ? Number.MAX_SAFE_INTEGER : (subject?.from ?? 0)
   const byEvent = new Map(
     parts.toSorted((a, b) => rankOf(a) - rankOf(b)).map((part) => [part.event, part]),
   )
@@ -131,11 +129,17 @@ function stepsOf(episodes: Episodes): readonly StoryStep[] {
   return episodes.map((episode, i) => {
     const step = stepOf(episode, episodes)
     if (episode.type !== 'command') return step
-    const substeps = [...(handedOn.get(episode) ?? []), ...(step.substeps ?? [])]
+    // If another step has the moment of the commit, only the step's own sentence can tell of it.
+    const { committedAt } = episode.command
+    const isCommitHidden =
+      committedAt !== step.event && episodes.some(({ event }) => event === committedAt)
+    const own = step.substeps?.filter(({ event }) => !isCommitHidden || event !== step.event) ?? []
+    const substeps = [...(handedOn.get(episode) ?? []), ...own]
     const until = step.isUnderWay ? (episodes[i + 1]?.event ?? Infinity) : step.event
     const later = substeps.filter(({ event }) => event > until)
     const next = later[0] && episodes.slice(i + 1).find((each) => haveSameSubject(each, episode))
-    if (next === undefined) return handedOn.has(episode) ? { ...step, substeps } : step
+    if (next === undefined)
+      return handedOn.has(episode) || isCommitHidden ? { ...step, substeps } : step
     handedOn.set(
       next,
       later.filter(({ event }) => event !== next.event),
@@ -150,9 +154,9 @@ function stepOf(episode: Episode, all: Episodes): StoryStep {
   const { key, from, event } = episode
   const acts = all.map(({ act }) => act ?? 0).filter((act) => act > event)
   const [subject, substeps] = [subjectOf(episode), substepsOf(episode, acts)]
-  // A command's sending must be told at its moment. A candidacy may be told with its requests.
-  const latest = episode.type === 'command' ? event : Infinity
-  const hasStandIn = substeps.some((each) => from <= each.event && each.event <= latest)
+  // A command's sending must be told by its moment. A candidacy may be told with its requests, before the next act.
+  const [first, last] = episode.type === 'command' ? [from, event] : [event, Math.min(...acts)]
+  const hasStandIn = substeps.some((each) => first <= each.event && each.event <= last)
   const detail = { subject, substeps, isUnderWay: isUnderWay(episode) && hasStandIn }
   const step = { ...wordsOf(episode), key, from, event, ...detail }
   toldEpisodes.set(episode, step)

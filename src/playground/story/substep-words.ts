@@ -209,22 +209,27 @@ function followersOf({ copies, server }: Command): readonly string[] {
 
 export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
   const { trail, command } = episode
-  if (command.obstacle !== null && command.result === null && episode.event !== notEnded) return
   const read = fullName(command)
   if (command.mode === 'local' && command.result !== null && command.from === episode.event) {
     const { title, sentence } = commandWords(episode)
     add(episode, title, `A client sends ${read}. ${sentence}`)
   }
+  function addLatest(type: Detail['type'], title: string, sentence: string): void {
+    const fact = detailsIn(trail, type).at(-1)
+    add(fact, `${fact?.server} ${title}`, `${fact?.server} ${sentence}`)
+  }
+  addLatest(
+    'readConfirmed',
+    'reads its store',
+    `reads its store for ${read}: a majority has confirmed the leader, and what was committed is applied.`,
+  )
+  if (command.obstacle !== null && command.result === null) return
   const [noted] = detailsIn(trail, 'readNoted').slice(-1)
   const answers = detailsIn(trail, 'roundAnswered').filter(
     ({ event, detail }) => detail.leader === noted?.server && event > noted.event,
   )
   const answer = `${doing(serversOf(answers), 'answers', 'answer')} that ${noted?.server} still leads.`
   add(answers.at(-1), 'The followers answer', answer)
-  function addLatest(type: Detail['type'], title: string, sentence: string): void {
-    const fact = detailsIn(trail, type).at(-1)
-    add(fact, `${fact?.server} ${title}`, `${fact?.server} ${sentence}`)
-  }
   addLatest(
     'readForwarded',
     'asks the leader',
@@ -234,11 +239,6 @@ export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
     'readNoted',
     'checks that it leads',
     `notes its commit index for ${read}, and asks the followers whether it still leads.`,
-  )
-  addLatest(
-    'readConfirmed',
-    'reads its store',
-    `reads its store for ${read}: a majority has confirmed the leader, and what was committed is applied.`,
   )
 }
 

@@ -72,7 +72,7 @@ it.each([1, 2, 3])('tells a write whose leader crashes as Back will, seed %i', a
 })
 
 // Back may tell less, because elections that fail alike become one step.
-it.each([1, 2, 3, 4, 5, 6])('skips no substep among random acts, seed %i', async (seed) => {
+it.each([1, 2, 3, 4, 5, 6, 10, 14])('skips no substep among random acts, seed %i', async (seed) => {
   const play = await pausedSandbox(seed)
   for (const [i, act] of randomActs(seed).entries()) {
     const { byNext, byBack } = await play(act, i % 2 === 0 ? (seed + i) % 4 : 9)

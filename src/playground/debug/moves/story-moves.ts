@@ -54,8 +54,8 @@ export async function nextStep(
 
 /**
  * Whether the first substep after an event may still grow: more voters may answer, or the next heartbeat may bring the
- * commit to the followers. That of a command is complete once the command has a later one, and the servers stop there,
- * so that the client gets no reply which a request would undo.
+ * commit to the followers. That of a command is complete once the command has a later one. The servers stop there,
+ * because a script might otherwise get a reply whose events the next request drops.
  */
 function mayStillGrow(context: DebuggerContext, after: number): boolean {
   const [next, ...later] = shownStory(context, true).filter(({ event }) => event > after)

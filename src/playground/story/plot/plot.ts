@@ -10,7 +10,7 @@ import { tell } from './tell'
 export interface Plot {
   readonly known: Known
   readonly episodes: Episodes
-  /** The latest details of repairs. A repair has an episode only once the follower's log has changed. */
+  /** The latest facts whose episode may still come: a repair before the follower's log changes, or a vote after a win. */
   readonly loose: readonly Fact[]
   /** The facts of the event that has made this plot. */
   readonly facts: readonly Fact[]
@@ -34,18 +34,19 @@ export function extendPlot(plot: Plot, world: World, look: (observer: Observer) 
 function withFact(plot: Plot, fact: Fact): Plot {
   const episodes = tell(plot.episodes, fact)
   const told = episodes === plot.episodes ? plot : withLooseTaken(plot, episodes, fact)
-  if (fact.type === 'detail' && isOfLog(fact.subject)) {
-    // `tell` has given a follower's answer to its repair.
-    if (fact.detail.type === 'matchSent') return told
-    const recent = plot.loose.filter(({ event }) => event > (episodes.at(-1)?.event ?? 0))
-    return isNew(fact, recent) ? { ...told, loose: [...told.loose, fact].slice(-maxTrail) } : told
-  }
+  // `tell` has given a follower's answer to its repair.
+  if (fact.type === 'detail' && fact.detail.type === 'matchSent') return told
   const owner = told.episodes.findLast((each) => haveSameSubject(each, fact))
-  if (owner === undefined || (told === plot && !isNew(fact, owner.trail))) return told
-  return { ...told, episodes: withTrail(told.episodes, owner, [fact]) }
+  const isLateVote = owner?.type === 'election' && owner.end?.type === 'won'
+  const isLoose = isLateVote || (fact.type === 'detail' && isOfLog(fact.subject))
+  const known = isLoose ? told.loose : (owner?.trail ?? [])
+  const recent = known.filter(({ event }) => event > (episodes.at(-1)?.event ?? 0))
+  if (told === plot && !isNew(fact, recent)) return plot
+  if (isLoose) return { ...told, loose: [...told.loose, fact].slice(-maxTrail) }
+  return owner ? { ...told, episodes: withTrail(told.episodes, owner, [fact]) } : told
 }
 
-/** A repair takes its loose details. An act gets a copy of the latest ones, since their repair may now never end. */
+/** An episode takes its loose facts. An act gets a copy of the latest ones, since their repair may now never end. */
 function withLooseTaken(before: Plot, episodes: Episodes, fact: Fact): Plot {
   const last = episodes.at(-1)
   if (last?.event !== fact.event || before.loose.length === 0) return { ...before, episodes }

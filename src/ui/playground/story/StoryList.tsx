@@ -99,7 +99,7 @@ function Steps({ end }: { readonly end: ReactNode }) {
 }
 
 function momentInDetail({ event, isUnderWay, substeps = [] }: StoryStep): number {
-  return isUnderWay ? Math.max(...substeps.map((each) => each.event)) : event
+  return isUnderWay && substeps.length > 0 ? Math.max(...substeps.map((each) => each.event)) : event
 }
 
 /** In the run of a test: the lines of the test that began between two steps. */
