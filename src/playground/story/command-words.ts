@@ -60,7 +60,8 @@ function openWords(command: Command): Words {
   const waits = (sentence: string) => ({ title: `${goes}, and waits`, sentence })
   if (copies?.inDoubt.length === 0) {
     // A log in memory is ahead of its disk, so the entry is not called stored.
-    const logs = `${name} is in the logs of ${reachText(copies)}`
+    const entry = command.isMoved ? `The retry’s entry for ${name}` : name
+    const logs = `${entry} is in the logs of ${reachText(copies)}`
     const why = copies.isQuorum
       ? `, but too few replies reach ${to}, so the client waits.`
       : `. That is ${isCommitWeak ? 'too few' : noMajority(copies)}, so the client waits.`

@@ -17,9 +17,14 @@ import type { StoryStep } from './story-step'
 
 const sentences = (story: readonly StoryStep[]) => story.map(({ sentence }) => sentence)
 
-/** The story of five servers after S1's election. */
-async function storyAfter(lines: string, options = 'noop=true'): Promise<readonly StoryStep[]> {
-  const text = `cluster S1 S2 S3 S4 S5; opt ${options}; ready; timeout S1; settle; ${lines}`
+/** The story after S1's election. */
+async function storyAfter(
+  lines: string,
+  options = 'noop=true',
+  size = 5,
+): Promise<readonly StoryStep[]> {
+  const servers = Array.from({ length: size }, (_, i) => `S${i + 1}`).join(' ')
+  const text = `cluster ${servers}; opt ${options}; ready; timeout S1; settle; ${lines}`
   const parsed = parseScenario(text.replaceAll('; ', '\n'))
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
   const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
@@ -119,7 +124,7 @@ describe('a retry', () => {
     const { story } = await runOf([put('1'), cutReplies, put('2')])
     expect(sentences(inDetail(story)).slice(-3)).toEqual([
       expect.stringMatching(/^The client has no result, so it sends put x=2 again/u),
-      expect.stringMatching(/^S\d appends x=2 again\./u),
+      expect.stringMatching(/^S\d gets x=2 once more, and appends it again\./u),
       expect.stringMatching(/^The reply was lost, .* does not execute it again\.$/u),
     ])
   })
@@ -374,6 +379,29 @@ describe('in detail', () => {
   ])('“%s” tells what has led to its end', async (lines, words) => {
     expect(sentences(inDetail(await storyAfter(lines))).join(' ')).toMatch(words)
   })
+
+  it.each([
+    [
+      5,
+      'crash S1; timeout S2; deliver RV S2>S3; deliver RV S2>S4; restart S1; timeout S5; deliver RV S2>S5',
+      'Not every server gives its vote: S5 had voted for itself.',
+    ],
+    [
+      5,
+      'get A x @S1 mode=readindex; deliver AE S1>S2; crash S2; deliver AE S1>S3',
+      'S3 answers that S1 still leads.',
+    ],
+    [
+      7,
+      'put A x=1 @S1; deliver AE S1>S2; timeout S3; drop RV S3>S1; drop RV S3>S5; deliver RV; deliver RVR; deliver AE S3>S2; deliver AE S1>S5',
+      'S5 has x=1 on disk, and tells S1 so.',
+    ],
+  ])(
+    'a late answer says nothing false of earlier ones: %i servers, %s',
+    async (size, lines, last) => {
+      expect(inDetail(await storyAfter(lines, 'noop=true', size)).at(-1)?.sentence).toBe(last)
+    },
+  )
 
   it('a write tells its commit although an inherited entry has the same one', async () => {
     const inherited = 'put A x=1 @S1; deliver AE; crash S1; timeout S2; settle'

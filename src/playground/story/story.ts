@@ -152,10 +152,13 @@ function stepOf(episode: Episode, all: Episodes): StoryStep {
   const known = toldEpisodes.get(episode)
   if (known !== undefined) return known
   const { key, from, event } = episode
-  const acts = all.map(({ act }) => act ?? 0).filter((act) => act > event)
-  const [subject, substeps] = [subjectOf(episode), substepsOf(episode, acts)]
+  const breaks = all
+    .map((each) => (each.type === 'replacement' ? each.from : (each.act ?? 0)))
+    .filter((each) => each > event)
+  const nextBreak = Math.min(Infinity, ...breaks)
+  const [subject, substeps] = [subjectOf(episode), substepsOf(episode, breaks)]
   // A command's sending must be told by its moment. A candidacy may be told with its requests, before the next act.
-  const [first, last] = episode.type === 'command' ? [from, event] : [event, Math.min(...acts)]
+  const [first, last] = episode.type === 'command' ? [from, event] : [event, nextBreak]
   const hasStandIn = substeps.some((each) => first <= each.event && each.event <= last)
   const detail = { subject, substeps, isUnderWay: isUnderWay(episode) && hasStandIn }
   const step = { ...wordsOf(episode), key, from, event, ...detail }

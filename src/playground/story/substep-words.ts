@@ -74,7 +74,11 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const ballots = news
     .filter((each) => each.type === 'ballot')
     .filter((each) => each.term === term && !each.isPreVote && each.event <= (answer?.event ?? 0))
-  const answers = answersText(ballots, serversOf(ballots).length)
+  // An election that goes on after an act lacks the earlier answers.
+  const answers = answersText(
+    ballots,
+    ballots.every(({ server }) => ids.includes(server)),
+  )
   const hasLeaderVoted = ballots.some(
     ({ voter, ballot }) => voter === deposed?.server && ballot.type === 'granted',
   )
@@ -83,21 +87,26 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
     ? ` ${deposed.server} steps down, because the candidate’s term is newer.`
     : ''
   if (answers !== '') add(answer, 'The voters answer', `${answers}${stepDown}`)
+  addWin(election, add)
+}
 
+function addWin(election: EpisodeOf<'election'>, add: Add): void {
+  const { end } = election
   if (end?.type !== 'won' || !end.isMajority || end.voters === 1) return
   const tally = `${end.server} has ${end.votes} of ${end.voters} votes.`
   add(
     election,
     `${end.server} has a majority`,
-    `${tally} That is a majority, so it leads term ${term}.${oldLeaderText(election, end)}`,
+    `${tally} That is a majority, so it leads term ${end.term}.${oldLeaderText(election, end)}`,
   )
 }
 
 /** What the voters of a term have decided. Rivals refuse each other, which is no news. */
 function answersText(
   ballots: readonly { readonly server: string; readonly voter: string; readonly ballot: Ballot }[],
-  candidates: number,
+  isComplete: boolean,
 ): string {
+  const { length: candidates } = serversOf(ballots)
   const granted = ballots.filter(({ ballot }) => ballot.type === 'granted')
   const yes = serversOf(granted).map((candidate) => {
     const voters = granted.filter(({ server }) => server === candidate).map(({ voter }) => voter)
@@ -110,7 +119,7 @@ function answersText(
     .map(({ voter, ballot }): [string, Ballot] => [voter, ballot])
   if (candidates > 1 || refused.length === 0) return yes.join(' ')
   const no =
-    yes.length === 0
+    yes.length === 0 && isComplete
       ? 'No other server has given its vote so far'
       : 'Not every server gives its vote'
   return [...yes, `${no}: ${refusalsText(refused)}.`].join(' ')
@@ -144,7 +153,7 @@ export function addRequest({ trail, command }: EpisodeOf<'command'>, add: Add): 
   add(
     again,
     `${again?.server} appends it again`,
-    `${again?.server} appends ${name} again. ${session}`,
+    `${again?.server} gets ${name} once more, and appends it again. ${session}`,
   )
 }
 
@@ -162,10 +171,9 @@ export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const isAlone = command.copies?.configuration.voters.length === 1
   const copy = isAlone ? '' : ', and begins to copy it to the followers'
   const isRetry = episode.stage === 'sent' && appended?.command.isResent === true
+  const isAnnounced = detailsIn(trail, 'resent')[0]?.server === server
   const cause =
-    isRetry && detailsIn(trail, 'resent').length === 0
-      ? 'The client has sent the same command again. '
-      : ''
+    appended?.command.isResent && !isAnnounced ? 'The client has sent the same command again. ' : ''
   add(appended, appends, `${cause}${appends} to its own log${copy}.${loss}`)
   if (isRetry && repeat === 'only') {
     const knows = `${server} knows ${name} from the client’s session`

@@ -7,26 +7,31 @@ import * as words from './substep-words'
 
 /**
  * The moments that show how a step came about, and how it has gone on since. Of two at one event, the second counts.
- * `acts` are the events of the user's later acts. A substep does not grow beyond one, or into another leader's try.
+ * A substep does not grow beyond one of the later `breaks`, or into another leader's try.
  */
-export function substepsOf(episode: Episode, acts: readonly number[]): readonly Substep[] {
-  const until = (end: number) => ({
-    ...episode,
-    trail: episode.trail.filter(({ event }) => event <= end),
-  })
-  const substeps = isUnderWay(episode) ? [] : [...collect(until(episode.event))]
-  let start = isUnderWay(episode) ? -1 : episode.event
-  const tries = episode.trail.filter(isAtLeader).map(({ event }) => event - 1)
-  const ends = [...acts, ...tries, Infinity]
-    .filter((end) => end >= episode.event)
-    .toSorted((a, b) => a - b)
-  for (const end of ends) {
+export function substepsOf(episode: Episode, breaks: readonly number[]): readonly Substep[] {
+  const { trail, event: moment } = episode
+  const atMoment = { ...episode, trail: trail.filter(({ event }) => event <= moment) }
+  const substeps = isUnderWay(episode) ? [] : [...collect(atMoment)]
+  let start = isUnderWay(episode) ? -1 : moment
+  const tries = trail.filter(isAtLeader).map(({ event }) => event - 1)
+  const ends = [...breaks, ...tries, Infinity].filter((end) => end >= moment)
+  for (const end of ends.toSorted((a, b) => a - b)) {
     const isBetween = ({ event }: Pick<Fact, 'event'>) => start < event && event <= end
-    if (episode.trail.some(isBetween))
-      substeps.push(...collect(asUnended(until(end))).filter(isBetween))
+    // A follower that has answered earlier may have crashed since, or have replaced the entry.
+    const part = trail.filter((fact) =>
+      isFromFollower(fact) ? isBetween(fact) : fact.event <= end,
+    )
+    if (part.some(isBetween))
+      substeps.push(...collect(asUnended({ ...episode, trail: part })).filter(isBetween))
     start = end
   }
   return substeps
+}
+
+function isFromFollower(fact: Fact): boolean {
+  const types = ['copyStored', 'roundAnswered', 'changeCopied']
+  return fact.type === 'detail' && types.includes(fact.detail.type)
 }
 
 /** An episode with all that its trail knows, and without a moment. */

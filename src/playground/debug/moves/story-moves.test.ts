@@ -243,6 +243,28 @@ describe('after the last step', () => {
     expect(shown()).toBe(inDetail(story()).at(-1)?.event)
   })
 
+  it('goes back to the last step, after Next has found no other', async () => {
+    await debug.move('nextStep')
+    await debug.move('previousStep')
+    expect(shown()).toBe(story().at(-1)?.event)
+  })
+
+  it('stops where a write waits, and tells its retry from its old entry', async () => {
+    const put = { type: 'put', key: 'y', server: null, mode: null, as: null } as const
+    void debug.request({ ...put, value: '1' })
+    await steps(200)
+    await debug.request({ type: 'partition', groups: [[s1], [s2, serverId('S3')]] })
+    debug.request({ ...put, value: '2' }).catch(() => {})
+    await expect.poll(() => story().at(-1)?.title).toContain('y=2')
+    const told = []
+    while (told.length < 8) {
+      await debug.move('nextStep')
+      told.push(story().at(-1)?.sentence)
+    }
+    expect(told[0]).toContain('That is no majority')
+    expect(told).toContainEqual(expect.stringContaining('The retry’s entry for y=2'))
+  })
+
   it('stays there in a branch whose servers don’t run', async () => {
     const { live } = debug.state()
     const last = story().at(-1)?.event ?? 0

@@ -1,6 +1,7 @@
 import { obeysAll } from '../../../core/raft/index'
 import { nextEvent } from '../../../core/world/next-events'
 import type { World } from '../../../core/world/world'
+import { queueOf } from '../../../runtime/cluster/paused'
 import { afterMs, frameMs } from '../../../runtime/cluster/task-queue'
 import { isAtPause } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
@@ -121,12 +122,9 @@ export async function previousStep(
   const first = Math.max(earliest + 1, count - recentEvents)
   const recent = await context.tree.events(state.shown, first, count)
   const isBetween = eventBetweenSteps(state, story[current], recent) !== null
-  // Next has run past the last substep, and has found no other.
-  const isPastLast =
-    isDetailed &&
-    state.moment === null &&
-    state.ranOn?.event === count &&
-    story[current]?.event !== count
+  // Next has run past the last step, and has found no other.
+  const isQuiet = state.moment === null && state.ranOn?.event === count && !state.ranOn.hasStep
+  const isPastLast = isQuiet && story[current]?.event !== count
   await travel.goTo(story[isBetween || isPastLast ? current : current - 1]?.event ?? earliest)
 }
 
@@ -186,7 +184,10 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
   const hasStep = () => {
     if (isDetailed && mayStillGrow(context, start.count)) return false
     const last = shownStory(context, isDetailed).at(-1)
-    return last?.key !== told?.key || last?.title !== told?.title
+    if (last?.key !== told?.key || last?.title !== told?.title) return true
+    // A write that has to wait keeps its title. It is told again once its copies have arrived.
+    const isAppended = told?.subject === undefined && last?.subject?.type === 'entry'
+    return isAppended && last.isUnderWay === false && !hasEntriesInFlight(present())
   }
   const isWithinLimits = () => {
     const world = present()
@@ -202,11 +203,15 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
     )
     const { moment, stop } = context.state()
     if (moment?.event !== view || stop !== null || live !== context.live()) return
-    // A step may have grown on the way and kept its title, as a write does that has to wait.
+    // A step may have grown on the way and kept its title.
     const hasNews = hasStep() || shownStory(context, isDetailed).at(-1)?.sentence !== told?.sentence
     if (hasStep() || !isWithinLimits())
       context.change({ ranOn: { event: present().count, hasStep: hasNews } })
   })
+}
+
+function hasEntriesInFlight(world: World): boolean {
+  return queueOf(world).some(({ message }) => 'entries' in message && message.entries.length > 0)
 }
 
 /** In microseconds. */

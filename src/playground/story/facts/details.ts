@@ -155,9 +155,10 @@ function afterAnswer(
   const { from, to, term, matchIndex, round } = answer
   for (const { id, entry, mode, committedAt, obstacle, result } of observer.known.commands) {
     if (committedAt !== null || obstacle !== null || result !== null) continue
-    if (entry?.term === term && entry.index <= matchIndex)
-      noteDetail(observer, id, from, { type: 'copyStored' })
     const role = observer.world.servers[to]?.server?.raft.role
+    const confirmed = role?.type === 'leader' ? (role.progress[from]?.matchIndex ?? 0) : 0
+    if (entry?.term === term && confirmed < entry.index && entry.index <= matchIndex)
+      noteDetail(observer, id, from, { type: 'copyStored' })
     const isAwaited = role?.type === 'leader' && role.reads.some((read) => read.round === round)
     if (isAwaited && (mode === 'readIndex' || mode === 'lease'))
       noteDetail(observer, id, from, { type: 'roundAnswered', leader: to })

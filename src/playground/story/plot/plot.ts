@@ -30,7 +30,7 @@ export function extendPlot(plot: Plot, world: World, look: (observer: Observer) 
   return next === plot ? plot : { ...next, facts }
 }
 
-/** A fact joins the trail of the latest episode about its subject. */
+/** A fact joins the trail of the latest episode about its subject, or waits among the loose ones. */
 function withFact(plot: Plot, fact: Fact): Plot {
   const episodes = tell(plot.episodes, fact)
   const told = episodes === plot.episodes ? plot : withLooseTaken(plot, episodes, fact)
@@ -39,8 +39,8 @@ function withFact(plot: Plot, fact: Fact): Plot {
   const owner = told.episodes.findLast((each) => haveSameSubject(each, fact))
   const isLateVote = owner?.type === 'election' && owner.end?.type === 'won'
   const isLoose = isLateVote || (fact.type === 'detail' && isOfLog(fact.subject))
-  const known = isLoose ? told.loose : (owner?.trail ?? [])
-  const recent = known.filter(({ event }) => event > (episodes.at(-1)?.event ?? 0))
+  const kept = isLoose ? told.loose : (owner?.trail ?? [])
+  const recent = kept.filter(({ event }) => event > (episodes.at(-1)?.event ?? 0))
   if (told === plot && !isNew(fact, recent)) return plot
   if (isLoose) return { ...told, loose: [...told.loose, fact].slice(-maxTrail) }
   return owner ? { ...told, episodes: withTrail(told.episodes, owner, [fact]) } : told
@@ -67,7 +67,7 @@ function withTrail(episodes: Episodes, owner: Episode, facts: readonly Fact[]): 
   return episodes.with(episodes.lastIndexOf(owner), { ...owner, trail })
 }
 
-/** Whether a fact that changes no step may make a substep. A detail that is repeated, as in a retry, is kept once. */
+/** Whether a fact that changes no step may make a substep. A detail that is repeated, as in a retry, is not new. */
 function isNew(fact: Fact, trail: readonly Fact[]): boolean {
   if (fact.type !== 'detail') return isAtLeader(fact)
   const content = contentOf(fact)

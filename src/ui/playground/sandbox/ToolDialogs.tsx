@@ -155,7 +155,7 @@ function MembersSection() {
         <ClusterButton action={clusterActions.addLearner} perform={perform} />
         <ClusterButton action={pageActions.voters} perform={perform} />
       </div>
-      <p className={controls.say}>Select a server to promote, demote or remove it.</p>
+      <p className={controls.say}>To promote, demote or remove a server, select it in the ring.</p>
       <Problem text={problem} />
     </div>
   )
