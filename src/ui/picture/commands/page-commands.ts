@@ -34,7 +34,7 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
 }
 
 /**
- * The commands that get a card, in their order, so that no two cards swap places.
+ * The commands that get a card, in the order of their sending, which an answer does not change.
  * A server has the command that it answered last, and two of its open ones, or only the oldest if it has more.
  * At most two answered commands have a card.
  */

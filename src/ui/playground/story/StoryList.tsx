@@ -57,9 +57,12 @@ function Steps({ end }: { readonly end: ReactNode }) {
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
   const earliest = useFrameStore(useStores().debugStore, (state) => shownBranch(state).earliest)
   const { paneProps } = useFollow(isLive, isLive ? steps : told?.key)
-  function placeOf({ event }: StoryStep, i: number): RowProps['place'] {
+  function placeOf(step: StoryStep, i: number): RowProps['place'] {
     if (i === current) return 'current'
-    return i < current || event < (told?.event ?? 0) ? 'earlier' : 'later'
+    const parts = isDetailed ? [step, ...(step.substeps ?? [])] : []
+    return i < current || parts.some(({ event }) => event < (told?.event ?? 0))
+      ? 'earlier'
+      : 'later'
   }
   return (
     <div className={styles.pane} {...paneProps}>
