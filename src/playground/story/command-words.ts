@@ -169,7 +169,7 @@ function commitText(command: Command, copies: Copies): string {
   if (inherited === 'byCounting')
     return `${logs}. ${server} commits it, although it is from an earlier term. The rule against that is off.`
   if (inherited === 'withLater')
-    return `${logs}. It is from an earlier term, so ${server} commits it only together with a newer entry.`
+    return `${logs}. It is from an earlier term, so ${server} commits it only now, together with a newer entry.`
   if (!copies.isWritten) return `${logs}. A majority has it on disk, so it is committed.`
   const stores = `${server} stores ${name} on ${reachText(copies)}`
   const isMore = copies.voters.length > Math.floor(copies.configuration.voters.length / 2) + 1

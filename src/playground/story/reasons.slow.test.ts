@@ -392,6 +392,11 @@ describe('in detail', () => {
       'S3 answers that S1 still leads.',
     ],
     [
+      5,
+      'get A x @S1 mode=readindex; deliver AE S1>S2; timeout S2; deliver RV S2>S4; deliver RV S2>S5; deliver RVR; deliver AE S1>S3',
+      'S3 answers that S1 still leads.',
+    ],
+    [
       7,
       'put A x=1 @S1; deliver AE S1>S2; timeout S3; drop RV S3>S1; drop RV S3>S5; deliver RV; deliver RVR; deliver AE S3>S2; deliver AE S1>S5',
       'S5 has x=1 on disk, and tells S1 so.',

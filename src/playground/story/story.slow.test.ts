@@ -130,7 +130,7 @@ describe('a command to any server', () => {
     isolate(second)
     simulation.run(3000)
     const told = story().find(({ sentence }) => sentence.includes('from an earlier term'))
-    expect(told?.sentence).toContain('only together with a newer entry.')
+    expect(told?.sentence).toContain('only now, together with a newer entry.')
   })
 
   it('is committed by the new leader, and the old one replaces only a copy', () => {

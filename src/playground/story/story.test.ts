@@ -246,7 +246,7 @@ describe('the story of', () => {
         'x=2 is in the logs of 2 of 3 servers. It is committed once S1 knows that a majority has it on disk.',
         'The leader S1 crashes. 2 of 3 servers still run, which is a majority.',
         'S2 times out, asks for votes and wins term 2 with 2 of 3 votes.',
-        'x=2 is in the logs of all 3 servers. It is from an earlier term, so S2 commits it only together with a newer entry.',
+        'x=2 is in the logs of all 3 servers. It is from an earlier term, so S2 commits it only now, together with a newer entry.',
       ],
     },
     {

@@ -153,7 +153,7 @@ function stepOf(episode: Episode, all: Episodes): StoryStep {
   if (known !== undefined) return known
   const { key, from, event } = episode
   const breaks = all
-    .map((each) => (each.type === 'replacement' ? each.from : (each.act ?? 0)))
+    .map((each) => (['replacement', 'election'].includes(each.type) ? each.from : (each.act ?? 0)))
     .filter((each) => each > event)
   const nextBreak = Math.min(Infinity, ...breaks)
   const [subject, substeps] = [subjectOf(episode), substepsOf(episode, breaks)]

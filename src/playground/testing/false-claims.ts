@@ -317,7 +317,7 @@ const claims: readonly Claim[] = [
     },
   ],
   [
-    /(\S+=\S+) is in the logs of .* so (S\d) commits it only together/u,
+    /(\S+=\S+) is in the logs of .* so (S\d) commits it only now, together/u,
     ({ world }, name, id) =>
       (raftOf(world, id)?.log.baseIndex ?? 1) > 0
         ? mayHold(world, id, name)
