@@ -1,3 +1,4 @@
+import { bisect } from '../lib/bisect'
 import { append, at, emptyList, slice, truncate, type List } from '../lib/persistent-list'
 import type { Configuration } from './configuration'
 import { logIndex, term, type LogIndex, type Term } from './ids'
@@ -95,14 +96,8 @@ export function lastIndexOfTerm(log: Log, wanted: Term): LogIndex | null {
  * The first index whose term passes a test that all later terms pass, too; otherwise the index after the end.
  */
 function firstIndexWhere(log: Log, test: (found: Term) => boolean): LogIndex {
-  let low = log.baseIndex + 1
-  let high = lastIndex(log) + 1
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (test(termAt(log, logIndex(middle)) ?? term(0))) high = middle
-    else low = middle + 1
-  }
-  return logIndex(low)
+  const passes = (index: number) => test(termAt(log, logIndex(index)) ?? term(0))
+  return logIndex(bisect(log.baseIndex + 1, lastIndex(log) + 1, passes))
 }
 
 interface Stored {

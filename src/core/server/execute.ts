@@ -1,5 +1,5 @@
 import { decodeCommand } from '../kv/command'
-import type { Command } from '../kv/operation'
+import type { Command, Operation } from '../kv/operation'
 import { applyCommand, type Store } from '../kv/store'
 import {
   logIndex,
@@ -153,4 +153,10 @@ export function applyCommitted(
 /** Whether `Server.appliedBytes` is maintained. */
 export function isCompactedByBytes({ snapshotThresholdBytes = 0 }: RaftOptions): boolean {
   return snapshotThresholdBytes > 0
+}
+
+/** The operation in a log entry, if it holds one. */
+export function operationIn(entry: Entry | undefined): Operation | null {
+  const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
+  return command?.type === 'operation' ? command.operation : null
 }

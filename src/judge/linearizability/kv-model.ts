@@ -1,3 +1,4 @@
+import { bisect } from '../../core/lib/bisect'
 import { executeOn } from '../../core/kv/execute'
 import { definitionOf, type Operation, type OperationReply } from '../../core/kv/operation'
 import { unreachable } from '../../core/lib/assert'
@@ -154,14 +155,8 @@ function visibilityIn(calls: readonly Call[]): Visibility {
 
 /** Whether one of the sorted texts begins with the prefix. */
 function beginsOne(sorted: readonly string[], prefix: string): boolean {
-  let low = 0
-  let high = sorted.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((sorted[middle] ?? '') < prefix) low = middle + 1
-    else high = middle
-  }
-  return sorted[low]?.startsWith(prefix) === true
+  const first = bisect(0, sorted.length, (i) => (sorted[i] ?? '') >= prefix)
+  return sorted[first]?.startsWith(prefix) === true
 }
 
 /** Only so many characters of an appended text are looked for, which keeps the cost linear. */

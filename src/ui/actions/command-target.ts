@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
-import { decodeCommand } from '../../core/kv/command'
+import { operationIn } from '../../core/server/execute'
 import { definitionOf, type Operation } from '../../core/kv/operation'
 import { entries } from '../../core/lib/persistent-map'
 import { entryAt, lastIndex, logIndex, type Log, type ServerId } from '../../core/raft/index'
@@ -49,9 +49,7 @@ function recentOperations(log: Log): readonly Operation[] {
 }
 
 function operationAt(log: Log, index: number): Operation | null {
-  const entry = index > log.baseIndex ? entryAt(log, logIndex(index)) : undefined
-  const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
-  return command?.type === 'operation' ? command.operation : null
+  return index > log.baseIndex ? operationIn(entryAt(log, logIndex(index))) : null
 }
 
 /** The key of the last committed write that a log still has. Otherwise any key with a value, or x. */

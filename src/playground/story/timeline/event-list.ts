@@ -1,3 +1,4 @@
+import { bisect } from '../../../core/lib/bisect'
 import {
   append,
   at,
@@ -17,15 +18,10 @@ export function countThrough<T extends AtEvent>(list: List<T>, event: number): n
 
 /** The number of items that pass a test, by binary search. They must all come before those that fail it. */
 export function countWhile<T>(list: List<T>, test: (item: T) => boolean): number {
-  let low = 0
-  let high = list.size
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    const item = at(list, middle)
-    if (item !== undefined && test(item)) low = middle + 1
-    else high = middle
-  }
-  return low
+  return bisect(0, list.size, (i) => {
+    const item = at(list, i)
+    return item === undefined || !test(item)
+  })
 }
 
 /** The items up to an event. */

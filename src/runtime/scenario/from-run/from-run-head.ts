@@ -1,6 +1,6 @@
 import type { RecordedStep } from '../../cluster/cluster'
-import { decodeCommand } from '../../../core/kv/command'
-import { definitionOf, type Operation } from '../../../core/kv/operation'
+import { operationIn } from '../../../core/server/execute'
+import { definitionOf } from '../../../core/kv/operation'
 import { entries as entriesOfMap } from '../../../core/lib/persistent-map'
 import {
   currentConfiguration,
@@ -70,7 +70,7 @@ function whyUndeclarable({ id, server, disk, status, writing }: ServerSlot): str
   if (configuration && (isJoint(configuration) || configuration.learners.length > 0))
     return `${id} begins with learners, or in joint consensus.`
   let length = 0
-  for (const operation of entriesOf(log).map(operationOf)) {
+  for (const operation of entriesOf(log).map(operationIn)) {
     if (operation !== null && operation.type !== 'put' && !definitionOf(operation).isRead)
       return `The log of ${id} begins with ${operation.type} commands.`
     length += operation?.type === 'put' ? 6 + operation.key.length + operation.value.length : 4
@@ -119,13 +119,8 @@ function entriesOf(log: Log): readonly Entry[] {
   return entriesBetween(log, logIndex(log.baseIndex + 1), lastIndex(log))
 }
 
-function operationOf(entry: Entry): Operation | null {
-  const command = entry.type === 'command' ? decodeCommand(entry.command) : null
-  return command?.type === 'operation' ? command.operation : null
-}
-
 function logTermOf(entry: Entry, texts: TextWriter): LogTerm {
-  const operation = operationOf(entry)
+  const operation = operationIn(entry)
   if (operation?.type !== 'put') return { term: entry.term, put: null }
   const put = { key: texts.key(operation.key), value: texts.value(operation.value, true) }
   return { term: entry.term, put }

@@ -1,4 +1,4 @@
-import { decodeCommand } from '../../../core/kv/command'
+import { operationIn } from '../../../core/server/execute'
 import {
   serverId,
   entriesBetween,
@@ -48,8 +48,7 @@ function fateOf(write: Write, id: string | null, world: World): 'missing' | 'sto
   if (raft === undefined) return 'missing'
   const first = firstIndex(raft.log)
   const place = entriesBetween(raft.log, first, lastIndex(raft.log)).findIndex((entry) => {
-    const command = entry.type === 'command' ? decodeCommand(entry.command) : null
-    const operation = command?.type === 'operation' ? command.operation : null
+    const operation = operationIn(entry)
     return operation?.type === 'put' && operation.key === 'x' && operation.value === values[write]
   })
   if (place < 0) return 'missing'

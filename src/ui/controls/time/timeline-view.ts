@@ -1,3 +1,4 @@
+import { bisect } from '../../../core/lib/bisect'
 import { lastMarkedEvent, minQuietEvents } from '../../../playground/story/timeline/quiet'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { slice } from '../../../core/lib/persistent-list'
@@ -64,14 +65,8 @@ export function eventOf(folds: readonly Fold[], place: number): number {
 
 /** The last quiet stretch for which `holds` is true. It must be true for all before it. */
 function lastWhere(folds: readonly Fold[], holds: (fold: Fold) => boolean): Fold | undefined {
-  let [low, high] = [0, folds.length]
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    const fold = folds[middle]
-    if (fold !== undefined && holds(fold)) low = middle + 1
-    else high = middle
-  }
-  return folds[low - 1]
+  const end = bisect(0, folds.length, (i) => folds[i] === undefined || !holds(folds[i]))
+  return folds[end - 1]
 }
 
 /**

@@ -1,3 +1,4 @@
+import { bisect } from '../../../core/lib/bisect'
 import { decodeCommand } from '../../../core/kv/command'
 import {
   entryAt,
@@ -29,14 +30,8 @@ export function firstConflict(logs: readonly Log[]): number | null {
  * and counts as kept. Two logs never agree again after a difference (§5.3), so it is found by binary search.
  */
 export function firstDifference(was: Log, is: Log): number {
-  let low = Math.max(firstIndex(was), is.baseIndex)
-  let high = lastIndex(was) + 1
-  while (low < high) {
-    const middle = logIndex(Math.floor((low + high) / 2))
-    if (termAt(was, middle) === termAt(is, middle)) low = middle + 1
-    else high = middle
-  }
-  return high
+  const differs = (i: number) => termAt(was, logIndex(i)) !== termAt(is, logIndex(i))
+  return bisect(Math.max(firstIndex(was), is.baseIndex), lastIndex(was) + 1, differs)
 }
 
 /** How many entries before the drawn ones are read for a first attempt, so that a log's length doesn't matter. */

@@ -1,5 +1,5 @@
 import { quoted } from '../../../core/explain/words'
-import { decodeCommand } from '../../../core/kv/command'
+import { operationIn } from '../../../core/server/execute'
 import { entries, get } from '../../../core/lib/persistent-map'
 import {
   asText,
@@ -53,9 +53,8 @@ function shownValues(server: Server, room: number): readonly ShownValue[] {
   const { values } = server.store
   const keys = new Set<string>()
   for (const entry of tailOf(server.raft.log, server.lastApplied)) {
-    const command = entry.type === 'command' ? decodeCommand(entry.command) : null
-    if (command?.type === 'operation' && get(values, command.operation.key) !== undefined)
-      keys.add(command.operation.key)
+    const key = operationIn(entry)?.key
+    if (key !== undefined && get(values, key) !== undefined) keys.add(key)
   }
   for (const [key] of entries(values)) {
     if (keys.size >= maxValues) break

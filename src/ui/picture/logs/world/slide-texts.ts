@@ -1,6 +1,6 @@
 import { peerName, quoted } from '../../../../core/explain/words'
 import { decodeCommand } from '../../../../core/kv/command'
-import type { Operation } from '../../../../core/kv/operation'
+import { operationIn } from '../../../../core/server/execute'
 import type { Session } from '../../../../core/kv/session'
 import { decodeStore } from '../../../../core/kv/snapshot'
 import { emptyStore } from '../../../../core/kv/store'
@@ -112,17 +112,12 @@ export function entryText(
 
 /** Whether an entry has a client's operation. The text of the others is drawn smaller. */
 export function isCommand(entry: Entry | undefined): boolean {
-  return operationOf(entry) !== null
-}
-
-function operationOf(entry: Entry | undefined): Operation | null {
-  const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
-  return command?.type === 'operation' ? command.operation : null
+  return operationIn(entry) !== null
 }
 
 /** Whether an entry sets a key only if it is absent, and an earlier entry may have set it. If none has, it is a put. */
 function mayFindKey(log: Log, index: number): boolean {
-  const operationAt = (at: number) => operationOf(entryAt(log, logIndex(at)))
+  const operationAt = (at: number) => operationIn(entryAt(log, logIndex(at)))
   const operation = operationAt(index)
   if (operation?.type !== 'cas' || operation.expected !== null) return false
   if (log.baseIndex > 0 || index > lookBack) return true
