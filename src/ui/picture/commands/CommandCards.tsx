@@ -47,18 +47,23 @@ export function CommandCards() {
   const needed = isCounted ? undefined : waiting[0]
   const isCrowded = cards.length > 2 || servers.size > 5
   const isOnlyClient = (id: string) => pageClients.length === 1 && pageClients[0] === id
+  const stacks = new Map<string, readonly CommandCard[]>()
+  for (const card of cards.filter((each) => kept.has(each))) {
+    const key = `${card.client} ${card.server}`
+    stacks.set(key, [...(stacks.get(key) ?? []), card])
+  }
   return (
     <>
-      {cards
-        .filter((card) => kept.has(card))
-        .map((card) => (
-          <Card
-            key={`${card.client} ${card.serial}`}
-            card={card}
-            isNamed={!isOnlyClient(card.client)}
-            isOptional={isCrowded && card !== needed && pageClients.includes(card.client)}
-          />
-        ))}
+      {[...stacks].map(([key, stack]) => (
+        <ClientNote
+          key={key}
+          cards={stack}
+          isNamed={stack.some(({ client }) => !isOnlyClient(client))}
+          isOptional={
+            isCrowded && stack.every((card) => card !== needed && pageClients.includes(card.client))
+          }
+        />
+      ))}
       {isCounted && (
         <Note at={{ x: 0, y: size.height }} className={styles.more}>
           {`${count} commands wait`}
@@ -68,29 +73,18 @@ export function CommandCards() {
   )
 }
 
-interface CardProps {
-  readonly card: CommandCard
+interface ClientNoteProps {
+  readonly cards: readonly CommandCard[]
   readonly isNamed: boolean
   readonly isOptional: boolean
 }
 
-function Card({ card, isNamed, isOptional }: CardProps) {
-  const { client, serial, server, request, event, wrongWord } = card
+/** One client's cards at one server. They are placed together, so that they keep their order. */
+function ClientNote({ cards, isNamed, isOptional }: ClientNoteProps) {
   const { viewStore } = useStores()
   const { layout } = useStage()
-  const isSelected = useFrameStore(viewStore, ({ selection }) => {
-    if (selection?.type !== 'client' || selection.client !== client) return false
-    return selection.serial === undefined || selection.serial === serial
-  })
-  const isAnsweredWrong = useWrongAnswers().some(
-    (wrong) =>
-      wrong.client === client && wrong.serial === serial && wrong.event === (event ?? wrong.event),
-  )
-  const { wrongClients = [] } = usePicture()
-  const isWrong = (isAnsweredWrong || wrongClients.includes(client)) && wrongWord !== null
-  const outcome = isWrong ? `${card.outcome}, ${wrongWord}` : card.outcome
-  const isOld = (card.endEvent ?? Infinity) < useContext(StepContext).from
-  const name = peerName(client)
+  if (cards[0] === undefined) return null
+  const { client, server } = cards[0]
   const place = server === null ? undefined : layout.servers.get(server)
   return (
     <Note
@@ -109,22 +103,45 @@ function Card({ card, isNamed, isOptional }: CardProps) {
           />
         </svg>
       )}
-      <button
-        type="button"
-        aria-label={`Client ${name}, ${request}${server === null ? '' : ` at ${server}`}, ${outcome}`}
-        aria-pressed={isSelected}
-        data-client={name}
-        data-old={isOld}
-        data-state={isWrong ? 'wrong' : card.state}
-        onClick={() => select(viewStore, isSelected ? null : { type: 'client', client, serial })}
-      >
-        <Icon name="client" />
-        <span className={styles.request}>
-          {isNamed && <b>{`${name} `}</b>}
-          <code>{request}</code>
-        </span>
-        <span className={styles.outcome}>{outcome}</span>
-      </button>
+      {cards.map((card) => (
+        <Card key={card.serial} card={card} isNamed={isNamed} />
+      ))}
     </Note>
+  )
+}
+
+function Card({ card, isNamed }: { readonly card: CommandCard; readonly isNamed: boolean }) {
+  const { client, serial, server, request, event, wrongWord } = card
+  const { viewStore } = useStores()
+  const isSelected = useFrameStore(viewStore, ({ selection }) => {
+    if (selection?.type !== 'client' || selection.client !== client) return false
+    return selection.serial === undefined || selection.serial === serial
+  })
+  const isAnsweredWrong = useWrongAnswers().some(
+    (wrong) =>
+      wrong.client === client && wrong.serial === serial && wrong.event === (event ?? wrong.event),
+  )
+  const { wrongClients = [] } = usePicture()
+  const isWrong = (isAnsweredWrong || wrongClients.includes(client)) && wrongWord !== null
+  const outcome = isWrong ? `${card.outcome}, ${wrongWord}` : card.outcome
+  const isOld = (card.endEvent ?? Infinity) < useContext(StepContext).from
+  const name = peerName(client)
+  return (
+    <button
+      type="button"
+      aria-label={`Client ${name}, ${request}${server === null ? '' : ` at ${server}`}, ${outcome}`}
+      aria-pressed={isSelected}
+      data-client={name}
+      data-old={isOld}
+      data-state={isWrong ? 'wrong' : card.state}
+      onClick={() => select(viewStore, isSelected ? null : { type: 'client', client, serial })}
+    >
+      <Icon name="client" />
+      <span className={styles.request}>
+        {isNamed && <b>{`${name} `}</b>}
+        <code>{request}</code>
+      </span>
+      <span className={styles.outcome}>{outcome}</span>
+    </button>
   )
 }

@@ -76,3 +76,9 @@ it('keeps two cards in their order when the first command is answered', async ()
     { operation: { key: 'w' }, result: null },
   ])
 })
+
+it('places the cards of one client at one server together', async () => {
+  const { cluster } = await openWithCommands(undefined)
+  cluster.request({ type: 'get', key: 'z', server: s1, mode: null, as: null }).catch(() => {})
+  await seesTexts('[data-note]:has([data-client] + [data-client]) code', ['put z=3', 'get z'])
+})

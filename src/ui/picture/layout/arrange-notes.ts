@@ -35,8 +35,9 @@ interface Arrangement {
 
 export const emptyArrangement: Arrangement = { omitted: 0, notes: [] }
 
+/** A server in the middle has its label on the left, because its clients stand on the right. */
 export function pointOutsideRing({ x, y }: Point, { size, disc }: StageLayout): Point {
-  return { x: x + (x < size.width / 2 - 1 ? -2 : 2) * disc, y }
+  return { x: x + (x < size.width / 2 + 1 ? -2 : 2) * disc, y }
 }
 
 /** The corner in which React Flow names itself. */
