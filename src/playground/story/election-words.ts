@@ -172,19 +172,17 @@ function splitWords(rivals: readonly Candidacy[], term: number, deposed: string 
   const tallies = listed(rivals.map((each) => `${each.server} has ${tallyOf(each)}`).toSorted(), 9)
   // A deposed leader needs the room in the sentence.
   const losses = deposed === null ? lossText(rivals) : ''
-  if (haveMostVoted(rivals)) {
-    const title = `The votes split in term ${term}`
-    return { title, sentence: `${title}: ${tallies}.${losses} None has enough to win.` }
-  }
-  const title = `No candidate has enough votes in term ${term}`
-  const sticky = Object.keys(rivals[0]?.ballots ?? {}).filter((voter) =>
-    rivals.every(({ ballots }) => hasHeardLeader(voter, ballots[voter])),
+  const refusals = Object.entries(rivals[0]?.ballots ?? {}).filter(
+    ([voter, { type }]) =>
+      voter !== deposed &&
+      ['leaderHeard', 'logBehind', 'olderTerm'].includes(type) &&
+      rivals.every(({ ballots }) => ballots[voter]?.type === type),
   )
-  const cause =
-    sticky.length === 0
-      ? ''
-      : ` ${doing(sticky, 'has', 'have')} heard from a leader too recently to vote.`
-  return { title, sentence: `${title}: ${tallies}.${cause}${losses}` }
+  const cause = refusals.length === 0 ? '' : ` ${textOf(mainReasons(refusals, 1))}.`
+  const isSplit = haveMostVoted(rivals)
+  const title = `${isSplit ? 'The votes split' : 'No candidate has enough votes'} in term ${term}`
+  const end = isSplit ? ' None has enough to win.' : ''
+  return { title, sentence: `${title}: ${tallies}.${cause}${losses}${end}` }
 }
 
 /** The votes that the network has cost these candidates, as sentences after a space. */
@@ -208,10 +206,6 @@ function haveMostVoted(rivals: readonly Candidacy[]): boolean {
     ['counted', 'granted', 'voteLost', 'voted'].includes(type),
   )
   return new Set(cast.map(([voter]) => voter)).size > all.size / 2
-}
-
-function hasHeardLeader(voter: string, ballot: Ballot | undefined): boolean {
-  return ballot?.type === 'leaderHeard' && ballot.leaderId !== null && ballot.leaderId !== voter
 }
 
 /** The votes that a candidate has counted, with its own. */
@@ -280,8 +274,10 @@ function rivalsText(rivals: readonly Candidacy[]): string {
 
 /** What became of the election's terms before this one; null if there were none. */
 export function failedTermsText(election: Election, term: number): string | null {
-  const { candidacies, ledTerm } = election
-  const firstTerm = Math.max(election.firstTerm, ledTerm + 1)
+  const { candidacies, ledTerm, stuckTerm } = election
+  if (stuckTerm > ledTerm && stuckTerm === term - 1)
+    return `Tries without a majority have raised the term to ${stuckTerm}.`
+  const firstTerm = Math.max(election.firstTerm, ledTerm + 1, stuckTerm + 1)
   if (firstTerm >= term) return null
   if (firstTerm < term - 1)
     return `${capital(termsText(firstTerm, term - 1))} have no winner.${troubleText(election, term)}`

@@ -722,7 +722,7 @@ timeout S1
 timeout S3
 settle`)
     expect(sentences(story).at(-1)).toBe(
-      'No candidate has enough votes in term 2: S1 has 1 and S3 has 1. S2 and S5 have heard from a leader too recently to vote.',
+      'No candidate has enough votes in term 2: S1 has 1 and S3 has 1. S2 and S5 had heard from S4 too recently to vote.',
     )
   })
 

@@ -1,6 +1,5 @@
 import { count } from '../../core/explain/words'
 import type { Episode, EpisodeOf, Episodes } from './plot/episodes'
-import { haveSameSubject } from './plot/plot'
 import { lastPlot } from './timeline/read-plot'
 import type { Violation } from './timeline/mark'
 import type { Timeline } from './timeline/timeline-data'
@@ -10,7 +9,7 @@ import { entryWords } from './entry-words'
 import { faultWords } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
 import { withMistake } from './mistake-steps'
-import type { StepWords, StoryStep, Substep } from './story-step'
+import type { StepWords, StoryStep } from './story-step'
 import { isUnderWay, subjectOf, substepsOf } from './substeps'
 import { violationWords } from './violation-words'
 
@@ -123,28 +122,14 @@ function healedStep(heal: StoryStep, end: StoryStep, words: StepWords): StorySte
   return { ...heal, ...words, event: end.event, substeps: [...(heal.substeps ?? []), heal, end] }
 }
 
-/** If a command goes on in another step, that one gets the substeps which lead to it. */
 function stepsOf(episodes: Episodes): readonly StoryStep[] {
-  const handedOn = new Map<Episode, readonly Substep[]>()
-  return episodes.map((episode, i) => {
+  return episodes.map((episode) => {
     const step = stepOf(episode, episodes)
-    if (episode.type !== 'command') return step
-    // If another step has the moment of the commit, only the step's own sentence can tell of it.
-    const { committedAt } = episode.command
-    const isCommitHidden =
-      committedAt !== step.event && episodes.some(({ event }) => event === committedAt)
-    const own = step.substeps?.filter(({ event }) => !isCommitHidden || event !== step.event) ?? []
-    const substeps = [...(handedOn.get(episode) ?? []), ...own]
-    const until = step.isUnderWay ? (episodes[i + 1]?.event ?? Infinity) : step.event
-    const later = substeps.filter(({ event }) => event > until)
-    const next = later[0] && episodes.slice(i + 1).find((each) => haveSameSubject(each, episode))
-    if (next === undefined)
-      return handedOn.has(episode) || isCommitHidden ? { ...step, substeps } : step
-    handedOn.set(
-      next,
-      later.filter(({ event }) => event !== next.event),
-    )
-    return { ...step, substeps: substeps.filter(({ event }) => event <= until) }
+    const committedAt = episode.type === 'command' ? episode.command.committedAt : null
+    if (committedAt === step.event || episodes.every(({ event }) => event !== committedAt))
+      return step
+    // Another step has the moment of the commit, so only the step's own sentence can tell of it.
+    return { ...step, substeps: step.substeps?.filter(({ event }) => event !== step.event) ?? [] }
   })
 }
 

@@ -49,8 +49,9 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const ids = serversOf(candidates)
   let cause = `${doing(ids, 'becomes a candidate', 'become candidates')}.`
   if (candidates.every(({ isTimeout }) => isTimeout)) cause = `${doing(ids, 'times', 'time')} out.`
+  const too = preVote && !ids.includes(preVote.server) ? ' asked too, and got' : ''
   if (!candidates.some(({ isTimeout }) => isTimeout))
-    cause = `${doing(ids, 'has', 'have')} enough pre-votes.`
+    cause = `${doing(ids, 'has', 'have')}${too} enough pre-votes.`
   if (handOvers.some((each) => each.term === term && ids.join() === each.to))
     cause = `${ids[0]} is asked to take over.`
   const begins = `${ids.length > 1 ? 'Each' : 'It'} begins term ${term}, and votes for itself.`
@@ -148,13 +149,12 @@ export function addRequest({ trail, command }: EpisodeOf<'command'>, add: Add): 
     ({ event }) => event < (resent?.event ?? 0),
   )
   if (!isRedirected) add(resent, 'The client tries again', retry)
-  const [again] = detailsIn(trail, 'appendedAgain')
   const session = 'It looks at the client’s session only when it applies an entry.'
-  add(
-    again,
-    `${again?.server} appends it again`,
-    `${again?.server} gets ${name} once more, and appends it again. ${session}`,
-  )
+  for (const type of ['appendedWhileWaiting', 'appendedAgain'] as const) {
+    const [again] = detailsIn(trail, type)
+    const gets = `${again?.server} gets ${name} once more, and appends it again.`
+    add(again, `${again?.server} appends it again`, `${gets} ${session}`)
+  }
 }
 
 export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
@@ -171,9 +171,10 @@ export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const isAlone = command.copies?.configuration.voters.length === 1
   const copy = isAlone ? '' : ', and begins to copy it to the followers'
   const isRetry = episode.stage === 'sent' && appended?.command.isResent === true
-  const isAnnounced = detailsIn(trail, 'resent')[0]?.server === server
-  const cause =
-    appended?.command.isResent && !isAnnounced ? 'The client has sent the same command again. ' : ''
+  const again = lastAt(trail, 'sent')?.command.isResent
+    ? 'The client has sent the same command again. '
+    : `The client’s latest try reaches ${appended?.command.server}. `
+  const cause = appended?.command.isResent ? again : ''
   add(appended, appends, `${cause}${appends} to its own log${copy}.${loss}`)
   if (isRetry && repeat === 'only') {
     const knows = `${server} knows ${name} from the client’s session`
@@ -190,7 +191,7 @@ export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const has = `${doing(holders, 'has', 'have')} ${name} on disk, and ${tell} ${server} so.`
   // A step that ends before the commit counts the copies itself.
   const goesOn = command.committedAt !== null || episode.event === notEnded
-  if (command.obstacle === null && goesOn) add(stored.at(-1), 'The followers store it', has)
+  if (command.obstacle === null && goesOn) add(stored.at(-1), `The followers store ${name}`, has)
 
   const [committed, learned] = [lastAt(trail, 'committed'), lastAt(trail, 'learned')]
   if (committed === undefined || committed.event === episode.event) return

@@ -7,7 +7,16 @@ import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { shownBranch } from '../../store/debug-store'
 import { inDetail, storyOf } from '../../story/story'
-import { crashLeader, cutOffTwo, heal, put, randomActs, read } from '../../testing/acted-run'
+import {
+  crashLeader,
+  cutOffTwo,
+  heal,
+  leader,
+  put,
+  randomActs,
+  read,
+  restart,
+} from '../../testing/acted-run'
 import { openDebugger } from '../open-debugger'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
@@ -69,6 +78,49 @@ it.each([1, 2, 3])('tells a write whose leader crashes as Back will, seed %i', a
   const { byNext, byBack } = await play(crashLeader, 20)
   expect(byNext).toEqual(byBack)
   expect(byNext.filter((each) => each.includes('from an earlier term'))).toHaveLength(1)
+})
+
+it.each([2, 3])('tells how a retry finds the new leader, seed %i', async (seed) => {
+  const play = await pausedSandbox(seed)
+  await play(put('1'), 10)
+  await play(put('2'), 1)
+  const { byNext } = await play(crashLeader, 20)
+  expect(byNext.join(' ')).toMatch(
+    /again, to (S\d)\. \d+ \1 does not lead, .* to (S\d)\. \d+ \2 gets/u,
+  )
+})
+
+const crashAnother = (world: World): Request => {
+  const server = servers.find((id) => world.servers[id]?.server) ?? expect.unreachable()
+  return { type: 'crash', server, fault: null }
+}
+
+it.each([
+  [6, 'Tries without a majority have raised the term to 10. S4 times out. It begins term 11'],
+  [21, 'The votes split in term 2: S1 has 1 and S2 has 2. S4 and S5 were in a later term.'],
+  [30, 'Tries without a majority have raised the term to 12. S4 times out.'],
+  [2, 'S5 has asked too, and got enough pre-votes.'],
+])('explains the terms after a majority was down, seed %i', async (seed, sentence) => {
+  const play = await pausedSandbox(seed)
+  await play(put('1'), 10)
+  await play(crashLeader, 0)
+  await play(crashAnother, 0)
+  await play(crashAnother, 4)
+  await play(restart, 0)
+  await play(restart, 0)
+  expect((await play(restart, 14)).byNext.join(' ')).toContain(sentence)
+})
+
+it('tells once that a leader without a majority appends a retry', async () => {
+  const play = await pausedSandbox(3)
+  await play(put('1'), 10)
+  await play(cutOffTwo, 0)
+  const { byNext, byBack } = await play(
+    (world) => ({ type: 'put', key: 'x', value: '2', server: leader(world), mode: null, as: null }),
+    20,
+  )
+  expect(byNext).toEqual(byBack)
+  expect(byNext.filter((each) => each.includes('appends it again'))).toHaveLength(1)
 })
 
 // Back may tell less, because elections that fail alike become one step.

@@ -73,7 +73,7 @@ describe('after the last step', () => {
       request: { type: 'put', key: 'y', value: '2', server: s1, mode: null, as: client },
       // This client has no session.
       titles: [
-        'The followers store it',
+        'The followers store y=2',
         'A majority has y=2',
         'put y=2 is committed, but not executed',
       ],

@@ -69,7 +69,9 @@ function mayStillGrow(context: DebuggerContext, after: number): boolean {
   const isCommand = step.kind === 'command' || step.kind === 'outcome'
   const { loose } = lastPlot(context.tree.branch(context.live()).timeline.plot)
   const hasRepairBegun = loose.some(({ event }) => after < event && event < next.event)
-  if (isCommand && !hasRepairBegun && later.some((each) => isPartOf(each, step))) return false
+  const isOwn = (each: StoryStep) =>
+    isPartOf(each, step) || each.subject?.from === (next.subject ?? step).from
+  if (isCommand && !hasRepairBegun && later.some(isOwn)) return false
   const perServer =
     step.kind === 'replacement' ? limits.repairEventsPerServer : limits.quietEventsPerServer
   const isRecent = count - next.event < perServer * Object.keys(servers).length

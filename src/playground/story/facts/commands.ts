@@ -85,9 +85,11 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
   const command = known.commands.find((each) => each.id === id)
   if (command === undefined) return
   // A retry adds a copy of the entry, which matters only when it is executed.
-  if (command.committedAt !== null && command.repeat === null)
-    noteDetail(observer, command.id, raft.id, { type: 'appendedAgain' })
-  if (command.committedAt !== null || command.entry?.term === entry.term) return
+  if (command.committedAt !== null || command.entry?.term === entry.term) {
+    const type = command.committedAt === null ? 'appendedWhileWaiting' : 'appendedAgain'
+    if (command.repeat === null) noteDetail(observer, command.id, raft.id, { type })
+    return
+  }
   const copies = copiesOf(world, raft, entry)
   noteCommand(observer, 'appended', {
     ...command,

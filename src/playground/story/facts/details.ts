@@ -9,6 +9,7 @@ import {
 } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
 import type { ServerDecision } from '../../../core/server/step'
+import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { holds } from './copies'
 import type { Detail } from './fact'
@@ -143,7 +144,8 @@ function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>)
   const { from, to, serial, outcome } = message
   if (outcome.type !== 'redirect' || outcome.leaderId === null) return
   const command = observer.known.commands.find(({ id }) => id === `${to} ${serial}`)
-  if (command?.server === null)
+  if (command?.result !== null || command.repeat !== null || command.server === from) return
+  if (command.server === null || outcome.leaderId === leaderOf(observer.world))
     noteDetail(observer, command.id, from, { type: 'redirected', leaderId: outcome.leaderId })
 }
 

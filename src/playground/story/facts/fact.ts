@@ -56,6 +56,7 @@ export type Detail =
       readonly type:
         | 'resent'
         | 'appendedAgain'
+        | 'appendedWhileWaiting'
         | 'copyLost'
         | 'copyStored'
         | 'readForwarded'

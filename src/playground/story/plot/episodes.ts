@@ -45,6 +45,8 @@ interface Election {
   readonly firstTerm: number
   /** The highest term that had a leader before, or may have had one. A server that is behind may ask for votes in it. */
   readonly ledTerm: number
+  /** The highest term that is known to stem from a candidate that could reach no majority, or 0. */
+  readonly stuckTerm: number
   /** The latest ones, oldest first. */
   readonly candidacies: readonly Candidacy[]
   /** The same at the episode's moment, without the answers that came later. */

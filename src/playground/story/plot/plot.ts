@@ -41,7 +41,8 @@ function withFact(plot: Plot, fact: Fact): Plot {
   const isLoose = isLateVote || (fact.type === 'detail' && isOfLog(fact.subject))
   const kept = isLoose ? told.loose : (owner?.trail ?? [])
   const recent = kept.filter(({ event }) => event > (episodes.at(-1)?.event ?? 0))
-  if (told === plot && !isNew(fact, recent)) return plot
+  const isRetry = fact.type === 'detail' && fact.detail.type === 'appendedWhileWaiting'
+  if (told === plot && !isNew(fact, isRetry ? kept : recent)) return plot
   if (isLoose) return { ...told, loose: [...told.loose, fact].slice(-maxTrail) }
   return owner ? { ...told, episodes: withTrail(told.episodes, owner, [fact]) } : told
 }
@@ -81,7 +82,7 @@ export function isAtLeader(fact: Fact): boolean {
   return fact.type === 'command' && (fact.stage === 'appended' || fact.stage === 'noted')
 }
 
-export function haveSameSubject(one: Fact | Episode, other: Fact | Episode): boolean {
+function haveSameSubject(one: Fact | Episode, other: Fact | Episode): boolean {
   return subjectsOf(other).some((subject) => subjectsOf(one).includes(subject))
 }
 

@@ -70,10 +70,19 @@ function moveOn(
     const successor = fact.successors[each.from]
     return { ...each, isLate: successor !== undefined && successor !== each.to }
   })
-  const next = { ...election, handOvers, shown: election.candidacies }
+  const stuckTerm = stuckTermBefore(episodes, firstTerm, fact.ledTerm)
+  const next = { ...election, handOvers, stuckTerm, shown: election.candidacies }
   return open === undefined || isFinal(episodes, open)
     ? begin(episodes, fact, next)
     : grow(episodes, fact, open, next)
+}
+
+/** Only the first try of a stuck candidate is told, so the others show as a gap in the terms. */
+function stuckTermBefore(episodes: Episodes, term: number, ledTerm: number): number {
+  const told = episodes.flatMap((each) => (each.type === 'election' ? each.candidacies : []))
+  const hasGap = term - 1 > Math.max(ledTerm, latestTerm(told))
+  const wasStuck = episodes.some((each) => each.type === 'stuck' && !each.isPreVote)
+  return hasGap && wasStuck ? term - 1 : (lastElection(episodes)?.stuckTerm ?? 0)
 }
 
 /** Adds to what is known of an election, and leaves its moment. */

@@ -1,9 +1,8 @@
-import { Fragment, memo, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
+import { Fragment, memo, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 
 import { grouped } from '../../../core/explain/words'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { lookAtEvent } from '../../../playground/store/selection-store'
-import { isPartOf } from '../../../playground/story/story'
 import type { StoryStep, TermVotes } from '../../../playground/story/story-step'
 import { useIsDetailed, useStory, useStoryInGrain } from '../../actions/playback/use-story'
 import { rove } from '../../parts/roving'
@@ -11,6 +10,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { AllEvents } from './AllEvents'
+import { rowOf, rowsInDetail } from './story-rows'
 import styles from './Story.module.css'
 import { reveal, useFollow } from './use-follow'
 
@@ -49,21 +49,17 @@ export function StoryList() {
 
 function Steps({ end }: { readonly end: ReactNode }) {
   const { steps } = useStory()
-  // In detail, a step is the current one from its first substep on.
+  const isDetailed = useIsDetailed()
+  const rows = useMemo(
+    () => (isDetailed ? rowsInDetail(steps) : steps.map(rowOf)),
+    [isDetailed, steps],
+  )
   const shown = useStoryInGrain()
   const told = shown.steps[shown.current]
-  const current = steps.findIndex((step) => told !== undefined && isPartOf(told, step))
-  const isDetailed = useIsDetailed()
+  const current = rows.findIndex(({ parts }) => parts.some(({ key }) => key === told?.key))
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
   const earliest = useFrameStore(useStores().debugStore, (state) => shownBranch(state).earliest)
   const { paneProps } = useFollow(isLive, isLive ? steps : told?.key)
-  function placeOf(step: StoryStep, i: number): RowProps['place'] {
-    if (i === current) return 'current'
-    const parts = isDetailed ? [step, ...(step.substeps ?? [])] : []
-    return i < current || parts.some(({ event }) => event < (told?.event ?? 0))
-      ? 'earlier'
-      : 'later'
-  }
   return (
     <div className={styles.pane} {...paneProps}>
       {steps.length === 0 ? (
@@ -75,34 +71,25 @@ function Steps({ end }: { readonly end: ReactNode }) {
         </p>
       ) : (
         <ol aria-label="Story" onKeyDown={(pressed) => rove(pressed, pressed.currentTarget)}>
-          {steps.map((step, i) => (
+          {rows.map(({ step, parts }, i) => (
             <Fragment key={step.key}>
-              <TestSteps from={steps[i - 1]?.event ?? 0} before={step.event} />
+              <TestSteps from={rows[i - 1]?.step.event ?? 0} before={step.event} />
               <Row
                 step={step}
-                place={placeOf(step, i)}
-                event={isDetailed ? momentInDetail(step) : step.event}
+                place={i === current ? 'current' : i < current ? 'earlier' : 'later'}
+                event={step.isUnderWay ? (parts.at(-1) ?? step).event : step.event}
                 isTabStop={i === Math.max(0, current)}
               >
-                {isDetailed && i === current ? (
-                  <Substeps
-                    substeps={shown.steps.filter((each) => isPartOf(each, step))}
-                    shown={told?.event ?? 0}
-                  />
-                ) : null}
+                {i === current && <Substeps substeps={parts} shown={told?.event ?? 0} />}
               </Row>
             </Fragment>
           ))}
-          <TestSteps from={steps.at(-1)?.event ?? 0} before={Infinity} />
+          <TestSteps from={rows.at(-1)?.step.event ?? 0} before={Infinity} />
         </ol>
       )}
       {end}
     </div>
   )
-}
-
-function momentInDetail({ event, isUnderWay, substeps = [] }: StoryStep): number {
-  return isUnderWay && substeps.length > 0 ? Math.max(...substeps.map((each) => each.event)) : event
 }
 
 /** In the run of a test: the lines of the test that began between two steps. */

@@ -64,7 +64,19 @@ describe('the story', () => {
     app.viewStore.setState({ grain: 'substep' })
     await drawn()
     await app.press('put y=2 goes to S1')
-    await seesTexts('li li[aria-current=step]', ['The followers store it'])
+    await seesTexts('li li[aria-current=step]', ['The followers store y=2'])
+  })
+
+  it('lists in detail what follows a crash below the crash', async () => {
+    const scenario = `${story}\nput c1.b y=2 @S1\ncrash S3\ndeliver AE S1>S2`
+    const app = await openApp('#/sandbox', { scenario, only })
+    app.viewStore.setState({ grain: 'substep' })
+    await drawn()
+    await app.press('put y=2 goes to S1')
+    await seesTexts('li[data-later=true]', ['S3 crashes', 'The followers store y=2'])
+    await app.press('The followers store y=2')
+    await seesTexts('li[aria-current=step]', ['The followers store y=2 Why'])
+    await seesTexts('li[data-later=true]', [])
   })
 
   it('is walked by the arrow keys, round its ends', async () => {

@@ -1,0 +1,27 @@
+import { inDetail, isPartOf } from '../../../playground/story/story'
+import type { StoryStep } from '../../../playground/story/story-step'
+
+export interface StoryRow {
+  readonly step: StoryStep
+  /** The stops of Back and Next that mark this row. */
+  readonly parts: StoryStep[]
+}
+
+export function rowOf(step: StoryStep): StoryRow {
+  return { step, parts: [step] }
+}
+
+/** The rows in the order of time. A substep that other steps separate from its own gets a row to itself. */
+export function rowsInDetail(story: readonly StoryStep[]): readonly StoryRow[] {
+  const groups: StoryRow[] = []
+  for (const part of inDetail(story)) {
+    const last = groups.at(-1)
+    if (last !== undefined && isPartOf(part, last.step)) last.parts.push(part)
+    else groups.push({ step: story.find((each) => isPartOf(part, each)) ?? part, parts: [part] })
+  }
+  return groups.flatMap((group) => {
+    const own = groups.filter(({ step }) => step === group.step)
+    const atMoment = own.findLast(({ step, parts }) => (parts[0] ?? step).event <= step.event)
+    return group === (atMoment ?? own[0]) ? group : group.parts.map(rowOf)
+  })
+}
