@@ -244,7 +244,7 @@ describe('in detail', () => {
     expect(titlesOf(story, /replace x=2/u)).toEqual([
       'S3 sends its entries',
       'S1 and S2 replace x=2',
-      'S1 and S2 confirm it',
+      'S1 and S2 confirm the repair',
     ])
   })
 
@@ -278,20 +278,24 @@ describe('in detail', () => {
   it('a second copy of a snapshot does not move its answer', async () => {
     const once = `${missed}; snapshot S1; restart S5; hb S1; deliver IS`
     const answer = inDetail(await storyAfter(once)).at(-1)
-    expect(answer?.title).toBe('S5 confirms it')
+    expect(answer?.title).toBe('S5 confirms the repair')
     expect(inDetail(await storyAfter(`${once}; hb S1; settle`)).at(-1)).toEqual(answer)
   })
 
   it('shared steps that end in a repair have its answer', async () => {
     const story = await storyAfter(`${missed}; restart S5; hb S1; settle`)
     const { until } = rangeOf(story, 0, story.length - 1)
-    expect(inDetail(story).at(-1)).toMatchObject({ event: until, title: 'S5 confirms it' })
+    expect(inDetail(story).at(-1)).toMatchObject({ event: until, title: 'S5 confirms the repair' })
   })
 
   it('a repair is that of the latest leader', async () => {
     const refused = 'timeout S2; settle; restart S5; hb S2; deliver AE S2>S5; drop AER; crash S2'
     const story = await storyAfter(`${missed}; ${refused}; timeout S3; settle`)
-    expect(titlesOf(story, /catches up/u)).toEqual(['S5 refuses', 'S3 goes back', 'S5 catches up'])
+    expect(titlesOf(story, /catches up/u)).toEqual([
+      'S5 refuses S3’s message',
+      'S3 goes back in its log',
+      'S5 catches up',
+    ])
   })
 
   it('the substeps of steps that overlap are told in the order of their events', () => {
@@ -322,7 +326,7 @@ describe('in detail', () => {
       expect.stringMatching(/The copy for S3 is lost\.$/u),
     )
     expect(titlesOf(story, /installs/u)).toEqual([
-      'S1 refuses',
+      'S1 refuses S4’s message',
       'S4 sends its snapshot',
       'S1 installs S4’s snapshot',
     ])
@@ -351,7 +355,7 @@ describe('in detail', () => {
     [
       'a repair',
       'crash S2; timeout S3; settle; put A x=1 @S3; settle; timeout S1; settle; restart S2; hb S1; deliver AE S1>S2; deliver AER S2>S1',
-      ['S2 refuses', 'S1 goes back'],
+      ['S2 refuses S1’s message', 'S1 goes back in its log'],
     ],
     ['an election', 'crash S1; timeout S2; deliver RV S2>S3', ['The voters answer']],
   ])('%s keeps its substeps when the user acts in the middle of it', async (_, lines, titles) => {
@@ -429,7 +433,7 @@ describe('in detail', () => {
     )
     expect(titlesOf(story, /local/u)).toEqual(['get x (local) returns nothing'])
     expect(titlesOf(story, /^get x returns/u)).toEqual(
-      expect.arrayContaining(['S1 checks that it leads', 'The followers answer']),
+      expect.arrayContaining(['S1 checks that it leads', 'The followers confirm the leader']),
     )
   })
 

@@ -134,8 +134,9 @@ function lastAt(trail: readonly Fact[], stage: CommandStage): FactOf<'command'> 
 export function addRequest({ trail, command }: EpisodeOf<'command'>, add: Add): void {
   const [full, name] = [fullName(command), commandName(command.operation)]
   const sent = lastAt(trail, 'sent')
-  const redirect = detailsIn(trail, 'redirected').at(-1)
-  if (redirect !== undefined) {
+  const redirects = detailsIn(trail, 'redirected')
+  for (const [i, redirect] of redirects.entries()) {
+    if (redirect.detail.leaderId === redirects[i - 1]?.detail.leaderId) continue
     const { server, detail } = redirect
     const told = `${server} does not lead, so it tells the client to send ${full} to ${detail.leaderId}.`
     add(redirect, `${server} names the leader`, told)
@@ -145,15 +146,13 @@ export function addRequest({ trail, command }: EpisodeOf<'command'>, add: Add): 
   const [resent] = detailsIn(trail, 'resent')
   const retry = `The client has no result, so it sends ${full} again, to ${resent?.server}.`
   // A client that follows a redirect is no news.
-  const isRedirected = detailsIn(trail, 'redirected').some(
-    ({ event }) => event < (resent?.event ?? 0),
-  )
-  if (!isRedirected) add(resent, 'The client tries again', retry)
-  const session = 'It looks at the client’s session only when it applies an entry.'
+  const isRedirected = redirects.some(({ event }) => event < (resent?.event ?? 0))
+  if (!isRedirected) add(resent, `The client retries ${full}`, retry)
+  const session = 'A leader does not look for repeats when it appends.'
   for (const type of ['appendedWhileWaiting', 'appendedAgain'] as const) {
     const [again] = detailsIn(trail, type)
     const gets = `${again?.server} gets ${name} once more, and appends it again.`
-    add(again, `${again?.server} appends it again`, `${gets} ${session}`)
+    add(again, `${again?.server} appends ${name} again`, `${gets} ${session}`)
   }
 }
 
@@ -238,7 +237,7 @@ export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
     ({ event, detail }) => detail.leader === noted?.server && event > noted.event,
   )
   const answer = `${doing(serversOf(answers), 'answers', 'answer')} that ${noted?.server} still leads.`
-  add(answers.at(-1), 'The followers answer', answer)
+  add(answers.at(-1), 'The followers confirm the leader', answer)
   addLatest(
     'readForwarded',
     'asks the leader',
@@ -270,7 +269,7 @@ export function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
   const copy = `${doing(serversOf(copies), 'has', 'have')} appended the change.`
   add(
     copies.at(-1),
-    'The followers copy it',
+    'The followers copy the change',
     `${copy} A server always uses the latest members in its log.`,
   )
   if (committed === undefined) return
@@ -297,7 +296,7 @@ export function addRepair(facts: readonly Fact[], add: Add): void {
     )
     add(
       sent ?? refused,
-      `${server} refuses`,
+      `${server} refuses ${leader}’s message`,
       `${server} refuses ${leader}’s message, because ${why}.`,
     )
   }
@@ -305,7 +304,11 @@ export function addRepair(facts: readonly Fact[], add: Add): void {
     ({ detail }) => refused === undefined || detail.follower === refused.server,
   )
   const begins = `It now sends ${back?.detail.follower} the entries from index ${back?.detail.nextIndex} on.`
-  add(back, `${back?.server} goes back`, `${back?.server} goes back in its log. ${begins}`)
+  add(
+    back,
+    `${back?.server} goes back in its log`,
+    `${back?.server} goes back in its log. ${begins}`,
+  )
   if (back === undefined) addEntriesSent(facts, add)
   const sent = detailsIn(trail, 'snapshotSent').at(-1)
   const lacks = `${sent?.server} no longer has the entries that it would send to ${sent?.detail.follower}`
@@ -346,7 +349,7 @@ export function addAnswers(trail: readonly Fact[], add: Add): void {
   const match = servers.length === 1 ? 'its log now matches' : 'their logs now match'
   add(
     last,
-    `${doing(servers, 'confirms', 'confirm')} it`,
+    `${doing(servers, 'confirms', 'confirm')} the repair`,
     `${doing(servers, 'tells', 'tell')} ${leader} that ${match} the leader’s up to index ${matchIndex}.`,
   )
 }

@@ -86,7 +86,7 @@ describe('after the last step', () => {
     {
       name: 'a change of members',
       request: { type: 'removeServer', server: s2 },
-      titles: ['The followers copy it', 'The change is committed', 'S2 is removed'],
+      titles: ['The followers copy the change', 'The change is committed', 'S2 is removed'],
     },
   ] as const)('in $name', ({ request, titles }) => {
     it('runs on in detail to each substep once, and Back stops at the same events', async () => {
@@ -146,7 +146,11 @@ describe('after the last step', () => {
         await debug.move('nextSubstep')
         titles.push(shownTitle())
       }
-      expect(titles).toEqual(['S2 refuses', 'S1 goes back', 'S2 catches up'])
+      expect(titles).toEqual([
+        'S2 refuses S1’s message',
+        'S1 goes back in its log',
+        'S2 catches up',
+      ])
       expect(debug.state().branches).toHaveLength(1)
     })
 
@@ -167,7 +171,7 @@ describe('after the last step', () => {
         { title: 'S2 restarts' },
         { title: 'The leader S1 crashes' },
       ])
-      expect(inDetail(story()).at(-2)?.title).toBe('S2 refuses')
+      expect(inDetail(story()).at(-2)?.title).toBe('S2 refuses S1’s message')
     })
   })
 

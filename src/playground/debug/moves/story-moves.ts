@@ -69,6 +69,7 @@ function mayStillGrow(context: DebuggerContext, after: number): boolean {
   const isCommand = step.kind === 'command' || step.kind === 'outcome'
   const { loose } = lastPlot(context.tree.branch(context.live()).timeline.plot)
   const hasRepairBegun = loose.some(({ event }) => after < event && event < next.event)
+  // A command may go on in another step, whose subject has the same start.
   const isOwn = (each: StoryStep) =>
     isPartOf(each, step) || each.subject?.from === (next.subject ?? step).from
   if (isCommand && !hasRepairBegun && later.some(isOwn)) return false

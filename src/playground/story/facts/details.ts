@@ -140,6 +140,7 @@ function afterMatch(
     noteDetail(observer, subjects.logOf(id), id, { type: 'matchSent', leader, matchIndex })
 }
 
+/** Once a server has the command, only another server's pointer to the latest leader is news. */
 function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>): void {
   const { from, to, serial, outcome } = message
   if (outcome.type !== 'redirect' || outcome.leaderId === null) return

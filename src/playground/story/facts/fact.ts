@@ -49,7 +49,7 @@ export type Happening =
   /** The commands since an event turn out to be the beginning of a load. */
   | { readonly type: 'load'; readonly from: number }
 
-/** What a server does on the way to a step. With `resent` and `copyLost`, it is the receiver. */
+/** What a server does on the way to a step. With `resent` and `copyLost`, it is the receiver. `appendedAgain` follows the commit. */
 export type Detail =
   | { readonly type: 'requestsSent' | 'answerSent'; readonly term: number }
   | {

@@ -49,18 +49,18 @@ export function tellDeposition(episodes: Episodes, fact: FactOf<'stepDown'>): Ep
 
 /**
  * Moves an election's moment to a fact, so that its sentence may tell of all answers so far. If the user has acted
- * meanwhile, it goes on in a new episode. Without an election, one begins in `firstTerm`.
+ * meanwhile, it goes on in a new episode. Without an election, one begins in the fact's `term`.
  */
 function moveOn(
   episodes: Episodes,
   fact: Fact & Pick<Vote, 'ledTerm' | 'successors'>,
   open: Election | undefined,
   change: Partial<Election>,
-  firstTerm = 0,
+  term = 0,
 ): Episodes {
   const first = {
     type: 'election',
-    firstTerm,
+    firstTerm: term,
     ledTerm: fact.ledTerm,
     deposed: null,
     end: null,
@@ -70,7 +70,7 @@ function moveOn(
     const successor = fact.successors[each.from]
     return { ...each, isLate: successor !== undefined && successor !== each.to }
   })
-  const stuckTerm = stuckTermBefore(episodes, firstTerm, fact.ledTerm)
+  const stuckTerm = stuckTermBefore(episodes, term, fact.ledTerm)
   const next = { ...election, handOvers, stuckTerm, shown: election.candidacies }
   return open === undefined || isFinal(episodes, open)
     ? begin(episodes, fact, next)

@@ -80,5 +80,6 @@ it('keeps two cards in their order when the first command is answered', async ()
 it('places the cards of one client at one server together', async () => {
   const { cluster } = await openWithCommands(undefined)
   cluster.request({ type: 'get', key: 'z', server: s1, mode: null, as: null }).catch(() => {})
-  await seesTexts('[data-note]:has([data-client] + [data-client]) code', ['put z=3', 'get z'])
+  await seesTexts('[data-client] code', ['put z=3', 'get z'])
+  expect((await one('[data-client]')).closest('[data-note]')?.textContent).toContain('get z')
 })

@@ -54,6 +54,7 @@ function Steps({ end }: { readonly end: ReactNode }) {
     () => (isDetailed ? rowsInDetail(steps) : steps.map(rowOf)),
     [isDetailed, steps],
   )
+  const moments = rows.map(({ step, parts }) => ((step.isUnderWay && parts.at(-1)) || step).event)
   const shown = useStoryInGrain()
   const told = shown.steps[shown.current]
   const current = rows.findIndex(({ parts }) => parts.some(({ key }) => key === told?.key))
@@ -73,18 +74,18 @@ function Steps({ end }: { readonly end: ReactNode }) {
         <ol aria-label="Story" onKeyDown={(pressed) => rove(pressed, pressed.currentTarget)}>
           {rows.map(({ step, parts }, i) => (
             <Fragment key={step.key}>
-              <TestSteps from={rows[i - 1]?.step.event ?? 0} before={step.event} />
+              <TestSteps from={moments[i - 1] ?? 0} before={moments[i] ?? 0} />
               <Row
                 step={step}
                 place={i === current ? 'current' : i < current ? 'earlier' : 'later'}
-                event={step.isUnderWay ? (parts.at(-1) ?? step).event : step.event}
+                event={moments[i] ?? 0}
                 isTabStop={i === Math.max(0, current)}
               >
                 {i === current && <Substeps substeps={parts} shown={told?.event ?? 0} />}
               </Row>
             </Fragment>
           ))}
-          <TestSteps from={rows.at(-1)?.step.event ?? 0} before={Infinity} />
+          <TestSteps from={moments.at(-1) ?? 0} before={Infinity} />
         </ol>
       )}
       {end}
