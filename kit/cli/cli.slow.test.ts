@@ -4,7 +4,8 @@ import { Readable } from 'node:stream'
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 
-import { decodeRunFile, encodeRunFile } from '../../src/runtime/recording/run-file'
+import { encodeRunFile } from '../../src/runtime/recording/run-file'
+import { decodeRunFile } from '../../src/runtime/recording/testing/decode-run-file'
 import { scenarioLink } from '../../src/playground/sharing/scenario-link'
 import { shareAsLink } from '../../src/playground/sharing/share-run'
 import { scenarioRun } from '../../src/playground/testing/shared-runs'

@@ -1,5 +1,6 @@
 import {
   asText,
+  currentConfiguration,
   hasQuorum,
   sameConfiguration,
   termAt,
@@ -92,9 +93,11 @@ function checkCommit(seen: Seen, raft: RaftNode): Violation | null {
     if (held === undefined || (latest.index === 0 && held.configuration.voters.length === 0))
       return false
     const isHeld = sameConfiguration(held.configuration, latest.configuration)
-    return !isHeld && !overlaps(latest.configuration, inForce(leader), raft.rules)
+    return !isHeld && !overlaps(latest.configuration, currentConfiguration(leader), raft.rules)
   })
-  return apart === undefined ? null : violation(apart.id, inForce(apart), latest.configuration)
+  return apart === undefined
+    ? null
+    : violation(apart.id, currentConfiguration(apart), latest.configuration)
 }
 
 function onElected(seen: Seen, raft: RaftNode, wonTerm: Term): Elected {
@@ -109,8 +112,9 @@ function onElected(seen: Seen, raft: RaftNode, wonTerm: Term): Elected {
 function checkElection(seen: Seen, raft: RaftNode, wonTerm: Term): Violation | null {
   const leader = onElected(seen, raft, wonTerm)
   const last = seen.committed.findLast((each) => each.term < wonTerm)
-  if (last === undefined || overlaps(last.configuration, inForce(leader), raft.rules)) return null
-  return violation(raft.id, inForce(leader), last.configuration)
+  if (last === undefined || overlaps(last.configuration, currentConfiguration(leader), raft.rules))
+    return null
+  return violation(raft.id, currentConfiguration(leader), last.configuration)
 }
 
 function checkAppended({ id, configurations, commitIndex, rules }: RaftNode): Violation | null {
@@ -135,12 +139,6 @@ function lastCommitted({
     ({ index }, place) =>
       index <= commitIndex || (rules.oneChangeAtATime && place < configurations.length - 1),
   )
-}
-
-function inForce({ configurations }: Elected): Configuration {
-  const last = configurations.at(-1)
-  if (last === undefined) throw new Error('a leader has a configuration')
-  return last.configuration
 }
 
 function violation(id: ServerId, used: Configuration, other: Configuration): Violation {

@@ -12,14 +12,14 @@ import {
   randomHistory,
   redeclare,
   route,
-  serverIds,
   write,
   type ScriptedCluster,
 } from './scripted-cluster'
+import { serverNames } from '../../core/world/bounds'
 
 /** How many crashed servers must come back before a write is committed? */
 export function majorityExercise(random: Random, variant: number): Exercise | null {
-  const ids = serverIds(random.integer(3, 7))
+  const ids = serverNames.slice(0, random.integer(3, 7))
   const leader = random.pick(ids)
   const down = random.sample(
     ids.filter((id) => id !== leader),

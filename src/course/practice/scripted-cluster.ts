@@ -3,7 +3,6 @@ import {
   firstIndex,
   lastIndex,
   micros,
-  serverId,
   stepRaft,
   type RaftInput,
   type RaftMessage,
@@ -11,6 +10,7 @@ import {
   type ReadResult,
   type ServerId,
 } from '../../core/raft/index'
+import { serverNames } from '../../core/world/bounds'
 import { defaultScenarioOptions } from '../../runtime/scenario/language/options'
 import { parseScenario } from '../../runtime/scenario/language/parse'
 import { firstWorld } from '../../runtime/scenario/run/first-world'
@@ -36,13 +36,9 @@ const messageTypes = {
   AER: 'AppendEntriesResponse',
 } as const
 
-export function serverIds(count: number): readonly ServerId[] {
-  return Array.from({ length: count }, (_, i) => serverId(`S${i + 1}`))
-}
-
 /** Starts the servers S1, S2, … with the settings of one `node` line each, and an empty spare after them if asked. */
 export function declareCluster(settings: readonly string[], hasSpare = false): ScriptedCluster {
-  const ids = serverIds(settings.length)
+  const ids = serverNames.slice(0, settings.length)
   const lines = [
     `cluster ${ids.join(' ')}`,
     ...(hasSpare ? [`spare S${ids.length + 1}`] : []),
@@ -153,7 +149,7 @@ function step(cluster: ScriptedCluster, id: ServerId, input: RaftInput): void {
     step(cluster, id, { type: 'stored', lastIndex: lastIndex(node.log) })
 }
 
-export const fiveServers = serverIds(5)
+export const fiveServers = serverNames.slice(0, 5)
 
 /**
  * Five servers after a few leaders, each of which reached only some followers. The core makes these logs, so they can

@@ -13,8 +13,8 @@ import {
   nodeOf,
   read,
   route,
-  serverIds,
 } from './scripted-cluster'
+import { serverNames } from '../../core/world/bounds'
 
 interface Increment {
   readonly client: string
@@ -62,7 +62,7 @@ export function retryExercise(random: Random, variant: number): Exercise {
     opening: [
       'show sessions',
       ...declareCluster(
-        serverIds(3).map((_, i) => `term=1 vote=S1${i === 0 ? ' role=leader' : ''}`),
+        serverNames.slice(0, 3).map((_, i) => `term=1 vote=S1${i === 0 ? ' role=leader' : ''}`),
       ).lines,
       ...history.flatMap((each, i) => [line(each, `c${i + 1}`), 'settle']),
       'hb S1',
@@ -169,10 +169,10 @@ export function readExercise(random: Random, variant: number): Exercise | null {
 
 /** Which groups can commit a change of the members? The old configuration would judge some of them otherwise. */
 export function membersExercise(random: Random): Exercise | null {
-  const old = serverIds(random.integer(3, 5))
+  const old = serverNames.slice(0, random.integer(3, 5))
   const leader = random.pick(old)
   const isAdded = random.integer(0, 1) === 1
-  const servers = serverIds(old.length + Number(isAdded))
+  const servers = serverNames.slice(0, old.length + Number(isAdded))
   const changed = random.pick(isAdded ? servers.slice(-1) : old)
   const voters = isAdded ? servers : old.filter((id) => id !== changed)
   const cluster = declareCluster(

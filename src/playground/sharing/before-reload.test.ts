@@ -7,7 +7,7 @@ import { plainHeader } from '../../core/world/testing/header'
 import { keptRun } from '../debug/branches/kept-branches'
 import type { Debugger } from '../debug/debugger'
 import { openDebugger } from '../debug/open-debugger'
-import { decodeRunFile } from '../../runtime/recording/run-file'
+import { decodeRunFile } from '../../runtime/recording/testing/decode-run-file'
 import { recordForReload, type LeftRun } from './before-reload'
 import { continueRun } from './continue-run'
 

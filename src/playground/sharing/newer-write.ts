@@ -1,6 +1,6 @@
-import { decodeCommand } from '../../core/kv/command'
 import { definitionOf } from '../../core/kv/operation'
 import { entryAt, lastIndex, logIndex, termAt, type Entry, type Log } from '../../core/raft/index'
+import { operationIn } from '../../core/server/execute'
 import { logOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
 import type { Debugger } from '../debug/debugger'
@@ -31,7 +31,6 @@ function lastWriteIn(log: Log): number {
 }
 
 function isWrite(entry: Entry | undefined): boolean {
-  if (entry?.type !== 'command') return entry?.type === 'configuration'
-  const command = decodeCommand(entry.command)
-  return command?.type === 'operation' && !definitionOf(command.operation).isRead
+  const operation = operationIn(entry)
+  return operation === null ? entry?.type === 'configuration' : !definitionOf(operation).isRead
 }

@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest'
 
 import { drawnRun, halfRun, scenarioRun } from '../testing/shared-runs'
 import { readRun, writeRun } from '../../runtime/recording/run-codec'
-import { decodeRunFile, encodeRunFile } from '../../runtime/recording/run-file'
+import { encodeRunFile } from '../../runtime/recording/run-file'
+import { decodeRunFile } from '../../runtime/recording/testing/decode-run-file'
 import { finish, type SharedRun } from '../../runtime/recording/shared-run'
 import { verifyRun } from '../../runtime/recording/verify-run'
 

@@ -100,12 +100,7 @@ function* writeLines(
   }
 }
 
-/** Reads a `.raftrun.json`. If it is damaged, it returns what comes before the damage. */
-export function decodeRunFile(text: string): Opened {
-  return finish(readRunFile(text))
-}
-
-/** The same in slices, with progress. */
+/** Reads a `.raftrun.json` in slices. If it is damaged, it returns what comes before the damage. */
 export function* readRunFile(text: string): Generator<Progress, Opened> {
   if (text.length > maxFileSize) return refused(tooLarge(text.length))
   const parts = yield* partsOf(text)

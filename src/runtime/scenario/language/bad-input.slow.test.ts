@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 
 import { lessons } from '../testing/scenario-files'
 import { parseScenario, statementParsers } from './parse'
-import { printScenario } from './print'
+import { printScenario } from '../testing/print-scenario'
 import type { Scenario } from './syntax'
 import { limits, linesOf } from './words'
 

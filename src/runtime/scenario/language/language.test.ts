@@ -8,7 +8,7 @@ import { runScenario } from '../run/run'
 import { expectations, language, languageDocument, options } from './language'
 import { optionKeys } from './options'
 import { parseScenario, statementParsers } from './parse'
-import { printScenario } from './print'
+import { printScenario } from '../testing/print-scenario'
 import { limits } from './words'
 
 const path = 'docs/reference/scenarios.md'

@@ -5,7 +5,8 @@ import { serverFieldNames } from '../../../core/world/predicate/state-fields'
 import { anyScenario } from '../testing/any-scenario'
 import { lessons } from '../testing/scenario-files'
 import { parseScenario, statementParsers } from './parse'
-import { printScenario, wordsOf } from './print'
+import { wordsOf } from './print'
+import { printScenario } from '../testing/print-scenario'
 
 describe('the acceptance scenarios', () => {
   it('are all there', () => {

@@ -9,7 +9,6 @@ import type {
   NodeSetting,
   Read,
   Registration,
-  Scenario,
   ScenarioLine,
   Statement,
   Target,
@@ -18,16 +17,12 @@ import type {
 } from './syntax'
 
 /**
- * Prints a scenario. Parsing the text gives the same scenario again.
+ * Prints a line of a scenario. Parsing the text gives the same line again.
  *
  * Every value has one spelling. Words are placed at the columns that their line remembers, so a
  * file is printed as it was written, with tabs as spaces. A word without a column, or without room
  * for it, follows after one space.
  */
-export function printScenario({ lines }: Scenario): string {
-  return lines.map((line) => `${printLine(line)}\n`).join('')
-}
-
 export function printLine({ statement, columns, comment }: ScenarioLine): string {
   const words = statement === null ? [] : wordsOf(statement)
   const said = words.reduce((text, word, i) => {

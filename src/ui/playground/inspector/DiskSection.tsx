@@ -9,7 +9,7 @@ import { Section, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
-import { sizeText } from './server-words'
+import { sizeText } from '../../../runtime/recording/size-text'
 
 const most = 6
 

@@ -27,7 +27,8 @@ import { DiskSection } from './DiskSection'
 import { HealthSection } from './HealthSection'
 import { MoreActions, ServerActions } from './ServerActions'
 import { LeaderSection, ConfigurationSection, ValuesSection, VotesSection } from './ServerSections'
-import { sizeText, electionTimerText, ms, serverWhy } from './server-words'
+import { electionTimerText, ms, serverWhy } from './server-words'
+import { sizeText } from '../../../runtime/recording/size-text'
 import { panelRestMs, useSteadyWorld } from './use-steady-world'
 
 /** One server: its state as in Figure 2, persistent and volatile parts apart, and its real database. */

@@ -177,7 +177,7 @@ describe('a server', () => {
   it('a write in progress shows the newer state beside that on disk', async () => {
     await inspect('cluster S1 S2 S3\nopt disk=hand\ntimeout S1', server('S1'))
     expect(section('On disk')).toMatchInlineSnapshot(
-      `"On disk survives a crash currentTerm 0 (1 in memory) votedFor none (S1 in memory) log empty snapshot through (0, term 0), 71 B writing write 2"`,
+      `"On disk survives a crash currentTerm 0 (1 in memory) votedFor none (S1 in memory) log empty snapshot through (0, term 0), 71 bytes writing write 2"`,
     )
     expect(buttons()).toContain('Time out')
   })
@@ -220,7 +220,7 @@ describe('a server', () => {
     await press('Take a snapshot')
     await sees('in the snapshot')
     expect(section('On disk')).toMatchInlineSnapshot(
-      `"On disk survives a crash currentTerm 1 votedFor S1 log 0 entries, 1 to 1 in the snapshot, last (1, term 1) snapshot through (1, term 1), 107 B"`,
+      `"On disk survives a crash currentTerm 1 votedFor S1 log 0 entries, 1 to 1 in the snapshot, last (1, term 1) snapshot through (1, term 1), 107 bytes"`,
     )
   })
 
@@ -254,7 +254,7 @@ describe('a server', () => {
 
   it('lists the newest records of its database, and marks a damaged one', async () => {
     const { press, cluster } = await inspect(sample, server('S2'))
-    await sees('0 records, 0 B, CRC ok')
+    await sees('0 records, 0 bytes, CRC ok')
     const row = (store: DiskRow['store'], key: number) =>
       ({ store, key, text: 'text', bytes: 10, isIntact: key !== 7 }) as DiskRow
     const rows = [row('hardState', 0), ...[1, 2, 3, 4, 5, 6, 7].map((n) => row('segments', n))]

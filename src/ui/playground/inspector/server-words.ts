@@ -130,9 +130,3 @@ export function electionTimerText(raft: RaftNode, own: number): string {
 export function ms(micros: number): string {
   return `${Math.max(0, Math.round(micros / 1000))} ms`
 }
-
-/** The length of a text may stand for its bytes, which is close enough for plain text. */
-export function sizeText(bytes: number): string {
-  if (bytes < 1000) return `${bytes} B`
-  return bytes < 1e6 ? `${(bytes / 1000).toFixed(1)} kB` : `${(bytes / 1e6).toFixed(1)} MB`
-}
