@@ -2,6 +2,7 @@ import { serverId } from '../../../../core/raft/index'
 import type { Message } from '../../../../core/server/messages'
 import type { InFlight, LostMessage, World } from '../../../../core/world/world'
 import type { Subject } from '../../../../playground/story/story-step'
+import { queueOf } from '../../../../runtime/cluster/paused'
 import { carries, isOfElection, isQuiet } from '../../layout/detail'
 import { cellText, isQuiet as isQuietText } from '../../logs/log-texts'
 import { roundOfRead } from './server-counts'
@@ -23,10 +24,18 @@ export function lostInStep(
   for (const { flight, event, isCutOff } of lost) {
     const isOwn =
       subject !== undefined && event >= subject.from && isAbout(flight.message, subject, world)
-    if (isOwn || (event >= from && !isCutOff && !isQuiet(flight, null)))
+    if (
+      (isOwn && (isCutOff || !isSentAgain(flight, subject, world))) ||
+      (event >= from && !isCutOff && !isQuiet(flight, null))
+    )
       byLink.set(`${flight.from}>${flight.to}`, flight)
   }
   return [...byLink.values()].slice(-maxLost)
+}
+
+function isSentAgain({ from, to }: InFlight, subject: Subject, world: World): boolean {
+  const onLink = queueOf(world).filter((each) => each.from === from && each.to === to)
+  return subject.type === 'entry' && onLink.some(({ message }) => isAbout(message, subject, world))
 }
 
 function isAbout(message: Message, subject: Subject, world: World): boolean {

@@ -71,6 +71,11 @@ it('a lesson that was made from a run has the seats of its election', async () =
   expect(textsOf('[data-label=S2]')).toEqual(['follower'])
 })
 
+it('a lesson draws its lost messages while it asks a question', async () => {
+  await openApp('#/learn/commit/first-copy')
+  await seesTexts('[data-lost]', ['x=3 lost', 'x=3 lost'])
+})
+
 it('the leader’s count says that an entry of an old term must wait', async () => {
   const inherited = 'put A x=1 @S1\ndeliver AE S1>S2\ndrop *\ncrash S1\ntimeout S2\nsettle'
   const { goTo } = await openInDetail(
@@ -112,6 +117,7 @@ deliver AER S2>S1
   it('does not call a second copy lost while it is on its way', async () => {
     await openInDetail(`${lostCopy}deliver AER S3>S1\nhb S1\ndeliver AE S1>S2`)
     await becomes(() => textsOf('[data-aside]').at(-1), 'sent again')
+    await seesTexts('[data-lost]', [])
   })
 
   it('does not take what another leader has lost at the same index for its own', async () => {

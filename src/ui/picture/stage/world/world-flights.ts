@@ -59,7 +59,9 @@ export function createTraffic(
   }
   const subject = step.isAtMoment === true ? step.subject : undefined
   function struckIn({ world, lost }: ClusterState, perMille: number): readonly InFlight[] {
-    if (world === null || step.before === null || !spec.parts.has('messages')) return []
+    // A question hides what has changed, but its text may speak of a lost message.
+    const hasStep = step.before !== null || (spec.isAsking && step.from > 0)
+    if (world === null || !hasStep || !spec.parts.has('messages')) return []
     // While time runs, a message first flies to where it is lost.
     const ended = lost.filter(
       ({ flight, isRandom }) => !isRandom || perMille === 0 || partGone(flight, world.at) >= 0.5,
