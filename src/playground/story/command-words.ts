@@ -143,11 +143,19 @@ function commitWords({ command, stage }: EpisodeOf<'command'>, copies: Copies): 
   const committed = commitText(command, copies)
   // An inherited entry needs the room for its own reason.
   const again =
-    command.isMoved && command.inherited === null ? `The client has sent ${name} again. ` : ''
+    command.isMoved && command.inherited === null
+      ? `The client has sent ${name} again. `
+      : overtakingText(command)
   return {
     title,
     sentence: `${again}${committed}${repeated}${afterCommitText(operation, result, waiting)}`,
   }
+}
+
+/** Why the log has another order than the sending, as a sentence before a space. */
+export function overtakingText({ operation, overtaken }: Command): string {
+  if (overtaken === null) return ''
+  return `${commandName(operation)} has overtaken ${commandName(overtaken)} on the way to the leader. `
 }
 
 /** The client ends a command whose commit an earlier step has told. */

@@ -1,5 +1,5 @@
 import { capital, listed } from '../../core/explain/words'
-import { commandName, commandWords, fullName } from './command-words'
+import { commandName, commandWords, fullName, overtakingText } from './command-words'
 import { failedTermsText, isUp, oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
@@ -173,7 +173,7 @@ export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   const again = lastAt(trail, 'sent')?.command.isResent
     ? 'The client has sent the same command again. '
     : `The client’s latest try reaches ${appended?.command.server}. `
-  const cause = appended?.command.isResent ? again : ''
+  const cause = appended?.command.isResent ? again : overtakingText(command)
   add(appended, appends, `${cause}${appends} to its own log${copy}.${loss}`)
   if (isRetry && repeat === 'only') {
     const knows = `${server} knows ${name} from the client’s session`

@@ -133,6 +133,15 @@ describe('Split the vote', () => {
     expect(steps[current]?.sentence).toMatch(/^S\d and S\d time out/u)
   })
 
+  it('ends at the split by step', async () => {
+    const { cluster, perform, split, world } = await openClass()
+    await perform(split())
+    expect(shownStoryOf(cluster.state()).steps.at(-1)).toMatchObject({
+      event: world().count,
+      title: expect.stringMatching(/^The votes split/u),
+    })
+  })
+
   it('says why it cannot', async () => {
     const { send, split, leader, follower } = await openClass(3)
     await send({ type: 'crash', server: follower, fault: null })

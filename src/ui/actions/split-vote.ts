@@ -27,7 +27,9 @@ export async function splitVote(page: Stores): Promise<void> {
   } finally {
     if (isRunning) await cluster.request({ type: 'play' })
   }
-  if (isRunning || viewStore.getState().grain !== 'substep') return
+  const { grain } = viewStore.getState()
+  if (isRunning || grain === 'event') return
+  if (grain === 'step') return cluster.move('nextStep')
   // In detail, Next goes through the election from the first change in the picture.
   const first = shownStoryOf(cluster.state(), true).steps.find(
     ({ event, kind }) => event > world.count && kind !== 'options',

@@ -182,12 +182,13 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
   const live = context.live()
   const view = context.state().moment?.event
   const present = () => context.tree.last(context.live())
-  const told = shownStory(context, isDetailed).findLast(({ event }) => event <= start.count)
+  const known = shownStory(context, isDetailed).filter(({ event }) => event <= start.count)
   // A step that only grows, such as an election with one more vote, is not new until it says something else.
   const hasStep = () => {
     if (isDetailed && mayStillGrow(context, start.count)) return false
     const last = shownStory(context, isDetailed).at(-1)
-    if (last?.key !== told?.key || last?.title !== told?.title) return true
+    const told = known.find(({ key }) => key === last?.key)
+    if (last?.title !== told?.title) return true
     // A write that has to wait keeps its title. It is told again once its copies have arrived.
     const isAppended = told?.subject === undefined && last?.subject?.type === 'entry'
     return isAppended && last.isUnderWay === false && !hasEntriesInFlight(present())
@@ -207,7 +208,8 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
     const { moment, stop } = context.state()
     if (moment?.event !== view || stop !== null || live !== context.live()) return
     // A step may have grown on the way and kept its title.
-    const hasNews = hasStep() || shownStory(context, isDetailed).at(-1)?.sentence !== told?.sentence
+    const hasNews =
+      hasStep() || shownStory(context, isDetailed).at(-1)?.sentence !== known.at(-1)?.sentence
     if (hasStep() || !isWithinLimits())
       context.change({ ranOn: { event: present().count, hasStep: hasNews } })
   })

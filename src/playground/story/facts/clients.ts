@@ -159,6 +159,7 @@ const unsent = {
   isCommitWeak: false,
   inherited: null,
   waiting: null,
+  overtaken: null,
   forwardedTo: null,
   readBy: {},
   answeredBy: null,
@@ -192,27 +193,16 @@ function end(observer: Observer, command: Command): void {
   noteCommand(observer, 'ended', { ...recounted(observer.world, command), overlapping })
 }
 
-/**
- * The write that has replaced the value which a read returns, if it was committed after the read was sent. Null
- * otherwise, and for writes that don't report the value before them.
- */
-function replacingWrite(
-  { known }: Observer,
-  { operation, from, result }: Command,
-): Operation | null {
+/** If a read's value is out of date by now: the last write to its key that was committed after the read was sent. */
+function replacingWrite({ known, world }: Observer, read: Command): Operation | null {
+  const { operation, from, result } = read
   if (operation.type !== 'get' || result?.type !== 'done' || result.reply.type !== 'ok') return null
-  const { value } = result.reply
-  const write = known.commands
+  if (latestValue(world, operation.key)?.value === result.reply.value) return null
+  const writes = known.commands
     .filter(({ committedAt, repeat }) => repeat !== 'only' && (committedAt ?? 0) > from)
-    .filter((each) => each.operation.key === operation.key && changesValue(each.operation, value))
-    .find(({ reply }) => reply?.type === 'ok' && reply.value === value)
-  return write?.operation ?? null
-}
-
-function changesValue(operation: Operation, value: string | null): boolean {
-  return operation.type === 'put'
-    ? operation.value !== value
-    : operation.type === 'delete' && value !== null
+    .filter((each) => each.operation.key === operation.key && each.mode === null)
+    .toSorted((a, b) => (a.entry?.index ?? 0) - (b.entry?.index ?? 0))
+  return writes.findLast(({ reply }) => reply?.type === 'ok')?.operation ?? null
 }
 
 function resultOf(outcome: ClientOutcome): ClientResult {

@@ -91,11 +91,15 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
     return
   }
   const copies = copiesOf(world, raft, entry)
+  const overtaken = known.commands
+    .filter((each) => each.mode === null && each.entry === null && each.result === null)
+    .find(({ from, asked }) => from < command.from && asked === raft.id)
   noteCommand(observer, 'appended', {
     ...command,
     server: raft.id,
     entry,
     appendedAt: world.count,
+    overtaken: overtaken?.operation ?? null,
     copies,
     obstacle: reachOf(world, raft.id, commitRules(raft.rules)).isQuorum ? null : 'noMajority',
     isReplaced: false,

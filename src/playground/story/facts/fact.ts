@@ -344,6 +344,8 @@ export interface Command {
   readonly isCommitWeak: boolean
   /** How an entry of an earlier term was committed: with a later entry, or without the rule of §5.4.2, by counting its copies. */
   readonly inherited: 'withLater' | 'byCounting' | null
+  /** A write that was sent to the same leader earlier, and had not arrived when this one was appended. */
+  readonly overtaken: Operation | null
   /** Another write that waited at the commit. */
   readonly waiting: Operation | null
   /** For a read: the committed value of its key when it was sent, and the last entry that had been applied. */
