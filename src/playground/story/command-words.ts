@@ -141,20 +141,18 @@ function commitWords({ command, stage }: EpisodeOf<'command'>, copies: Copies): 
   const done = isOutcome ? `${full} is committed` : `${full} goes to ${server}, and is committed`
   const title = reply?.type === 'expired' ? `${full} is committed, but not executed` : done
   const committed = commitText(command, copies)
+  const arrival = command.isMoved ? `The client has sent ${name} again. ` : overtakingText(command)
   // An inherited entry needs the room for its own reason.
-  const again =
-    command.isMoved && command.inherited === null
-      ? `The client has sent ${name} again. `
-      : overtakingText(command)
+  const before = command.inherited === null ? arrival : ''
   return {
     title,
-    sentence: `${again}${committed}${repeated}${afterCommitText(operation, result, waiting)}`,
+    sentence: `${before}${committed}${repeated}${afterCommitText(operation, result, waiting)}`,
   }
 }
 
 /** Why the log has another order than the sending, as a sentence before a space. */
 export function overtakingText({ operation, overtaken }: Command): string {
-  if (overtaken === null) return ''
+  if (overtaken === null || commandName(overtaken) === commandName(operation)) return ''
   return `${commandName(operation)} has overtaken ${commandName(overtaken)} on the way to the leader. `
 }
 

@@ -139,7 +139,7 @@ export function addRequest({ trail, command }: EpisodeOf<'command'>, add: Add): 
     if (redirect.detail.leaderId === redirects[i - 1]?.detail.leaderId) continue
     const { server, detail } = redirect
     const told = `${server} does not lead, so it tells the client to send ${full} to ${detail.leaderId}.`
-    add(redirect, `${server} names the leader`, told)
+    add(redirect, `${server} redirects ${full}`, told)
   }
   if (sent?.command.asked != null && sent.command.obstacle === null)
     add(sent, `The client sends ${full}`, `The client sends ${full} to ${sent.command.asked}.`)

@@ -6,36 +6,58 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { shownBranch } from '../../store/debug-store'
 import { storyOf } from '../../story/story'
+import { crashLeader } from '../../testing/acted-run'
 import { openDebugger } from '../open-debugger'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 const put = (value: string): Operation => ({ type: 'put', key: 'x', value })
+const get: Operation = { type: 'get', key: 'x' }
 
-/** Sends the operations together while time is paused and x is 0. Returns the sentence at each stop of Next. */
-async function stopsAfter(operations: readonly Operation[], seed: number) {
+/** A paused cluster in which x is 0. */
+async function openCluster(seed: number) {
   const debug = openDebugger(openSimulatedCluster({ ...plainHeader, servers, seed }))
-  async function send(operation: Operation) {
-    // A command resolves only when it is answered, and the simulated cluster does all else within this task.
-    debug.request({ ...operation, server: null, mode: null, as: null }).catch(() => {})
-    await new Promise((resolve) => setTimeout(resolve))
+  const story = () => storyOf(shownBranch(debug.state()).timeline)
+  async function send(operations: readonly Operation[]) {
+    for (const operation of operations) {
+      // A command resolves only when it is answered, and the simulated cluster does all else within this task.
+      debug.request({ ...operation, server: null, mode: null, as: null }).catch(() => {})
+      await new Promise((resolve) => setTimeout(resolve))
+    }
   }
-  await send(put('0'))
-  for (let i = 0; i < 300; i++) await debug.request({ type: 'step' })
-  for (const operation of operations) await send(operation)
-  const stops: string[] = []
-  await debug.move('nextStep')
-  while (debug.state().ranOn?.hasStep) {
-    stops.push(storyOf(shownBranch(debug.state()).timeline).at(-1)?.sentence ?? '')
+  async function crash() {
+    const { length, id } = shownBranch(debug.state())
+    await debug.request(crashLeader(await debug.worldAt(length, id)))
+  }
+  async function stepUntil(words: string) {
+    while (!story().some(({ sentence }) => sentence.includes(words)))
+      await debug.request({ type: 'step' })
+  }
+  /** The sentence at each stop of Next. */
+  async function stops() {
+    const sentences: string[] = []
     await debug.move('nextStep')
+    while (debug.state().ranOn?.hasStep) {
+      sentences.push(story().at(-1)?.sentence ?? '')
+      await debug.move('nextStep')
+    }
+    return sentences
   }
-  return stops
+  await send([put('0')])
+  for (let i = 0; i < 300; i++) await debug.request({ type: 'step' })
+  return { send, crash, stepUntil, stops }
+}
+
+async function stopsAfter(operations: readonly Operation[], seed: number) {
+  const cluster = await openCluster(seed)
+  await cluster.send(operations)
+  return cluster.stops()
 }
 
 it.each([1, 2, 3])(
   'Next stops only at the commits of overlapping writes, seed %i',
   async (seed) => {
     const stops = await stopsAfter(['1', '2', '3'].map(put), seed)
-    expect(stops.length).toBeGreaterThan(0)
+    for (const value of [1, 2, 3]) expect(stops.join()).toContain(`stores x=${value} `)
     expect(stops.filter((each) => !each.includes('so it is committed'))).toEqual([])
   },
 )
@@ -46,15 +68,41 @@ it('says that a write has overtaken an earlier one, and only then', async () => 
     /^x=3 has overtaken x=2 on the way to the leader/u,
   )
   expect((await stopsAfter(writes, 1)).join()).not.toContain('overtaken')
+  expect((await stopsAfter(['1', '1', '1'].map(put), 3)).join()).not.toContain('overtaken')
+})
+
+it('does not say that a retry has overtaken a write', async () => {
+  const cluster = await openCluster(2)
+  await cluster.crash()
+  await cluster.send(['1', '2'].map(put))
+  const told = (await cluster.stops()).join()
+  expect(told).toContain('x=2')
+  expect(told).not.toContain('overtaken')
+})
+
+it('leaves the overtaking out when a later leader commits the entry', async () => {
+  const cluster = await openCluster(3)
+  await cluster.send(['1', '2', '3'].map(put))
+  await cluster.stepUntil('x=3 is in the logs of')
+  await cluster.crash()
+  const inherited = (await cluster.stops()).filter((each) => each.includes('earlier term'))
+  expect(inherited).toEqual([expect.stringMatching(/^x=\d is in the logs/u)])
 })
 
 it('says that a read was sent before an increment that it misses', async () => {
-  const stops = await stopsAfter(
-    [
-      { type: 'increment', key: 'x', by: 1 },
-      { type: 'get', key: 'x' },
-    ],
-    6,
-  )
+  const stops = await stopsAfter([{ type: 'increment', key: 'x', by: 1 }, get], 6)
   expect(stops.at(-1)).toMatch(/with x=0, .* sent before “increment x by 1” was committed/u)
+})
+
+it('names the write that a read misses, also if only a crashed leader has applied it', async () => {
+  const cluster = await openCluster(6)
+  await cluster.send([put('1'), get])
+  await cluster.stepUntil('stores x=1')
+  await cluster.crash()
+  expect((await cluster.stops()).join()).toMatch(/with x=0, .* sent before x=1 was committed/u)
+})
+
+it('does not say that a read misses a write of the value that it returns', async () => {
+  const stops = await stopsAfter([put('0'), put('1'), get], 4)
+  expect(stops.join()).toMatch(/with x=0, .* sent before x=1 was committed/u)
 })

@@ -189,20 +189,27 @@ function obstacleFor(world: World, { mode, server, asked }: Sent): Obstacle | nu
 }
 
 function end(observer: Observer, command: Command): void {
-  const overlapping = replacingWrite(observer, command)
+  const overlapping = missedWrite(observer, command)
   noteCommand(observer, 'ended', { ...recounted(observer.world, command), overlapping })
 }
 
-/** If a read's value is out of date by now: the last write to its key that was committed after the read was sent. */
-function replacingWrite({ known, world }: Observer, read: Command): Operation | null {
-  const { operation, from, result } = read
+/** The first write that a read misses, of those that were committed after it was sent. */
+function missedWrite({ known }: Observer, read: Command): Operation | null {
+  const { operation, from, result, answeredBy, readBy } = read
   if (operation.type !== 'get' || result?.type !== 'done' || result.reply.type !== 'ok') return null
-  if (latestValue(world, operation.key)?.value === result.reply.value) return null
+  const { value } = result.reply
+  const seen = read.entry?.index ?? (answeredBy && readBy[answeredBy]?.applied) ?? 0
   const writes = known.commands
     .filter(({ committedAt, repeat }) => repeat !== 'only' && (committedAt ?? 0) > from)
-    .filter((each) => each.operation.key === operation.key && each.mode === null)
+    .filter((each) => each.operation.key === operation.key && changesValue(each.operation, value))
+    .filter(({ entry, reply }) => entry !== null && entry.index > seen && reply?.type === 'ok')
     .toSorted((a, b) => (a.entry?.index ?? 0) - (b.entry?.index ?? 0))
-  return writes.findLast(({ reply }) => reply?.type === 'ok')?.operation ?? null
+  return writes[0]?.operation ?? null
+}
+
+function changesValue(operation: Operation, value: string | null): boolean {
+  if (operation.type === 'put') return operation.value !== value
+  return operation.type === 'delete' ? value !== null : !definitionOf(operation).isRead
 }
 
 function resultOf(outcome: ClientOutcome): ClientResult {

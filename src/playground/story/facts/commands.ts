@@ -1,6 +1,7 @@
 import { isInContact } from '../../../core/explain/contact'
 import type { DecisionOf } from '../../../core/explain/phrase'
 import { decodeCommand } from '../../../core/kv/command'
+import { entries } from '../../../core/lib/persistent-map'
 import {
   commitRules,
   currentConfiguration,
@@ -92,8 +93,8 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
   }
   const copies = copiesOf(world, raft, entry)
   const overtaken = known.commands
-    .filter((each) => each.mode === null && each.entry === null && each.result === null)
-    .find(({ from, asked }) => from < command.from && asked === raft.id)
+    .filter(({ from, asked, isResent }) => from < command.from && asked === raft.id && !isResent)
+    .find((each) => each.entry === null && !command.isResent && isInFlight(observer, each))
   noteCommand(observer, 'appended', {
     ...command,
     server: raft.id,
@@ -109,6 +110,12 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
   for (const { message } of lost)
     if (message.type === 'AppendEntries' && message.entries.length > 0)
       noteDetail(observer, command.id, message.to, { type: 'copyLost' })
+}
+
+function isInFlight({ world }: Observer, { id }: Command): boolean {
+  return [...entries(world.inFlight)].some(
+    ([, { message }]) => message.type === 'ClientRequest' && sentIn(message.command)?.id === id,
+  )
 }
 
 /** A leader executes a command's entry, or a later copy of it. */

@@ -344,7 +344,7 @@ export interface Command {
   readonly isCommitWeak: boolean
   /** How an entry of an earlier term was committed: with a later entry, or without the rule of §5.4.2, by counting its copies. */
   readonly inherited: 'withLater' | 'byCounting' | null
-  /** A write that was sent to the same leader earlier, and had not arrived when this one was appended. */
+  /** A write that was sent to the same leader earlier, and was still in flight when this one was appended. */
   readonly overtaken: Operation | null
   /** Another write that waited at the commit. */
   readonly waiting: Operation | null
@@ -355,7 +355,7 @@ export interface Command {
   readonly readBy: Readonly<Partial<Record<ServerId, ReadAnswer>>>
   /** The server whose reply ended the command. A client that retries may get several. */
   readonly answeredBy: ServerId | null
-  /** A write that has replaced a read's value, and was committed after the read was sent. */
+  /** A write that a read misses, and that was committed after the read was sent. */
   readonly overlapping: Operation | null
   /** What the client was told, or why it gave up. */
   readonly result: ClientResult | null

@@ -56,9 +56,9 @@ export function CommandCards() {
   }
   return (
     <>
-      {[...stacks].map(([key, stack]) => (
+      {[...stacks.values()].map((stack) => (
         <ClientNote
-          key={key}
+          key={`${stack[0]?.client} ${stack[0]?.serial}`}
           cards={stack}
           isNamed={stack.some(({ client }) => !isOnlyClient(client))}
           isOptional={
