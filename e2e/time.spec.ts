@@ -79,3 +79,17 @@ test('a tab that the system stops for seconds holds no election when it wakes', 
   const { servers } = await raft.untilConverged()
   expect(Math.max(...servers.map(({ term }) => term))).toBeLessThanOrEqual(before.term + 1)
 })
+
+test('Back shows its picture without motion, and Next with it', async ({ raft, view }) => {
+  await raft.visit('./#/demo/write')
+  const copy = view.newCell('S2', 2)
+  await expect(view.sentence).toHaveText(/^S1 appends/u)
+  await view.press('PageDown')
+  await expect(view.sentence).toHaveText(/on disk/u)
+  await expect(copy).toHaveCSS('animation-duration', '0.36s')
+  await view.press('PageDown')
+  await expect(view.sentence).toHaveText(/so it commits/u)
+  await view.press('PageUp')
+  await expect(view.sentence).toHaveText(/on disk/u)
+  await expect(copy).toHaveCSS('animation-duration', '0s')
+})

@@ -81,6 +81,11 @@ export class Screen {
     return this.page.locator(`[data-entry="${server}:${index}"]`)
   }
 
+  /** The cell of an entry, while it is marked as just changed. */
+  newCell(server: string, index: number): Locator {
+    return this.entry(server, index).locator('[data-mark="new"]')
+  }
+
   text(words: string | RegExp): Locator {
     return this.page.getByText(words)
   }

@@ -15,6 +15,8 @@ export interface Travel {
 
 /** The number of earlier events shown with a moment, if there are as many. */
 const recentEvents = 400
+/** A move by one event may pass over this many of the page's own. */
+const nearEvents = 8
 
 export function createTravel(context: DebuggerContext): Travel {
   const { cluster, tree } = context
@@ -38,7 +40,9 @@ export function createTravel(context: DebuggerContext): Travel {
       if (branch === live && found.event === tree.last(live).count && !context.isRunning())
         return backToPresent()
       const isEnd = found.event === tree.branch(branch).length
-      context.show({ branch, ...found, isEnd, ...(now !== undefined && { now }) })
+      const ahead = found.event - context.shownWorld().count
+      const isJump = context.state().playingTo === null && (ahead < 0 || ahead > nearEvents)
+      context.show({ branch, ...found, isEnd, isJump, ...(now !== undefined && { now }) })
     } catch (error) {
       if (!isOver()) throw error
     }

@@ -154,6 +154,7 @@ function bestPlace(wish: NoteWish, ground: Ground, notes: readonly Box[]): Place
   const ys = stepsFrom(anchor.y, height, ground.size.height)
   for (const x of stepsFrom(anchor.x, width, ground.size.width)) {
     const aside = costs.direction * Math.abs(x - towards.x)
+    if (Math.abs(x - anchor.x) - width / 2 + aside >= best.cost) continue
     // Only these can touch a note in this column.
     const isNear = (other: Point, reach: number) => Math.abs(other.x - x) < width / 2 + reach + 1
     const boxes = taken.filter((other) => isNear(other, other.width / 2))

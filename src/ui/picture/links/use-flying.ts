@@ -164,7 +164,7 @@ export function fly(
   animations.set(element, { key, animation: element.animate(frames, { ...timing, fill: 'both' }) })
 }
 
-/** Puts a message at a point. It glides there from where it stood, except in a picture for paper. */
+/** Puts a message at a point. It glides there from where it stood, except on paper or after a jump in time. */
 function stand(body: Body, point: Point, now: number, glides: boolean): void {
   const { element, trail, flight, lane, isStruck } = body
   const { style } = element
@@ -179,7 +179,7 @@ function stand(body: Body, point: Point, now: number, glides: boolean): void {
   animations.delete(element)
   style.transform = transform
   const hasFlown = before === '' && running !== undefined
-  if (!glides || hasFlown || isStruck || element.closest('[inert]') !== null) return
+  if (!glides || hasFlown || isStruck || element.closest('[inert], [data-jump=true]')) return
   const frames = { transform: [before || translation(lane.from), transform] }
   animations.set(element, { key: '', animation: element.animate(frames, glideMs) })
 }

@@ -4,6 +4,7 @@ import { serversOf } from '../../../core/world/queries'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { healthOf } from '../../../playground/store/health-store'
 import { panelOf } from '../../../playground/store/navigate'
+import { usePlayback } from '../../actions/playback/use-playback'
 import { useShortcuts } from '../../actions/use-shortcuts'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
@@ -41,10 +42,12 @@ export function Screen() {
 }
 
 function Parts() {
-  const { cluster, clusterStore, viewStore } = useStores()
+  const { cluster, clusterStore, debugStore, viewStore } = useStores()
   const view = useFrameStore(viewStore, (state) => state.stage)
   const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
   const panel = useFrameStore(viewStore, ({ route }) => panelOf(route))
+  const { isReplaying } = usePlayback()
+  const isJump = useFrameStore(debugStore, ({ moment }) => moment?.isJump === true && !isReplaying)
   const hasColumn = useHasDebugColumn()
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world).length)
   const variables: CSSProperties & Record<'--servers', number> = { '--servers': servers }
@@ -57,7 +60,7 @@ function Parts() {
   // The servers' health is counted from now on, and not only once a server is selected.
   healthOf(cluster)
   return (
-    <div className={styles.screen} data-presenting={isPresenting}>
+    <div className={styles.screen} data-presenting={isPresenting} data-jump={isJump}>
       {/* First in the page, so that Pause is a few presses of Tab away. */}
       <Region name="The time bar" area="foot">
         <Transport size={isPresenting ? 'present' : 'usual'} />
