@@ -1,3 +1,4 @@
+import { weakMemoize } from '../lib/memoize'
 import {
   configurationOf,
   entryAt,
@@ -151,30 +152,14 @@ export function placedOf(slot: ServerSlot): PlacedConfiguration {
     : { index: snapshot.lastIncludedIndex, configuration: snapshot.configuration }
 }
 
-const firstOf = new WeakMap<readonly ServerId[], Configuration>()
-
 /** Returns the same object for the same list, so that unchanged pictures compare as equal. */
-function firstConfiguration(voters: readonly ServerId[]): Configuration {
-  const known = firstOf.get(voters)
-  if (known !== undefined) return known
-  const made = configurationOf(voters)
-  firstOf.set(voters, made)
-  return made
-}
+const firstConfiguration = weakMemoize((voters: readonly ServerId[]) => configurationOf(voters))
 
-const found = new WeakMap<Log, { readonly placed: PlacedConfiguration | null }>()
-
-/** The last configuration in a log on disk. The result is cached for each log. */
-function lastConfigurationIn(log: Log): PlacedConfiguration | null {
-  const known = found.get(log)
-  if (known !== undefined) return known.placed
-  let placed: PlacedConfiguration | null = null
+/** The last configuration in a log on disk. */
+const lastConfigurationIn = weakMemoize((log: Log): PlacedConfiguration | null => {
   for (let index = lastIndex(log); index > log.baseIndex; index = logIndex(index - 1)) {
     const entry = entryAt(log, index)
-    if (entry?.type !== 'configuration') continue
-    placed = { index, configuration: entry.configuration }
-    break
+    if (entry?.type === 'configuration') return { index, configuration: entry.configuration }
   }
-  found.set(log, { placed })
-  return placed
-}
+  return null
+})

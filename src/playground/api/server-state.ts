@@ -1,5 +1,6 @@
 import { decodeCommand } from '../../core/kv/command'
 import type { Command } from '../../core/kv/operation'
+import { weakMemoize } from '../../core/lib/memoize'
 import { entries } from '../../core/lib/persistent-map'
 import {
   configurationOf,
@@ -179,23 +180,17 @@ function snapshotState(snapshot: Snapshot): SnapshotState {
   return { lastIncludedIndex, lastIncludedTerm, length: data.length, configuration }
 }
 
-const logStates = new WeakMap<Log, readonly LogEntryState[]>()
-
 /**
  * The log's entries as plain data. They are created on access, and once for each version of the
  * log.
  */
-function logState(log: Log): readonly LogEntryState[] {
-  const known = logStates.get(log)
-  if (known !== undefined) return known
+const logState = weakMemoize((log: Log): readonly LogEntryState[] => {
   const first = firstIndex(log)
-  const made = entriesBetween(log, first, lastIndex(log)).map((entry, i): LogEntryState => ({
+  return entriesBetween(log, first, lastIndex(log)).map((entry, i): LogEntryState => ({
     index: first + i,
     term: entry.term,
     type: entry.type,
     command: entry.type === 'command' ? decodeCommand(entry.command) : null,
     configuration: entry.type === 'configuration' ? entry.configuration : null,
   }))
-  logStates.set(log, made)
-  return made
-}
+})

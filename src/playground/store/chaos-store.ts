@@ -1,16 +1,13 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
+import { weakMemoize } from '../../core/lib/memoize'
 import type { ChaosResult, ChaosState } from '../chaos/report'
 import type { Debugger } from '../debug/debugger'
 
-const stores = new WeakMap<Debugger, StoreApi<ChaosState>>()
-
 /** The latest chaos run of a cluster, whether a button, a link or a script began it. */
-export function chaosStoreOf(cluster: Debugger): StoreApi<ChaosState> {
-  const store = stores.get(cluster) ?? createStore<ChaosState>(() => ({ report: null }))
-  stores.set(cluster, store)
-  return store
-}
+export const chaosStoreOf = weakMemoize<Debugger, StoreApi<ChaosState>>(() =>
+  createStore<ChaosState>(() => ({ report: null })),
+)
 
 export function isChaosRunning({ report }: ChaosState): boolean {
   return report !== null && 'stop' in report

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
+import { weakMemoize } from '../../core/lib/memoize'
 import type { Request } from '../../core/world/request'
 import type { RequestResult } from '../../runtime/cluster/cluster'
 import { isAtPause, type Debugger } from '../debug/debugger'
@@ -107,13 +108,7 @@ class Load {
   }
 }
 
-const loads = new WeakMap<Debugger, Load>()
-
-export function loadOf(cluster: Debugger): Load {
-  const load = loads.get(cluster) ?? new Load(cluster)
-  loads.set(cluster, load)
-  return load
-}
+export const loadOf = weakMemoize((cluster: Debugger): Load => new Load(cluster))
 
 const idle: LoadState = { rate: 0, counts: { asked: 0, done: 0, unknown: 0, refused: 0 } }
 

@@ -1,4 +1,5 @@
 import { count } from '../../core/explain/words'
+import { weakMemoize } from '../../core/lib/memoize'
 import type { Episode, EpisodeOf, Episodes } from './plot/episodes'
 import { lastPlot } from './timeline/read-plot'
 import type { Violation } from './timeline/mark'
@@ -50,12 +51,8 @@ export function storyOf({
   return steps
 }
 
-const detailedStories = new WeakMap<readonly StoryStep[], readonly StoryStep[]>()
-
 /** The substeps of all steps, in the order of their events. Their keys begin with that of their step. */
-export function inDetail(story: readonly StoryStep[]): readonly StoryStep[] {
-  const known = detailedStories.get(story)
-  if (known !== undefined) return known
+export const inDetail = weakMemoize((story: readonly StoryStep[]): readonly StoryStep[] => {
   const parts = story.flatMap(partsOf)
   const moments = new Set(story.map(({ key, event }) => `${key}/${event}`))
   // Only one is told at an event: a step's own moment, or else the one with the newest subject.
@@ -64,12 +61,10 @@ export function inDetail(story: readonly StoryStep[]): readonly StoryStep[] {
   const byEvent = new Map(
     parts.toSorted((a, b) => rankOf(a) - rankOf(b)).map((part) => [part.event, part]),
   )
-  const detailed = [...byEvent.values()]
+  return [...byEvent.values()]
     .toSorted((a, b) => a.event - b.event)
     .map((part, i, all) => ({ ...part, from: Math.max(part.from, (all[i - 1]?.event ?? -1) + 1) }))
-  detailedStories.set(story, detailed)
-  return detailed
-}
+})
 
 /** Whether a part of the story, in either grain, is this step, or one of its substeps. */
 export function isPartOf(part: StoryStep, step: StoryStep): boolean {

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
+import { weakMemoize } from '../../../core/lib/memoize'
 import { createTaskQueue, type TaskQueue } from '../../../runtime/cluster/task-queue'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
@@ -343,11 +344,5 @@ export function isPausable(playback: Pick<Playback, 'phase' | 'isAhead'>): boole
   return isMoving(playback) && !playback.isAhead
 }
 
-const queues = new WeakMap<Debugger, TaskQueue>()
-
 /** Lessons use a cluster one after the other: one that was closed may still be loading its servers. */
-export function lessonQueue(cluster: Debugger): TaskQueue {
-  const queue = queues.get(cluster) ?? createTaskQueue()
-  queues.set(cluster, queue)
-  return queue
-}
+export const lessonQueue = weakMemoize<Debugger, TaskQueue>(() => createTaskQueue())

@@ -1,4 +1,5 @@
 import { decodeCommand } from '../../../core/kv/command'
+import { weakMemoize } from '../../../core/lib/memoize'
 import {
   entriesBetween,
   lastIndex,
@@ -28,12 +29,8 @@ export function isInSomeLog({ servers }: World, id: string): boolean {
   return Object.values(servers).some((slot) => commandsIn(logOf(slot)).has(id))
 }
 
-const indexCache = new WeakMap<Log, ReadonlyMap<string, LogIndex>>()
-
 /** The index of each recent command in a log, by its id. A retry adds a later entry, which is not executed. */
-export function commandsIn(log: Log): ReadonlyMap<string, LogIndex> {
-  const known = indexCache.get(log)
-  if (known !== undefined) return known
+export const commandsIn = weakMemoize((log: Log): ReadonlyMap<string, LogIndex> => {
   const found = new Map<string, LogIndex>()
   const first = Math.max(log.baseIndex, lastIndex(log) - searchedEntries) + 1
   for (const [i, entry] of entriesBetween(log, logIndex(first), lastIndex(log)).entries()) {
@@ -42,6 +39,5 @@ export function commandsIn(log: Log): ReadonlyMap<string, LogIndex> {
     const id = commandId(addressOf(command.client), command.serial)
     if (!found.has(id)) found.set(id, logIndex(first + i))
   }
-  indexCache.set(log, found)
   return found
-}
+})

@@ -1,5 +1,6 @@
 import { bisect } from '../../../core/lib/bisect'
 import { decodeCommand } from '../../../core/kv/command'
+import { weakMemoize } from '../../../core/lib/memoize'
 import {
   entryAt,
   firstIndex,
@@ -59,13 +60,8 @@ export function retriesIn(log: Log, indexes: readonly number[]): ReadonlyMap<num
   return retries
 }
 
-const keys = new WeakMap<Entry, string | null>()
-
 /** The same text for all attempts of one command. Null for an entry that no client has sent. */
-export function attemptKey(entry: Entry): string | null {
-  if (!keys.has(entry)) {
-    const command = entry.type === 'command' ? decodeCommand(entry.command) : null
-    keys.set(entry, command && `${command.client} ${command.serial} ${commandText(entry)}`)
-  }
-  return keys.get(entry) ?? null
-}
+export const attemptKey = weakMemoize((entry: Entry): string | null => {
+  const command = entry.type === 'command' ? decodeCommand(entry.command) : null
+  return command && `${command.client} ${command.serial} ${commandText(entry)}`
+})

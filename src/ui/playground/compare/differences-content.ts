@@ -1,5 +1,6 @@
 import type { RecordedClientInput } from '../../../core/client/report'
 import { describeStep } from '../../../core/explain/sentences'
+import { weakMemoize } from '../../../core/lib/memoize'
 import { get } from '../../../core/lib/persistent-map'
 import { originOf, type MessageId } from '../../../core/server/messages'
 import type { RecordedInput } from '../../../core/server/report'
@@ -19,15 +20,9 @@ export interface EventContent {
 /**
  * The content of an event. Null for an event that decides nothing: a hash, a write that completes by itself, a
  * changed rule reaching a server, passing time, play and pause. A timer fired by hand counts as one that fired
- * by itself.
+ * by itself. It is cached, because a growing branch is compared again and again.
  */
-export function contentOf(step: RecordedStep): EventContent | null {
-  const known = contents.get(step)
-  if (known !== undefined) return known
-  const made = contentNow(step)
-  contents.set(step, made)
-  return made
-}
+export const contentOf = weakMemoize(contentNow)
 
 /** An event's sentence without what `contentOf` leaves out, so that events that are paired as equal read alike. */
 export function describeContent(step: RecordedStep): string {
@@ -37,9 +32,6 @@ export function describeContent(step: RecordedStep): string {
   const decisions = applied.decisions.filter(({ type }) => type !== 'stored')
   return describeStep({ record: { ...record, inputs }, applied: { ...applied, decisions } })
 }
-
-/** Cached, because a growing branch is compared again and again. */
-const contents = new WeakMap<RecordedStep, EventContent | null>()
 
 function contentNow(step: RecordedStep): EventContent | null {
   const { record } = step

@@ -1,5 +1,6 @@
 import { shallow } from 'zustand/vanilla/shallow'
 
+import { weakMemoize } from '../../../core/lib/memoize'
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import { describeLosses } from '../../../core/explain/network-words'
 import { sentencesOf } from '../../../core/explain/sentences'
@@ -14,8 +15,6 @@ export interface EventRow {
   /** The number of older sentences of the same kind that are merged into this one. */
   readonly more: number
 }
-
-const cache = new WeakMap<RecordedStep, readonly Sentence[]>()
 
 /** The sentences that pass the filter, newest first. Consecutive equal ones are merged into one row. */
 export function eventRows(
@@ -84,10 +83,7 @@ function repeats(newer: Sentence, sentence: Sentence): boolean {
   return sentence.kind === 'commit' || newer.text === sentence.text
 }
 
-function sentencesIn(step: RecordedStep): readonly Sentence[] {
-  const known = cache.get(step)
-  if (known !== undefined) return known
-  const made = [...sentencesOf(step), ...describeLosses(step.applied)]
-  cache.set(step, made)
-  return made
-}
+const sentencesIn = weakMemoize((step: RecordedStep): readonly Sentence[] => [
+  ...sentencesOf(step),
+  ...describeLosses(step.applied),
+])
