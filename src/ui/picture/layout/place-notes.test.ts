@@ -46,6 +46,14 @@ it.each([5, 7])('a card is nearest to its own server, in a ring of %i', (servers
   }
 })
 
+it('a label stays outside the ring, although a place inside is nearer to its aim', () => {
+  const discs = ringOf(5, 64)
+  const top = discs[0] ?? expect.unreachable()
+  const towards = { x: top.x - 20, y: top.y + 128 }
+  const label = lastPlace(discs, top, [{ width: 110, height: 50, isLabel: true, towards }])
+  expect(label.y).toBeLessThan(top.y + top.radius)
+})
+
 it('a note without a free place is left out, and the earlier note stays', () => {
   const anchor = { x: 0, y: 0, radius: 0 }
   const plain = { anchor, towards: anchor, height: 300, isMenu: false, isOptional: false }

@@ -58,6 +58,7 @@ const costs = {
   direction: 0.2,
   line: 90,
   nearerDisc: 70,
+  inside: 150,
   edgePerPx: 5,
   leftOut: 300,
   apart: 1000,
@@ -214,6 +215,9 @@ function coveringCost(
   if (wish.isLabel === true && gapTo(box, anchor) > 2.4 * anchor.radius) cost += costs.apart
   const middle = { x: size.width / 2, y: size.height / 2 }
   if (keepsMiddleFree && !isMenu && gapTo(box, middle) < anchor.radius / 2) cost += costs.middle
+  // Inside the ring, trails would strike a label through.
+  if (wish.isLabel === true && distance(box, middle) < distance(anchor, middle) - anchor.radius)
+    cost += costs.inside
   if (anchor.radius > 0 && sideOf(box, linePoints) !== sideOf(anchor, linePoints))
     cost += wish.isLabel === true ? costs.stray : costs.across
   if (outline?.some((disc) => gapTo(box, disc) < disc.radius)) cost += costs.line
