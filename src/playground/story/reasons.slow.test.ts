@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { defaultRaftOptions, paperOptions, serverId } from '../../core/raft/index'
+import { defaultRaftOptions, paperOptions, serverId, type ServerId } from '../../core/raft/index'
 import { clientId } from '../../core/server/messages'
 import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
@@ -10,7 +10,7 @@ import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { runScenario } from '../../runtime/scenario/run/run'
 import { openDebugger } from '../debug/open-debugger'
 import { rangeOf } from '../sharing/step-range'
-import { add, crashLeader, leader, put, read, runOf } from '../testing/acted-run'
+import { add, crashLeader, cutOffTwo, leader, put, read, runOf } from '../testing/acted-run'
 import { linkedRun } from '../testing/linked-run'
 import { inDetail, isPartOf, storyOf } from './story'
 import type { StoryStep } from './story-step'
@@ -61,6 +61,27 @@ it('a command for a certain server that has waited for its session is no retry',
   const { story } = await runOf([(world) => ({ ...put('1')(world), server: leader(world) })])
   expect(sentences(inDetail(story))).toContainEqual(expect.stringMatching(/^S\d appends x=1 /u))
   expect(sentences(inDetail(story)).join(' ')).not.toContain('again')
+})
+
+it('a read that waits shows in detail how its leader asks the followers', async () => {
+  let server: ServerId | null = null
+  const cutOff = (world: World) => {
+    server = leader(world)
+    return cutOffTwo(world)
+  }
+  const { story } = await runOf([put('1'), cutOff, (world) => ({ ...read(world), server })])
+  expect(sentences(inDetail(story))).toContainEqual(
+    expect.stringMatching(/notes its commit index for get x, and asks the followers/u),
+  )
+})
+
+it('a server catches up with the write that waits for it', async () => {
+  const waiting = 'crash S3; crash S4; crash S5; put A x=1 @S1; settle'
+  const story = await told(`${waiting}; restart S3; hb S1; settle`)
+  expect(story.slice(-2)).toEqual([
+    'S3 catches up: S1 sends it x=1, which it lacked.',
+    'S1 stores x=1 on 3 of 5 servers, so it is committed.',
+  ])
 })
 
 describe('a change of members', () => {

@@ -60,7 +60,7 @@ describe('the story of a partition with a write on each side', () => {
       [120, 157, 'command', 'put x=1 goes to S1, and is committed'],
       [197, 197, 'fault', 'A partition splits the network: S1 S2 | S3 S4 S5'],
       [221, 235, 'election', 'S3 wins term 2 with 3 of 5 votes'],
-      [467, 482, 'command', 'put x=2 goes to S1, and waits'],
+      [467, 489, 'command', 'put x=2 goes to S1, and waits'],
       [597, 623, 'command', 'put x=3 goes to S3, and is committed'],
       [1226, 1242, 'repair', 'The network heals; S1 steps down'],
       [1251, 1253, 'replacement', 'S1 and S2 replace x=2'],

@@ -231,7 +231,6 @@ export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
     'reads its store',
     `reads its store for ${read}: a majority has confirmed the leader, and what was committed is applied.`,
   )
-  if (command.obstacle !== null && command.result === null) return
   const [noted] = detailsIn(trail, 'readNoted').slice(-1)
   const answers = detailsIn(trail, 'roundAnswered').filter(
     ({ event, detail }) => detail.leader === noted?.server && event > noted.event,

@@ -130,7 +130,8 @@ it('tells a commit by the old members before the promotion that it allows', asyn
   const { first, steps, story } = await linkedRun('commit-before-promotion')
   expect(checkStory(first, steps).falseOnes).toEqual([])
   const afterRestart = story.findIndex((step) => step.sentence.startsWith('S2 restarts')) + 1
-  expect(story.slice(afterRestart, afterRestart + 2).map((step) => step.sentence)).toEqual([
+  expect(story.slice(afterRestart, afterRestart + 3).map((step) => step.sentence)).toEqual([
+    'S2 catches up: S1 sends it x=2, which it lacked.',
     'S1 stores x=2 on 3 of 5 voters, so it is committed. It is in the log more than once, but is executed only once.',
     'S6 becomes a voter, because it has caught up. A majority is now 4 of 6.',
   ])

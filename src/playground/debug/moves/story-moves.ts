@@ -189,9 +189,9 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
     const last = shownStory(context, isDetailed).at(-1)
     const told = known.find(({ key }) => key === last?.key)
     if (last?.title !== told?.title) return true
-    // A write that has to wait keeps its title. It is told again once its copies have arrived.
+    // A write that has to wait keeps its title. It is told again once its copies are answered.
     const isAppended = told?.subject === undefined && last?.subject?.type === 'entry'
-    return isAppended && last.isUnderWay === false && !hasEntriesInFlight(present())
+    return isAppended && last.isUnderWay === false && !isCopying(present())
   }
   const isWithinLimits = () => {
     const world = present()
@@ -215,8 +215,12 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
   })
 }
 
-function hasEntriesInFlight(world: World): boolean {
-  return queueOf(world).some(({ message }) => 'entries' in message && message.entries.length > 0)
+/** Whether entries or answers to a leader are in flight, or a server is writing. */
+function isCopying(world: World): boolean {
+  const isInFlight = queueOf(world).some(({ message }) =>
+    'entries' in message ? message.entries.length > 0 : 'matchIndex' in message,
+  )
+  return isInFlight || Object.values(world.servers).some(({ writing }) => writing !== null)
 }
 
 /** In microseconds. */

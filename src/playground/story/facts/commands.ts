@@ -38,11 +38,11 @@ export function followCommands(observer: StepObserver, decision: ServerDecision)
       return afterProposal(observer, decision)
     case 'appended':
       for (const command of storedIn(observer, decision.lastIndex - decision.added + 1))
-        if (command.committedAt === null && command.entry !== null)
-          noteCommand(observer, 'copied', {
-            ...command,
-            copies: copiesOf(world, raft, command.entry),
-          })
+        afterCopy(observer, 'copied', command)
+      return
+    case 'matchAdvanced':
+      for (const command of storedIn(observer, decision.matchIndex, decision.matchIndex))
+        if (command.obstacle !== null) afterCopy(observer, 'confirmed', command)
       return
     case 'commitLearned':
       for (const command of storedIn(observer, decision.fromIndex, decision.toIndex))
@@ -75,6 +75,12 @@ function storedIn({ known, raft }: StepObserver, first: number, last = Infinity)
       entry.index <= last &&
       termAt(raft.log, entry.index) === entry.term,
   )
+}
+
+function afterCopy(observer: StepObserver, stage: CommandStage, command: Command): void {
+  if (command.committedAt !== null || command.entry === null) return
+  const copies = copiesOf(observer.world, observer.raft, command.entry)
+  noteCommand(observer, stage, { ...command, copies })
 }
 
 function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>): void {

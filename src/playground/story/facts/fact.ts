@@ -292,7 +292,8 @@ interface LinksChange {
 
 /**
  * The life of a command. A client that gets no answer has `asked` another server. A write is `appended`, `copied`,
- * `committed` and `learned` by followers; a later copy of it is `repeated`. A read that has to wait is `noted`.
+ * `committed` and `learned` by followers; a later copy of it is `repeated`. While it waits, its leader's count of
+ * a copy is `confirmed`. A read that has to wait is `noted`.
  */
 export type CommandStage =
   | 'sent'
@@ -300,6 +301,7 @@ export type CommandStage =
   | 'noted'
   | 'appended'
   | 'copied'
+  | 'confirmed'
   | 'committed'
   | 'learned'
   | 'repeated'

@@ -80,7 +80,12 @@ export function afterReturn(observer: Observer, servers: readonly ServerId[]): v
   const { world, known } = observer
   const rules = electionRules(world.rules)
   remember(observer, { stuck: known.stuck.filter((id) => !reachOf(world, id, rules).isQuorum) })
-  for (const server of servers) rememberBehind(observer, server, known.lastWrite)
+  // A write of the latest leader may wait for these servers.
+  const waiting = known.commands.map(({ entry }) =>
+    entry?.term === known.ledTerm ? entry.index : 0,
+  )
+  for (const server of servers)
+    rememberBehind(observer, server, Math.max(known.lastWrite, ...waiting))
 }
 
 export function afterLinks(observer: Observer): void {

@@ -31,6 +31,9 @@ function effectOf(episodes: Episodes, own: readonly Told[], fact: FactOf<'comman
   switch (stage) {
     case 'sent':
       return 'begins'
+    case 'confirmed':
+      // The picture of a wait has all the copies that the leader can count.
+      return isLast && told !== undefined && isSameWait(told, fact) ? 'grows' : 'none'
     case 'committed':
       return isOpen ? 'grows' : 'begins'
     case 'learned':
@@ -86,12 +89,12 @@ function isLatest(episodes: Episodes, told: Told): boolean {
     )
 }
 
-/** Whether a fact only adds to the wait that a step tells of: the leader appends the entry, or a follower copies it. */
+/** Whether a fact only adds to the wait that a step tells of: the leader appends the entry, or a follower copies or confirms it. */
 function isSameWait({ command: before }: Told, { stage, command }: FactOf<'command'>): boolean {
   const isSameEntry = before.entry === null || before.entry === command.entry
   return (
     before.obstacle === command.obstacle &&
     isSameEntry &&
-    (stage === 'appended' || stage === 'copied')
+    ['appended', 'copied', 'confirmed'].includes(stage)
   )
 }

@@ -145,8 +145,21 @@ crash S1
 restart S1
 timeout S1
 settle`)
-    await seesTexts('[data-label]', ['5 of 5 copies confirmed'])
+    await seesTexts('[data-label]', ['5 of 5 confirm index 2'])
     expect(textsOf('[data-lost]')).toEqual([])
+  })
+
+  it('names the index that the leader counts if its log has several to choose from', async () => {
+    await openInDetail(`${elected}settle\nput A x=1 @S1\nput B y=2 @S1`)
+    await seesTexts('[data-label]', ['1 of 5 confirm index 3'])
+  })
+
+  it('shows a write that waits with all the copies that its leader can count', async () => {
+    const waiting = 'part S1,S2|S3,S4,S5\nput A x=1 @S1\nsettle'
+    const { goTo } = await openInDetail(`${elected}settle\n${waiting}\nheal`)
+    await goTo('put x=1 goes to S1, and waits')
+    await seesTexts('[data-label=S1]', ['2 of 5 copies confirmed'])
+    await seesTexts('[data-lost]', ['x=1 lost', 'x=1 lost', 'x=1 lost'])
   })
 
   it('says why the leader does not count its own copy yet', async () => {
