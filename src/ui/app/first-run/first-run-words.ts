@@ -1,3 +1,4 @@
+import { listed } from '../../../core/explain/words'
 import { operationIn } from '../../../core/server/execute'
 import {
   serverId,
@@ -14,7 +15,7 @@ import { quorumText } from '../../../core/world/quorum-texts'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { firstPerMille } from '../../../runtime/cluster/speeds'
-import { splitVoteIn, listed } from '../../picture/stage/world/stage-words'
+import { splitVoteIn } from '../../picture/stage/world/stage-words'
 import type { Glance, Story } from './first-run.machine'
 
 /** The state of the world that the first run depends on, or null if there is no world yet. */
@@ -104,7 +105,10 @@ export function votingText(world: World): string {
     return `${one.id} asks for votes in term ${term}. It has ${one.votes} and needs ${needed}.`
   const all = [one, ...more]
   const votes = all.map((each) => `${each.id} has ${each.votes}`).join(', ')
-  return `${listed(all.map(({ id }) => id))} ask for votes in term ${term}: ${votes}. A leader needs ${needed}.`
+  return `${listed(
+    all.map(({ id }) => id),
+    9,
+  )} ask for votes in term ${term}: ${votes}. A leader needs ${needed}.`
 }
 
 /** The caption after the election. The commit comes too soon to replace it, so it is added. */

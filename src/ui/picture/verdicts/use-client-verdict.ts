@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
+import { weakMemoize } from '../../../core/lib/memoize'
 import type { WrongAnswer } from '../../../judge/linearizability/wrong-answers'
 import { loadOnce } from '../../../runtime/cluster/task-queue'
 import type { ClientVerdict } from '../../../playground/debug/verdicts/watch-clients'
@@ -14,7 +15,7 @@ export function useWrongAnswers(): readonly WrongAnswer[] {
 
 /** Reads the verdict on what clients saw. The first use loads and starts the check. */
 export function useClientVerdict<T>(selector: (verdict: ClientVerdict) => T): T {
-  const { store, start } = checkOf(useStores())
+  const { store, start } = checkOf(useStores().cluster)
   useEffect(() => {
     const unknown = 'Not known: the checker could not be loaded.'
     start().catch(() => store.setState({ unknown }))
@@ -27,11 +28,7 @@ interface Check {
   readonly start: () => Promise<void>
 }
 
-const checks = new WeakMap<Stores['debugStore'], Check>()
-
-function checkOf({ cluster, debugStore }: Stores): Check {
-  const known = checks.get(debugStore)
-  if (known !== undefined) return known
+const checkOf = weakMemoize((cluster: Stores['cluster']): Check => {
   const store = createStore<ClientVerdict>(() => ({ wrong: [], unknown: null, progress: 'behind' }))
   const start = loadOnce(async () => {
     const [{ watchClients }, { checkInWorker }] = await Promise.all([
@@ -44,6 +41,5 @@ function checkOf({ cluster, debugStore }: Stores): Check {
       onVerdict: (verdict) => store.setState(verdict),
     })
   })
-  checks.set(debugStore, { store, start })
   return { store, start }
-}
+})

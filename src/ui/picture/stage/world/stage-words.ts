@@ -1,5 +1,5 @@
 import { canTalk, contactOf, isInContact } from '../../../../core/explain/contact'
-import { count, counts } from '../../../../core/explain/words'
+import { count, counts, listed } from '../../../../core/explain/words'
 import {
   hasQuorum,
   lastPosition,
@@ -65,14 +65,14 @@ function leadership(world: World): string {
     up.filter((id) => world.servers[id]?.server?.raft.role.type === role)
   const split = splitVoteIn(world)
   if (split !== null)
-    return `No leader: ${listed(split.candidates)} split the votes of term ${split.term}.`
+    return `No leader: ${listed(split.candidates, 9)} split the votes of term ${split.term}.`
   const candidates = having('candidate')
   if (candidates.length > 0) {
-    return `No leader. ${listed(candidates)} ${candidates.length === 1 ? 'asks' : 'ask'} for votes.`
+    return `No leader. ${listed(candidates, 9)} ${candidates.length === 1 ? 'asks' : 'ask'} for votes.`
   }
   const probing = having('preCandidate')
   if (probing.length === 0) return 'No leader. Writes have to wait.'
-  return `No leader. ${listed(probing)} ${probing.length === 1 ? 'asks' : 'ask'} for pre-votes.`
+  return `No leader. ${listed(probing, 9)} ${probing.length === 1 ? 'asks' : 'ask'} for pre-votes.`
 }
 
 /** All servers that take themselves for the leader, the latest term first. */
@@ -105,12 +105,6 @@ function severalLeaders(world: World, leaders: readonly ServerSlot[]): string {
   return `${counts[leaders.length] ?? leaders.length} leaders: ${parts.join(', ')}.`
 }
 
-/** `S1`, `S1 and S2`, `S1, S2 and S3`. */
-export function listed(names: readonly string[]): string {
-  const last = names.at(-1) ?? ''
-  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`
-}
-
 /** Both majorities during joint consensus, else the learners. */
 function membersNote(world: World): string {
   const configuration = configurationIn(world)
@@ -121,7 +115,7 @@ function membersNote(world: World): string {
   }
   const learners = serversOf(world).filter((id) => standingOf(configuration, id) === 'learner')
   if (learners.length === 0) return ''
-  return `${listed(learners)} ${learners.length === 1 ? 'is a learner' : 'are learners'}`
+  return `${listed(learners, 9)} ${learners.length === 1 ? 'is a learner' : 'are learners'}`
 }
 
 function upOf(world: World): string {
