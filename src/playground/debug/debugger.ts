@@ -61,7 +61,7 @@ export interface Moment {
   readonly isEnd: boolean
   /** While events are played: the world time between this event and the next, so that messages move smoothly. */
   readonly now?: number
-  /** Whether the view has gone back to it, or far ahead without playing. Motion would then show a way that was not taken. */
+  /** Whether the view has gone back to it, or far ahead without playing. Animations are then off. */
   readonly isJump?: boolean
 }
 

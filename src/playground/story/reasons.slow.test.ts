@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { defaultRaftOptions, paperOptions, serverId, type ServerId } from '../../core/raft/index'
+import { defaultRaftOptions, paperOptions, serverId } from '../../core/raft/index'
 import { clientId } from '../../core/server/messages'
 import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
@@ -64,7 +64,7 @@ it('a command for a certain server that has waited for its session is no retry',
 })
 
 it('a read that waits shows in detail how its leader asks the followers', async () => {
-  let server: ServerId | null = null
+  let server = serverId('S1')
   const cutOff = (world: World) => {
     server = leader(world)
     return cutOffTwo(world)
@@ -82,6 +82,20 @@ it('a server catches up with the write that waits for it', async () => {
     'S3 catches up: S1 sends it x=1, which it lacked.',
     'S1 stores x=1 on 3 of 5 servers, so it is committed.',
   ])
+})
+
+const waitsAlone = 'part S1|S2,S3,S4,S5; put A x=1 @S1; put C x=2 @S1; settle'
+const nextLeaders = 'timeout S2; settle; put B y=2 @S2; settle; hb S2; settle; timeout S3; settle'
+it.each([
+  { name: 'has not waited', lines: 'cut S4>S5; put A x=1 @S1; heal; settle' },
+  { name: 'is lost with its leader', lines: `${waitsAlone}; crash S1; heal; ${nextLeaders}` },
+  { name: 'is lost after the heal', lines: `${waitsAlone}; heal; crash S1; ${nextLeaders}` },
+])('no server catches up with a write that $name', async ({ lines }) => {
+  for (const options of ['noop=true', 'noop=false']) {
+    const story = (await told(lines, options)).join(' ')
+    expect(story).toContain('so it is committed')
+    expect(story).not.toMatch(/catch(es)? up/u)
+  }
 })
 
 describe('a change of members', () => {

@@ -2,11 +2,13 @@ import { expect, it } from 'vitest'
 
 import type { Operation } from '../../../core/kv/operation'
 import { serverId } from '../../../core/raft/index'
+import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
+import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { shownBranch } from '../../store/debug-store'
 import { storyOf } from '../../story/story'
-import { crashLeader } from '../../testing/acted-run'
+import { crashLeader, cutOffTwo } from '../../testing/acted-run'
 import { openDebugger } from '../open-debugger'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
@@ -24,9 +26,9 @@ async function openCluster(seed: number) {
       await new Promise((resolve) => setTimeout(resolve))
     }
   }
-  async function crash() {
+  async function act(request: (world: World) => Request) {
     const { length, id } = shownBranch(debug.state())
-    await debug.request(crashLeader(await debug.worldAt(length, id)))
+    await debug.request(request(await debug.worldAt(length, id)))
   }
   async function stepUntil(words: string) {
     while (!story().some(({ sentence }) => sentence.includes(words)))
@@ -44,7 +46,7 @@ async function openCluster(seed: number) {
   }
   await send([put('0')])
   for (let i = 0; i < 300; i++) await debug.request({ type: 'step' })
-  return { send, crash, stepUntil, stops }
+  return { send, act, stepUntil, stops }
 }
 
 async function stopsAfter(operations: readonly Operation[], seed: number) {
@@ -73,7 +75,7 @@ it('says that a write has overtaken an earlier one, and only then', async () => 
 
 it('does not say that a retry has overtaken a write', async () => {
   const cluster = await openCluster(2)
-  await cluster.crash()
+  await cluster.act(crashLeader)
   await cluster.send(['1', '2'].map(put))
   const told = (await cluster.stops()).join()
   expect(told).toContain('x=2')
@@ -84,7 +86,7 @@ it('leaves the overtaking out when a later leader commits the entry', async () =
   const cluster = await openCluster(3)
   await cluster.send(['1', '2', '3'].map(put))
   await cluster.stepUntil('x=3 is in the logs of')
-  await cluster.crash()
+  await cluster.act(crashLeader)
   const inherited = (await cluster.stops()).filter((each) => each.includes('earlier term'))
   expect(inherited).toEqual([expect.stringMatching(/^x=\d is in the logs/u)])
 })
@@ -98,11 +100,20 @@ it('names the write that a read misses, also if only a crashed leader has applie
   const cluster = await openCluster(6)
   await cluster.send([put('1'), get])
   await cluster.stepUntil('stores x=1')
-  await cluster.crash()
+  await cluster.act(crashLeader)
   expect((await cluster.stops()).join()).toMatch(/with x=0, .* sent before x=1 was committed/u)
 })
 
 it('does not say that a read misses a write of the value that it returns', async () => {
   const stops = await stopsAfter([put('0'), put('1'), get], 4)
   expect(stops.join()).toMatch(/with x=0, .* sent before x=1 was committed/u)
+})
+
+it('Next stops at a write that waits, also while slow links always have a reply in flight', async () => {
+  const cluster = await openCluster(1)
+  const rule = { delayMinMs: 60, delayMaxMs: 60, lossPercent: 0, duplicatePercent: 0 }
+  await cluster.act(() => ({ type: 'link', which: { type: 'servers' }, rule }))
+  await cluster.act(cutOffTwo)
+  await cluster.send([put('1')])
+  expect((await cluster.stops())[0]).toMatch(/^x=1 is in the logs of 2 of 5 servers/u)
 })

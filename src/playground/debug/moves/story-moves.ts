@@ -6,7 +6,7 @@ import { afterMs, frameMs } from '../../../runtime/cluster/task-queue'
 import { isAtPause } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { inDetail, isPartOf, stepAt, storyOf } from '../../story/story'
-import type { StoryStep } from '../../story/story-step'
+import type { StoryStep, Subject } from '../../story/story-step'
 import { lastPlot } from '../../story/timeline/read-plot'
 import type { EventTime } from '../../story/timeline/timeline-data'
 import { eventBetweenSteps } from './between-steps'
@@ -190,8 +190,8 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
     const told = known.find(({ key }) => key === last?.key)
     if (last?.title !== told?.title) return true
     // A write that has to wait keeps its title. It is told again once its copies are answered.
-    const isAppended = told?.subject === undefined && last?.subject?.type === 'entry'
-    return isAppended && last.isUnderWay === false && !isCopying(present())
+    if (told?.subject !== undefined || last?.subject?.type !== 'entry') return false
+    return last.isUnderWay === false && !isCopying(present(), last.subject)
   }
   const isWithinLimits = () => {
     const world = present()
@@ -215,11 +215,15 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
   })
 }
 
-/** Whether entries or answers to a leader are in flight, or a server is writing. */
-function isCopying(world: World): boolean {
-  const isInFlight = queueOf(world).some(({ message }) =>
-    'entries' in message ? message.entries.length > 0 : 'matchIndex' in message,
-  )
+/** Whether entries are in flight, or a follower has some that its leader has not counted yet. */
+function isCopying(world: World, { leader, index }: Extract<Subject, { type: 'entry' }>): boolean {
+  const role = world.servers[leader]?.server?.raft.role
+  const isInFlight = queueOf(world).some(({ message }) => {
+    if ('entries' in message) return message.entries.length > 0
+    if (!('matchIndex' in message) || role?.type !== 'leader') return false
+    const counted = role.progress[message.from]?.matchIndex ?? 0
+    return counted < index && index <= (message.matchIndex ?? 0)
+  })
   return isInFlight || Object.values(world.servers).some(({ writing }) => writing !== null)
 }
 

@@ -160,7 +160,7 @@ function howInherited({ rules, log, commitIndex, currentTerm }: RaftNode): Comma
   return (termAt(log, commitIndex) ?? currentTerm) < currentTerm ? 'byCounting' : null
 }
 
-function isStuckInLog({ entry, obstacle, result, isReplaced }: Command): boolean {
+export function isStuckInLog({ entry, obstacle, result, isReplaced }: Command): boolean {
   return entry !== null && obstacle !== null && result === null && !isReplaced
 }
 

@@ -14,6 +14,7 @@ import {
   type Configuration,
   type Log,
   type LogIndex,
+  type Position,
   type RaftNode,
   type ServerId,
 } from '../../../core/raft/index'
@@ -40,7 +41,7 @@ const maxCommittedTerms = 256
 /** Follows commits, replaced entries and snapshots through one decision of a server. */
 export function followEntries(observer: StepObserver, decision: ServerDecision): void {
   const { raft, known } = observer
-  const lacksOnlyTerm = known.behind[raft.id]?.toIndex === 0
+  const lacksOnlyTerm = isOnlyInOldTerm(known.behind[raft.id])
   switch (decision.type) {
     case 'committed':
       return rememberCommitted(observer, raft.log, decision.fromIndex, decision.toIndex)
@@ -130,10 +131,15 @@ export function rememberCommitted(
 }
 
 /** Remembers it if a running server lacks entries up to an index, so that its catching up is noticed. */
-export function rememberBehind(observer: Observer, server: ServerId, toIndex: number): void {
+export function rememberBehind(
+  observer: Observer,
+  server: ServerId,
+  toIndex: number,
+  waiting?: Position,
+): void {
   const log = observer.world.servers[server]?.server?.raft.log
-  if (log !== undefined && lastIndex(log) < toIndex)
-    setBehind(observer, server, { fromIndex: lastIndex(log) + 1, toIndex })
+  if (log !== undefined && lastIndex(log) < Math.max(toIndex, waiting?.index ?? 0))
+    setBehind(observer, server, { fromIndex: lastIndex(log) + 1, toIndex, waiting })
 }
 
 /** Remembers it if a server restarts in an older term than the leader's, so that its return is noticed without writes. */
@@ -142,6 +148,10 @@ export function rememberOldTerm(observer: Observer, server: ServerId): void {
   const { leader, ledTerm } = observer.known
   if (raft !== undefined && leader !== null && raft.currentTerm < ledTerm)
     setBehind(observer, server, { fromIndex: 1, toIndex: 0 })
+}
+
+function isOnlyInOldTerm(behind: Behind | null | undefined): boolean {
+  return behind?.toIndex === 0 && behind.waiting === undefined
 }
 
 function setBehind(observer: Observer, server: ServerId, behind: Behind | null): void {
@@ -160,10 +170,12 @@ function afterAppend(observer: StepObserver, leader: ServerId): void {
   const missing = known.behind[id]
   if (missing == null || !hasCaughtUp(world, log, leader)) return
   // Following a replaced leader is not catching up.
-  if (missing.toIndex === 0 && term < known.ledTerm) return
+  if (isOnlyInOldTerm(missing) && term < known.ledTerm) return
   setBehind(observer, id, null)
-  const writes = newWritesIn(log, missing.fromIndex, missing.toIndex)
-  if (writes.count > 0 || missing.toIndex === 0)
+  const { fromIndex, toIndex, waiting } = missing
+  const waitingIndex = waiting !== undefined && holds(log, waiting) ? waiting.index : 0
+  const writes = newWritesIn(log, fromIndex, Math.max(toIndex, waitingIndex))
+  if (writes.count > 0 || isOnlyInOldTerm(missing))
     note(observer, { type: 'catchUp', servers: [id], leader, term, writes })
 }
 

@@ -7,7 +7,7 @@ import { isLinked, partitionOf } from '../../../core/world/partition'
 import { configurationIn, serversOf } from '../../../core/world/queries'
 import type { CrashRecord, DiskRecord } from '../../../core/world/record'
 import { sufferedFault } from '../../../core/world/suffered-fault'
-import { commandAt } from './commands'
+import { commandAt, isStuckInLog } from './commands'
 import { afterCandidateEnds } from './elections'
 import { rememberBehind, rememberOldTerm } from './entries'
 import type { Crash } from './fact'
@@ -80,12 +80,8 @@ export function afterReturn(observer: Observer, servers: readonly ServerId[]): v
   const { world, known } = observer
   const rules = electionRules(world.rules)
   remember(observer, { stuck: known.stuck.filter((id) => !reachOf(world, id, rules).isQuorum) })
-  // A write of the latest leader may wait for these servers.
-  const waiting = known.commands.map(({ entry }) =>
-    entry?.term === known.ledTerm ? entry.index : 0,
-  )
-  for (const server of servers)
-    rememberBehind(observer, server, Math.max(known.lastWrite, ...waiting))
+  const waiting = known.commands.findLast(isStuckInLog)?.entry ?? undefined
+  for (const server of servers) rememberBehind(observer, server, known.lastWrite, waiting)
 }
 
 export function afterLinks(observer: Observer): void {

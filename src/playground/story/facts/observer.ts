@@ -89,6 +89,8 @@ interface AppendedChange extends MembersChange {
 export interface Behind {
   readonly fromIndex: number
   readonly toIndex: number
+  /** A later entry that waits for a majority. It is a part of the catching up only if it is not replaced. */
+  readonly waiting?: Position | undefined
 }
 
 /** The latest commands that followed each other closely. */

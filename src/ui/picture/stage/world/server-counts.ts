@@ -92,8 +92,8 @@ function copiesKnownTo({ id, server }: ServerSlot, index: number): Count | null 
   const term = termAt(raft.log, logIndex(index)) ?? raft.currentTerm
   const mustWait =
     index > raft.commitIndex && term < raft.currentTerm && raft.rules.commitOnlyOwnTerm
-  const isOnlyOne = index === lastIndex(raft.log) && index <= raft.commitIndex + 1
-  const what = isOnlyOne ? 'copies confirmed' : `confirm index ${index}`
+  const isOnlyOpenEntry = index === lastIndex(raft.log) && index <= raft.commitIndex + 1
+  const what = isOnlyOpenEntry ? 'copies confirmed' : `confirm index ${index}`
   return countOf(
     currentConfiguration(raft),
     (voter) => (voter === id ? raft.storedIndex : (progress[voter]?.matchIndex ?? 0)) >= index,
