@@ -84,6 +84,16 @@ it('a server catches up with the write that waits for it', async () => {
   ])
 })
 
+it('a vote for a shorter log is explained by the term in which that log ends', async () => {
+  const longer = 'put A x=1 @S1; put B x=2 @S1; deliver AE S1>S2; drop *; crash S1'
+  const later = 'timeout S5; deliver RV; deliver RVR; drop *; crash S5; restart S5; timeout S5'
+  const story = inDetail(await storyAfter(`${longer}; ${later}; settle`))
+  expect(sentences(story).filter((each) => each.includes('vote for S5'))).toEqual([
+    'S3 and S4 vote for S5. Not every server gives its vote: S2 had a newer log.',
+    'S2, S3 and S4 vote for S5, whose log is newer because it ends in a later term.',
+  ])
+})
+
 const waitsAlone = 'part S1|S2,S3,S4,S5; put A x=1 @S1; put C x=2 @S1; settle'
 const nextLeaders = 'timeout S2; settle; put B y=2 @S2; settle; hb S2; settle; timeout S3; settle'
 it.each([

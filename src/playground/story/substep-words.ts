@@ -109,9 +109,12 @@ function answersText(
 ): string {
   const { length: candidates } = serversOf(ballots)
   const granted = ballots.filter(({ ballot }) => ballot.type === 'granted')
+  const isNewer = granted.every(({ ballot }) => ballot.type === 'granted' && ballot.isLogTermLater)
+  const why =
+    isNewer && candidates === 1 ? ', whose log is newer because it ends in a later term' : ''
   const yes = serversOf(granted).map((candidate) => {
     const voters = granted.filter(({ server }) => server === candidate).map(({ voter }) => voter)
-    return `${doing(voters, 'votes', 'vote')} for ${candidate}.`
+    return `${doing(voters, 'votes', 'vote')} for ${candidate}${why}.`
   })
   if (candidates > 1 && yes.length > 0)
     return `${yes.join(' ')} Each server has one vote in a term.`

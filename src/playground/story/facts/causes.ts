@@ -19,7 +19,6 @@ interface Past {
 
 /** The event of a fact, or its topic. */
 type Cause = number | string | undefined
-type HappeningOf<Type extends Happening['type']> = Extract<Happening, { readonly type: Type }>
 
 /** The topics of an election are forgotten this many terms later. */
 const keptTerms = 4
@@ -207,7 +206,7 @@ export function isStale({ result, latest, answeredBy, readBy }: Command): boolea
 }
 
 function causesOfDetail(
-  { subject, server, detail }: HappeningOf<'detail'>,
+  { subject, server, detail }: Extract<Happening, { readonly type: 'detail' }>,
   { world, commands }: Past,
 ): readonly Cause[] {
   const command = commands.find(({ id }) => id === subject)

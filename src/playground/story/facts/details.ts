@@ -47,12 +47,8 @@ export function followRepairs(observer: StepObserver, decision: ServerDecision):
       return
     }
     case 'backtracked': {
-      const { follower, nextIndex } = decision
-      return noteDetail(observer, subjects.logOf(follower), id, {
-        type: 'backtracked',
-        follower,
-        nextIndex,
-      })
+      const { type, follower, nextIndex } = decision
+      return noteDetail(observer, subjects.logOf(follower), id, { type, follower, nextIndex })
     }
     case 'configurationTaken':
       if (decision.because === 'appended' && role.type !== 'leader')

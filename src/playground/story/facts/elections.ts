@@ -29,17 +29,17 @@ export function followElections(observer: StepObserver, decision: ServerDecision
     case 'transferStarted':
     case 'transferGivenUp':
       return afterTransfer(observer, decision)
-    case 'timeoutNowTaken':
+    case 'timeoutNowTaken': {
+      const takeover = { from: decision.from, to: id, term: decision.term + 1 }
       if (reachOf(observer.world, id, electionRules(raft.rules)).isQuorum)
-        noteNews(observer, {
-          type: 'timeoutNow',
-          from: decision.from,
-          to: id,
-          term: decision.term + 1,
-        })
+        noteNews(observer, { type: 'timeoutNow', ...takeover })
       return
-    case 'voteGranted':
-      return noteBallot(observer, { ...decision, server: decision.to }, id, { type: 'granted' })
+    }
+    case 'voteGranted': {
+      const { mine, theirs, to: server } = decision
+      const ballot = { type: 'granted', isLogTermLater: theirs.term > mine.term } as const
+      return noteBallot(observer, { ...decision, server }, id, ballot)
+    }
     case 'voteRefused':
       return noteBallot(observer, { ...decision, server: decision.to }, id, decision.because)
     case 'voteRequestIgnored': {

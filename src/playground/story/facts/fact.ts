@@ -432,8 +432,9 @@ export type Campaign = Pick<Candidacy, 'server' | 'term' | 'isPreVote'>
 
 export type Ballot =
   | VoteRefusal
-  /** granted: the vote is given, but the candidate has not counted it. */
-  | { readonly type: 'counted' | 'granted' | 'unanswered' | 'down' | 'requestLost' | 'voteLost' }
+  /** The vote is given, but not counted yet. `isLogTermLater`: the candidate's log ends in a later term than the voter's. */
+  | { readonly type: 'granted'; readonly isLogTermLater: boolean }
+  | { readonly type: 'counted' | 'unanswered' | 'down' | 'requestLost' | 'voteLost' }
 
 export type Counted =
   | 'writes'
