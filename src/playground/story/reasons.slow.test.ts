@@ -94,6 +94,14 @@ it('a vote for a shorter log is explained by the term in which that log ends', a
   ])
 })
 
+it('a write that waits at a replaced leader is no part of catching up', async () => {
+  const replaced = 'put A x=1 @S1; settle; timeout S2; settle; restart S5'
+  const withNew = await told(`crash S5; part S1|S2,S3,S4,S5; ${replaced}; hb S2; settle`)
+  expect(withNew.at(-1)).toBe('S5 catches up: it now follows S2 in term 2.')
+  const lines = `crash S5; part S1,S5|S2,S3,S4; ${replaced}; hb S1; settle; hb S1; settle`
+  expect((await told(lines, 'noop=false')).at(-1)).toMatch(/^S5 restarts/u)
+})
+
 const waitsAlone = 'part S1|S2,S3,S4,S5; put A x=1 @S1; put C x=2 @S1; settle'
 const nextLeaders = 'timeout S2; settle; put B y=2 @S2; settle; hb S2; settle; timeout S3; settle'
 it.each([

@@ -37,8 +37,8 @@ export function followElections(observer: StepObserver, decision: ServerDecision
     }
     case 'voteGranted': {
       const { mine, theirs, to: server } = decision
-      const ballot = { type: 'granted', isLogTermLater: theirs.term > mine.term } as const
-      return noteBallot(observer, { ...decision, server }, id, ballot)
+      const isLogTermLater = raft.rules.compareLastTermFirst && theirs.term > mine.term
+      return noteBallot(observer, { ...decision, server }, id, { type: 'granted', isLogTermLater })
     }
     case 'voteRefused':
       return noteBallot(observer, { ...decision, server: decision.to }, id, decision.because)

@@ -432,7 +432,7 @@ export type Campaign = Pick<Candidacy, 'server' | 'term' | 'isPreVote'>
 
 export type Ballot =
   | VoteRefusal
-  /** The vote is given, but not counted yet. `isLogTermLater`: the candidate's log ends in a later term than the voter's. */
+  /** The vote is given, but not counted yet. `isLogTermLater`: the voter has seen that the candidate's log ends in a later term. */
   | { readonly type: 'granted'; readonly isLogTermLater: boolean }
   | { readonly type: 'counted' | 'unanswered' | 'down' | 'requestLost' | 'voteLost' }
 

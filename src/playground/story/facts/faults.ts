@@ -80,7 +80,8 @@ export function afterReturn(observer: Observer, servers: readonly ServerId[]): v
   const { world, known } = observer
   const rules = electionRules(world.rules)
   remember(observer, { stuck: known.stuck.filter((id) => !reachOf(world, id, rules).isQuorum) })
-  const waiting = known.commands.findLast(isStuckInLog)?.entry ?? undefined
+  const ofLatestLeader = known.commands.filter(({ entry }) => entry?.term === known.ledTerm)
+  const waiting = ofLatestLeader.findLast(isStuckInLog)?.entry ?? undefined
   for (const server of servers) rememberBehind(observer, server, known.lastWrite, waiting)
 }
 
