@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 
 import { entries } from '../../../core/lib/persistent-map'
 import { serverId } from '../../../core/raft/index'
@@ -55,6 +55,19 @@ it('who comes up while time is paused takes in what waited for it', async () => 
   )
   expect(waiting().filter(({ id }) => had.has(id))).toEqual([])
   expect((await cluster.verify()).divergence).toBeNull()
+})
+
+it('a server that starts does not count a jump of the page’s clock as time', async () => {
+  const jumpMs = 3_600_000
+  await until(() => Object.values(world.servers).every(({ status }) => status === 'up'))
+  await cluster.request({ type: 'crash', server: s2, fault: null })
+  const now = performance.now.bind(performance)
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + jumpMs)
+  onTestFinished(() => clock.mockRestore())
+  await cluster.request({ type: 'restart', server: s2 })
+  await cluster.request({ type: 'pause' })
+  expect(world.servers[s2]?.status).toBe('up')
+  expect(world.at).toBeLessThan(jumpMs * 1000)
 })
 
 it('verify waits for servers that are starting', async () => {

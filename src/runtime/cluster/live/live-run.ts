@@ -114,6 +114,7 @@ export class LiveRun {
         clock: this.#mapping,
         inbox,
       },
+      now: () => this.now(),
       report: this.recorder.listen(name),
       disk: storage === 'memory' ? this.recorder.openDisk(id) : null,
       onLate: () => void this.#resync(),

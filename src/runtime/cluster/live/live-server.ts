@@ -1,7 +1,7 @@
 import { proxy, transfer, type Remote } from 'comlink'
 
 import { createClockOffset } from '../../adapters/clock-offset'
-import type { ClockMapping } from '../../adapters/clock-world'
+import { realNow, type ClockMapping } from '../../adapters/clock-world'
 import { reasonOf } from '../../../core/lib/reason-of'
 import type { Micros, ServerId } from '../../../core/raft/index'
 import { endThread, type Threads } from './live-threads'
@@ -38,6 +38,8 @@ export interface LiveServer {
 export interface LiveServerPorts {
   readonly threads: Threads
   readonly start: StartServer
+  /** The world time on the page. */
+  readonly now: () => Micros
   readonly report: MessagePort
   readonly disk: MessagePort | null
   readonly onLate: (standsAt: Micros) => void
@@ -63,7 +65,9 @@ export function startLiveServer(ports: LiveServerPorts): LiveServer {
     if (isEnded) return
     phase = 'lock'
     const { start, report, disk, onLate } = ports
-    const clock = offset.translate(start.clock)
+    // The page's real time may have jumped since the mapping was made. The thread would count that jump.
+    const renewed = { ...start.clock, worldMicros: ports.now(), realMs: realNow() }
+    const clock = offset.translate(start.clock.perMille === 0 ? start.clock : renewed)
     const moved = disk === null ? [report] : [report, disk]
     await remote.start({ ...start, clock }, transfer(report, moved), disk, proxy(onLate))
     phase = 'disk'
