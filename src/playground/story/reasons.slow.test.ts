@@ -250,6 +250,16 @@ describe('elections that fail', () => {
     expect(text).toMatch(/steps down[^]*have no winner\. Answers arrive too late/u)
   })
 
+  it('stay before the step-down that their late request causes', async () => {
+    const late = 'timeout S2; timeout S2; deliver RV S2>S1 nth=1'
+    const story = await storyAfter(`${late}; settle`)
+    expect(story.map(({ title }) => title)).toEqual([
+      'S2 asks for votes in term 3',
+      'S1 steps down',
+      'S2 wins term 3 with 3 of 5 votes',
+    ])
+  })
+
   it('name the refusal of a pre-vote, and stay in their place', async () => {
     const cut = 'hb S1; settle; crash S5; cut S1>S3 S1>S4; timeout S3; settle; timeout S3'
     expect((await told(`${cut}; settle; crash S1`, 'prevote=true sticky=true')).at(-2)).toMatch(

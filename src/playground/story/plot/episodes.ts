@@ -101,11 +101,6 @@ export function grow(
   return [...without(episodes, [episode]), grown]
 }
 
-/** Whether the user has acted since an episode. Then its moment and its sentence stay as they are. */
-export function isFinal(episodes: Episodes, { event }: Episode): boolean {
-  return episodes.some(({ act }) => act !== null && act > event)
-}
-
 /** Removes episodes, and makes one sum of those that then follow each other. */
 export function without(episodes: Episodes, gone: Episodes): Episodes {
   let rest: Episodes = episodes.filter((each) => !gone.includes(each))

@@ -1,5 +1,13 @@
 import type { Ballot, Candidacy, ElectionNews, Fact, FactOf, Takeover } from '../facts/fact'
-import { begin, grow, isFinal, lastTold, without, type EpisodeOf, type Episodes } from './episodes'
+import {
+  begin,
+  grow,
+  lastTold,
+  without,
+  type EpisodeOf,
+  type Episode,
+  type Episodes,
+} from './episodes'
 
 type Election = EpisodeOf<'election'>
 type Vote = FactOf<'vote'>
@@ -48,8 +56,8 @@ export function tellDeposition(episodes: Episodes, fact: FactOf<'stepDown'>): Ep
 }
 
 /**
- * Moves an election's moment to a fact, so that its sentence may tell of all answers so far. If the user has acted
- * meanwhile, it goes on in a new episode. Without an election, one begins in the fact's `term`.
+ * Moves an election's moment to a fact, so that its sentence may tell of all answers so far. If its episode is
+ * final, it goes on in a new episode. Without an election, one begins in the fact's `term`.
  */
 function moveOn(
   episodes: Episodes,
@@ -75,6 +83,13 @@ function moveOn(
   return open === undefined || isFinal(episodes, open)
     ? begin(episodes, fact, next)
     : grow(episodes, fact, open, next)
+}
+
+/** An election's moment and sentence stay once the user has acted, or one of its terms has deposed a leader in a later step. */
+function isFinal(episodes: Episodes, { event, firstTerm }: Election): boolean {
+  const isEffect = (each: Episode) =>
+    each.type === 'stepDown' && each.because === 'higherTerm' && each.term >= firstTerm
+  return episodes.some((each) => (each.act ?? 0) > event || (each.event > event && isEffect(each)))
 }
 
 /** Only the first try of a stuck candidate is told, so the others show as a gap in the terms. */
