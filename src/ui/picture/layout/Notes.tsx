@@ -34,8 +34,8 @@ export function Notes({
     if (current === null) return
     let last = emptyArrangement
     const arrange = () => {
-      const { perMille, flights } = ring.getState()
-      const standing = perMille === 0 ? (flights?.(layout) ?? []) : []
+      const { perMille, flights, struck } = ring.getState()
+      const standing = perMille === 0 ? [...(flights?.(layout) ?? []), ...(struck?.() ?? [])] : []
       const keepsMiddleFree = standing.some(({ tags }) => tags[0]?.cells[0] !== undefined)
       const ground = {
         ...groundOf(current, layout, linePoints),
