@@ -50,7 +50,12 @@ export type Subject = { readonly from: number } & (
       /** The step's moment, if it tells of a retry that the leader has not executed again. */
       readonly retryAt?: number | undefined
     }
-  | { readonly type: 'read'; readonly leader: ServerId | null }
+  | {
+      readonly type: 'read'
+      readonly leader: ServerId | null
+      /** The step's moment, if its answer rests on a round of messages, and that round. */
+      readonly confirmed: { readonly at: number; readonly round: number } | null
+    }
 )
 
 /** A real moment of a step. Its sentence doesn't give away what comes later. */

@@ -90,14 +90,15 @@ export function subjectOf(episode: Episode): Subject | undefined {
       return { type: 'election', term: termOf(episode), from }
     case 'command': {
       const { entry, server: leader, mode, forwardedTo, asked, from: sent } = episode.command
-      const { repeat } = episode.command
+      const { repeat, round, readBy, answeredBy } = episode.command
       const isRetry = repeat === 'only' || (repeat === 'remembered' && episode.stage === 'repeated')
       const retryAt = isRetry ? episode.event : undefined
       if (entry !== null && leader !== null)
         return { type: 'entry', leader, index: entry.index, from: sent, retryAt }
-      return mode === null
-        ? undefined
-        : { type: 'read', leader: forwardedTo ?? leader ?? asked, from: sent }
+      if (mode === null) return undefined
+      const isConfirmed = answeredBy !== null && readBy[answeredBy]?.basis === 'readIndex'
+      const confirmed = isConfirmed && round !== null ? { at: episode.event, round } : null
+      return { type: 'read', leader: forwardedTo ?? leader ?? asked, from: sent, confirmed }
     }
     case 'commitWaits':
       return { type: 'entry', leader: episode.server, index: episode.entry.index, from }

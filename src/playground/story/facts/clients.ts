@@ -11,10 +11,11 @@ import type {
   Message,
 } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
+import { commandId, operationOf } from '../../../core/server/sent-command'
 import type { Applied } from '../../../core/world/applied'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { findCommand, isOver, noteCommand, rememberCommand, sentIn } from './commands'
+import { findCommand, isOver, noteCommand, rememberCommand } from './commands'
 import { recounted } from './copies'
 import { noteDetail } from './details'
 import type { Command, Counts, Obstacle } from './fact'
@@ -42,7 +43,7 @@ export function afterClientStep(
   for (const { serial, operation, pinned: server, lastAsked, request } of latest) {
     const mode = request.type === 'read' ? (request.mode ?? world.options.reads) : null
     const asked = request.type === 'queued' ? null : (server ?? lastAsked)
-    const sent = { id: `${client} ${serial}`, operation, mode, server, asked }
+    const sent = { id: commandId(client, serial), operation, mode, server, asked }
     if (given.includes(operation)) send(observer, sent)
   }
   if (observer.known.commands.length > 0)
@@ -91,13 +92,10 @@ function afterAttempt(observer: Observer, message: Message): void {
 /** A command that the user hands to a server, without a client. It may be a retry of an earlier one. */
 export function afterRequest(observer: Observer, request: ClientRequest | ClientRead): void {
   const { from, to: server, serial } = request
-  const operation: Operation | undefined =
-    request.type === 'ClientRead'
-      ? { type: 'get', key: request.key }
-      : sentIn(request.command)?.operation
-  if (operation === undefined) return
+  const operation = operationOf(request)
+  if (operation === null) return
   const mode = request.type === 'ClientRead' ? (request.mode ?? observer.world.options.reads) : null
-  send(observer, { id: `${from} ${serial}`, operation, mode, server, asked: server })
+  send(observer, { id: commandId(from, serial), operation, mode, server, asked: server })
 }
 
 /** A command without a client ends when the server replies. */
@@ -161,6 +159,7 @@ const unsent = {
   waiting: null,
   overtaken: null,
   forwardedTo: null,
+  round: null,
   readBy: {},
   answeredBy: null,
   overlapping: null,

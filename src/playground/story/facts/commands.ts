@@ -1,19 +1,16 @@
 import { isInContact } from '../../../core/explain/contact'
 import type { DecisionOf } from '../../../core/explain/phrase'
-import { decodeCommand } from '../../../core/kv/command'
 import { entries } from '../../../core/lib/persistent-map'
 import {
   commitRules,
   currentConfiguration,
-  entryAt,
   readRules,
   termAt,
-  type LogIndex,
   type RaftNode,
   type ReadMode,
 } from '../../../core/raft/index'
-import { addressOf } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
+import { commandAt, commandId, sentIn } from '../../../core/server/sent-command'
 import {
   atCommit,
   copiesAmong,
@@ -27,8 +24,6 @@ import { noteDetail } from './details'
 import type { Command, CommandStage, ReadBasis } from './fact'
 import { note, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
-
-type Named = Pick<Command, 'id' | 'operation'>
 
 /** Follows the commands through one decision of a server. */
 export function followCommands(observer: StepObserver, decision: ServerDecision): void {
@@ -55,6 +50,11 @@ export function followCommands(observer: StepObserver, decision: ServerDecision)
     case 'readForwarded':
     case 'readNoted':
       return afterRead(observer, decision)
+    case 'readConfirmed':
+      for (const read of known.commands)
+        if (isUnanswered(read) && (read.forwardedTo ?? read.asked) === raft.id)
+          rememberCommand(observer, { ...read, round: decision.round })
+      return
     case 'readAnswered':
       return afterAnswer(observer, decision)
     case 'truncated':
@@ -181,8 +181,7 @@ function afterRead(
     return isConfirmed ? null : 'noMajority'
   }
   for (const read of known.commands) {
-    const isOpen = read.result === null && read.asked === asked && !(asked in read.readBy)
-    if (!isOpen || (read.mode !== 'readIndex' && read.mode !== 'lease')) continue
+    if (read.asked !== asked || !isUnanswered(read)) continue
     const obstacle = obstacleOf()
     if (isForward || (decision.readIndex !== null && rules.confirmReads))
       noteDetail(observer, read.id, id, { type: decision.type })
@@ -191,6 +190,12 @@ function afterRead(
     if (forwardedTo !== read.forwardedTo || !isKnown)
       noteCommand(observer, 'noted', { ...read, forwardedTo, obstacle })
   }
+}
+
+/** Whether a read may need a round of messages, and the server that is asked has not answered it. */
+function isUnanswered({ mode, result, asked, readBy }: Command): boolean {
+  const isOpen = result === null && asked !== null && !(asked in readBy)
+  return isOpen && (mode === 'readIndex' || mode === 'lease')
 }
 
 function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>): void {
@@ -224,25 +229,13 @@ function basisOfRead({ raft, decisions }: StepObserver, mode: ReadMode): ReadBas
   return isSound === true ? 'readIndex' : null
 }
 
-/** The command in an entry, with its client and serial number as an id. */
-export function commandAt({ log }: Pick<RaftNode, 'log'>, index: LogIndex): Named | undefined {
-  const entry = entryAt(log, index)
-  return entry?.type === 'command' ? sentIn(entry.command) : undefined
-}
-
-export function sentIn(text: string): Named | undefined {
-  const command = decodeCommand(text)
-  if (command?.type !== 'operation') return undefined
-  return { id: `${addressOf(command.client)} ${command.serial}`, operation: command.operation }
-}
-
 /** Whether a command has ended, and has no entry that may still be committed. */
 export function isOver({ result, entry, committedAt }: Command): boolean {
   return result !== null && (entry === null || committedAt !== null)
 }
 
 export function findCommand({ known }: Observer, client: string, serial: number) {
-  return known.commands.find(({ id }) => id === `${client} ${serial}`)
+  return known.commands.find(({ id }) => id === commandId(client, serial))
 }
 
 export function rememberCommand(observer: Observer, command: Command): void {

@@ -19,10 +19,10 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
+import { commandAt } from '../../../core/server/sent-command'
 import { committedLog } from '../../../core/world/committed'
 import { configurationIn, logOf, standingOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { commandAt } from './commands'
 import { copiesOf, holds } from './copies'
 import type { FactOf, MembersChange, Writes } from './fact'
 import {

@@ -354,6 +354,8 @@ export interface Command {
   readonly latest: { readonly index: number; readonly value: string | null } | null
   /** The leader that a follower has asked to confirm the read. */
   readonly forwardedTo: ServerId | null
+  /** The leader's latest round of messages that a majority has confirmed while the read waited. */
+  readonly round: number | null
   readonly readBy: Readonly<Partial<Record<ServerId, ReadAnswer>>>
   /** The server whose reply ended the command. A client that retries may get several. */
   readonly answeredBy: ServerId | null

@@ -1,7 +1,5 @@
 import type { ClientResult } from '../../../core/client/client'
 import { serverObstacle } from '../../../core/explain/server-obstacle'
-import { decodeCommand } from '../../../core/kv/command'
-import type { Operation } from '../../../core/kv/operation'
 import { termAt, type LogIndex, type ReadMode, type ServerId } from '../../../core/raft/index'
 import type {
   ClientOutcome,
@@ -9,13 +7,14 @@ import type {
   ClientRequest,
   ClientResponse,
 } from '../../../core/server/messages'
+import { commandId, operationOf } from '../../../core/server/sent-command'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { currentLeaderOf, logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { isOverruled } from '../logs/log-view'
 import type { CommandState } from './command-card'
-import { commandId, commandsIn, committedIndexOf, isInSomeLog } from './command-entries'
+import { commandsIn, committedIndexOf, isInSomeLog } from './command-entries'
 import { ownTermObstacle } from './command-obstacle'
 
 /** The latest request of a scenario's client, or an earlier one that still waited then, and what came of it. */
@@ -173,12 +172,6 @@ function entryOf(world: World, server: ServerId, id: string): LastRequest['entry
   return slot === undefined || index === undefined
     ? null
     : { index, term: termAt(logOf(slot), index) }
-}
-
-function operationOf(request: ClientRequest | ClientRead): Operation | null {
-  if (request.type === 'ClientRead') return { type: 'get', key: request.key }
-  const command = decodeCommand(request.command)
-  return command?.type === 'operation' ? command.operation : null
 }
 
 function readModeOf(request: ClientRequest | ClientRead, { options }: World): ReadMode | null {

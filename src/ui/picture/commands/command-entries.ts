@@ -1,23 +1,12 @@
-import { decodeCommand } from '../../../core/kv/command'
 import { weakMemoize } from '../../../core/lib/memoize'
-import {
-  entriesBetween,
-  lastIndex,
-  logIndex,
-  type Log,
-  type LogIndex,
-} from '../../../core/raft/index'
-import { addressOf } from '../../../core/server/messages'
+import { lastIndex, logIndex, type Log, type LogIndex } from '../../../core/raft/index'
+import { commandAt } from '../../../core/server/sent-command'
 import { committedLog } from '../../../core/world/committed'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 
 /** A client has at most so many pending commands, so their entries are this near to the end of a log. */
 const searchedEntries = 1024
-
-export function commandId(client: string, serial: number): string {
-  return `${client}/${serial}`
-}
 
 /** The index of a command's first entry, if that is committed. */
 export function committedIndexOf(world: World, id: string): LogIndex | null {
@@ -33,11 +22,9 @@ export function isInSomeLog({ servers }: World, id: string): boolean {
 export const commandsIn = weakMemoize((log: Log): ReadonlyMap<string, LogIndex> => {
   const found = new Map<string, LogIndex>()
   const first = Math.max(log.baseIndex, lastIndex(log) - searchedEntries) + 1
-  for (const [i, entry] of entriesBetween(log, logIndex(first), lastIndex(log)).entries()) {
-    const command = entry.type === 'command' ? decodeCommand(entry.command) : null
-    if (command?.type !== 'operation') continue
-    const id = commandId(addressOf(command.client), command.serial)
-    if (!found.has(id)) found.set(id, logIndex(first + i))
+  for (let index = first; index <= lastIndex(log); index++) {
+    const id = commandAt({ log }, logIndex(index))?.id
+    if (id !== undefined && !found.has(id)) found.set(id, logIndex(index))
   }
   return found
 })

@@ -6,9 +6,10 @@ import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import type { Operation } from '../../../core/kv/operation'
 import { slice, type List } from '../../../core/lib/persistent-list'
 import type { LogIndex, ReadMode, ServerId } from '../../../core/raft/index'
+import { commandId } from '../../../core/server/sent-command'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { commandId, commandsIn, committedIndexOf } from './command-entries'
+import { commandsIn, committedIndexOf } from './command-entries'
 
 /** A command of one of the run's clients, and what had happened to it at some moment. */
 export interface SentCommand {

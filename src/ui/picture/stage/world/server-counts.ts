@@ -27,7 +27,7 @@ export function countsAt(
   const isAboutRead = subject?.type === 'read' ? subject.leader === id : isLesson(spec) && !isAsking
   return [
     parts.has('roles') && votesAt(world, slot, spec, step),
-    parts.has('roles') && isAboutRead && confirmationsAt(slot, step.before),
+    parts.has('roles') && isAboutRead && confirmationsAt(world, slot, step),
     subject?.type === 'entry' &&
       subject.leader === id &&
       !isRetrySkipped(world, id, step) &&
@@ -64,11 +64,13 @@ function votesAt(world: World, slot: ServerSlot, spec: PictureSpec, step: Step):
   return countOf(currentConfiguration(raft), votersFor(slot, voters), () => text)
 }
 
-/** The voters that have answered the round of a leader's oldest read: one that has waited until this step, or else a new one. */
-function confirmationsAt({ id, server }: ServerSlot, before: World | null): Count | null {
+/** The voters that have answered the round of a read: the step's answered one, one that has waited until this step, or a new one. */
+function confirmationsAt(world: World, { id, server }: ServerSlot, step: Step): Count | null {
   const role = server?.raft.role
   if (server === null || role?.type !== 'leader') return null
-  const round = roundOfRead(before?.servers[id]?.server ?? null) ?? roundOfRead(server)
+  const confirmed = step.subject?.type === 'read' ? step.subject.confirmed : null
+  const oldest = roundOfRead(step.before?.servers[id]?.server ?? null) ?? roundOfRead(server)
+  const round = confirmed !== null && world.count >= confirmed.at ? confirmed.round : oldest
   if (round === undefined) return null
   return countOf(
     currentConfiguration(server.raft),

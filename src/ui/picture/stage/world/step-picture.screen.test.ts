@@ -201,6 +201,18 @@ settle`)
     await seesTexts('[data-label]', ['3 of 5 confirm that S1 leads'])
   })
 
+  it.each([
+    ['S1', '3 of 5 confirm that S1 leads'],
+    ['S2', '5 of 5 confirm that S1 leads'],
+  ])('has the seats by step too, when %s has answered', async (server, text) => {
+    const { goTo, viewStore } = await openInDetail(
+      `${elected}settle\nopt forward=true\nget A x @${server}\nsettle`,
+    )
+    viewStore.setState({ grain: 'step' })
+    await goTo('get x returns nothing', { isDetailed: false })
+    await seesTexts('[data-label]', [text])
+  })
+
   it('has no seats for a read that waits at another leader', async () => {
     const { goTo } = await openInDetail(`${elected}settle
 part S1|S2,S3,S4,S5

@@ -1,0 +1,34 @@
+import { decodeCommand } from '../kv/command'
+import type { Operation } from '../kv/operation'
+import { entryAt, type LogIndex, type RaftNode } from '../raft/index'
+import { addressOf, type ClientRead, type ClientRequest } from './messages'
+
+interface IdentifiedOperation {
+  readonly id: string
+  readonly operation: Operation
+}
+
+/** The same for all tries of a command. */
+export function commandId(client: string, serial: number): string {
+  return `${client} ${serial}`
+}
+
+export function commandAt(
+  { log }: Pick<RaftNode, 'log'>,
+  index: LogIndex,
+): IdentifiedOperation | undefined {
+  const entry = entryAt(log, index)
+  return entry?.type === 'command' ? sentIn(entry.command) : undefined
+}
+
+export function sentIn(text: string): IdentifiedOperation | undefined {
+  const command = decodeCommand(text)
+  if (command?.type !== 'operation') return undefined
+  return { id: commandId(addressOf(command.client), command.serial), operation: command.operation }
+}
+
+/** Null if the client asks for a session. */
+export function operationOf(request: ClientRequest | ClientRead): Operation | null {
+  if (request.type === 'ClientRead') return { type: 'get', key: request.key }
+  return sentIn(request.command)?.operation ?? null
+}
