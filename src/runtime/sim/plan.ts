@@ -1,5 +1,5 @@
 import type { Operation } from '../../core/kv/operation'
-import type { RaftOptions, ReadMode, ServerId, Timer } from '../../core/raft/index'
+import type { AdminRequest, RaftOptions, ReadMode, ServerId, Timer } from '../../core/raft/index'
 import type { DiskFault } from '../../core/server/disk-fault'
 import type { LinkRule } from '../../core/server/links'
 import type { ClientId } from '../../core/server/messages'
@@ -66,11 +66,7 @@ export type Action =
   | { readonly type: 'transfer'; readonly to: ServerId }
   | { readonly type: 'add'; readonly server: ServerId; readonly as: 'voter' | 'learner' }
   | { readonly type: 'remove'; readonly server: Target }
-  | {
-      readonly type: 'changeVoters'
-      readonly how: 'single' | 'joint'
-      readonly voters: readonly ServerId[]
-    }
+  | Extract<AdminRequest, { readonly type: 'changeVoters' }>
   /** If the leader has removed the server, it is gone for good, together with its disk. */
   | { readonly type: 'retire'; readonly server: ServerId }
 

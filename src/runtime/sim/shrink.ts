@@ -5,11 +5,10 @@ import type { Action, Plan, TimedAction } from './plan'
 import { newCoverage } from './coverage'
 import { runPlan, type PlanRun } from './run-plan'
 
-/** A smaller plan that fails in the same way, and how many runs the search took. */
+/** A smaller plan that fails in the same way. */
 export interface Shrunk {
   readonly plan: Plan
   readonly run: PlanRun
-  readonly runs: number
 }
 
 /**
@@ -42,7 +41,7 @@ export function shrink(failing: Plan, maxRuns = 300): Shrunk {
     for (const plainer of simplerSettings(plan)) take({ ...plan, ...plainer })
     isSmaller = planSize(plan) < before
   }
-  return { plan, run, runs }
+  return { plan, run }
 }
 
 function planSize({ actions, servers, spares, clients, faultsMs }: Plan): number {

@@ -2,7 +2,7 @@ import type { Operation } from '../../../core/kv/operation'
 import type { Micros, ServerId } from '../../../core/raft/index'
 import type { LinkRule } from '../../../core/server/links'
 import type { About } from '../../../core/world/recorded-step'
-import type { LinkChoice } from '../../../core/world/request'
+import type { LinkChoice, Request } from '../../../core/world/request'
 import type { PicturePart } from './picture-parts'
 import type { Expectation, StateKey } from './expectation'
 import type { OptionSetting } from './options'
@@ -249,12 +249,7 @@ export interface Write {
  * `register c2 @S1 limit=1`: the client asks for a session. The servers keep at most `limit`
  * sessions.
  */
-export interface Registration {
-  readonly type: 'register'
-  readonly client: string
-  readonly server: ServerId
-  readonly limit: number
-}
+export type Registration = Extract<Request, { readonly type: 'register' }>
 
 export type WriteOperation = Exclude<Operation, { readonly type: 'get' }>
 

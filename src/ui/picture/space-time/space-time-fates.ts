@@ -25,8 +25,6 @@ export const pageLane = 'page'
 /** A message between two events. An end is null if it is outside the given steps. */
 export interface MessageLine {
   readonly id: MessageId
-  readonly message: Message
-  readonly from: Peer
   readonly to: Peer
   readonly fromLane: string
   readonly toLane: string
@@ -95,7 +93,7 @@ function begin(
 ): Draft {
   const fromLane = sent !== null && beats === null ? pageLane : from
   const isHeartbeat = isBeatOrAnswer(message, beats)
-  const draft = book.get(id) ?? { id, message, from, to, fromLane, toLane: to, sent, isHeartbeat }
+  const draft = book.get(id) ?? { id, to, fromLane, toLane: to, sent, isHeartbeat }
   book.set(id, draft)
   return draft
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { serverId, term } from '../../../core/raft/index'
-import { messageId, type Message } from '../../../core/server/messages'
+import { serverId } from '../../../core/raft/index'
+import { messageId } from '../../../core/server/messages'
 import type { Lane, Point, SpaceTime } from './space-time'
 import type { MessageLine } from './space-time-fates'
 import { standing, type Lit } from './space-time-cone'
@@ -148,11 +148,9 @@ function every5th(event: number): Point['label'] {
 function line(sent: number, received: number | null): MessageLine {
   const [from, to] = received === null ? ['S2', 'S3'] : ['S1', 'S2']
   const peers = { from: serverId(from ?? ''), to: serverId(to ?? '') }
-  const message: Message = { type: 'TimeoutNow', ...peers, term: term(1) }
   return {
     id: messageId(peers.from, 1, sent, 0, 0),
-    message,
-    ...peers,
+    to: peers.to,
     fromLane: peers.from,
     toLane: peers.to,
     isHeartbeat: false,

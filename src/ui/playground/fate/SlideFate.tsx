@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 
 import type { Debugger } from '../../../playground/debug/debugger'
-import { termAt, type LogIndex, type ServerId } from '../../../core/raft/index'
+import { termAt } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -9,21 +9,17 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
 import { useSize } from '../../parts/use-size'
 import { useShown } from '../../actions/playback/use-shown'
+import type { EntryPlace } from '../../picture/commands/command-history'
 import styles from './Fate.module.css'
 import { FateChart } from './FateChart'
 import { trackEntry, type TrackedEntry } from './moments'
 import { shownBranch } from '../../../playground/store/debug-store'
 
-interface SlideFateProps {
-  readonly server: ServerId
-  readonly index: LogIndex
-}
-
 /** The part of the width for earlier moments. The shown one gets the rest. */
 const pastShare = 0.93
 
 /** The fate of an entry of a lesson's initial logs. It ends at the shown moment, and so gives no ending away. */
-export function SlideFate({ server, index }: SlideFateProps) {
+export function SlideFate({ server, index }: EntryPlace) {
   const { cluster, debugStore } = useStores()
   const root = useFrameStore(debugStore, (state) => shownBranch(state).header.run)
   const { event, earliest } = useShown(100)
@@ -54,7 +50,7 @@ async function trackInitialEntry(
   cluster: Debugger,
   branch: string,
   first: number,
-  { server, index }: SlideFateProps,
+  { server, index }: EntryPlace,
 ): Promise<TrackedEntry | null> {
   const worldAt = (event: number) => cluster.worldAt(event, branch)
   const slot = (await worldAt(first)).servers[server]

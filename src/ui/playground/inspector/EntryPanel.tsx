@@ -18,6 +18,7 @@ import { offersOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { entryActions, type EntrySubject } from '../../actions/entry-actions'
 import { usePerform } from '../../actions/use-perform'
+import type { EntryPlace } from '../../picture/commands/command-history'
 import { entryWords } from '../../picture/logs/world/entry-words'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields, PanelHead, TermChip } from '../../parts/Section'
@@ -28,13 +29,7 @@ import { whyNotCounted } from './follower-fate'
 import { panelRestMs, useSteadyWorld } from './use-steady-world'
 
 /** One log entry: its command and client, which servers have it, and whether it can still be lost. */
-export function EntryPanel({
-  server,
-  index,
-}: {
-  readonly server: ServerId
-  readonly index: LogIndex
-}) {
+export function EntryPanel({ server, index }: EntryPlace) {
   const { perform } = usePerform('notice')
   const { clusterStore } = useStores()
   const world = useSteadyWorld()
