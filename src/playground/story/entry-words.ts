@@ -157,14 +157,21 @@ function refusalWords({ server, ask, because }: EpisodeOf<'refusal'>): StepWords
 }
 
 function commitWaitsWords(episode: EpisodeOf<'commitWaits'>): StepWords {
-  const { server, entry, operation, copies } = episode
+  const { server, entry, operation, copies, isCommitted } = episode
   const name = operation === null ? `index ${entry.index}` : commandName(operation)
+  const subject = operation === null ? capital(name) : name
+  if (isCommitted)
+    return {
+      kind: 'outcome',
+      title: `${server} does not know that ${name} is committed`,
+      sentence: `${subject} is committed, but ${server} does not know that. It is from an earlier term, so ${server} must first commit an entry of its own term.`,
+    }
   const where =
     copies.inDoubt.length > 0 ? 'has reached a majority' : `is in the logs of ${reachText(copies)}`
   return {
     kind: 'outcome',
     title: `${server} may not commit ${name} yet`,
-    sentence: `${operation === null ? capital(name) : name} ${where}, but is from an earlier term. So ${server} may commit it only together with an entry of its own term.`,
+    sentence: `${subject} ${where}, but is from an earlier term. So ${server} may commit it only together with an entry of its own term.`,
   }
 }
 

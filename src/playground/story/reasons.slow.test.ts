@@ -193,6 +193,14 @@ describe('an entry of an earlier term', () => {
     )
   })
 
+  it('waits at a new leader that has not heard of its commit, unless a no-op follows', async () => {
+    const lines = 'put A x=1 @S1; settle; crash S1; timeout S2; settle; hb S2; settle'
+    expect((await told(lines, 'noop=false')).at(-1)).toBe(
+      'x=1 is committed, but S2 does not know that. It is from an earlier term, so S2 must first commit an entry of its own term.',
+    )
+    expect((await told(lines)).at(-1)).toMatch(/wins term 2/u)
+  })
+
   it('is not told as correctly committed if the rule is off', async () => {
     expect(
       await told(`${inherited}; hb S2; settle`, 'noop=false commitOnlyOwnTerm=false'),

@@ -71,16 +71,18 @@ export function followEntries(observer: StepObserver, decision: ServerDecision):
   }
 }
 
-/** Once for each leader, unless an earlier leader has committed the entry. */
+/** Once for each leader. An entry that an earlier leader has committed is news only if no later one follows it. */
 function afterCommitWaits(observer: StepObserver, decision: DecisionOf<'commitWaits'>): void {
   const { world, known, raft } = observer
   const { index, entryTerm, term } = decision
-  if (term === known.waitingTerm || index <= world.committed.index) return
+  const isCommitted = index <= (known.committed[entryTerm] ?? 0)
+  const isNews = index > world.committed.index || (isCommitted && index === lastIndex(raft.log))
+  if (term === known.waitingTerm || !isNews) return
   remember(observer, { waitingTerm: term })
   const entry = { index, term: entryTerm }
   const operation = commandAt(raft, index)?.operation ?? null
   const copies = copiesOf(world, raft, entry)
-  note(observer, { type: 'commitWaits', server: raft.id, entry, operation, copies })
+  note(observer, { type: 'commitWaits', server: raft.id, entry, operation, copies, isCommitted })
 }
 
 /** A server has taken a snapshot. */

@@ -212,6 +212,8 @@ export type Incident =
       /** Null if the entry holds no command. */
       readonly operation: Operation | null
       readonly copies: Copies
+      /** Whether an earlier leader has committed it, which this one can't know. */
+      readonly isCommitted: boolean
     }
 
 export interface Crash {
