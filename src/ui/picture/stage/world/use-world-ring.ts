@@ -105,7 +105,7 @@ function labelOf(
   const hasRoom = !isOnSlide || width >= narrowSlide
   const role = labelWord(world, id, spec.parts, isOnSlide)
   const isPlain = role === '' || role === 'follower'
-  const retry = isRetrySkipped(world, id, step) ? 'a retry: not executed again' : ''
+  const retry = isRetrySkipped(world, id, step) ? ['a retry:', 'not executed again'] : []
   // Outside a lesson, votes matter only during an election.
   const notes =
     isOnSlide || isCampaign(world) || step.subject?.type === 'election'
@@ -116,7 +116,7 @@ function labelOf(
   return {
     word: isPlain && hasRoom && spec.parts.has('roles') ? (change ?? role) : role,
     counts: countsAt(world, id, spec, step),
-    lines: [retry, ...notes, otherStanding, place].filter(Boolean),
+    lines: [...retry, ...notes, otherStanding, place].filter(Boolean),
   }
 }
 
