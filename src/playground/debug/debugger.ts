@@ -269,3 +269,8 @@ export function canResume(state: DebugState): boolean {
 export function isAtPause({ moment, live, pausedAt }: DebugState): boolean {
   return moment?.branch === live && moment.event === pausedAt
 }
+
+/** Whether the user sees the past. A breakpoint's hit is the present, although the servers stopped a little later. */
+export function isInPast(state: DebugState): boolean {
+  return state.moment !== null && !isAtPause(state)
+}

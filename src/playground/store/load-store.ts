@@ -3,7 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import { weakMemoize } from '../../core/lib/memoize'
 import type { Request } from '../../core/world/request'
 import type { RequestResult } from '../../runtime/cluster/cluster'
-import { isAtPause, type Debugger } from '../debug/debugger'
+import { isInPast, type Debugger } from '../debug/debugger'
 import { loadPut } from '../story/facts/load-put'
 
 export interface LoadCounts {
@@ -57,7 +57,7 @@ class Load {
 
   /** Sends puts at a steady rate while time runs. 0 turns it off. `onLeft` is called if another run ends it. */
   async setRate(perSecond: number, onLeft?: () => void): Promise<void> {
-    if (perSecond > 0 && isInPast(this.#cluster)) await this.#cluster.fork()
+    if (perSecond > 0 && isInPast(this.#cluster.state())) await this.#cluster.fork()
     clearInterval(this.#timer)
     this.#onLeft = onLeft
     this.store.setState({ rate: perSecond })
@@ -69,7 +69,7 @@ class Load {
 
   /** Sends a number of puts as fast as they are answered. */
   async burst(puts: number): Promise<void> {
-    if (isInPast(this.#cluster)) await this.#cluster.fork()
+    if (isInPast(this.#cluster.state())) await this.#cluster.fork()
     if (this.#batch.waiting === 0) this.store.setState({ counts: idle.counts })
     this.#batch.left += puts
     this.#pump()
@@ -114,10 +114,6 @@ const idle: LoadState = { rate: 0, counts: { asked: 0, done: 0, unknown: 0, refu
 
 /** The most writes that wait for an answer at the same time. */
 const maxWaiting = 32
-
-function isInPast(cluster: Debugger): boolean {
-  return cluster.state().moment !== null && !isAtPause(cluster.state())
-}
 
 function putOf(n: number): Request {
   return { ...loadPut(n), server: null, mode: null, as: null }

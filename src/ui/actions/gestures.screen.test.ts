@@ -133,6 +133,16 @@ describe('Split the vote', () => {
     expect(steps[current]?.sentence).toMatch(/^S\d and S\d time out/u)
   })
 
+  it('goes on in the same branch after Next in detail', async () => {
+    const { cluster, put, perform, split } = await openClass()
+    await put('y')
+    await cluster.move('nextSubstep')
+    expect(cluster.state().moment).not.toBeNull()
+    await perform(split())
+    expect(cluster.state().branches).toHaveLength(1)
+    expect(shownStoryOf(cluster.state()).steps.at(-1)?.title).toMatch(/^The votes split/u)
+  })
+
   it('ends at the split by step', async () => {
     const { cluster, perform, split, world } = await openClass()
     await perform(split())

@@ -3,6 +3,7 @@ import { isJoint, isVoter, lastPosition, type ServerId } from '../../core/raft/i
 import { defaultLinkRule } from '../../core/server/links'
 import { configurationIn, currentTermOf, logOf, majorityOf } from '../../core/world/queries'
 import type { ServerSlot, World } from '../../core/world/world'
+import { isInPast } from '../../playground/debug/debugger'
 import { followNewBranch } from '../../playground/store/new-branch'
 import { queueOf } from '../../runtime/cluster/paused'
 import type { Stores } from '../parts/stores'
@@ -20,7 +21,7 @@ export async function splitVote(page: Stores): Promise<void> {
   const { world, present } = clusterStore.getState()
   if (world === null) return
   const isRunning = (present?.world ?? world).perMille > 0 || (moment !== null && isPausedByMove)
-  if (moment !== null) await Promise.all([cluster.fork(), followNewBranch(page, [])])
+  if (isInPast(cluster.state())) await Promise.all([cluster.fork(), followNewBranch(page, [])])
   else if (isRunning) await cluster.request({ type: 'pause' })
   try {
     await campaignTogether(page, () => clusterStore.getState().world ?? world)

@@ -2,13 +2,12 @@ import { createActor } from 'xstate'
 import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import { canResume } from '../../../playground/debug/debugger'
+import { canResume, isInPast } from '../../../playground/debug/debugger'
 import { addNotice, type ClusterState } from '../../../playground/store/cluster-store'
 import { moveScenario } from '../../../playground/store/scenario-run-store'
 import { inPerMille, type Request } from '../../../core/world/request'
 import { useStores, type Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
-import { isPast } from './use-shown'
 import { playbackMachine } from './playback.machine'
 import { playbacks, type Playback } from './playbacks'
 
@@ -77,7 +76,7 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
   actor.subscribe((now) => playback.setState({ state: now.value, perMille: now.context.perMille }))
   debugStore.subscribe((state) => {
     const { isReplaying, stopReplay } = playback.getState()
-    if (isReplaying && !isPast(state)) stopReplay()
+    if (isReplaying && !isInPast(state)) stopReplay()
   })
   return playback
 }

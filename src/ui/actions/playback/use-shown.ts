@@ -1,4 +1,4 @@
-import { isAtPause, type DebugState } from '../../../playground/debug/debugger'
+import { isInPast, type DebugState } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -32,16 +32,11 @@ export function shownOf(state: DebugState): Shown {
     event: state.moment?.event ?? length,
     last: lastEvent(state),
     earliest,
-    isPast: isPast(state),
+    isPast: isInPast(state),
     isLive: state.shown === state.live,
     isAway: state.shown !== state.own || state.live !== state.own,
     firstError: Number.isFinite(firstError) ? firstError : null,
   }
-}
-
-/** Whether the user sees the past. A breakpoint's hit is the present, although the servers stopped a little later. */
-export function isPast(state: DebugState): boolean {
-  return state.moment !== null && !isAtPause(state)
 }
 
 /** The last event of the shown branch, without those that happened after a breakpoint's hit. */

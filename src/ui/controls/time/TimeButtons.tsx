@@ -1,7 +1,7 @@
 import type { ComponentProps } from 'react'
 
 import { speed } from '../../../core/explain/words'
-import type { DebugState } from '../../../playground/debug/debugger'
+import { isInPast, type DebugState } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { grains, type Grain } from '../../../playground/store/selection-store'
 import { inDetail, storyOf } from '../../../playground/story/story'
@@ -11,7 +11,6 @@ import { isOwnWork, wayToLive } from '../../actions/playback/live'
 import { speeds } from '../../actions/playback/playbacks'
 import { useMove } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
-import { isPast as isPastShown } from '../../actions/playback/use-shown'
 import { playbackPart, type TimeSubject } from '../../actions/subjects'
 import { timeActions } from '../../actions/time-actions'
 import { usePerform } from '../../actions/use-perform'
@@ -52,7 +51,7 @@ export function PlayButton() {
   const { perform } = usePerform('notice')
   const offer = useTimeOffer(timeActions.toggle)
   const { isPast, isBusy } = useFrameStore(useStores().debugStore, (state) => ({
-    isPast: isPastShown(state),
+    isPast: isInPast(state),
     isBusy: state.work !== null,
   }))
   const { isPlaying } = playbackPart(usePlayback(), isPast)
@@ -142,7 +141,7 @@ function placeOf(state: DebugState) {
   return {
     way: wayToLive(state),
     work: state.work?.what ?? null,
-    isPast: isPastShown(state),
+    isPast: isInPast(state),
     note: noteOf(state),
   }
 }

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 
+import { isInPast } from '../../../playground/debug/debugger'
 import { count, grouped } from '../../../core/explain/words'
 import { fromMs } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
@@ -12,7 +13,6 @@ import { clusterActions } from '../../actions/cluster-actions'
 import { debuggerActions } from '../../actions/debugger-actions'
 import { nextEventOffers } from '../../actions/next-event-actions'
 import { isTimePaused } from '../../actions/paused'
-import { isPast as isPastShown } from '../../actions/playback/use-shown'
 import { usePerform, type Perform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import panel from '../../parts/Panel.module.css'
@@ -32,7 +32,7 @@ const page = 60
 /** What can happen next at the shown moment, in the order of due times, with the actions for each event. */
 export function NextSection() {
   const { clusterStore, debugStore } = useStores()
-  const isPast = useFrameStore(debugStore, isPastShown)
+  const isPast = useFrameStore(debugStore, isInPast)
   const world = useFrameStore(clusterStore, (state) => (isTimePaused(state) ? state.world : null))
   const { perform, problem } = usePerform()
   return (

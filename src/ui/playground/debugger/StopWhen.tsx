@@ -8,7 +8,7 @@ import {
 } from '../../../runtime/recording/breakpoint'
 import { breakpointCode } from '../../../runtime/recording/breakpoint-code'
 import { grouped } from '../../../core/explain/words'
-import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
+import { whyNever } from '../../../playground/debug/moves/run-until'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { breakpointActions } from '../../actions/debugger-actions'
@@ -94,7 +94,7 @@ function StopItem({ stop, until, onSwitch, onRemove }: StopItemProps) {
   const { breakpoint, isOn } = stop
   const words = breakpointText(breakpoint)
   const isCondition = breakpoint.type === 'predicate'
-  const wrong = isCondition ? whyWrong(breakpoint.text) : null
+  const wrong = whyNever(breakpoint)
   const runs = until.isRunningTo(breakpoint) ? 'this' : until.isBusy ? 'other' : null
   const run = offerOf(breakpointActions.runOrStop, { breakpoint, runs })
   const runBack = offerOf(breakpointActions.runBack, { breakpoint, runs })
@@ -131,12 +131,6 @@ function StopItem({ stop, until, onSwitch, onRemove }: StopItemProps) {
       {wrong !== null && <p className={panel.problem}>It never holds. {wrong}</p>}
     </li>
   )
-}
-
-/** The error in a condition from a link or a file, or null. */
-function whyWrong(text: string): string | null {
-  const parsed = parsePredicate(text)
-  return parsed.type === 'wrong' ? parsed.sentence : null
 }
 
 interface StopProgressProps {
