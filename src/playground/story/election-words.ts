@@ -280,7 +280,7 @@ export function failedTermsText(election: Election, term: number): string | null
   const firstTerm = Math.max(election.firstTerm, ledTerm + 1, stuckTerm + 1)
   if (firstTerm >= term) return null
   if (firstTerm < term - 1)
-    return `${capital(termsText(firstTerm, term - 1))} have no winner.${troubleText(election, term)}`
+    return `${capital(termsText(firstTerm, term - 1))} have no winner.${troubleText(election, firstTerm, term - 1)}`
   const earlier = candidacies.filter((each) => each.term === firstTerm)
   const ballots = earlier.flatMap((each) => Object.values(each.ballots))
   if (earlier.some(hasLostDecidingVote))
@@ -294,15 +294,17 @@ export function failedTermsText(election: Election, term: number): string | null
     refusal !== null &&
     isDecisive(loser, [refusal])
     ? `${loser.server} does not win term ${firstTerm}: ${refusal.text}.`
-    : `Term ${firstTerm} has no winner.${troubleText(election, term)}`
+    : `Term ${firstTerm} has no winner.${troubleText(election, firstTerm, firstTerm)}`
 }
 
-/** What the network has done to the elections before a term, as a sentence after a space. */
-function troubleText({ lateAnswers, candidacies, event }: Election, term: number): string {
-  if (lateAnswers.filter((each) => each <= event).length > 1)
+/** What the network has done to the elections of some terms, as a sentence after a space. */
+function troubleText(election: Election, firstTerm: number, lastTerm: number): string {
+  const { lateAnswers, candidacies, event } = election
+  const isInRange = ({ term }: Pick<Candidacy, 'term'>) => firstTerm <= term && term <= lastTerm
+  if (lateAnswers.filter((each) => isInRange(each) && each.event <= event).length > 1)
     return ' Answers arrive too late, when their term is over.'
   const lost = candidacies
-    .filter((each) => each.term < term)
+    .filter(isInRange)
     .flatMap(({ ballots }) => Object.values(ballots))
     .filter(({ type }) => type === 'requestLost' || type === 'voteLost')
   return lost.length > 1 ? ' Requests or votes are lost.' : ''

@@ -268,6 +268,23 @@ describe('elections that fail', () => {
     ])
   })
 
+  const raised = 'part S2|S1,S3,S4,S5; timeout S2; timeout S2; timeout S2; settle; heal'
+
+  it('keep the step of a candidate whose term is out of date', async () => {
+    const story = await storyAfter(`${raised}; crash S1; timeout S5; settle; timeout S2; settle`)
+    expect(story.at(-2)?.title).toBe('S5 asks for votes in term 2')
+    expect(sentences(inDetail(story))).toContain(
+      'S3 and S4 vote for S5. Not every server gives its vote: S2 was in a later term.',
+    )
+  })
+
+  it('do not take their reason from another term', async () => {
+    const late = 'timeout S5; deliver RV S5>S3; deliver RV S5>S4; timeout S2; deliver RV S2>S5'
+    expect((await told(`${raised}; crash S1; ${late}; deliver RVR; timeout S5`)).at(-1)).toBe(
+      'Term 5 has no winner. S5 asks for votes in term 6.',
+    )
+  })
+
   it('name the refusal of a pre-vote, and stay in their place', async () => {
     const cut = 'hb S1; settle; crash S5; cut S1>S3 S1>S4; timeout S3; settle; timeout S3'
     expect((await told(`${cut}; settle; crash S1`, 'prevote=true sticky=true')).at(-2)).toMatch(

@@ -119,7 +119,9 @@ function answersText(
   if (candidates > 1 && yes.length > 0)
     return `${yes.join(' ')} Each server has one vote in a term.`
   const refused = ballots
-    .filter(({ ballot }) => ['logBehind', 'leaderHeard', 'voted'].includes(ballot.type))
+    .filter(({ ballot }) =>
+      ['logBehind', 'leaderHeard', 'voted', 'olderTerm'].includes(ballot.type),
+    )
     .map(({ voter, ballot }): [string, Ballot] => [voter, ballot])
   if (candidates > 1 || refused.length === 0) return yes.join(' ')
   const no =

@@ -54,8 +54,8 @@ interface Election {
   readonly handOvers: readonly HandOver[]
   /** The leader that stepped down for a candidate's term. */
   readonly deposed: { readonly server: ServerId; readonly term: number } | null
-  /** The events at which answers came after their term, up to the second. */
-  readonly lateAnswers: readonly number[]
+  /** The answers that came after their term, up to the second. */
+  readonly lateAnswers: readonly { readonly event: number; readonly term: number }[]
   /** Null while it goes on. It has `failed` if its votes were split or refused, or a leader has stepped down, and the next term is another election. */
   readonly end: Extract<ElectionNews, { type: 'won' | 'needless' }> | { type: 'failed' } | null
 }

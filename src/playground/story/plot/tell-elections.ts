@@ -28,7 +28,9 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
     case 'lateAnswer':
       if (open === undefined || news.term < open.firstTerm || open.lateAnswers.length > 1)
         return episodes
-      return amend(episodes, open, { lateAnswers: [...open.lateAnswers, event] })
+      return amend(episodes, open, {
+        lateAnswers: [...open.lateAnswers, { event, term: news.term }],
+      })
     case 'needless':
       if (open === undefined) return episodes
       // The crash of the last candidate says enough.
@@ -155,15 +157,20 @@ export function failedVoteOf(election: Election): readonly Candidacy[] {
 }
 
 /**
- * A split vote or a leader's end stays a step of its own when a later term begins, and a sole candidate's loss at any
- * next try.
+ * A split vote, a leader's end or a try in an outdated term stays a step of its own when a later term begins, and a
+ * sole candidate's loss at any next try.
  */
 function closeFailedVote(episodes: Episodes, term: number): Episodes {
   const election = openElection(episodes)
   if (election === undefined) return episodes
   const failed = failedVoteOf(election)
   const hasDeposed = election.deposed !== null && election.deposed.term < term
-  const isOver = hasDeposed || failed.length === 1 || failed.some((each) => each.term < term)
+  const lastTerm = latestTerm(election.candidacies)
+  const isOutdated = election.candidacies
+    .flatMap(({ ballots }) => Object.values(ballots))
+    .some((each) => each.type === 'olderTerm' && each.currentTerm > lastTerm)
+  const hasFailed = failed.length === 1 || failed.some((each) => each.term < term)
+  const isOver = hasDeposed || hasFailed || (isOutdated && lastTerm < term)
   return isOver ? amend(episodes, election, { end: { type: 'failed' } }) : episodes
 }
 
