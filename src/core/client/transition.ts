@@ -1,3 +1,4 @@
+import { bisect } from '../lib/bisect'
 import type { Micros, ServerId } from '../raft/index'
 import type { Client, ClientEffect, ClientResult } from './client'
 import type { Pending, PendingOperation } from './pending'
@@ -66,11 +67,5 @@ export function forget(t: Transition, isWrong: (hint: ServerId) => boolean): voi
 
 /** The position of a serial number in the list, or where it belongs. */
 function indexOfSerial(pending: readonly PendingOperation[], serial: number): number {
-  let [from, to] = [0, pending.length]
-  while (from < to) {
-    const middle = (from + to) >> 1
-    if ((pending[middle]?.serial ?? Infinity) < serial) from = middle + 1
-    else to = middle
-  }
-  return from
+  return bisect(0, pending.length, (place) => (pending[place]?.serial ?? Infinity) >= serial)
 }

@@ -7,7 +7,7 @@ import {
   type RaftNode,
   type ServerId,
 } from '../raft/index'
-import type { ServerDecision } from '../server/step'
+import { isRoutine, type ServerDecision } from '../server/server'
 import type { About, Sentence, AppliedRecord } from '../world/recorded-step'
 import { describeDecision } from './decision-words'
 import { describeEntry, equalsFor } from './operation-words'
@@ -127,17 +127,6 @@ function isMilestoneOf(decision: ServerDecision, isLeader: boolean): boolean {
   }
 }
 
-const routine: ReadonlySet<ServerDecision['type']> = new Set([
-  'heartbeatAccepted',
-  'stored',
-  'answerIgnored',
-  'quorumChecked',
-])
-
-function isRoutine({ type }: ServerDecision): boolean {
-  return routine.has(type)
-}
-
 /**
  * Removes one of two decisions that describe the same thing and keeps the more detailed one: a
  * refused proposal or read and the redirect of its client; an admin request and the change it
@@ -202,6 +191,10 @@ function aboutOf(server: ServerId, decision: ServerDecision): About {
     default:
       return { type: 'server', server }
   }
+}
+
+export function textsWithoutSections(step: AppliedRecord): readonly string[] {
+  return sentencesOf(step).map((each) => sentenceText({ ...each, section: null }))
 }
 
 /** A record as one text, for announcements and transcripts. Every record has one. */

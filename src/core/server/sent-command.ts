@@ -1,6 +1,6 @@
 import { decodeCommand } from '../kv/command'
 import type { Operation } from '../kv/operation'
-import { entryAt, type LogIndex, type RaftNode } from '../raft/index'
+import { entryAt, logIndex, type Log, type LogIndex, type RaftNode } from '../raft/index'
 import { addressOf, type ClientRead, type ClientRequest } from './messages'
 
 interface IdentifiedOperation {
@@ -31,4 +31,17 @@ export function sentIn(text: string): IdentifiedOperation | undefined {
 export function operationOf(request: ClientRequest | ClientRead): Operation | null {
   if (request.type === 'ClientRead') return { type: 'get', key: request.key }
   return sentIn(request.command)?.operation ?? null
+}
+
+export type CommandsById = ReadonlyMap<string, Readonly<{ operation: Operation; index: LogIndex }>>
+
+/** Retries put a command into a log several times. It counts once, at its first index. */
+export function commandsBetween(log: Log, fromIndex: number, toIndex: number): CommandsById {
+  const commands = new Map<string, { operation: Operation; index: LogIndex }>()
+  for (let index = Math.max(fromIndex, log.baseIndex + 1); index <= toIndex; index++) {
+    const command = commandAt({ log }, logIndex(index))
+    if (command !== undefined && !commands.has(command.id))
+      commands.set(command.id, { operation: command.operation, index: logIndex(index) })
+  }
+  return commands
 }

@@ -147,3 +147,14 @@ export type ServerDecision =
 
 export type ClientRefusal =
   'notLeader' | 'overloaded' | 'malformed' | 'transferring' | 'lostLeadership'
+
+const routine: ReadonlySet<ServerDecision['type']> = new Set([
+  'heartbeatAccepted',
+  'stored',
+  'answerIgnored',
+  'quorumChecked',
+])
+
+export function isRoutine({ type }: ServerDecision): boolean {
+  return routine.has(type)
+}

@@ -117,17 +117,13 @@ export function mostUpToDate(
   world: World,
   counts: (slot: ServerSlot) => boolean = () => true,
 ): ServerId | null {
-  let best: ServerId | null = null
-  let bestTerm = -1
-  let bestIndex = -1
-  for (const slot of Object.values(world.servers).filter(counts)) {
-    const { term, index } = lastPosition(logOf(slot))
-    if (term < bestTerm || (term === bestTerm && index <= bestIndex)) continue
-    best = slot.id
-    bestTerm = term
-    bestIndex = index
-  }
-  return best
+  const [best] = Object.values(world.servers).filter(counts).toSorted(byNewestLog)
+  return best?.id ?? null
+}
+
+export function byNewestLog(one: ServerSlot, other: ServerSlot): number {
+  const [a, b] = [lastPosition(logOf(one)), lastPosition(logOf(other))]
+  return b.term - a.term || b.index - a.index
 }
 
 /** The log of a running server, or the one on its disk if it is down. */

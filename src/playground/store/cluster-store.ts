@@ -10,6 +10,7 @@ import type {
 } from '../../runtime/cluster/cluster'
 import type { ServerId } from '../../core/raft/index'
 import { isHeartbeat } from '../../core/server/links'
+import { isRoutine } from '../../core/server/server'
 import { recordBytes } from '../../core/world/record-bytes'
 import type { LostMessage, World } from '../../core/world/world'
 
@@ -189,7 +190,7 @@ export function isWorthASentence(step: RecordedStep): boolean {
     // A write that the user completed by hand is worth a sentence.
     const isByHand = applied.world.disk === 'hand'
     return applied.decisions.some(
-      ({ type }) => !routine.has(type) || (isByHand && type === 'stored'),
+      (decision) => !isRoutine(decision) || (isByHand && decision.type === 'stored'),
     )
   }
   if (record.type === 'clientStep')
@@ -207,13 +208,6 @@ function isWithScenarioClient({ record, applied: { sent, world } }: RecordedStep
     sent.some(({ message, to }) => message.type === 'ClientResponse' && !(to in world.clients))
   )
 }
-
-const routine: ReadonlySet<string> = new Set([
-  'heartbeatAccepted',
-  'stored',
-  'answerIgnored',
-  'quorumChecked',
-])
 
 /** Ten commands a second would push an election out of the feed within seconds, so turning points stay longer. */
 function keepRecent(

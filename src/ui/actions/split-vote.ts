@@ -1,8 +1,8 @@
 import { RequestError } from '../../core/lib/request-error'
-import { isJoint, isVoter, lastPosition, type ServerId } from '../../core/raft/index'
+import { isJoint, isVoter, type ServerId } from '../../core/raft/index'
 import { defaultLinkRule } from '../../core/server/links'
-import { configurationIn, currentTermOf, logOf, majorityOf } from '../../core/world/queries'
-import type { ServerSlot, World } from '../../core/world/world'
+import { byNewestLog, configurationIn, currentTermOf, majorityOf } from '../../core/world/queries'
+import type { World } from '../../core/world/world'
 import { isInPast } from '../../playground/debug/debugger'
 import { followNewBranch } from '../../playground/store/new-branch'
 import { queueOf } from '../../runtime/cluster/paused'
@@ -92,9 +92,4 @@ function planSplit(world: World): Split | string {
   if (candidates.length < wanted) return `It takes ${wanted} running followers in the latest term.`
   const voters = left.filter((slot) => !candidates.includes(slot))
   return { crashed, candidates: candidates.map(({ id }) => id), voters: voters.map(({ id }) => id) }
-}
-
-function byNewestLog(one: ServerSlot, other: ServerSlot): number {
-  const [a, b] = [lastPosition(logOf(one)), lastPosition(logOf(other))]
-  return b.term - a.term || b.index - a.index
 }

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 
 import type { Stop } from '../../playground/debug/debugger'
-import { sentenceText, sentencesOf } from '../../core/explain/sentences'
+import { textsWithoutSections } from '../../core/explain/sentences'
 import type { StoryStep } from '../../playground/story/story-step'
 import type { ClusterState } from '../../playground/store/cluster-store'
 import { spokenStore } from '../../playground/store/spoken-store'
@@ -80,7 +80,7 @@ function momentOf({ world, recent }: ClusterState, steps: readonly StoryStep[]):
   const last = recent.at(-1)
   const event = `Event ${world?.count ?? 0}.`
   if (last === undefined) return event
-  return `${event} ${spokenSentences(last).join(' ')}`
+  return `${event} ${textsWithoutSections(last).join(' ')}`
 }
 
 /** The last sentence, and how many others there were. */
@@ -108,9 +108,5 @@ export function storyNews(
 /** The sentences of all events since one. */
 export function sentencesSince({ recent }: ClusterState, event: number): readonly string[] {
   const first = recent.findLastIndex((step) => step.event <= event) + 1
-  return recent.slice(first).flatMap(spokenSentences)
-}
-
-function spokenSentences(step: ClusterState['recent'][number]): readonly string[] {
-  return sentencesOf(step).map((line) => sentenceText({ ...line, section: null }))
+  return recent.slice(first).flatMap(textsWithoutSections)
 }

@@ -1,4 +1,5 @@
 import { serverId, type Role, type ServerId } from '../../../core/raft/index'
+import { weakMemoize } from '../../../core/lib/memoize'
 import type { ServerDecision } from '../../../core/server/step'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { ServerSlot, World } from '../../../core/world/world'
@@ -158,7 +159,11 @@ interface Watched {
   holds: boolean
 }
 
-const watched = new WeakMap<Breakpoint, Watched>()
+const watchOf = weakMemoize(({ text }: BreakpointOf<'predicate'>): Watched => {
+  const parsed = parsePredicate(text)
+  const predicate = parsed.type === 'parsed' ? parsed.predicate : null
+  return { predicate, world: null, holds: false }
+})
 
 /** The text of a breakpoint is parsed once, and the result for the earlier world is reused. */
 function predicateHit(
@@ -167,19 +172,11 @@ function predicateHit(
   step: RecordedStep,
 ): string | null {
   const after = step.applied.world
-  const watch = watched.get(breakpoint) ?? begin(breakpoint)
+  const watch = watchOf(breakpoint)
   if (watch.predicate === null) return null
   const held =
     watch.world === before ? watch.holds : evaluatePredicate(watch.predicate, before).holds
   watch.holds = evaluatePredicate(watch.predicate, after).holds
   watch.world = after
   return watch.holds && !held ? `${breakpoint.text} becomes true` : null
-}
-
-function begin(breakpoint: BreakpointOf<'predicate'>): Watched {
-  const parsed = parsePredicate(breakpoint.text)
-  const predicate = parsed.type === 'parsed' ? parsed.predicate : null
-  const watch = { predicate, world: null, holds: false }
-  watched.set(breakpoint, watch)
-  return watch
 }

@@ -1,4 +1,4 @@
-import { sentencesOf, sentenceText } from '../../../core/explain/sentences'
+import { textsWithoutSections } from '../../../core/explain/sentences'
 import { ruleWords } from '../../../core/raft/rule-table'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
@@ -54,7 +54,7 @@ export async function chainOf(
     const step = await stepAt(at)
     if (step === undefined) break
     if (at === mistake?.event) links.push(linkOf(mistake, await cluster.worldAt(at - 1, id), step))
-    else links.push({ event: at, sentence: textsOf(step).join(' ') })
+    else links.push({ event: at, sentence: textsWithoutSections(step).join(' ') })
   }
   return links
 }
@@ -78,7 +78,8 @@ function causesFrom({ plot }: Timeline, event: number): readonly number[] {
 function linkOf(mistake: Mistake, before: World, step: RecordedStep): Link {
   const { event, rule } = mistake
   const other = rule === null ? null : withRule(rule, before, step)
-  const [told, otherwise] = [textsOf(step), other === null ? [] : textsOf(other)]
+  const told = textsWithoutSections(step)
+  const otherwise = other === null ? [] : textsWithoutSections(other)
   const prevented = told.filter((text) => !otherwise.includes(text)).map(asBelief)
   const instead = otherwise.filter((text) => !told.includes(text))
   const reason =
@@ -95,8 +96,4 @@ function linkOf(mistake: Mistake, before: World, step: RecordedStep): Link {
 /** What a server concludes only because a rule is off need not be true. */
 function asBelief(sentence: string): string {
   return sentence.replace(/^(S\d+) knows /u, '$1 believes ')
-}
-
-function textsOf(step: RecordedStep): readonly string[] {
-  return sentencesOf(step).map((sentence) => sentenceText({ ...sentence, section: null }))
 }

@@ -19,7 +19,7 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
-import { commandAt } from '../../../core/server/sent-command'
+import { commandAt, commandsBetween, type CommandsById } from '../../../core/server/sent-command'
 import { committedLog } from '../../../core/world/committed'
 import { configurationIn, logOf, standingOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -193,7 +193,7 @@ function afterTruncation(observer: StepObserver, decision: DecisionOf<'truncated
   if (fromIndex > toIndex) return
   const term = termAt(old, fromIndex) ?? oldTerm
   const cut = undoneChange(raft, old, fromIndex)
-  const lost = commandsIn(old, fromIndex, toIndex)
+  const lost = commandsBetween(old, fromIndex, toIndex)
   const proposed = decisions.filter((each) => each.type === 'proposed')
   note(observer, {
     type: 'replacement',
@@ -248,8 +248,8 @@ function retriesOf(
 ): Pick<FactOf<'replacement'>, 'committedAt' | 'hasRetry'> {
   if (lost.size === 0) return { committedAt: null, hasRetry: false }
   const whole = committedLog(world)
-  const committed = commandsIn(whole, 1, world.committed.index)
-  const kept = commandsIn(log, 1, lastIndex(log))
+  const committed = commandsBetween(whole, 1, world.committed.index)
+  const kept = commandsBetween(log, 1, lastIndex(log))
   const ids = [...lost.keys()]
   const indexes = ids.flatMap((id) => committed.get(id)?.index ?? [])
   return {
@@ -261,25 +261,12 @@ function retriesOf(
 
 /** The commands in a part of a log, without retries of those that the log has further down. */
 function newWritesIn(log: Log, fromIndex: number, toIndex: number): Writes {
-  const commands = [...commandsIn(log, 1, toIndex).values()]
+  const commands = [...commandsBetween(log, 1, toIndex).values()]
   return writesOf(commands.filter(({ index }) => index >= fromIndex))
 }
 
 function writesOf(commands: readonly { readonly operation: Operation }[]): Writes {
   return { count: commands.length, first: commands.slice(0, 2).map(({ operation }) => operation) }
-}
-
-type CommandsById = ReadonlyMap<string, { readonly operation: Operation; readonly index: number }>
-
-/** Retries put a command into a log several times. It counts once, at its first index. */
-function commandsIn(log: Log, fromIndex: number, toIndex: number): CommandsById {
-  const commands = new Map<string, { operation: Operation; index: number }>()
-  for (let index = Math.max(fromIndex, log.baseIndex + 1); index <= toIndex; index++) {
-    const command = commandAt({ log }, logIndex(index))
-    if (command !== undefined && !commands.has(command.id))
-      commands.set(command.id, { operation: command.operation, index })
-  }
-  return commands
 }
 
 /** The commands and changes of members at the end of a log that are not known to be committed. */
@@ -290,6 +277,6 @@ function uncommittedIn({ committed }: Known, log: Log): FactOf<'snapshot'>['disc
     hasMembers ||= entryAt(log, index)?.type === 'configuration'
     index = logIndex(index - 1)
   }
-  const writes = writesOf([...commandsIn(log, index + 1, lastIndex(log)).values()])
+  const writes = writesOf([...commandsBetween(log, index + 1, lastIndex(log)).values()])
   return writes.count > 0 || hasMembers ? { writes, hasMembers } : null
 }

@@ -1,6 +1,6 @@
 import { weakMemoize } from '../../../core/lib/memoize'
-import { lastIndex, logIndex, type Log, type LogIndex } from '../../../core/raft/index'
-import { commandAt } from '../../../core/server/sent-command'
+import { lastIndex, type Log, type LogIndex } from '../../../core/raft/index'
+import { commandsBetween } from '../../../core/server/sent-command'
 import { committedLog } from '../../../core/world/committed'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -20,11 +20,6 @@ export function isInSomeLog({ servers }: World, id: string): boolean {
 
 /** The index of each recent command in a log, by its id. A retry adds a later entry, which is not executed. */
 export const commandsIn = weakMemoize((log: Log): ReadonlyMap<string, LogIndex> => {
-  const found = new Map<string, LogIndex>()
-  const first = Math.max(log.baseIndex, lastIndex(log) - searchedEntries) + 1
-  for (let index = first; index <= lastIndex(log); index++) {
-    const id = commandAt({ log }, logIndex(index))?.id
-    if (id !== undefined && !found.has(id)) found.set(id, logIndex(index))
-  }
-  return found
+  const recent = commandsBetween(log, lastIndex(log) - searchedEntries + 1, lastIndex(log))
+  return new Map([...recent].map(([id, { index }]) => [id, index]))
 })

@@ -1,4 +1,5 @@
 import { sentenceText, sentencesOf } from '../../../core/explain/sentences'
+import { weakMemoize } from '../../../core/lib/memoize'
 import { count, peerName } from '../../../core/explain/words'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { tintOf } from '../../parts/server/server-view'
@@ -261,7 +262,7 @@ function shapeOf({ point, standing }: PointAt, x: number, y: number, small: numb
   return `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
 }
 
-const names = new WeakMap<RecordedStep, string>()
+const textOf = weakMemoize((step: RecordedStep) => sentencesOf(step).map(sentenceText).join(' '))
 
 /** The accessible name of an event, such as `Event 65: S5 refuses S1: term 3 is older than 4 (§5.1).` */
 function nameOf(point: Point, step: RecordedStep | undefined): string {
@@ -271,13 +272,8 @@ function nameOf(point: Point, step: RecordedStep | undefined): string {
     return `Events ${point.event} to ${last}: ${many} of ${peerName(point.lane)} without messages.`
   }
   if (step === undefined) return `Event ${point.event}`
-  const known = names.get(step)
-  if (known !== undefined) return known
-  const sentences = sentencesOf(step).map(sentenceText).join(' ')
-  const said = sentences === '' ? `a step of ${peerName(point.lane)}` : sentences
-  const name = `Event ${point.event}: ${said}`
-  names.set(step, name)
-  return name
+  const said = textOf(step) || `a step of ${peerName(point.lane)}`
+  return `Event ${point.event}: ${said}`
 }
 
 /** The name of a lane, without the unique part of a client's id. */
