@@ -278,6 +278,18 @@ describe('elections that fail', () => {
     )
   })
 
+  it.each([
+    `${raised}; crash S1; timeout S5; deliver RV; timeout S2`,
+    'timeout S5; deliver RV; timeout S2',
+  ])('count the votes of a candidate that still wins: %s', async (lines) => {
+    const story = await storyAfter(`${lines}; deliver RVR S3>S5; deliver RVR S4>S5`)
+    expect(story.at(-1)?.title).toBe('S5 wins term 2 with 3 of 5 votes')
+    const table = story.flatMap(({ votes = [] }) => votes).findLast(({ term }) => term === 2)
+    expect(table?.rows.find(({ voter }) => voter === 'S3')?.answers).toEqual([
+      { type: 'yes', text: 'yes' },
+    ])
+  })
+
   it('do not take their reason from another term', async () => {
     const late = 'timeout S5; deliver RV S5>S3; deliver RV S5>S4; timeout S2; deliver RV S2>S5'
     expect((await told(`${raised}; crash S1; ${late}; deliver RVR; timeout S5`)).at(-1)).toBe(

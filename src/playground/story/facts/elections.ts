@@ -64,8 +64,12 @@ export function followElections(observer: StepObserver, decision: ServerDecision
 }
 
 function noteNews(observer: Observer, news: ElectionNews): void {
-  const { ledTerm, unseenTerm, successors } = observer.known
-  note(observer, { type: 'vote', news, ledTerm: Math.max(ledTerm, unseenTerm), successors })
+  const { world, known } = observer
+  const ledTerm = Math.max(known.ledTerm, known.unseenTerm)
+  const openTerms = Object.values(world.servers).flatMap(({ server }) =>
+    server?.raft.role.type === 'candidate' ? server.raft.currentTerm : [],
+  )
+  note(observer, { type: 'vote', news, ledTerm, openTerms, successors: known.successors })
 }
 
 function noteBallot(observer: Observer, campaign: Campaign, voter: ServerId, ballot: Ballot): void {

@@ -37,6 +37,8 @@ export type Happening =
       readonly news: ElectionNews
       /** The highest term that had a leader before, or may have had one. */
       readonly ledTerm: number
+      /** The terms that still have a candidate. */
+      readonly openTerms: readonly number[]
       readonly successors: Successors
     }
   /** A part of how a step about this subject comes about. */

@@ -87,7 +87,7 @@ function moveOn(
     : grow(episodes, fact, open, next)
 }
 
-/** An election's moment and sentence stay once the user has acted, or one of its terms has deposed a leader in a later step. */
+/** An election's moment and sentence stay once the user has acted, or a leader has since stepped down for its term or a later one. */
 function isFinal(episodes: Episodes, { event, firstTerm }: Election): boolean {
   const isEffect = (each: Episode) =>
     each.type === 'stepDown' && each.because === 'higherTerm' && each.term >= firstTerm
@@ -113,7 +113,7 @@ function tellCandidacy(before: Episodes, fact: Vote, candidacy: Candidacy): Epis
   // A server asks for the same pre-votes again and again, and their answers are all that is news.
   if (isPreVote && openElection(before)?.candidacies.some((each) => isOwn(each) && each.isPreVote))
     return before
-  const episodes = closeFailedVote(before, term)
+  const episodes = closeFailedVote(before, fact, term)
   const last = lastTold(episodes)
   // Needless elections in a row are one.
   const needless = last?.type === 'election' && last.end?.type === 'needless' ? last : undefined
@@ -127,7 +127,7 @@ function tellCandidacy(before: Episodes, fact: Vote, candidacy: Candidacy): Epis
 function tellHandOver(before: Episodes, fact: Vote, { from, to, term }: Takeover): Episodes {
   const last = lastTold(before)
   const isOwn = last?.type === 'handOver' && last.server === from && last.to === to
-  const episodes = closeFailedVote(isOwn ? without(before, [last]) : before, term)
+  const episodes = closeFailedVote(isOwn ? without(before, [last]) : before, fact, term)
   const open = openElection(episodes)
   const handOvers = [...(open?.handOvers ?? []), { from, to, term, isLate: false }]
   return moveOn(episodes, fact, open, { handOvers }, term)
@@ -160,17 +160,16 @@ export function failedVoteOf(election: Election): readonly Candidacy[] {
  * A split vote, a leader's end or a try in an outdated term stays a step of its own when a later term begins, and a
  * sole candidate's loss at any next try.
  */
-function closeFailedVote(episodes: Episodes, term: number): Episodes {
+function closeFailedVote(episodes: Episodes, { openTerms }: Vote, term: number): Episodes {
   const election = openElection(episodes)
   if (election === undefined) return episodes
   const failed = failedVoteOf(election)
   const hasDeposed = election.deposed !== null && election.deposed.term < term
-  const lastTerm = latestTerm(election.candidacies)
-  const isOutdated = election.candidacies
-    .flatMap(({ ballots }) => Object.values(ballots))
-    .some((each) => each.type === 'olderTerm' && each.currentTerm > lastTerm)
+  const isOutdated = election.candidacies.every(
+    (each) => !each.isPreVote && each.term < term - 1 && !openTerms.includes(each.term),
+  )
   const hasFailed = failed.length === 1 || failed.some((each) => each.term < term)
-  const isOver = hasDeposed || hasFailed || (isOutdated && lastTerm < term)
+  const isOver = hasDeposed || hasFailed || (isOutdated && election.candidacies.length > 0)
   return isOver ? amend(episodes, election, { end: { type: 'failed' } }) : episodes
 }
 
@@ -182,10 +181,14 @@ function rankOf({ type }: Ballot): number {
 
 function tellBallot(episodes: Episodes, fact: Vote, news: Answer): Episodes {
   const { server, term, isPreVote, voter, ballot } = news
-  const election = lastElection(episodes)
-  const own = election?.candidacies.find(
-    (each) => each.server === server && each.term === term && each.isPreVote === isPreVote,
-  )
+  const isOwn = (each: Candidacy) =>
+    each.server === server && each.term === term && each.isPreVote === isPreVote
+  // A candidate may still count votes when the step of a later term has begun.
+  const election = episodes
+    .filter((each) => each.type === 'election')
+    .filter((each, i, all) => i === all.length - 1 || each.end?.type === 'failed')
+    .findLast(({ candidacies }) => candidacies.some(isOwn))
+  const own = election?.candidacies.find(isOwn)
   const before = own?.ballots[voter]
   if (election === undefined || own === undefined || before === undefined) return episodes
   const isKnownDown = before.type === 'down' && ballot.type === 'requestLost'
