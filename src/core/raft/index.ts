@@ -16,6 +16,7 @@ export {
   votersOf,
 } from './configuration'
 export type * from './decisions'
+export { isUpToDate } from './election'
 export type * from './log'
 export {
   emptyLog,

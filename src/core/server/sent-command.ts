@@ -1,6 +1,6 @@
 import { decodeCommand } from '../kv/command'
 import type { Operation } from '../kv/operation'
-import { entryAt, logIndex, type Log, type LogIndex, type RaftNode } from '../raft/index'
+import { entryAt, logIndex, type Log, type LogIndex } from '../raft/index'
 import { addressOf, type ClientRead, type ClientRequest } from './messages'
 
 interface IdentifiedOperation {
@@ -13,10 +13,7 @@ export function commandId(client: string, serial: number): string {
   return `${client} ${serial}`
 }
 
-export function commandAt(
-  { log }: Pick<RaftNode, 'log'>,
-  index: LogIndex,
-): IdentifiedOperation | undefined {
+export function commandAt(log: Log, index: LogIndex): IdentifiedOperation | undefined {
   const entry = entryAt(log, index)
   return entry?.type === 'command' ? sentIn(entry.command) : undefined
 }
@@ -39,7 +36,7 @@ export type CommandsById = ReadonlyMap<string, Readonly<{ operation: Operation; 
 export function commandsBetween(log: Log, fromIndex: number, toIndex: number): CommandsById {
   const commands = new Map<string, { operation: Operation; index: LogIndex }>()
   for (let index = Math.max(fromIndex, log.baseIndex + 1); index <= toIndex; index++) {
-    const command = commandAt({ log }, logIndex(index))
+    const command = commandAt(log, logIndex(index))
     if (command !== undefined && !commands.has(command.id))
       commands.set(command.id, { operation: command.operation, index: logIndex(index) })
   }

@@ -3,10 +3,12 @@ import type { OperationCommand } from '../../core/kv/operation'
 import { emptyStore, type Store } from '../../core/kv/store'
 import { entries } from '../../core/lib/persistent-map'
 import {
+  allRules,
   currentConfiguration,
   entriesBetween,
   firstIndex,
   hasQuorum,
+  isUpToDate,
   isVoter,
   lastIndex,
   lastPosition,
@@ -94,11 +96,12 @@ function applyThrough(
  * (§5.4.1). Returns the last such entry.
  */
 function heldByEveryWinner(servers: readonly Server[]): Position {
-  const logs = new Map(servers.map(({ id, raft }) => [id, raft.log]))
   const winners = servers.filter(({ id, raft }) => {
     const configuration = currentConfiguration(raft)
     if (!isVoter(configuration, id)) return false
-    return hasQuorum(configuration, (voter) => isUpToDate(raft.log, logs.get(voter)))
+    const last = lastPosition(raft.log)
+    const voters = servers.filter((each) => isUpToDate(last, lastPosition(each.raft.log), allRules))
+    return hasQuorum(configuration, (voter) => voters.some((each) => each.id === voter))
   })
   const candidates = winners.map(({ raft }) => raft.log)
   const [one] = candidates
@@ -109,11 +112,4 @@ function heldByEveryWinner(servers: readonly Server[]): Position {
       return { index, term }
   }
   return nothingCommitted
-}
-
-/** A voter that has not started gives no vote. */
-function isUpToDate(candidate: Log, voter: Log | undefined): boolean {
-  if (voter === undefined) return false
-  const [mine, theirs] = [lastPosition(candidate), lastPosition(voter)]
-  return mine.term > theirs.term || (mine.term === theirs.term && mine.index >= theirs.index)
 }

@@ -1,4 +1,5 @@
 import type { ServerId } from '../../core/raft/index'
+import type { Candidacy } from './facts/fact'
 
 /** One step of a run, as a person would tell it. */
 export interface StoryStep {
@@ -42,7 +43,7 @@ export interface StoryStep {
 
 /** What a step is about, so that its picture can show the votes, copies and messages. It began at the event `from`. */
 export type Subject = { readonly from: number } & (
-  | { readonly type: 'election'; readonly term: number }
+  | { readonly type: 'election'; readonly term: number; readonly candidacies: readonly Candidacy[] }
   | {
       readonly type: 'entry'
       readonly leader: ServerId

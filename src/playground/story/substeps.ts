@@ -87,7 +87,7 @@ export function subjectOf(episode: Episode): Subject | undefined {
   const { from } = episode
   switch (episode.type) {
     case 'election':
-      return { type: 'election', term: termOf(episode), from }
+      return { type: 'election', term: termOf(episode), candidacies: episode.candidacies, from }
     case 'command': {
       const { entry, server: leader, mode, forwardedTo, asked, from: sent } = episode.command
       const { repeat, round, readBy, answeredBy } = episode.command

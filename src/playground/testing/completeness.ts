@@ -148,7 +148,7 @@ function consequencesOf(step: RecordedStep, first: World, retried: Set<string>):
     if (decision.type === 'commitWaits' && decision.index > applied.world.committed.index)
       return isFirst(retried, `term ${decision.term}`) ? duty('a wait', /may not commit/u) : []
     if (decision.type !== 'applied' || !decision.isRetry || raft.role.type !== 'leader') return []
-    const id = commandAt(raft, logIndex(decision.index))?.id ?? ''
+    const id = commandAt(raft.log, logIndex(decision.index))?.id ?? ''
     return decision.index > first.committed.index && isFirst(retried, id)
       ? duty(`the retry of ${id}`, /not execute it again|only once|is a retry/u)
       : []

@@ -605,7 +605,7 @@ function lostCommands({ past }: Facts): readonly string[] {
     .filter(
       (index) => index > now.log.baseIndex && termAt(old.log, index) !== termAt(now.log, index),
     )
-    .flatMap((index) => commandAt(old, index)?.id ?? [])
+    .flatMap((index) => commandAt(old.log, index)?.id ?? [])
 }
 
 function executionsOf(facts: Facts, id: string) {
@@ -628,7 +628,7 @@ function disksWith({ servers }: World, name: string): number {
 
 function indexesIn(log: Log, name: string): readonly number[] {
   return Array.from({ length: lastIndex(log) }, (_, i) => logIndex(i + 1)).filter((index) => {
-    const command = commandAt({ log }, index)
+    const command = commandAt(log, index)
     return command !== undefined && commandName(command.operation) === name
   })
 }

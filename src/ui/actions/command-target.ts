@@ -45,18 +45,14 @@ const recentEntries = 8
 
 function recentOperations(log: Log): readonly Operation[] {
   const indexes = Array.from({ length: recentEntries }, (_, i) => lastIndex(log) - i)
-  return indexes.flatMap((index) => operationAt(log, index) ?? [])
-}
-
-function operationAt(log: Log, index: number): Operation | null {
-  return index > log.baseIndex ? operationIn(entryAt(log, logIndex(index))) : null
+  return indexes.flatMap((index) => operationIn(entryAt(log, logIndex(index))) ?? [])
 }
 
 /** The key of the last committed write that a log still has. Otherwise any key with a value, or x. */
 export function lastWrittenKey(world: World): string {
   const log = committedLog(world)
   for (let index = world.committed.index; index > log.baseIndex; index--) {
-    const operation = operationAt(log, index)
+    const operation = operationIn(entryAt(log, logIndex(index)))
     if (operation !== null && !definitionOf(operation).isRead) return operation.key
   }
   for (const { server } of Object.values(world.servers))

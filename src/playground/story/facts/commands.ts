@@ -88,7 +88,7 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
   const entry = { index: decision.index, term: decision.term }
   // The entry may have been replaced later in the same step.
   if (termAt(raft.log, entry.index) !== entry.term || known.commands.every(isOver)) return
-  const id = commandAt(raft, entry.index)?.id
+  const id = commandAt(raft.log, entry.index)?.id
   const command = known.commands.find((each) => each.id === id)
   if (command === undefined) return
   // A retry adds a copy of the entry, which matters only when it is executed.

@@ -80,7 +80,7 @@ function afterCommitWaits(observer: StepObserver, decision: DecisionOf<'commitWa
   if (term === known.waitingTerm || !isNews) return
   remember(observer, { waitingTerm: term })
   const entry = { index, term: entryTerm }
-  const operation = commandAt(raft, index)?.operation ?? null
+  const operation = commandAt(raft.log, index)?.operation ?? null
   const copies = copiesOf(world, raft, entry)
   note(observer, { type: 'commitWaits', server: raft.id, entry, operation, copies, isCommitted })
 }
@@ -126,7 +126,7 @@ export function rememberCommitted(
   for (let index = toIndex; index >= Math.max(1, fromIndex, log.baseIndex); index--) {
     const term = termAt(log, logIndex(index)) ?? 0
     committed[term] = Math.max(committed[term] ?? 0, index)
-    if (index > lastWrite && commandAt({ log }, logIndex(index)) !== undefined) lastWrite = index
+    if (index > lastWrite && commandAt(log, logIndex(index)) !== undefined) lastWrite = index
   }
   const latest = Object.entries(committed).slice(-maxCommittedTerms)
   remember(observer, { committed: Object.fromEntries(latest), lastWrite })

@@ -36,7 +36,7 @@ export function afterCrash(observer: Observer, { server, failure }: CrashRecord)
     connected: bestConnected(world),
     areDisksWhole: Object.values(servers).every((each) => each.fault === null),
     lastIndex: lastIndex(log),
-    lastWrite: commandAt({ log }, lastIndex(log))?.operation ?? null,
+    lastWrite: commandAt(log, lastIndex(log))?.operation ?? null,
   }
   const crashes = { ...known.crashes, [server]: crash }
   remember(observer, { crashes, leader: hasLed ? null : known.leader })

@@ -65,7 +65,7 @@ export function startLiveServer(ports: LiveServerPorts): LiveServer {
     if (isEnded) return
     phase = 'lock'
     const { start, report, disk, onLate } = ports
-    // The page's real time may have jumped since the mapping was made. The thread would count that jump.
+    // The page's real time may have jumped since the mapping was made. A running clock would count that jump.
     const renewed = { ...start.clock, worldMicros: ports.now(), realMs: realNow() }
     const clock = offset.translate(start.clock.perMille === 0 ? start.clock : renewed)
     const moved = disk === null ? [report] : [report, disk]

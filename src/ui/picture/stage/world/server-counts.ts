@@ -5,6 +5,7 @@ import {
   termAt,
   type ServerId,
 } from '../../../../core/raft/index'
+import { leaderOf } from '../../../../core/world/queries'
 import type { ServerSlot, World } from '../../../../core/world/world'
 import { isLesson, type PictureSpec } from '../../../parts/picture-context'
 import { countOf, type Count } from '../../../parts/server/Seats'
@@ -70,7 +71,8 @@ function confirmationsAt(world: World, { id, server }: ServerSlot, step: Step): 
   if (server === null || role?.type !== 'leader') return null
   const confirmed = step.subject?.type === 'read' ? step.subject.confirmed : null
   const oldest = roundOfRead(step.before?.servers[id]?.server ?? null) ?? roundOfRead(server)
-  const round = confirmed !== null && world.count >= confirmed.at ? confirmed.round : oldest
+  const isAnswered = confirmed !== null && world.count >= confirmed.at
+  const round = isAnswered && leaderOf(world) === id ? confirmed.round : oldest
   if (round === undefined) return null
   return countOf(
     currentConfiguration(server.raft),

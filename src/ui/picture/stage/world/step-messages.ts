@@ -1,4 +1,4 @@
-import { serverId } from '../../../../core/raft/index'
+import { allRules, isUpToDate, serverId } from '../../../../core/raft/index'
 import type { Message } from '../../../../core/server/messages'
 import type { InFlight, LostMessage, World } from '../../../../core/world/world'
 import type { Subject } from '../../../../playground/story/story-step'
@@ -68,6 +68,13 @@ export function wordInStep(flight: InFlight, subject: Subject, world: World): st
       known < subject.index &&
       subject.index <= Math.min(message.leaderCommit, message.prevLogIndex)
     return isNews ? 'committed' : ''
+  }
+  if (message.type === 'RequestVoteResponse' && subject.type === 'election') {
+    const { from, to, term } = message
+    const own = subject.candidacies.find((each) => each.server === to && each.term === term)
+    const ballot = own?.ballots[from]
+    if (ballot?.type === 'logBehind' && !isUpToDate(ballot.theirs, ballot.mine, allRules))
+      return 'my log is newer'
   }
   if (message.type !== 'AppendEntriesResponse' || !message.success) return ''
   if (subject.type === 'read')

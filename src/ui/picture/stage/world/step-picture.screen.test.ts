@@ -37,6 +37,16 @@ async function openInDetail(scenario: string) {
 }
 
 describe('the picture of an election', () => {
+  it('says on a refusal that the voter’s log is newer', async () => {
+    const { goTo } = await openInDetail(`cluster S1 S2 S3 S4
+node S2 term=1 log=1:x~1
+ready
+timeout S1
+settle`)
+    await goTo('The voters answer')
+    await seesTexts(flights, ['my log is newer', 'vote', 'vote'])
+  })
+
   it('counts the votes in seats, and keeps them beside the voters after the win', async () => {
     const { goTo } = await openInDetail(`${elected}settle`)
     await goTo('S1 asks for votes')
