@@ -391,14 +391,14 @@ function ballotWords(ballot: Ballot | undefined, voter: string, isOver: boolean)
     answer: { type, text },
     reason,
   })
-  const saidYes = (fate: string, fates = fate) =>
+  const saidYes = (fate: string, fates: string) =>
     [`said yes, but its vote ${fate}`, `said yes, but their votes ${fates}`] as const
   switch (ballot?.type) {
     case 'counted':
       return words('yes', 'yes')
     case 'granted':
       return isOver
-        ? words('yes', 'yes, not counted', ...saidYes('did not arrive in time'))
+        ? words('yes', 'yes, not counted', ...saidYes('is not counted', 'are not counted'))
         : words('yes', 'yes, on its way')
     case 'voted':
       return ballot.votedFor === voter

@@ -290,6 +290,22 @@ describe('elections that fail', () => {
     ])
   })
 
+  it('do not call a vote late that may still be counted', async () => {
+    const [first] = await storyAfter('timeout S5; deliver RV; timeout S2')
+    expect(first?.votes?.[0]?.losers[0]).toMatch(/their votes are not counted\.$/u)
+  })
+
+  it.each([
+    ['timeout S5; deliver RV', 'drop RVR S1>S5'],
+    [
+      'crash S3; timeout S5; timeout S4; deliver RV S5>S1; deliver RV S4>S2; deliver RV',
+      'deliver RVR',
+    ],
+  ])('keep their substeps when a later term has begun: %s', async (lines, later) => {
+    const story = inDetail(await storyAfter(`${lines}; timeout S2; ${later}`))
+    expect(story.map(({ title }) => title)).toContain('The voters answer')
+  })
+
   it('do not take their reason from another term', async () => {
     const late = 'timeout S5; deliver RV S5>S3; deliver RV S5>S4; timeout S2; deliver RV S2>S5'
     expect((await told(`${raised}; crash S1; ${late}; deliver RVR; timeout S5`)).at(-1)).toBe(

@@ -73,14 +73,13 @@ export function isUnderWay(episode: Episode): boolean {
     return [obstacle, committedAt, result, repeat].every((each) => each === null)
   }
   if (episode.type !== 'election' || (episode.end?.type ?? 'failed') !== 'failed') return false
-  const { deposed, candidacies } = episode
+  const { deposed, candidacies, shown } = episode
   // The voters' answers tell a leader's end only if it has voted.
-  const ballots = candidacies.map((each) => each.ballots[deposed?.server ?? '']?.type)
-  if (deposed !== null && !ballots.includes('granted') && !ballots.includes('counted')) return false
-  const hasCandidate = episode.shown.some(
-    (each) => each.term === termOf(episode) && !each.isPreVote,
-  )
-  return hasCandidate && failedVoteOf(episode).length === 0
+  const ballots = candidacies.map((each) => each.ballots[deposed?.server ?? '']?.type ?? '')
+  const hasVoted = ballots.some((type) => ['granted', 'counted', 'voteLost'].includes(type))
+  if (deposed !== null && !hasVoted) return false
+  const hasCandidate = shown.some((each) => each.term === termOf(episode) && !each.isPreVote)
+  return hasCandidate && failedVoteOf({ ...episode, candidacies: shown }).length === 0
 }
 
 export function subjectOf(episode: Episode): Subject | undefined {
