@@ -1,12 +1,7 @@
 import type { ClientResult } from '../../../core/client/client'
 import { serverObstacle } from '../../../core/explain/server-obstacle'
-import { termAt, type LogIndex, type ReadMode, type ServerId } from '../../../core/raft/index'
-import type {
-  ClientOutcome,
-  ClientRead,
-  ClientRequest,
-  ClientResponse,
-} from '../../../core/server/messages'
+import { termAt, type LogIndex, type ServerId } from '../../../core/raft/index'
+import type { ClientOutcome, ClientResponse } from '../../../core/server/messages'
 import { commandId, operationOf } from '../../../core/server/sent-command'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
@@ -69,6 +64,8 @@ function isReplacedIn(world: World, id: string, { server, entry, result }: LastR
   const slot = world.servers[server]
   if (entry === null || slot === undefined || result?.type === 'done') return false
   const log = logOf(slot)
+  // A crash may have kept the entry off the disk.
+  if (result?.type === 'unknown' && termAt(log, entry.index) === null) return false
   const isGone = entry.index > log.baseIndex && termAt(log, entry.index) !== entry.term
   return isGone && !isInSomeLog(world, id)
 }
@@ -110,11 +107,13 @@ function fold(requests: Map<string, LastRequest>, { record, applied, event }: Re
   } else if (record.type === 'step') {
     for (const input of record.inputs) {
       if (input.type !== 'ask' || input.ask.type !== 'request') continue
-      const { from, to: server, serial } = input.ask.request
-      const operation = operationOf(input.ask.request)
+      const { request } = input.ask
+      const { from, to: server, serial } = request
+      const operation = operationOf(request)
       const id = commandId(from, serial)
       const entry = entryOf(applied.world, server, id)
-      const readMode = readModeOf(input.ask.request, applied.world)
+      const readMode =
+        request.type === 'ClientRead' ? (request.mode ?? applied.world.options.reads) : null
       const asked = { client: from, serial, operation, readMode, server, entry }
       remember(requests, { ...asked, result: null, event }, applied.world)
     }
@@ -172,10 +171,6 @@ function entryOf(world: World, server: ServerId, id: string): LastRequest['entry
   return slot === undefined || index === undefined
     ? null
     : { index, term: termAt(logOf(slot), index) }
-}
-
-function readModeOf(request: ClientRequest | ClientRead, { options }: World): ReadMode | null {
-  return request.type === 'ClientRead' ? (request.mode ?? options.reads) : null
 }
 
 function resultOf(outcome: ClientOutcome, isStored: boolean): ClientResult {

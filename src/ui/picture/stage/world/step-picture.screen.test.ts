@@ -95,6 +95,11 @@ it('the leader’s count says that an entry of an old term must wait', async () 
   await seesTexts('[data-label=S2]', ['3 of 5 confirmed, but it needs an entry of term 2'])
 })
 
+it('a write that a crash has kept off its leader’s disk is not called replaced', async () => {
+  await openInDetail(`${elected}settle\nopt disk=hand\nput A x=1 @S1\ncrash S1`)
+  await seesTexts('[data-client]', ['A put x=1 no answer; S1 is down'])
+})
+
 it('the leader’s label says that a retry is not executed again', async () => {
   await openInDetail(`${elected}settle\nincr c.a n @S1\nsettle\nincr c.b n @S1 seq=1\nsettle`)
   await seesTexts('[data-label=S1]', ['a retry: not executed again'])
