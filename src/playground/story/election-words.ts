@@ -274,19 +274,19 @@ function rivalsText(rivals: readonly Candidacy[]): string {
 
 /** What became of the election's terms before this one; null if there were none. */
 export function failedTermsText(election: Election, term: number): string | null {
-  const { candidacies, ledTerm, stuckTerm } = election
+  const { candidacies, ledTerm, stuckTerm, openTerms = [] } = election
   if (stuckTerm > ledTerm && stuckTerm === term - 1)
     return `Tries without a majority have raised the term to ${stuckTerm}.`
   const firstTerm = Math.max(election.firstTerm, ledTerm + 1, stuckTerm + 1)
   if (firstTerm >= term) return null
   if (firstTerm < term - 1)
     return `${capital(termsText(firstTerm, term - 1))} have no winner.${troubleText(election, firstTerm, term - 1)}`
+  const noWinner = `term ${firstTerm} has no winner${openTerms.includes(firstTerm) ? ' yet' : ''}`
   const earlier = candidacies.filter((each) => each.term === firstTerm)
   const ballots = earlier.flatMap((each) => Object.values(each.ballots))
-  if (earlier.some(hasLostDecidingVote))
-    return `A vote is lost, and term ${firstTerm} has no winner.`
+  if (earlier.some(hasLostDecidingVote)) return `A vote is lost, and ${noWinner}.`
   if (ballots.some(({ type }) => type === 'voted') && haveMostVoted(earlier))
-    return `The votes split, so term ${firstTerm} has no winner.`
+    return `The votes split, so ${noWinner}.`
   const refusal = refusalOf(earlier)
   const [loser] = earlier
   return earlier.length === 1 &&
@@ -294,7 +294,7 @@ export function failedTermsText(election: Election, term: number): string | null
     refusal !== null &&
     isDecisive(loser, [refusal])
     ? `${loser.server} does not win term ${firstTerm}: ${refusal.text}.`
-    : `Term ${firstTerm} has no winner.${troubleText(election, firstTerm, firstTerm)}`
+    : `${capital(noWinner)}.${troubleText(election, firstTerm, firstTerm)}`
 }
 
 /** What the network has done to the elections of some terms, as a sentence after a space. */

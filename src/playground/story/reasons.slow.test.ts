@@ -306,10 +306,23 @@ describe('elections that fail', () => {
     expect(story.map(({ title }) => title)).toContain('The voters answer')
   })
 
+  it('do not give up a term whose candidate may still win', async () => {
+    const story = await storyAfter('crash S1; timeout S2; deliver RV; timeout S3')
+    for (const steps of [story, inDetail(story)])
+      expect(steps.at(-1)?.sentence).toMatch(/^Term 2 has no winner yet\. S3 /u)
+  })
+
+  it('do not blame the late answers of one term for several', async () => {
+    const late = 'crash S1; timeout S2; deliver RV; timeout S2; deliver RVR'
+    expect((await told(`${late}; drop RV; timeout S2; drop RV; timeout S2`)).at(-1)).toBe(
+      'Terms 2 to 4 have no winner. Requests or votes are lost. S2 asks for votes in term 5.',
+    )
+  })
+
   it('do not take their reason from another term', async () => {
     const late = 'timeout S5; deliver RV S5>S3; deliver RV S5>S4; timeout S2; deliver RV S2>S5'
     expect((await told(`${raised}; crash S1; ${late}; deliver RVR; timeout S5`)).at(-1)).toBe(
-      'Term 5 has no winner. S5 asks for votes in term 6.',
+      'Term 5 has no winner yet. S5 asks for votes in term 6.',
     )
   })
 

@@ -29,7 +29,7 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const { trail, shown, end, handOvers, deposed } = election
   const term = termOf(election)
   const news = trail.flatMap((fact) =>
-    fact.type === 'vote' ? { ...fact.news, event: fact.event } : [],
+    fact.type === 'vote' ? { ...fact.news, event: fact.event, openTerms: fact.openTerms } : [],
   )
   const sent = (type: 'requestsSent' | 'answerSent') =>
     detailsIn(trail, type).filter(
@@ -57,8 +57,8 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const begins = `${ids.length > 1 ? 'Each' : 'It'} begins term ${term}, and votes for itself.`
   const candidate = candidates.at(-1)
   // Answers in earlier terms may have come after this moment, so they are left out.
-  const failed =
-    candidate && failedTermsText({ ...election, candidacies: [], event: candidate.event }, term)
+  const moment = candidate && { event: candidate.event, openTerms: candidate.openTerms }
+  const failed = moment && failedTermsText({ ...election, ...moment, candidacies: [] }, term)
   const start = `${failed ?? ''} ${cause} ${begins}`.trim()
 
   const requests = sent('requestsSent').filter((each) => isEarly(each) && isUp(each.server, shown))

@@ -51,10 +51,12 @@ interface Election {
   readonly candidacies: readonly Candidacy[]
   /** The same at the episode's moment, without the answers that came later. */
   readonly shown: readonly Candidacy[]
+  /** The terms that had a candidate at the latest candidacy, unless the election is won. */
+  readonly openTerms?: readonly number[]
   readonly handOvers: readonly HandOver[]
   /** The leader that stepped down for a candidate's term. */
   readonly deposed: { readonly server: ServerId; readonly term: number } | null
-  /** The answers that came after their term, up to the second. */
+  /** The first answer that came after its term, for up to two terms. */
   readonly lateAnswers: readonly { readonly event: number; readonly term: number }[]
   /** Null while it goes on. It has `failed` if its votes were split or refused, or a leader has stepped down, and the next term is another election. */
   readonly end: Extract<ElectionNews, { type: 'won' | 'needless' }> | { type: 'failed' } | null

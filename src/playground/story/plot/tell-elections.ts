@@ -25,12 +25,12 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
       return tellBallot(episodes, fact, news)
     case 'timeoutNow':
       return tellHandOver(episodes, fact, news)
-    case 'lateAnswer':
-      if (open === undefined || news.term < open.firstTerm || open.lateAnswers.length > 1)
-        return episodes
-      return amend(episodes, open, {
-        lateAnswers: [...open.lateAnswers, { event, term: news.term }],
-      })
+    case 'lateAnswer': {
+      const known = open?.lateAnswers ?? []
+      const isNews = known.length < 2 && known[0]?.term !== news.term
+      if (open === undefined || news.term < open.firstTerm || !isNews) return episodes
+      return amend(episodes, open, { lateAnswers: [...known, { event, term: news.term }] })
+    }
     case 'needless':
       if (open === undefined) return episodes
       // The crash of the last candidate says enough.
@@ -41,7 +41,7 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
     case 'won': {
       // If events were skipped, it is not known what became of the candidates.
       const unseen = ledTerm > (open?.ledTerm ?? ledTerm) && { ledTerm, candidacies: [] }
-      return moveOn(episodes, fact, open, { ...unseen, end: news }, news.term)
+      return moveOn(episodes, fact, open, { ...unseen, openTerms: [], end: news }, news.term)
     }
   }
 }
@@ -120,7 +120,7 @@ function tellCandidacy(before: Episodes, fact: Vote, candidacy: Candidacy): Epis
   const open = openElection(episodes) ?? needless
   const others = open?.candidacies.filter((each) => !isOwn(each)) ?? []
   const candidacies = [...others, candidacy].slice(-maxCandidacies)
-  return moveOn(episodes, fact, open, { candidacies, end: null }, term)
+  return moveOn(episodes, fact, open, { candidacies, openTerms: fact.openTerms, end: null }, term)
 }
 
 /** A handover and its election are one step, unless something was told between them. */
