@@ -279,9 +279,10 @@ export function failedTermsText(election: Election, term: number): string | null
     return `Tries without a majority have raised the term to ${stuckTerm}.`
   const firstTerm = Math.max(election.firstTerm, ledTerm + 1, stuckTerm + 1)
   if (firstTerm >= term) return null
+  const yet = openTerms.some((each) => firstTerm <= each && each < term) ? ' yet' : ''
   if (firstTerm < term - 1)
-    return `${capital(termsText(firstTerm, term - 1))} have no winner.${troubleText(election, firstTerm, term - 1)}`
-  const noWinner = `term ${firstTerm} has no winner${openTerms.includes(firstTerm) ? ' yet' : ''}`
+    return `${capital(termsText(firstTerm, term - 1))} have no winner${yet}.${troubleText(election, firstTerm, term - 1)}`
+  const noWinner = `term ${firstTerm} has no winner${yet}`
   const earlier = candidacies.filter((each) => each.term === firstTerm)
   const ballots = earlier.flatMap((each) => Object.values(each.ballots))
   if (earlier.some(hasLostDecidingVote)) return `A vote is lost, and ${noWinner}.`
@@ -293,7 +294,7 @@ export function failedTermsText(election: Election, term: number): string | null
     loser !== undefined &&
     refusal !== null &&
     isDecisive(loser, [refusal])
-    ? `${loser.server} does not win term ${firstTerm}: ${refusal.text}.`
+    ? `${loser.server} ${yet === '' ? 'does not win' : 'has not won'} term ${firstTerm}${yet}: ${refusal.text}.`
     : `${capital(noWinner)}.${troubleText(election, firstTerm, firstTerm)}`
 }
 
@@ -301,7 +302,9 @@ export function failedTermsText(election: Election, term: number): string | null
 function troubleText(election: Election, firstTerm: number, lastTerm: number): string {
   const { lateAnswers, candidacies, event } = election
   const isInRange = ({ term }: Pick<Candidacy, 'term'>) => firstTerm <= term && term <= lastTerm
-  if (lateAnswers.filter((each) => isInRange(each) && each.event <= event).length > 1)
+  const [first, ...others] = lateAnswers.filter((each) => isInRange(each) && each.event <= event)
+  // One term's late answers do not explain several terms.
+  if (others.some(({ term }) => firstTerm === lastTerm || term !== first?.term))
     return ' Answers arrive too late, when their term is over.'
   const lost = candidacies
     .filter(isInRange)

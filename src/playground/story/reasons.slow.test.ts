@@ -255,7 +255,7 @@ describe('elections that fail', () => {
     const slow = (): Request => ({ type: 'link', which: { type: 'servers' }, rule })
     const wait = (): Request => ({ type: 'step' })
     const text = sentences((await runOf([slow, wait, wait])).story).join('\n')
-    expect(text).toMatch(/steps down[^]*have no winner\. Answers arrive too late/u)
+    expect(text).toMatch(/steps down[^]*have no winner yet\. Answers arrive too late/u)
   })
 
   it('stay before the step-down that their late request causes', async () => {
@@ -317,6 +317,23 @@ describe('elections that fail', () => {
     expect((await told(`${late}; drop RV; timeout S2; drop RV; timeout S2`)).at(-1)).toBe(
       'Terms 2 to 4 have no winner. Requests or votes are lost. S2 asks for votes in term 5.',
     )
+  })
+
+  it.each([
+    [
+      'put A x=1 @S1; deliver AE S1>S2; drop AE; crash S1; restart S1; timeout S5; deliver RV; timeout S2',
+      'S5 has not won term 2 yet: S1 and S2 had newer logs.',
+    ],
+    [
+      'crash S1; timeout S2; drop RV; timeout S2; deliver RV; timeout S3',
+      'Terms 2 and 3 have no winner yet.',
+    ],
+    [
+      'crash S1; timeout S2; deliver RV; timeout S2; deliver RVR; settle',
+      'Term 2 has no winner. Answers arrive too late',
+    ],
+  ])('say what is known of earlier terms: %s', async (lines, words) => {
+    expect((await told(lines)).at(-1)).toContain(words)
   })
 
   it('do not take their reason from another term', async () => {

@@ -1000,7 +1000,7 @@ settle`)
     const behind = 'crash S3; put A x=2 @S1; settle; restart S3; timeout S3; deliver RV S3>S2'
     const lines = `${led}; ${behind}; timeout S2`
     expect(sentences(await storyOfScenario(lines.replaceAll('; ', '\n'))).at(-1)).toBe(
-      'S3 does not win term 2: S2 had a newer log. S2 asks for votes in term 3.',
+      'S3 has not won term 2 yet: S2 had a newer log. S2 asks for votes in term 3.',
     )
   })
 

@@ -220,7 +220,7 @@ const claims: readonly Claim[] = [
       hasQuorum(configurationIn(world), (each) => each === id || listOf(ids).includes(each)),
   ],
   [
-    /(S\d) (?:gets only \d+ of \d+ votes in|does not win) term (\d+)/u,
+    /(S\d) (?:gets only \d+ of \d+ votes in|does not win|has not won) term (\d+)/u,
     (facts, id, term) =>
       decisionsOf(facts, 'becameLeader', id).every((each) => each.term !== Number(term)),
   ],

@@ -56,7 +56,7 @@ interface Election {
   readonly handOvers: readonly HandOver[]
   /** The leader that stepped down for a candidate's term. */
   readonly deposed: { readonly server: ServerId; readonly term: number } | null
-  /** The first answer that came after its term, for up to two terms. */
+  /** The first four answers that came after their term, at most two of each term. */
   readonly lateAnswers: readonly { readonly event: number; readonly term: number }[]
   /** Null while it goes on. It has `failed` if its votes were split or refused, or a leader has stepped down, and the next term is another election. */
   readonly end: Extract<ElectionNews, { type: 'won' | 'needless' }> | { type: 'failed' } | null

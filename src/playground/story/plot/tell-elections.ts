@@ -27,7 +27,7 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
       return tellHandOver(episodes, fact, news)
     case 'lateAnswer': {
       const known = open?.lateAnswers ?? []
-      const isNews = known.length < 2 && known[0]?.term !== news.term
+      const isNews = known.length < 4 && known.filter(({ term }) => term === news.term).length < 2
       if (open === undefined || news.term < open.firstTerm || !isNews) return episodes
       return amend(episodes, open, { lateAnswers: [...known, { event, term: news.term }] })
     }

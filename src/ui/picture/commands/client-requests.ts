@@ -1,6 +1,6 @@
 import type { ClientResult } from '../../../core/client/client'
 import { serverObstacle } from '../../../core/explain/server-obstacle'
-import { termAt, type LogIndex, type ServerId } from '../../../core/raft/index'
+import { lastPosition, termAt, type LogIndex, type ServerId } from '../../../core/raft/index'
 import type { ClientOutcome, ClientResponse } from '../../../core/server/messages'
 import { commandId, operationOf } from '../../../core/server/sent-command'
 import type { ClusterState } from '../../../playground/store/cluster-store'
@@ -65,7 +65,8 @@ function isReplacedIn(world: World, id: string, { server, entry, result }: LastR
   if (entry === null || slot === undefined || result?.type === 'done') return false
   const log = logOf(slot)
   // A crash may have kept the entry off the disk.
-  if (result?.type === 'unknown' && termAt(log, entry.index) === null) return false
+  const { index, term } = lastPosition(log)
+  if (result?.type === 'unknown' && index < entry.index && term <= (entry.term ?? 0)) return false
   const isGone = entry.index > log.baseIndex && termAt(log, entry.index) !== entry.term
   return isGone && !isInSomeLog(world, id)
 }
