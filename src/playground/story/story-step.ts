@@ -54,7 +54,7 @@ export type Subject = { readonly from: number } & (
   | {
       readonly type: 'read'
       readonly leader: ServerId | null
-      /** The step's moment, if its answer rests on a round of messages, and that round. */
+      /** The round of heartbeats that confirmed the leader. The picture shows it from the event `at` on. */
       readonly confirmed: { readonly at: number; readonly round: number } | null
     }
 )

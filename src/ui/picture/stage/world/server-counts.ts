@@ -65,7 +65,7 @@ function votesAt(world: World, slot: ServerSlot, spec: PictureSpec, step: Step):
   return countOf(currentConfiguration(raft), votersFor(slot, voters), () => text)
 }
 
-/** The voters that have answered the round of a read: the step's answered one, one that has waited until this step, or a new one. */
+/** The voters that have confirmed the leader for the step's read. Until that is answered, the oldest waiting read counts. */
 function confirmationsAt(world: World, { id, server }: ServerSlot, step: Step): Count | null {
   const role = server?.raft.role
   if (server === null || role?.type !== 'leader') return null
