@@ -9,8 +9,8 @@ import type { Timer } from './node'
  * turns them into sentences, which also name the section of the paper (`core/explain/`).
  */
 export type Decision =
-  /** The election timer ran out (§5.2). */
-  | { readonly type: 'timedOut'; readonly term: Term }
+  /** The election timer ran out (§5.2). It `isEarly` if it was fired by hand before its deadline. */
+  | { readonly type: 'timedOut'; readonly term: Term; readonly isEarly: boolean }
   /** Time was paused, and these timers were restarted because their deadlines had passed meanwhile. */
   | { readonly type: 'timersRestarted'; readonly timers: readonly Timer[] }
   /** The server asks whether it could win an election for this term (thesis §9.6). */

@@ -87,7 +87,8 @@ function becomeLeaderIfElected(t: Transition, { votes }: DraftCandidate): void {
 export function onElectionTimeout(t: Transition): void {
   const { node } = t
   if (node.role.type === 'leader' || !mayCampaign(node)) return
-  t.decisions.push({ type: 'timedOut', term: node.currentTerm })
+  const isEarly = t.now < node.role.electionDeadline
+  t.decisions.push({ type: 'timedOut', term: node.currentTerm, isEarly })
   if (node.options.preVote) becomePreCandidate(t)
   else campaign(t, false)
 }

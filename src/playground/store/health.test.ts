@@ -29,7 +29,7 @@ const follower = bootOf({ currentTerm: 1 })
 describe('the health of a server', () => {
   it('counts elections, and what became of them', () => {
     const health = after(
-      stepOf(0, follower, [{ type: 'timedOut', term: term(1) }]),
+      stepOf(0, follower, [{ type: 'timedOut', term: term(1), isEarly: false }]),
       stepOf(1, follower, [{ type: 'becamePreCandidate', term: term(2), isAgain: false }]),
       stepOf(2, follower, [{ type: 'becameCandidate', term: term(2) }]),
       stepOf(3, leader, [{ type: 'becameLeader', term: term(2), votes: 2, voters: 3 }]),
@@ -105,7 +105,7 @@ describe('the health of a server', () => {
   })
 
   it('counts its lives, and keeps what it was through', () => {
-    const timedOut: ServerDecision = { type: 'timedOut', term: term(1) }
+    const timedOut: ServerDecision = { type: 'timedOut', term: term(1), isEarly: false }
     const health = after(
       boot(0, 1),
       stepOf(1, follower, [timedOut]),

@@ -103,8 +103,7 @@ const runs = Object.entries({ randomActs, mixedActs, memberActs }).flatMap(([nam
 /** The candidate and the term that a fact of an election is about. */
 function campaignOf(fact: Fact): string | null {
   if (fact.type !== 'vote') return null
-  const about = fact.news.type === 'candidacy' ? fact.news.candidacy : fact.news
-  return 'server' in about ? `${about.server} ${about.term}` : null
+  return 'server' in fact.news ? `${fact.news.server} ${fact.news.term}` : null
 }
 
 it.each(runs)('in $name $seed votes and wins come from their own campaign', async (run) => {

@@ -7,13 +7,20 @@ import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { runScenario } from '../../runtime/scenario/run/run'
 import { lessons } from '../../runtime/scenario/testing/scenario-files'
 import { openDebugger } from '../debug/open-debugger'
-import { handOverActs, memberActs, mixedActs, playActs, randomActs } from '../testing/acted-run'
+import {
+  handOverActs,
+  memberActs,
+  mixedActs,
+  playActs,
+  randomActs,
+  timeoutActs,
+} from '../testing/acted-run'
 import { gapsOfStory, nothingToTell } from '../testing/completeness'
 import { checkStory } from '../testing/false-claims'
 
 /** `STORY_SEEDS=10` runs ten times as many. */
 const rounds = Number(process.env['STORY_SEEDS'] ?? 1)
-const kinds = { randomActs, mixedActs, memberActs, handOverActs }
+const kinds = { randomActs, mixedActs, memberActs, handOverActs, timeoutActs }
 const runs = Object.entries(kinds).flatMap(([name, actsOf]) =>
   Array.from({ length: 4 * rounds }, (_, i) => ({ name, actsOf, seed: i + 1 })),
 )

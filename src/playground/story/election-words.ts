@@ -2,7 +2,7 @@ import { capital, listed } from '../../core/explain/words'
 import { votersOf } from '../../core/raft/index'
 import type { Ballot, Candidacy, Resignation, Win } from './facts/fact'
 import type { EpisodeOf, HandOver } from './plot/episodes'
-import { failedVoteOf, latestTerm } from './plot/tell-elections'
+import { failedVoteOf } from './plot/tell-elections'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords, TermVotes, VoteAnswer, Words } from './story-step'
 
@@ -25,17 +25,16 @@ function electionWords(election: Election): StepWords {
 }
 
 /** The candidates of the latest term that are not members, as a sentence before a space. A win is about the winner. */
-function outsidersText({ shown, end }: Election): string {
-  const outsiders = shown.filter((each) => each.term === latestTerm(shown) && each.isOutside)
+function outsidersText({ term, shown, end }: Election): string {
+  const outsiders = shown.filter((each) => each.term === term && each.isOutside)
   if (outsiders.length === 0 || end?.type === 'won') return ''
   const servers = outsiders.map(({ server }) => server)
   return `${doing(servers, 'is not a member', 'are not members')}. `
 }
 
 function momentWords(election: Election): Words {
-  const { end, candidacies } = election
-  const term = Math.max(election.firstTerm, latestTerm(candidacies))
-  const latest = candidacies.filter((each) => each.term === term && isUp(each.server, candidacies))
+  const { term, end, candidacies, deposed } = election
+  const latest = candidacies.filter((each) => each.term === term && isUp(each.server, election))
   const isPreVote = latest.every((each) => each.isPreVote)
   const askers = latest.filter((each) => each.isPreVote === isPreVote)
   const servers = askers.map(({ server }) => server)
@@ -44,7 +43,7 @@ function momentWords(election: Election): Words {
   const title = `${doing(servers, 'asks', 'ask')} ${wanted}`
   if (end?.type === 'won') {
     const won = `${end.server} wins term ${end.term} with ${votesText(end)}`
-    const handOver = handOverTo(election, [end.server], end.term)
+    const handOver = handOverTo(election, [end.server])
     return { title: withHandOver(won, handOver), sentence: winSentence(election, end) }
   }
   if (end?.type === 'needless') {
@@ -52,30 +51,35 @@ function momentWords(election: Election): Words {
     const sentence = `${title}, but ${end.leader} stays the leader.${refusal === null ? '' : ` ${refusal.text}.`}`
     return { title: `${title}, in vain`, sentence }
   }
-  const deposed = election.deposed?.term === term ? election.deposed.server : null
   const [loser, ...rivals] = failedVoteOf(election)
   if (loser !== undefined) {
     const words =
       rivals.length > 0 ? splitWords([loser, ...rivals], term, deposed) : lossWords(loser, deposed)
     return withStepDown(words, deposed)
   }
-  const handOver = handOverTo(election, servers, term)
-  const cause =
-    handOver === undefined ? failedTermsText(election, term) : `${handOverText(handOver)}.`
+  const handOver = handOverTo(election, servers)
+  const cause = handOver === undefined ? failedTermsText(election) : `${handOverText(handOver)}.`
   const asking =
     cause === null
       ? `${doing(servers, 'times out and asks', 'time out and ask')} ${wanted}.`
       : `${cause} ${title}.`
   const refusal = isPreVote ? refusalOf(askers) : null
   const effect = deposed === null ? '' : ` ${deposed} steps down.`
-  const sentence = `${asking}${refusal === null ? '' : ` ${refusal.text}.`}${effect}`
+  const sentence = `${asking}${behindText(election, servers)}${refusal === null ? '' : ` ${refusal.text}.`}${effect}`
   return { title: withHandOver(title, handOver), sentence }
 }
 
-/** Whether a server ran when the latest of these candidacies began. A rival that has crashed asks no more. */
-export function isUp(server: string, candidacies: readonly Candidacy[]): boolean {
-  const term = latestTerm(candidacies)
-  return candidacies.findLast((each) => each.term === term)?.ballots[server]?.type !== 'down'
+/** Why candidates begin a term that others have left behind, as a sentence after a space. */
+export function behindText({ term, openTerms = [] }: Election, servers: readonly string[]): string {
+  const latest = Math.max(...openTerms)
+  return latest > term
+    ? ` ${servers.length > 1 ? 'They' : 'It'} had not heard of term ${latest}.`
+    : ''
+}
+
+/** Whether a server ran when an election's latest candidacy began. A rival that has crashed asks no more. */
+export function isUp(server: string, { term, shown }: Election): boolean {
+  return shown.findLast((each) => each.term === term)?.ballots[server]?.type !== 'down'
 }
 
 /** A sole candidate that has every answer, with the main reasons. A deposed leader has a sentence of its own. */
@@ -217,8 +221,8 @@ function votesText({ votes, voters }: Win): string {
   return voters === 1 && votes === 1 ? 'the only vote' : `${votes} of ${voters} votes`
 }
 
-/** The handover that asked one of these servers to campaign for this term. A later try follows from a timeout. */
-function handOverTo({ handOvers }: Election, servers: readonly string[], term: number) {
+/** The handover that asked one of these servers to campaign for the election's term. A later try follows from a timeout. */
+function handOverTo({ handOvers, term }: Election, servers: readonly string[]) {
   return handOvers.findLast((each) => each.term === term && servers.includes(each.to))
 }
 
@@ -236,14 +240,14 @@ function withHandOver(title: string, handOver: HandOver | undefined): string {
 function winSentence(election: Election, won: Win): string {
   const { server, term, isMajority } = won
   const { candidacies } = election
-  const handOver = handOverTo(election, [server], term)
+  const handOver = handOverTo(election, [server])
   const although = isMajority ? '' : ', although that is no majority'
   const wins = `wins term ${term} with ${votesText(won)}${although}`
   const rivals = candidacies.filter((each) => each.term === term && each.server !== server)
   const effect = oldLeaderText(election, won) || rivalsText(rivals)
   if (handOver !== undefined)
     return `${handOverText(handOver)}${handOver.isLate ? '.' : ', and'} ${server} ${wins}.`
-  const failed = failedTermsText(election, term)
+  const failed = failedTermsText(election)
   if (failed !== null) return `${failed} ${server} ${wins}.${effect}`
   return !candidacies.some((each) => each.server === server && each.term === term)
     ? `${server} ${wins}.${effect}`
@@ -253,9 +257,7 @@ function winSentence(election: Election, won: Win): string {
 /** What a win means for the leader before, as a sentence after a space; empty if there was none. */
 export function oldLeaderText({ deposed }: Election, { server, oldLeader }: Win): string {
   if (oldLeader === null)
-    return deposed === null || deposed.server === server
-      ? ''
-      : ` ${deposed.server} has stepped down.`
+    return deposed === null || deposed === server ? '' : ` ${deposed} has stepped down.`
   return ` ${oldLeader.server} ${oldLeader.isFrozen ? 'is frozen, and does not know' : 'does not know, and still acts as leader'}.`
 }
 
@@ -272,9 +274,9 @@ function rivalsText(rivals: readonly Candidacy[]): string {
   return `${tried}.`
 }
 
-/** What became of the election's terms before this one; null if there were none. */
-export function failedTermsText(election: Election, term: number): string | null {
-  const { candidacies, ledTerm, stuckTerm, openTerms = [] } = election
+/** What became of the election's earlier terms; null if there were none. */
+export function failedTermsText(election: Election): string | null {
+  const { term, candidacies, ledTerm, stuckTerm, openTerms = [] } = election
   if (stuckTerm > ledTerm && stuckTerm === term - 1)
     return `Tries without a majority have raised the term to ${stuckTerm}.`
   const firstTerm = Math.max(election.firstTerm, ledTerm + 1, stuckTerm + 1)
@@ -370,7 +372,7 @@ function votesOf({ candidacies, end }: Election): readonly TermVotes[] {
       .filter((each) => each.term === term)
       .toSorted((a, b) => a.server.localeCompare(b.server))
     const voters = [...new Set(own.flatMap(({ ballots }) => Object.keys(ballots)))].toSorted()
-    const isOver = end !== null || term !== terms.at(-1)
+    const isOver = (end !== null && end.type !== 'continued') || term !== terms.at(-1)
     const isWinner = ({ server }: Candidacy) =>
       end?.type === 'won' && end.server === server && end.term === term
     return {

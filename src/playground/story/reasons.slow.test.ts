@@ -259,7 +259,7 @@ describe('elections that fail', () => {
   })
 
   it('stay before the step-down that their late request causes', async () => {
-    const late = 'timeout S2; timeout S2; deliver RV S2>S1 nth=1'
+    const late = 'timeout S2; wait 400; timeout S2; deliver RV S2>S1 nth=1'
     const story = await storyAfter(`${late}; settle`)
     expect(story.map(({ title }) => title)).toEqual([
       'S2 asks for votes in term 3',
@@ -304,6 +304,41 @@ describe('elections that fail', () => {
   ])('keep their substeps when a later term has begun: %s', async (lines, later) => {
     const story = inDetail(await storyAfter(`${lines}; timeout S2; ${later}`))
     expect(story.map(({ title }) => title)).toContain('The voters answer')
+  })
+
+  it.each(['timeout S3', 'timeout S2', 'timeout S3; timeout S4'])(
+    'keep their step and their substeps after a timeout by hand: %s',
+    async (lines) => {
+      const begun = 'crash S1; timeout S2; deliver RV'
+      const [before, after] = [
+        await storyAfter(begun),
+        await storyAfter(`${begun}; ${lines}; settle`),
+      ]
+      expect(sentences(after).slice(0, before.length)).toEqual(sentences(before))
+      const substeps = sentences(inDetail(before))
+      expect(sentences(inDetail(after)).slice(0, substeps.length)).toEqual(substeps)
+    },
+  )
+
+  it('tell a candidacy in a lower term while a higher one is open', async () => {
+    const higher = 'crash S1; timeout S2; drop RV; timeout S2'
+    const story = await storyAfter(`${higher}; wait 400; timeout S3; deliver RV S3>S4`)
+    expect(story.slice(-2).map(({ title }) => title)).toEqual([
+      'S2 asks for votes in term 3',
+      'S3 asks for votes in term 2',
+    ])
+    for (const steps of [story, inDetail(story)])
+      expect(sentences(steps).join(' ')).toContain('It had not heard of term 3.')
+  })
+
+  it('tell a later term before the win of an earlier one, which it then ends', async () => {
+    const both = 'crash S1; timeout S2; deliver RV; wait 400; timeout S5'
+    const story = await storyAfter(`${both}; deliver RVR; deliver RV S5>S2`)
+    expect(story.slice(-3).map(({ title }) => title)).toEqual([
+      'S5 asks for votes in term 3',
+      'S2 wins term 2 with 3 of 5 votes',
+      'S2 steps down',
+    ])
   })
 
   it('do not give up a term whose candidate may still win', async () => {

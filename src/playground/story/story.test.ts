@@ -326,7 +326,7 @@ describe('the story of', () => {
     {
       what: 'a candidate that loses again and again',
       lines:
-        'crash S3; put A x=2 @S1; settle; crash S1; restart S3; timeout S3; settle; timeout S3; settle; timeout S3; settle; restart S1; timeout S3; settle',
+        'crash S3; put A x=2 @S1; settle; crash S1; restart S3; timeout S3; settle; wait 400; timeout S3; settle; wait 400; timeout S3; settle; restart S1; timeout S3; settle',
       told: [
         'S3 crashes. 2 of 3 servers still run, which is a majority.',
         'S1 stores x=2 on 2 of 3 servers, so it is committed.',
@@ -335,6 +335,19 @@ describe('the story of', () => {
         'S3 gets only 1 of 3 votes in each of terms 2 to 4: S1 was down; S2 had a newer log.',
         'S1 restarts as a follower, with the term and the log from its disk.',
         'S3 gets only 1 of 3 votes in term 5: S1 and S2 had newer logs.',
+      ],
+    },
+    {
+      what: 'a candidate that is timed out by hand, and loses each time',
+      lines:
+        'crash S3; put A x=2 @S1; settle; crash S1; restart S3; timeout S3; settle; timeout S3; settle',
+      told: [
+        'S3 crashes. 2 of 3 servers still run, which is a majority.',
+        'S1 stores x=2 on 2 of 3 servers, so it is committed.',
+        'The leader S1 crashes. Only 1 of 3 servers still runs. That is no majority.',
+        'S3 restarts as a follower, with the term and the log from its disk.',
+        'S3 gets only 1 of 3 votes in term 2: S1 was down; S2 had a newer log.',
+        'S3 gets only 1 of 3 votes in term 3: S1 was down; S2 had a newer log.',
       ],
     },
     {

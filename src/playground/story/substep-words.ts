@@ -1,10 +1,9 @@
 import { capital, listed } from '../../core/explain/words'
 import { commandName, commandWords, fullName, overtakingText } from './command-words'
-import { failedTermsText, isUp, oldLeaderText, refusalsText } from './election-words'
+import { behindText, failedTermsText, isUp, oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
-import { termOf } from './plot/tell-elections'
 import { doing } from './reach-words'
 
 /** Adds a substep at the event of a fact, unless the trail lacks that fact. It must say nothing of what comes later. */
@@ -26,8 +25,7 @@ function serversOf(facts: readonly { readonly server: string }[]): readonly stri
 
 /** The last term of an election: who times out, asks, answers and wins. */
 export function addElection(election: EpisodeOf<'election'>, add: Add): void {
-  const { trail, shown, end, handOvers, deposed } = election
-  const term = termOf(election)
+  const { term, trail, handOvers, deposed } = election
   const news = trail.flatMap((fact) =>
     fact.type === 'vote' ? { ...fact.news, event: fact.event, openTerms: fact.openTerms } : [],
   )
@@ -39,7 +37,7 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const isEarly = ({ event }: Pick<Fact, 'event'>) =>
     event < (sent('answerSent')[0]?.event ?? Infinity)
   const tries = news
-    .flatMap((each) => (each.type === 'candidacy' ? { ...each, ...each.candidacy } : []))
+    .filter((each) => each.type === 'candidacy')
     .filter((each) => each.term === term && isEarly(each))
   const preVote = tries.find(({ isPreVote }) => isPreVote)
   const first = `${preVote?.server} times out. It first asks whether it could win term ${term}.`
@@ -58,15 +56,18 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const candidate = candidates.at(-1)
   // Answers in earlier terms may have come after this moment, so they are left out.
   const moment = candidate && { event: candidate.event, openTerms: candidate.openTerms }
-  const failed = moment && failedTermsText({ ...election, ...moment, candidacies: [] }, term)
-  const start = `${failed ?? ''} ${cause} ${begins}`.trim()
+  const atCandidacy = { ...election, ...moment, candidacies: [] }
+  const failed = failedTermsText(atCandidacy) ?? ''
+  const start = `${failed} ${cause} ${begins}${behindText(atCandidacy, ids)}`.trim()
 
-  const requests = sent('requestsSent').filter((each) => isEarly(each) && isUp(each.server, shown))
+  const requests = sent('requestsSent').filter(
+    (each) => isEarly(each) && isUp(each.server, election),
+  )
   const asks = doing(serversOf(requests), 'asks', 'ask')
   // If an act has interrupted the election, its earlier step has told the requests.
   const request = requests.findLast(({ event }) => event > (candidate?.event ?? election.from))
   // Next makes a timeout and its requests happen at once, so while they are the latest news, they are told together.
-  const isLatest = candidate && request && end === null && sent('answerSent').length === 0
+  const isLatest = candidate && request && sent('answerSent').length === 0
   if (!isLatest) add(candidate, `${doing(ids, 'begins', 'begin')} term ${term}`, start)
   const reason = isLatest ? `${start} ` : ''
   add(request, `${asks} for votes`, `${reason}${asks} the other servers for their votes.`)
@@ -81,11 +82,10 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
     ballots.every(({ server }) => ids.includes(server)),
   )
   const hasLeaderVoted = ballots.some(
-    ({ voter, ballot }) => voter === deposed?.server && ballot.type === 'granted',
+    ({ voter, ballot }) => voter === deposed && ballot.type === 'granted',
   )
-  const isDeposed = deposed?.term === term && hasLeaderVoted
-  const stepDown = isDeposed
-    ? ` ${deposed.server} steps down, because the candidate’s term is newer.`
+  const stepDown = hasLeaderVoted
+    ? ` ${deposed} steps down, because the candidate’s term is newer.`
     : ''
   if (answers !== '') add(answer, 'The voters answer', `${answers}${stepDown}`)
   addWin(election, add)

@@ -1,7 +1,7 @@
 import type { Fact } from './facts/fact'
 import type { Episode } from './plot/episodes'
 import { isAtLeader } from './plot/plot'
-import { failedVoteOf, termOf } from './plot/tell-elections'
+import { failedVoteOf } from './plot/tell-elections'
 import type { Subject, Substep } from './story-step'
 import * as words from './substep-words'
 
@@ -72,13 +72,14 @@ export function isUnderWay(episode: Episode): boolean {
     const { obstacle, committedAt, result, repeat } = episode.command
     return [obstacle, committedAt, result, repeat].every((each) => each === null)
   }
-  if (episode.type !== 'election' || (episode.end?.type ?? 'failed') !== 'failed') return false
-  const { deposed, candidacies, shown } = episode
+  if (episode.type !== 'election') return false
+  const { end, deposed, candidacies, shown } = episode
+  if (end?.type === 'won' || end?.type === 'needless') return false
   // The voters' answers tell a leader's end only if it has voted.
-  const ballots = candidacies.map((each) => each.ballots[deposed?.server ?? '']?.type ?? '')
+  const ballots = candidacies.map((each) => each.ballots[deposed ?? '']?.type ?? '')
   const hasVoted = ballots.some((type) => ['granted', 'counted', 'voteLost'].includes(type))
   if (deposed !== null && !hasVoted) return false
-  const hasCandidate = shown.some((each) => each.term === termOf(episode) && !each.isPreVote)
+  const hasCandidate = shown.some((each) => each.term === episode.term && !each.isPreVote)
   return hasCandidate && failedVoteOf({ ...episode, candidacies: shown }).length === 0
 }
 
@@ -86,7 +87,7 @@ export function subjectOf(episode: Episode): Subject | undefined {
   const { from } = episode
   switch (episode.type) {
     case 'election':
-      return { type: 'election', term: termOf(episode), candidacies: episode.candidacies, from }
+      return { type: 'election', term: episode.term, candidacies: episode.candidacies, from }
     case 'command': {
       const { entry, server: leader, mode, forwardedTo, asked, from: sent } = episode.command
       const { repeat, round, readBy, answeredBy } = episode.command

@@ -142,6 +142,24 @@ export function handOverActs(seed: number): readonly Act[] {
   return drawActs(seed, [obstacles, [handOver], commands, mixedRepairs, [handOver]])
 }
 
+/** Followers are timed out by hand, also while slow or lossy links make elections fail. */
+export function timeoutActs(seed: number): readonly Act[] {
+  const timeouts = servers.map((server): Act => () => ({
+    type: 'timeout',
+    server,
+    timer: 'election',
+  }))
+  const rule = { delayMinMs: 400, delayMaxMs: 400, lossPercent: 0, duplicatePercent: 0 }
+  const slowAll: Act = () => ({ type: 'link', which: { type: 'servers' }, rule })
+  const slowOne: Act = (world) => ({
+    type: 'link',
+    which: { type: 'one', from: leader(world), to: follower(world) },
+    rule,
+  })
+  const obstacles = [slowAll, slowOne, link(60, 0), cutOffTwo]
+  return drawActs(seed, [timeouts, obstacles, timeouts, [crashLeader], timeouts, timeouts])
+}
+
 /** A minority may commit, and each side of a partition gets writes. */
 export function minorityActs(seed: number): readonly Act[] {
   const ruleOff: Act = () => ({ type: 'setRule', rule: 'majorityCommits', isOn: false })

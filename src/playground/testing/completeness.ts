@@ -4,7 +4,7 @@ import { logIndex } from '../../core/raft/index'
 import { commandAt, sentIn } from '../../core/server/sent-command'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import type { World } from '../../core/world/world'
-import { storyOf } from '../story/story'
+import { inDetail, storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
 import { extendTimeline, newTimeline } from '../story/timeline/timeline'
 
@@ -14,6 +14,8 @@ interface Duty {
   readonly what: string
   readonly isAct: boolean
   readonly words: RegExp
+  /** Whether a substep is enough, because its step may end with another server. */
+  readonly isDetail?: boolean
 }
 
 export const nothingToTell = 'the run has nothing that a story must tell'
@@ -33,7 +35,11 @@ export function gapsOfStory(first: World, steps: readonly RecordedStep[]): reado
   for (const step of steps) {
     const own = [...actsOf(step, before), ...consequencesOf(step, first, retried)]
     if (own.some(({ isAct }) => isAct))
-      kept.push(...storyOf(timeline).filter(({ event }) => event < step.event - sameActEvents))
+      kept.push(
+        ...inBothGrains(storyOf(timeline)).filter(
+          ({ event }) => event < step.event - sameActEvents,
+        ),
+      )
     duties.push(...own)
     timeline = extendTimeline(timeline, step)
     before = step.applied.world
@@ -42,13 +48,17 @@ export function gapsOfStory(first: World, steps: readonly RecordedStep[]): reado
   if (duties.length === 0) return [nothingToTell]
   // A sum stands for all that happened since the step before it.
   const isCounted = (event: number) => story.find((step) => step.event >= event)?.kind === 'load'
-  const untold = duties.filter(({ event, words }) => {
+  const untold = duties.filter(({ event, words, isDetail }) => {
     const end = nextAct(duties, event)
     const isTold = (step: StoryStep) => words.test(`${step.title}. ${step.sentence}`)
-    return !story.some((step) => event <= step.event && step.event < end && isTold(step))
+    const parts = isDetail === true ? inBothGrains(story) : story
+    return !parts.some((step) => event <= step.event && step.event < end && isTold(step))
   })
   const moved = [...new Set(kept)].filter(
-    (old) => !story.some(({ event, sentence }) => event === old.event && sentence === old.sentence),
+    (old) =>
+      !inBothGrains(story).some(
+        ({ event, sentence }) => event === old.event && sentence === old.sentence,
+      ),
   )
   return [
     ...[...untold, ...untoldWaits(steps, story)]
@@ -56,6 +66,10 @@ export function gapsOfStory(first: World, steps: readonly RecordedStep[]): reado
       .map(({ event, what }) => `${event}: ${what}`),
     ...moved.filter(({ event }) => !isCounted(event)).map((step) => `moved: ${step.sentence}`),
   ]
+}
+
+function inBothGrains(story: readonly StoryStep[]): readonly StoryStep[] {
+  return [...story, ...inDetail(story)]
 }
 
 /** The commands that are open for two election timeouts, without a step by then that says what they wait for. */
@@ -124,6 +138,8 @@ function actsOf({ record, applied, event }: RecordedStep, before: World): readon
           return sent === undefined ? [] : command(sent)
         }),
         ...applied.decisions.flatMap((each) => {
+          if (each.type === 'timedOut' && each.isEarly)
+            return { ...act(`a timeout of ${record.server}`, named(record.server)), isDetail: true }
           if (each.type !== 'asked') return []
           if (each.outcome.type === 'refused') return act('a refusal', /refuses/u)
           return 'server' in each.ask ? act('a change of members', named(each.ask.server)) : []

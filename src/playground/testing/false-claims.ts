@@ -59,6 +59,12 @@ const claims: readonly Claim[] = [
       ),
   ],
   [
+    /term (\d+)[^.]*\. (?:It|They) had not heard of term (\d+)/u,
+    (facts, own, later) =>
+      Number(own) < Number(later) &&
+      decisionsOf(facts, 'becameCandidate').some(({ term }) => term === Number(later)),
+  ],
+  [
     /(S\d) hands over its leadership, and (S\d) wins term (\d+)/u,
     (facts, from, to, term) =>
       decisionsOf(facts, 'timeoutNowTaken', to).some(

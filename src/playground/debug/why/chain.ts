@@ -66,7 +66,7 @@ function causesFrom({ plot }: Timeline, event: number): readonly number[] {
     const effect: number = at
     events.push(effect)
     const facts = factsAt(plot, effect)
-    if (facts.some(({ isAct }) => isAct) && effect !== event) break
+    if (facts.some(({ isAct, causes }) => isAct && causes.length === 0) && effect !== event) break
     const caused = facts.filter(({ causes }) => causes.some((cause) => cause < effect))
     const main = caused.findLast(({ type }) => type !== 'detail') ?? caused.at(-1)
     at = main?.causes.findLast((cause) => cause < effect)

@@ -35,7 +35,7 @@ export function causesOf(happening: Happening, past: Past): readonly number[] {
 export function withLatest(latest: Latest, fact: Fact): Latest {
   const topics = topicsOf(fact)
   if (topics.length === 0) return latest
-  const term = fact.type === 'vote' && fact.news.type === 'candidacy' ? fact.news.candidacy.term : 0
+  const term = fact.type === 'vote' && fact.news.type === 'candidacy' ? fact.news.term : 0
   const isOld = (topic: string) => Number.parseInt(topic) < term - keptTerms
   const kept = Object.entries(latest).filter(([topic]) => !isOld(topic))
   return Object.fromEntries([...kept, ...topics.map((topic) => [topic, fact.event])])
@@ -76,13 +76,8 @@ function topicsOf(fact: Fact): readonly string[] {
 
 function topicsOfVote(news: ElectionNews): readonly string[] {
   switch (news.type) {
-    case 'candidacy': {
-      const { candidacy } = news
-      return [
-        candidacyTopic(candidacy),
-        ...(candidacy.isPreVote ? [] : [`${candidacy.term} begun`]),
-      ]
-    }
+    case 'candidacy':
+      return [candidacyTopic(news), ...(news.isPreVote ? [] : [`${news.term} begun`])]
     case 'timeoutNow':
       return [`${news.term} takeover by ${news.to}`]
     case 'won':
@@ -139,8 +134,7 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
 function causesOfVote(news: ElectionNews, world: World): readonly Cause[] {
   switch (news.type) {
     case 'candidacy': {
-      const { candidacy, isTimeout, lastLeader } = news
-      const { server, term } = candidacy
+      const { server, term, isTimeout, lastLeader } = news
       if (!isTimeout)
         return [candidacyTopic({ server, term, isPreVote: true }), `${term} takeover by ${server}`]
       if (lastLeader === null) return []

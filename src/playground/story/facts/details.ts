@@ -27,7 +27,7 @@ export function noteDetail(
 
 /** The subjects of details. That of a command is its id. */
 export const subjects = {
-  election: 'election',
+  electionOf: (term: number): string => `election of term ${term}`,
   members: 'members',
   logOf: (server: ServerId): string => `log of ${server}`,
 }
@@ -69,7 +69,7 @@ export function afterSending(observer: StepObserver): void {
   )
   if (vote !== undefined) {
     const type = vote.type === 'RequestVote' ? 'requestsSent' : 'answerSent'
-    noteDetail(observer, subjects.election, server, { type, term: vote.term })
+    noteDetail(observer, subjects.electionOf(vote.term), server, { type, term: vote.term })
   }
   for (const { message } of sent) {
     if (message.type === 'AppendEntries' || message.type === 'InstallSnapshot')

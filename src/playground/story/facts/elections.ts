@@ -63,13 +63,13 @@ export function followElections(observer: StepObserver, decision: ServerDecision
   }
 }
 
-function noteNews(observer: Observer, news: ElectionNews): void {
+function noteNews(observer: Observer, news: ElectionNews, isAct = false): void {
   const { world, known } = observer
   const ledTerm = Math.max(known.ledTerm, known.unseenTerm)
   const openTerms = Object.values(world.servers).flatMap(({ server }) =>
     server?.raft.role.type === 'candidate' ? server.raft.currentTerm : [],
   )
-  note(observer, { type: 'vote', news, ledTerm, openTerms, successors: known.successors })
+  note(observer, { type: 'vote', news, ledTerm, openTerms, successors: known.successors }, isAct)
 }
 
 function noteBallot(observer: Observer, campaign: Campaign, voter: ServerId, ballot: Ballot): void {
@@ -147,13 +147,15 @@ function afterCandidacy(
   const isPreVote = type === 'becamePreCandidate'
   const reach = reachOf(world, server, electionRules(raft.rules))
   const members = membersOf(world)
+  const timeout = decisions.find((each) => each.type === 'timedOut')
+  const isAct = timeout?.isEarly === true
   if (!reach.isQuorum && raft.role.type !== 'leader') {
-    if (known.stuck.includes(server)) return
+    if (known.stuck.includes(server) && !isAct) return
     remember(observer, { stuck: [...new Set([...known.stuck, server, ...reach.voters])] })
     const isOutdated =
       (raft.configurations.at(-1)?.index ?? 0) < members.index &&
       digest(votersOf(reach.configuration)) !== digest(votersOf(members.configuration))
-    return note(observer, { type: 'stuck', servers: [server], isPreVote, reach, isOutdated })
+    return note(observer, { type: 'stuck', servers: [server], isPreVote, reach, isOutdated }, isAct)
   }
   const firstBallot = (id: ServerId): Ballot => ({
     type: id === server ? 'counted' : world.servers[id]?.server == null ? 'down' : 'unanswered',
@@ -163,8 +165,8 @@ function afterCandidacy(
   )
   const isOutside = members.isCommitted && standingOf(members.configuration, server) === 'outside'
   const candidacy = { server, term, isPreVote, isOutside, ballots, tries: 1 }
-  const isTimeout = decisions.some((each) => each.type === 'timedOut')
-  noteNews(observer, { type: 'candidacy', candidacy, isTimeout, lastLeader: known.lastLeader })
+  const cause = { isTimeout: timeout !== undefined, lastLeader: known.lastLeader }
+  noteNews(observer, { type: 'candidacy', ...candidacy, ...cause }, isAct)
 }
 
 function afterWin(

@@ -23,7 +23,7 @@ export type Fact = Happening & {
   readonly event: number
   /** Whether it is an act of the user or a fault. The steps before it then stay where they are. */
   readonly isAct: boolean
-  /** The events of the facts that have caused it, oldest first. An act has none. */
+  /** The events of the facts that have caused it, oldest first. An act has none, but for a timeout by hand, which scenarios use in place of waiting. */
   readonly causes: readonly number[]
 }
 export type FactOf<Type extends Fact['type']> = Extract<Fact, { readonly type: Type }>
@@ -386,13 +386,12 @@ export type ReadBasis = ReadMode | 'unconfirmed'
 export type Obstacle = 'noLeader' | 'noMajority' | 'down' | 'frozen' | 'ownTerm' | 'noContact'
 
 export type ElectionNews =
-  | {
+  | (Candidacy & {
       readonly type: 'candidacy'
-      readonly candidacy: Candidacy
       readonly isTimeout: boolean
       /** The winner of the latest election. */
       readonly lastLeader: ServerId | null
-    }
+    })
   | ({ readonly type: 'ballot'; readonly voter: ServerId; readonly ballot: Ballot } & Campaign)
   /** An answer has reached a candidate after its term. */
   | { readonly type: 'lateAnswer'; readonly term: number }

@@ -136,11 +136,11 @@ export function remember(observer: Observer, change: Partial<Known>): void {
   observer.known = { ...observer.known, ...change }
 }
 
-/** Appends a fact that follows from others. */
-export function note(observer: Observer, happening: Happening): void {
+/** Appends a fact that follows from others. It `isAct` too if the user has only made it happen sooner. */
+export function note(observer: Observer, happening: Happening, isAct = false): void {
   const { world, known } = observer
   const causes = causesOf(happening, { world, latest: known.latest, commands: known.commands })
-  append(observer, { ...happening, event: world.count, isAct: false, causes })
+  append(observer, { ...happening, event: world.count, isAct, causes })
 }
 
 /** Appends an act of the user, or a fault. */

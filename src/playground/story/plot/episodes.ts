@@ -42,6 +42,8 @@ type Content =
 
 interface Election {
   readonly type: 'election'
+  /** The term that the step is about. Those from `firstTerm` on have led to it without a result. */
+  readonly term: number
   readonly firstTerm: number
   /** The highest term that had a leader before, or may have had one. A server that is behind may ask for votes in it. */
   readonly ledTerm: number
@@ -54,12 +56,13 @@ interface Election {
   /** The terms that had a candidate at the latest candidacy, unless the election is won. */
   readonly openTerms?: readonly number[]
   readonly handOvers: readonly HandOver[]
-  /** The leader that stepped down for a candidate's term. */
-  readonly deposed: { readonly server: ServerId; readonly term: number } | null
+  /** The leader that stepped down for the term. */
+  readonly deposed: ServerId | null
   /** The first four answers that came after their term, at most two of each term. */
   readonly lateAnswers: readonly { readonly event: number; readonly term: number }[]
-  /** Null while it goes on. It has `failed` if its votes were split or refused, or a leader has stepped down, and the next term is another election. */
-  readonly end: Extract<ElectionNews, { type: 'won' | 'needless' }> | { type: 'failed' } | null
+  /** Null while it goes on. It has `failed` if another has taken its place, and is `continued` if its term has a later step. */
+  readonly end:
+    Extract<ElectionNews, { type: 'won' | 'needless' }> | { type: 'failed' | 'continued' } | null
 }
 
 export interface HandOver extends Takeover {
@@ -190,11 +193,10 @@ function shorten(episodes: Episodes): Episodes {
 
 /** Whether an episode follows from others, as opposed to an act of the user. */
 function isAutomatic(episode: Episode): boolean {
-  if (episode.type === 'snapshot') return !episode.isByHand
+  if (episode.act !== null) return false
   if (episode.type === 'election') return episode.handOvers.length === 0
-  return ['sum', 'stuck', 'stepDown', 'replacement', 'catchUp', 'commitWaits'].includes(
-    episode.type,
-  )
+  const types = ['sum', 'stuck', 'stepDown', 'replacement', 'catchUp', 'commitWaits', 'snapshot']
+  return types.includes(episode.type)
 }
 
 /** Replaces the episodes from `start` to before `end` by their sum. */

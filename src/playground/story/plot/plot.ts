@@ -10,7 +10,7 @@ import { tell } from './tell'
 export interface Plot {
   readonly known: Known
   readonly episodes: Episodes
-  /** The latest facts whose episode may still come: a repair before the follower's log changes, or a vote after a win. */
+  /** The latest facts whose episode may still come: those of a repair before the follower's log changes. */
   readonly loose: readonly Fact[]
   /** The facts of the event that has made this plot. */
   readonly facts: readonly Fact[]
@@ -37,8 +37,7 @@ function withFact(plot: Plot, fact: Fact): Plot {
   // `tell` has given a follower's answer to its repair.
   if (fact.type === 'detail' && fact.detail.type === 'matchSent') return told
   const owner = told.episodes.findLast((each) => haveSameSubject(each, fact))
-  const isLateVote = owner?.type === 'election' && owner.end?.type === 'won'
-  const isLoose = isLateVote || (fact.type === 'detail' && isOfLog(fact.subject))
+  const isLoose = fact.type === 'detail' && isOfLog(fact.subject)
   const kept = isLoose ? told.loose : (owner?.trail ?? [])
   const recent = kept.filter(({ event }) => event > (episodes.at(-1)?.event ?? 0))
   const isRetry = fact.type === 'detail' && fact.detail.type === 'appendedWhileWaiting'
@@ -97,8 +96,9 @@ function subjectsOf(part: Fact | Episode): readonly string[] {
     case 'command':
       return [part.command.id]
     case 'vote':
+      return 'term' in part.news ? [subjects.electionOf(part.news.term)] : []
     case 'election':
-      return [subjects.election]
+      return [subjects.electionOf(part.term)]
     case 'members':
       return [subjects.members]
     case 'replacement':

@@ -1,7 +1,8 @@
-import type { Ballot, Candidacy, ElectionNews, Fact, FactOf, Takeover } from '../facts/fact'
+import type { Ballot, Campaign, Candidacy, Fact, FactOf, Takeover } from '../facts/fact'
 import {
   begin,
   grow,
+  isSameAct,
   lastTold,
   without,
   type EpisodeOf,
@@ -11,7 +12,7 @@ import {
 
 type Election = EpisodeOf<'election'>
 type Vote = FactOf<'vote'>
-type Answer = Extract<ElectionNews, { readonly type: 'ballot' }>
+type Answer = Extract<Vote['news'], { readonly type: 'ballot' }>
 
 const maxCandidacies = 12
 
@@ -20,7 +21,7 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
   const open = openElection(episodes)
   switch (news.type) {
     case 'candidacy':
-      return tellCandidacy(episodes, fact, news.candidacy)
+      return tellCandidacy(episodes, fact, news)
     case 'ballot':
       return tellBallot(episodes, fact, news)
     case 'timeoutNow':
@@ -39,9 +40,10 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
         ? moveOn(episodes, fact, open, { end: news })
         : amend(episodes, open, { end: news })
     case 'won': {
+      const own = electionOf(episodes, { ...news, isPreVote: false }) ?? open
       // If events were skipped, it is not known what became of the candidates.
-      const unseen = ledTerm > (open?.ledTerm ?? ledTerm) && { ledTerm, candidacies: [] }
-      return moveOn(episodes, fact, open, { ...unseen, openTerms: [], end: news }, news.term)
+      const unseen = ledTerm >= news.term && ledTerm !== own?.ledTerm && { candidacies: [] }
+      return moveOn(episodes, fact, own, { ...unseen, term: news.term, openTerms: [], end: news })
     }
   }
 }
@@ -50,41 +52,47 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
 export function tellDeposition(episodes: Episodes, fact: FactOf<'stepDown'>): Episodes | null {
   const { server, term, because } = fact
   const open = openElection(episodes)
-  if (open?.deposed !== null || because !== 'higherTerm') return null
-  const isAsked = open.candidacies.some((each) => each.term === term && !each.isPreVote)
-  if (!isAsked || latestTerm(open.candidacies) !== term) return null
-  const { ledTerm } = open
-  return moveOn(episodes, { ...fact, ledTerm }, open, { deposed: { server, term } })
+  if (open?.term !== term || open.deposed !== null || because !== 'higherTerm') return null
+  if (!open.candidacies.some((each) => each.term === term && !each.isPreVote)) return null
+  return moveOn(episodes, { ...fact, ledTerm: open.ledTerm }, open, { deposed: server })
 }
 
 /**
- * Moves an election's moment to a fact, so that its sentence may tell of all answers so far. If its episode is
- * final, it goes on in a new episode. Without an election, one begins in the fact's `term`.
+ * Moves an election's moment to a fact, so that its sentence may tell of all answers so far. If its episode may not
+ * grow, it goes on in a new one. Without an election, one begins in the term of the `change`.
  */
 function moveOn(
   episodes: Episodes,
   fact: Fact & Pick<Vote, 'ledTerm' | 'successors'>,
-  open: Election | undefined,
+  own: Election | undefined,
   change: Partial<Election>,
-  term = 0,
 ): Episodes {
-  const first = {
-    type: 'election',
-    firstTerm: term,
-    ledTerm: fact.ledTerm,
-    deposed: null,
-    end: null,
-  } as const
-  const election = { ...first, candidacies: [], handOvers: [], lateAnswers: [], ...open, ...change }
+  const term = change.term ?? own?.term ?? 0
+  const first = { type: 'election', firstTerm: term, deposed: null, end: null } as const
+  const election = { ...first, candidacies: [], handOvers: [], lateAnswers: [], ...own, ...change }
   const handOvers = election.handOvers.map((each) => {
     const successor = fact.successors[each.from]
     return { ...each, isLate: successor !== undefined && successor !== each.to }
   })
-  const stuckTerm = stuckTermBefore(episodes, term, fact.ledTerm)
-  const next = { ...election, handOvers, stuckTerm, shown: election.candidacies }
-  return open === undefined || isFinal(episodes, open)
-    ? begin(episodes, fact, next)
-    : grow(episodes, fact, open, next)
+  const candidacies = election.candidacies.filter((each) => each.term <= term)
+  const { ledTerm } = fact
+  const terms = { term, ledTerm, stuckTerm: stuckTermBefore(episodes, term, ledTerm) }
+  const next = { ...election, ...terms, handOvers, candidacies, shown: candidacies }
+  const isGrowing = own !== undefined && mayGrow(episodes, own, term, fact)
+  const closed = episodes.map((each): Episode => {
+    if (each.type !== 'election' || each.end !== null || (each === own && isGrowing)) return each
+    // The try of a server that is behind does not end the election of a later term.
+    if (each.term > term && next.end === null) return each
+    return { ...each, end: { type: each === own && each.term === term ? 'continued' : 'failed' } }
+  })
+  return isGrowing ? grow(closed, fact, own, next) : begin(closed, fact, next)
+}
+
+/** Only the latest election grows, and never back to an earlier term. Timeouts by hand are one act if they begin a term together. */
+function mayGrow(episodes: Episodes, election: Election, term: number, fact: Fact): boolean {
+  if (election !== lastElection(episodes) || isFinal(episodes, election)) return false
+  if (fact.isAct) return term === election.term && isSameAct(election.from, fact.event)
+  return term >= election.term && election.end?.type !== 'won'
 }
 
 /** An election's moment and sentence stay once the user has acted, or a leader has since stepped down for its term or a later one. */
@@ -96,8 +104,8 @@ function isFinal(episodes: Episodes, { event, firstTerm }: Election): boolean {
 
 /** Only the first try of a stuck candidate is told, so the others show as a gap in the terms. */
 function stuckTermBefore(episodes: Episodes, term: number, ledTerm: number): number {
-  const told = episodes.flatMap((each) => (each.type === 'election' ? each.candidacies : []))
-  const hasGap = term - 1 > Math.max(ledTerm, latestTerm(told))
+  const told = episodes.map((each) => (each.type === 'election' ? each.term : 0))
+  const hasGap = term - 1 > Math.max(ledTerm, ...told)
   const wasStuck = episodes.some((each) => each.type === 'stuck' && !each.isPreVote)
   return hasGap && wasStuck ? term - 1 : (lastElection(episodes)?.stuckTerm ?? 0)
 }
@@ -107,45 +115,44 @@ function amend(episodes: Episodes, election: Election, change: Partial<Election>
   return episodes.map((each) => (each === election ? { ...election, ...change } : each))
 }
 
-function tellCandidacy(before: Episodes, fact: Vote, candidacy: Candidacy): Episodes {
+function tellCandidacy(episodes: Episodes, fact: Vote, candidacy: Candidacy): Episodes {
   const { server, term, isPreVote } = candidacy
   const isOwn = (each: Candidacy) => each.server === server && each.term === term
   // A server asks for the same pre-votes again and again, and their answers are all that is news.
-  if (isPreVote && openElection(before)?.candidacies.some((each) => isOwn(each) && each.isPreVote))
-    return before
-  const episodes = closeFailedVote(before, fact, term)
+  const known = openElection(episodes, term)?.candidacies.find(isOwn)
+  if (isPreVote && known?.isPreVote === true && !fact.isAct) return episodes
   const last = lastTold(episodes)
   // Needless elections in a row are one.
-  const needless = last?.type === 'election' && last.end?.type === 'needless' ? last : undefined
-  const open = openElection(episodes) ?? needless
-  const others = open?.candidacies.filter((each) => !isOwn(each)) ?? []
+  const isAgain = last?.type === 'election' && last.end?.type === 'needless' && !fact.isAct
+  const own = isAgain ? last : electionToJoin(episodes, term)
+  const others = own?.candidacies.filter((each) => !isOwn(each)) ?? []
   const candidacies = [...others, candidacy].slice(-maxCandidacies)
-  return moveOn(episodes, fact, open, { candidacies, openTerms: fact.openTerms, end: null }, term)
+  return moveOn(episodes, fact, own, { term, candidacies, openTerms: fact.openTerms, end: null })
 }
 
 /** A handover and its election are one step, unless something was told between them. */
 function tellHandOver(before: Episodes, fact: Vote, { from, to, term }: Takeover): Episodes {
   const last = lastTold(before)
   const isOwn = last?.type === 'handOver' && last.server === from && last.to === to
-  const episodes = closeFailedVote(isOwn ? without(before, [last]) : before, fact, term)
-  const open = openElection(episodes)
-  const handOvers = [...(open?.handOvers ?? []), { from, to, term, isLate: false }]
-  return moveOn(episodes, fact, open, { handOvers }, term)
+  const episodes = isOwn ? without(before, [last]) : before
+  const own = electionToJoin(episodes, term)
+  const handOvers = [...(own?.handOvers ?? []), { from, to, term, isLate: false }]
+  return moveOn(episodes, fact, own, { term, handOvers })
 }
 
-export function latestTerm(candidacies: readonly Candidacy[]): number {
-  return Math.max(...candidacies.map(({ term }) => term))
+/**
+ * The election that a try in this term continues: that of its term, unless a sole candidate has lost it, or else that
+ * of the term before, unless a failed vote or a leader's end has given it a result of its own.
+ */
+function electionToJoin(episodes: Episodes, term: number): Election | undefined {
+  const same = openElection(episodes, term)
+  if (same !== undefined) return failedVoteOf(same).length === 1 ? undefined : same
+  const before = openElection(episodes, term - 1)
+  return before?.deposed === null && failedVoteOf(before).length === 0 ? before : undefined
 }
 
-/** The term that an election's step is about. */
-export function termOf({ end, shown }: Election): number {
-  return end?.type === 'won' ? end.term : latestTerm(shown)
-}
-
-/** The candidacies of an election's last term if voters have refused them and no answer is still to come, else none. */
-export function failedVoteOf(election: Election): readonly Candidacy[] {
-  const { candidacies, ledTerm } = election
-  const term = latestTerm(candidacies)
+/** The candidacies of an election's term if voters have refused them and no answer is still to come, else none. */
+export function failedVoteOf({ term, candidacies, ledTerm }: Election): readonly Candidacy[] {
   const rivals = candidacies.filter((each) => each.term === term && !each.isPreVote)
   const ballots = new Set(
     rivals.flatMap((each) => Object.values(each.ballots).map(({ type }) => type)),
@@ -156,23 +163,6 @@ export function failedVoteOf(election: Election): readonly Candidacy[] {
   return (term > ledTerm || rivals.length === 1) && isAnswered && isRefused ? rivals : []
 }
 
-/**
- * A split vote, a leader's end or a try in an outdated term stays a step of its own when a later term begins, and a
- * sole candidate's loss at any next try.
- */
-function closeFailedVote(episodes: Episodes, { openTerms }: Vote, term: number): Episodes {
-  const election = openElection(episodes)
-  if (election === undefined) return episodes
-  const failed = failedVoteOf(election)
-  const hasDeposed = election.deposed !== null && election.deposed.term < term
-  const isOutdated = election.candidacies.every(
-    (each) => !each.isPreVote && each.term < term - 1 && !openTerms.includes(each.term),
-  )
-  const hasFailed = failed.length === 1 || failed.some((each) => each.term < term)
-  const isOver = hasDeposed || hasFailed || (isOutdated && election.candidacies.length > 0)
-  return isOver ? amend(episodes, election, { end: { type: 'failed' } }) : episodes
-}
-
 /** Which ballots replace which: a copy of a message may be lost, or refused, after another has counted. */
 function rankOf({ type }: Ballot): number {
   const order = ['unanswered', 'down', 'requestLost', 'refused', 'granted', 'voteLost', 'counted']
@@ -180,15 +170,9 @@ function rankOf({ type }: Ballot): number {
 }
 
 function tellBallot(episodes: Episodes, fact: Vote, news: Answer): Episodes {
-  const { server, term, isPreVote, voter, ballot } = news
-  const isOwn = (each: Candidacy) =>
-    each.server === server && each.term === term && each.isPreVote === isPreVote
-  // A candidate may still count votes when the step of a later term has begun.
-  const election = episodes
-    .filter((each) => each.type === 'election')
-    .filter((each, i, all) => i === all.length - 1 || each.end?.type === 'failed')
-    .findLast(({ candidacies }) => candidacies.some(isOwn))
-  const own = election?.candidacies.find(isOwn)
+  const { isPreVote, voter, ballot } = news
+  const election = electionOf(episodes, news)
+  const own = election?.candidacies.find((each) => isSameCampaign(each, news))
   const before = own?.ballots[voter]
   if (election === undefined || own === undefined || before === undefined) return episodes
   const isKnownDown = before.type === 'down' && ballot.type === 'requestLost'
@@ -208,7 +192,7 @@ function tellBallot(episodes: Episodes, fact: Vote, news: Answer): Episodes {
 /** Makes one episode of the last two if a sole candidate has lost both with the same answers. */
 function foldRepeatedLoss(episodes: Episodes, fact: Vote): Episodes {
   const [before, last] = episodes.slice(-2)
-  if (before?.type !== 'election' || last?.type !== 'election') return episodes
+  if (before?.type !== 'election' || last?.type !== 'election' || last.act !== null) return episodes
   const [earlier, loss] = [soleLossOf(before), soleLossOf(last)]
   if (earlier === undefined || loss === undefined) return episodes
   const isNextTry = earlier.server === loss.server && earlier.term === loss.term - 1
@@ -230,11 +214,27 @@ function answersOf({ ballots }: Candidacy): string {
     .join()
 }
 
+/** A candidate may still count votes, and win, when the step of another term has begun. */
+function electionOf(episodes: Episodes, campaign: Campaign): Election | undefined {
+  return episodes
+    .filter((each) => each.type === 'election')
+    .findLast(({ candidacies }) => candidacies.some((each) => isSameCampaign(each, campaign)))
+}
+
+function isSameCampaign(one: Campaign, other: Campaign): boolean {
+  return one.server === other.server && one.term === other.term && one.isPreVote === other.isPreVote
+}
+
 function lastElection(episodes: Episodes): Election | undefined {
   return episodes.findLast((each) => each.type === 'election')
 }
 
-function openElection(episodes: Episodes): Election | undefined {
-  const last = lastElection(episodes)
-  return last?.end === null ? last : undefined
+/** A term has at most one open election. Without a term, it is that of the latest election. */
+function openElection(
+  episodes: Episodes,
+  term = lastElection(episodes)?.term,
+): Election | undefined {
+  return episodes
+    .filter((each) => each.type === 'election')
+    .findLast((each) => each.term === term && each.end === null)
 }
