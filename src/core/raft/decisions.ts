@@ -9,7 +9,7 @@ import type { Timer } from './node'
  * turns them into sentences, which also name the section of the paper (`core/explain/`).
  */
 export type Decision =
-  /** The election timer ran out (§5.2). It `isEarly` if it was fired by hand before its deadline. */
+  /** The election timer ran out (§5.2). It `isEarly` if a request or a replay has fired it before its deadline. */
   | { readonly type: 'timedOut'; readonly term: Term; readonly isEarly: boolean }
   /** Time was paused, and these timers were restarted because their deadlines had passed meanwhile. */
   | { readonly type: 'timersRestarted'; readonly timers: readonly Timer[] }

@@ -65,16 +65,14 @@ function momentWords(election: Election): Words {
       : `${cause} ${title}.`
   const refusal = isPreVote ? refusalOf(askers) : null
   const effect = deposed === null ? '' : ` ${deposed} steps down.`
-  const sentence = `${asking}${behindText(election, servers)}${refusal === null ? '' : ` ${refusal.text}.`}${effect}`
+  const sentence = `${asking}${behindText(election)}${refusal === null ? '' : ` ${refusal.text}.`}${effect}`
   return { title: withHandOver(title, handOver), sentence }
 }
 
-/** Why candidates begin a term that others have left behind, as a sentence after a space. */
-export function behindText({ term, openTerms = [] }: Election, servers: readonly string[]): string {
+/** Says that an election's term is out of date, as a sentence after a space. */
+export function behindText({ term, openTerms = [] }: Election): string {
   const latest = Math.max(...openTerms)
-  return latest > term
-    ? ` ${servers.length > 1 ? 'They' : 'It'} had not heard of term ${latest}.`
-    : ''
+  return latest > term ? ` Another server has already begun term ${latest}.` : ''
 }
 
 /** Whether a server ran when an election's latest candidacy began. A rival that has crashed asks no more. */
@@ -256,9 +254,9 @@ function winSentence(election: Election, won: Win): string {
 
 /** What a win means for the leader before, as a sentence after a space; empty if there was none. */
 export function oldLeaderText({ deposed }: Election, { server, oldLeader }: Win): string {
-  if (oldLeader === null)
-    return deposed === null || deposed === server ? '' : ` ${deposed} has stepped down.`
-  return ` ${oldLeader.server} ${oldLeader.isFrozen ? 'is frozen, and does not know' : 'does not know, and still acts as leader'}.`
+  const ended = deposed === null || deposed === server ? '' : ` ${deposed} has stepped down.`
+  if (oldLeader === null) return ended
+  return `${ended} ${oldLeader.server} ${oldLeader.isFrozen ? 'is frozen, and does not know' : 'does not know, and still acts as leader'}.`
 }
 
 /** The winner's rivals, as a sentence after a space. It says so if an old log has cost one of them the election. */
@@ -373,8 +371,6 @@ function votesOf({ candidacies, end }: Election): readonly TermVotes[] {
       .toSorted((a, b) => a.server.localeCompare(b.server))
     const voters = [...new Set(own.flatMap(({ ballots }) => Object.keys(ballots)))].toSorted()
     const isOver = (end !== null && end.type !== 'continued') || term !== terms.at(-1)
-    const isWinner = ({ server }: Candidacy) =>
-      end?.type === 'won' && end.server === server && end.term === term
     return {
       term,
       candidates: own.map(({ server, isPreVote }) => (isPreVote ? `${server} (pre-vote)` : server)),
@@ -382,7 +378,7 @@ function votesOf({ candidacies, end }: Election): readonly TermVotes[] {
         voter,
         answers: own.map(({ ballots }) => ballotWords(ballots[voter], voter, isOver).answer),
       })),
-      losers: own.filter((each) => !isWinner(each)).map((each) => loserSentence(each, isOver)),
+      losers: own.filter(({ hasWon }) => !hasWon).map((each) => loserSentence(each, isOver)),
     }
   })
 }

@@ -249,6 +249,12 @@ describe('a read', () => {
   })
 })
 
+it('a win names the leader that it ends, beside one that does not know', async () => {
+  expect(
+    (await told('part S1,S2|S3,S4,S5; timeout S5; settle; timeout S3; settle')).at(-1),
+  ).toMatch(/wins term 3 .* S5 has stepped down\. S1 does not know, and still acts as leader\.$/u)
+})
+
 describe('elections that fail', () => {
   it('say that answers come too late, and that the leader has stepped down', async () => {
     const rule = { delayMinMs: 250, delayMaxMs: 300, lossPercent: 0, duplicatePercent: 0 }
@@ -290,6 +296,23 @@ describe('elections that fail', () => {
     ])
   })
 
+  it.each([
+    'timeout S2; timeout S2; settle',
+    'timeout S2; deliver RV; timeout S3; deliver RVR; settle',
+    'timeout S2; crash S5; settle',
+  ])(
+    'have the same votes in each table of a term, and no winner among the losers: %s',
+    async (lines) => {
+      const story = await storyAfter(`crash S1; ${lines}`)
+      const tables = story.flatMap(({ votes = [] }) => votes).filter(({ term }) => term === 2)
+      expect(tables.length).toBeGreaterThan(1)
+      for (const { rows } of tables)
+        expect(rows.find(({ voter }) => voter === 'S4')?.answers[0]?.type).toBe('yes')
+      const isWon = story.some(({ title }) => title.startsWith('S2 wins term 2'))
+      expect(tables.map(({ losers }) => losers.length)).toEqual(tables.map(() => (isWon ? 0 : 1)))
+    },
+  )
+
   it('do not call a vote late that may still be counted', async () => {
     const [first] = await storyAfter('timeout S5; deliver RV; timeout S2')
     expect(first?.votes?.[0]?.losers[0]).toMatch(/their votes are not counted\.$/u)
@@ -328,7 +351,7 @@ describe('elections that fail', () => {
       'S3 asks for votes in term 2',
     ])
     for (const steps of [story, inDetail(story)])
-      expect(sentences(steps).join(' ')).toContain('It had not heard of term 3.')
+      expect(sentences(steps).join(' ')).toContain('Another server has already begun term 3.')
   })
 
   it('tell a later term before the win of an earlier one, which it then ends', async () => {

@@ -442,9 +442,18 @@ describe('the story of', () => {
     },
     {
       what: 'a server that times out alone',
+      lines: 'part S3|S1,S2; timeout S3; settle; wait 400; timeout S3; settle',
+      told: [
+        'A partition splits the network. S1 still leads and reaches a majority, but not S3.',
+        'S3 asks for votes, but reaches only 1 of 3 servers. That is no majority, so every try fails.',
+      ],
+    },
+    {
+      what: 'a server that is alone, and is timed out by hand twice',
       lines: 'part S3|S1,S2; timeout S3; settle; timeout S3; settle',
       told: [
         'A partition splits the network. S1 still leads and reaches a majority, but not S3.',
+        'S3 asks for votes, but reaches only 1 of 3 servers. That is no majority, so every try fails.',
         'S3 asks for votes, but reaches only 1 of 3 servers. That is no majority, so every try fails.',
       ],
     },

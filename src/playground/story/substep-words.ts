@@ -58,7 +58,7 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const moment = candidate && { event: candidate.event, openTerms: candidate.openTerms }
   const atCandidacy = { ...election, ...moment, candidacies: [] }
   const failed = failedTermsText(atCandidacy) ?? ''
-  const start = `${failed} ${cause} ${begins}${behindText(atCandidacy, ids)}`.trim()
+  const start = `${failed} ${cause} ${begins}${behindText(atCandidacy)}`.trim()
 
   const requests = sent('requestsSent').filter(
     (each) => isEarly(each) && isUp(each.server, election),

@@ -139,7 +139,10 @@ function actsOf({ record, applied, event }: RecordedStep, before: World): readon
         }),
         ...applied.decisions.flatMap((each) => {
           if (each.type === 'timedOut' && each.isEarly)
-            return { ...act(`a timeout of ${record.server}`, named(record.server)), isDetail: true }
+            return {
+              ...act(`a timeout of ${record.server}`, campaignOf(record.server)),
+              isDetail: true,
+            }
           if (each.type !== 'asked') return []
           if (each.outcome.type === 'refused') return act('a refusal', /refuses/u)
           return 'server' in each.ask ? act('a change of members', named(each.ask.server)) : []
@@ -173,6 +176,10 @@ function consequencesOf(step: RecordedStep, first: World, retried: Set<string>):
 
 function isFirst(seen: Set<string>, key: string): boolean {
   return seen.size < seen.add(key).size
+}
+
+function campaignOf(server: string): RegExp {
+  return new RegExp(`${server}(?:, S\\d+| and S\\d+)* (?:times? out|asks?)`, 'u')
 }
 
 function named(name: string): RegExp {

@@ -59,7 +59,7 @@ const claims: readonly Claim[] = [
       ),
   ],
   [
-    /term (\d+)[^.]*\. (?:It|They) had not heard of term (\d+)/u,
+    /term (\d+)[^.]*\. Another server has already begun term (\d+)/u,
     (facts, own, later) =>
       Number(own) < Number(later) &&
       decisionsOf(facts, 'becameCandidate').some(({ term }) => term === Number(later)),

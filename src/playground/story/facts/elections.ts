@@ -164,9 +164,9 @@ function afterCandidacy(
     votersOf(reach.configuration).map((id) => [id, firstBallot(id)]),
   )
   const isOutside = members.isCommitted && standingOf(members.configuration, server) === 'outside'
-  const candidacy = { server, term, isPreVote, isOutside, ballots, tries: 1 }
-  const cause = { isTimeout: timeout !== undefined, lastLeader: known.lastLeader }
-  noteNews(observer, { type: 'candidacy', ...candidacy, ...cause }, isAct)
+  const start = { isTimeout: timeout !== undefined, isOutside, lastLeader: known.lastLeader }
+  const progress = { ballots, tries: 1, hasWon: false }
+  noteNews(observer, { type: 'candidacy', server, term, isPreVote, ...start, ...progress }, isAct)
 }
 
 function afterWin(

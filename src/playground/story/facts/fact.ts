@@ -386,12 +386,8 @@ export type ReadBasis = ReadMode | 'unconfirmed'
 export type Obstacle = 'noLeader' | 'noMajority' | 'down' | 'frozen' | 'ownTerm' | 'noContact'
 
 export type ElectionNews =
-  | (Candidacy & {
-      readonly type: 'candidacy'
-      readonly isTimeout: boolean
-      /** The winner of the latest election. */
-      readonly lastLeader: ServerId | null
-    })
+  /** `lastLeader` is the winner of the latest election. */
+  | ({ readonly type: 'candidacy'; readonly lastLeader: ServerId | null } & Candidacy)
   | ({ readonly type: 'ballot'; readonly voter: ServerId; readonly ballot: Ballot } & Campaign)
   /** An answer has reached a candidate after its term. */
   | { readonly type: 'lateAnswer'; readonly term: number }
@@ -428,7 +424,10 @@ export interface Candidacy {
   readonly isPreVote: boolean
   /** Whether a committed configuration has left the server out, whether or not it knows. */
   readonly isOutside: boolean
+  /** Otherwise it follows from pre-votes or from a handover. */
+  readonly isTimeout: boolean
   readonly ballots: Readonly<Record<string, Ballot>>
+  readonly hasWon: boolean
   /** In how many terms in a row, up to this one, the server got these answers. */
   readonly tries: number
 }

@@ -1,4 +1,4 @@
-import type { Ballot, Campaign, Candidacy, Fact, FactOf, Takeover } from '../facts/fact'
+import type { Ballot, Campaign, Candidacy, Fact, FactOf, Takeover, Win } from '../facts/fact'
 import {
   begin,
   grow,
@@ -17,7 +17,7 @@ type Answer = Extract<Vote['news'], { readonly type: 'ballot' }>
 const maxCandidacies = 12
 
 export function tellElection(episodes: Episodes, fact: Vote): Episodes {
-  const { news, event, ledTerm } = fact
+  const { news, event } = fact
   const open = openElection(episodes)
   switch (news.type) {
     case 'candidacy':
@@ -39,13 +39,18 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
       return isFinal(episodes, open)
         ? moveOn(episodes, fact, open, { end: news })
         : amend(episodes, open, { end: news })
-    case 'won': {
-      const own = electionOf(episodes, { ...news, isPreVote: false }) ?? open
-      // If events were skipped, it is not known what became of the candidates.
-      const unseen = ledTerm >= news.term && ledTerm !== own?.ledTerm && { candidacies: [] }
-      return moveOn(episodes, fact, own, { ...unseen, term: news.term, openTerms: [], end: news })
-    }
+    case 'won':
+      return tellWin(episodes, fact, news)
   }
+}
+
+function tellWin(before: Episodes, fact: Vote, win: Win): Episodes {
+  const campaign = { ...win, isPreVote: false }
+  const episodes = amendCandidacy(before, candidacyOf(before, campaign), { hasWon: true })
+  const own = electionOf(episodes, campaign) ?? openElection(episodes)
+  // If events were skipped, it is not known what became of the candidates.
+  const unseen = fact.ledTerm >= win.term && fact.ledTerm !== own?.ledTerm && { candidacies: [] }
+  return moveOn(episodes, fact, own, { ...unseen, term: win.term, openTerms: [], end: win })
 }
 
 /** A leader's end belongs to the election of the term that it has heard of. Null if that is not under way. */
@@ -169,24 +174,39 @@ function rankOf({ type }: Ballot): number {
   return order.indexOf(order.includes(type) ? type : 'refused')
 }
 
-function tellBallot(episodes: Episodes, fact: Vote, news: Answer): Episodes {
+function tellBallot(before: Episodes, fact: Vote, news: Answer): Episodes {
   const { isPreVote, voter, ballot } = news
+  const own = candidacyOf(before, news)
+  const known = own?.ballots[voter]
+  if (own === undefined || known === undefined) return before
+  const isKnownDown = known.type === 'down' && ballot.type === 'requestLost'
+  if (isKnownDown || rankOf(ballot) <= rankOf(known)) return before
+  const episodes = amendCandidacy(before, own, { ballots: { ...own.ballots, [voter]: ballot } })
   const election = electionOf(episodes, news)
-  const own = election?.candidacies.find((each) => isSameCampaign(each, news))
-  const before = own?.ballots[voter]
-  if (election === undefined || own === undefined || before === undefined) return episodes
-  const isKnownDown = before.type === 'down' && ballot.type === 'requestLost'
-  if (isKnownDown || rankOf(ballot) <= rankOf(before)) return episodes
-  const changed = { ...own, ballots: { ...own.ballots, [voter]: ballot } }
-  const candidacies = election.candidacies.map((each) => (each === own ? changed : each))
+  if (election?.end !== null) return episodes
   // The moment of a failed vote is that of its last answer, so that the picture shows the tallies.
-  if (election.end === null && failedVoteOf({ ...election, candidacies }).includes(changed))
-    return foldRepeatedLoss(moveOn(episodes, fact, election, { candidacies }), fact)
+  if (failedVoteOf(election).some((each) => isSameCampaign(each, news)))
+    return foldRepeatedLoss(moveOn(episodes, fact, election, {}), fact)
   // A pre-vote has no end of its own, so its moment is that of its latest refusal.
   const isRefusal = isPreVote && (ballot.type === 'leaderHeard' || ballot.type === 'logBehind')
-  return isRefusal && election.end === null && election === lastTold(episodes)
-    ? moveOn(episodes, fact, election, { candidacies })
-    : amend(episodes, election, { candidacies })
+  return isRefusal && election === lastTold(episodes)
+    ? moveOn(episodes, fact, election, {})
+    : episodes
+}
+
+/** Adds to a candidacy in all steps of its election, so that their tables of votes agree. */
+function amendCandidacy(
+  episodes: Episodes,
+  own: Candidacy | undefined,
+  change: Partial<Candidacy>,
+): Episodes {
+  if (own === undefined) return episodes
+  const changed = { ...own, ...change }
+  return episodes.map((each) =>
+    each.type === 'election' && each.candidacies.includes(own)
+      ? { ...each, candidacies: each.candidacies.with(each.candidacies.indexOf(own), changed) }
+      : each,
+  )
 }
 
 /** Makes one episode of the last two if a sole candidate has lost both with the same answers. */
@@ -219,6 +239,10 @@ function electionOf(episodes: Episodes, campaign: Campaign): Election | undefine
   return episodes
     .filter((each) => each.type === 'election')
     .findLast(({ candidacies }) => candidacies.some((each) => isSameCampaign(each, campaign)))
+}
+
+function candidacyOf(episodes: Episodes, campaign: Campaign): Candidacy | undefined {
+  return electionOf(episodes, campaign)?.candidacies.find((each) => isSameCampaign(each, campaign))
 }
 
 function isSameCampaign(one: Campaign, other: Campaign): boolean {

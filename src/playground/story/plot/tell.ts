@@ -112,7 +112,7 @@ function together(last: Episode, fact: Incident): Incident | null {
     const [a, b] = [last, fact].map(({ isPreVote, isOutdated, reach }) =>
       digest([isPreVote, isOutdated, reach.configuration, reach.contact, reach.voters.length]),
     )
-    const isAlike = a === b && !isJoint(fact.reach.configuration)
+    const isAlike = a === b && isOther(last, fact) && !isJoint(fact.reach.configuration)
     return isAlike ? { ...last, servers: serversOf(last, fact) } : null
   }
   if (last.type === 'catchUp' && fact.type === 'catchUp') {
