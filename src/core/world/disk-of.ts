@@ -1,5 +1,5 @@
 import type { Disk } from '../server/disk'
-import { applyDiskFault } from '../server/disk-fault'
+import { applyDiskFault, isLeftToRecovery } from '../server/disk-fault'
 import type { ServerSlot } from './world'
 
 const suffered = new WeakMap<ServerSlot, Disk>()
@@ -14,4 +14,9 @@ export function diskOf(slot: ServerSlot): Disk {
   const known = suffered.get(slot) ?? applyDiskFault(disk, fault) ?? disk
   suffered.set(slot, known)
   return known
+}
+
+/** Only the next start finds out what is left on a disk with damaged bytes. */
+export function isDiskDamaged({ server, fault }: ServerSlot): boolean {
+  return server === null && isLeftToRecovery(fault)
 }

@@ -11,13 +11,14 @@ import {
 import type { TraceRun, TraceStep } from '../../judge/trace-run/trace-run'
 import { reasonOf } from '../../core/lib/reason-of'
 import { formatRoute, type TracePage } from '../../route'
+import { PresentButton } from '../controls/header/Header'
 import { PageBar } from '../controls/header/PageBar'
+import { FilePicker } from '../parts/files/FilePicker'
 import { useStores, type Stores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
 import { CheckStart } from './CheckStart'
 import { HistoryScreen } from './HistoryScreen'
 import styles from './Trace.module.css'
-import { PresentButton } from './Presentation'
 import { TraceScreen } from './TraceScreen'
 import {
   isHistory,
@@ -52,17 +53,7 @@ export function CheckPage({ route, openElsewhere }: CheckPageProps) {
         onOpen={onOpen}
         onPick={() => picker.current?.click()}
       />
-      <input
-        ref={picker}
-        type="file"
-        hidden
-        aria-label="File to check"
-        onChange={({ target }) => {
-          const file = target.files?.[0]
-          if (file !== undefined) onOpen(file)
-          target.value = ''
-        }}
-      />
+      <FilePicker ref={picker} aria-label="File to check" onPick={onOpen} />
     </>
   )
 }

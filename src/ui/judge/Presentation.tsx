@@ -30,15 +30,6 @@ export function Presentation({ children }: { readonly children: ReactNode }) {
   )
 }
 
-export function PresentButton() {
-  const { viewStore } = useStores()
-  return (
-    <button type="button" title="Present (P)" onClick={() => setPresenting(viewStore, true)}>
-      Present
-    </button>
-  )
-}
-
 /** The keys of Check and the workshop: those for Present and the help, and any that move through a trace. */
 export function usePageKeys(
   move: ((to: Move) => void) | null = null,

@@ -3,6 +3,7 @@ import { useStore } from 'zustand'
 
 import { navigate } from '../../playground/store/navigate'
 import { formatRoute, workshopPage } from '../../route'
+import { FilePicker } from '../parts/files/FilePicker'
 import menuStyles from '../parts/menu/Menu.module.css'
 import { CopyLink } from '../parts/CopyLink'
 import { saveFile } from '../parts/files/save-file'
@@ -62,16 +63,10 @@ export function FileMenu({ task, id, text }: TaskCode) {
           <Item key={draft.id} label={labelOf(draft)} onChoose={() => show(draft.id)} />
         ))}
       </div>
-      <input
+      <FilePicker
         ref={picker}
-        type="file"
-        hidden
         aria-label="Code to open"
-        onChange={({ target }) => {
-          const file = target.files?.[0]
-          if (file !== undefined) attempt(() => openCodeFile(file, viewStore))
-          target.value = ''
-        }}
+        onPick={(file) => attempt(() => openCodeFile(file, viewStore))}
       />
     </>
   )

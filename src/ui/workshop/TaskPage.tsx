@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 
 import { PageBar } from '../controls/header/PageBar'
-import { PresentButton } from '../judge/Presentation'
+import { PresentButton } from '../controls/header/Header'
 import { goToPlace } from '../parts/editor/text-editor'
 import paneStyles from '../parts/Panes.module.css'
 import { Icon } from '../parts/Icon'

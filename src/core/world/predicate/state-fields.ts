@@ -15,11 +15,10 @@ import {
   type ServerId,
 } from '../../raft/index'
 import type { Disk } from '../../server/disk'
-import { isLeftToRecovery } from '../../server/disk-fault'
 import type { Message } from '../../server/messages'
 import { ownTime } from '../../server/own-clock'
 import type { Server } from '../../server/server'
-import { diskOf } from '../disk-of'
+import { diskOf, isDiskDamaged } from '../disk-of'
 import { currentTermOf, logOf } from '../queries'
 import type { ServerSlot, World } from '../world'
 
@@ -342,10 +341,6 @@ function messagesOnLink({ inFlight }: World, sender: ServerId, receiver: string)
 function indexReached(message: Message): number {
   if (message.type === 'AppendEntries') return message.prevLogIndex + message.entries.length
   return message.type === 'AppendEntriesResponse' && message.success ? message.matchIndex : 0
-}
-
-function isDiskDamaged({ server, fault }: ServerSlot): boolean {
-  return server === null && isLeftToRecovery(fault)
 }
 
 /** A crashed server has what its disk holds after the faults. */

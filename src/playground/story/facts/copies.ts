@@ -11,8 +11,7 @@ import {
   type RaftNode,
   type ServerId,
 } from '../../../core/raft/index'
-import { isLeftToRecovery } from '../../../core/server/disk-fault'
-import { diskOf } from '../../../core/world/disk-of'
+import { diskOf, isDiskDamaged } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { Command, Copies, Reach } from './fact'
@@ -38,7 +37,9 @@ export function copiesAmong(
   const known = votersWhere(world, configuration, (id) => isInLog(world, id, entry) && isSame(id))
   const inDoubt = votersOf(configuration).filter((id) => {
     const slot = world.servers[id]
-    return slot !== undefined && isDamaged(slot) && holds((slot.writing ?? slot.disk).log, entry)
+    return (
+      slot !== undefined && isDiskDamaged(slot) && holds((slot.writing ?? slot.disk).log, entry)
+    )
   })
   return { ...known, inDoubt, isWritten: known.voters.every((id) => isOnDisk(world, id, entry)) }
 }
@@ -87,17 +88,12 @@ export function isCommitWeak({ rules }: RaftNode, configuration: Configuration):
 
 function isInLog({ servers }: World, id: ServerId, entry: Position): boolean {
   const slot = servers[id]
-  return slot !== undefined && !isDamaged(slot) && holds(logOf(slot), entry)
+  return slot !== undefined && !isDiskDamaged(slot) && holds(logOf(slot), entry)
 }
 
 function isOnDisk({ servers }: World, id: ServerId, entry: Position): boolean {
   const slot = servers[id]
-  return slot !== undefined && !isDamaged(slot) && holds(diskOf(slot).log, entry)
-}
-
-/** Only the next start finds out what is left on a disk with damaged bytes. */
-function isDamaged({ server, fault }: ServerSlot): boolean {
-  return server === null && isLeftToRecovery(fault)
+  return slot !== undefined && !isDiskDamaged(slot) && holds(diskOf(slot).log, entry)
 }
 
 /** A server's entry at an index. A snapshot may have dropped it in this step, but the disk still has it. */

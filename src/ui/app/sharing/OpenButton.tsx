@@ -1,5 +1,6 @@
 import { useRef } from 'react'
 
+import { FilePicker } from '../../parts/files/FilePicker'
 import { Section } from '../../parts/Section'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './ShareDialog.module.css'
@@ -11,10 +12,8 @@ export function OpenButton({ onOpened }: { readonly onOpened: () => void }) {
   const picker = useRef<HTMLInputElement>(null)
   const { opening, open } = useOpenRun(openAnyFile)
   useSpoken(opening === null ? '' : `Opening ${opening.name}`)
-  const onPick = async (picked: FileList | null) => {
-    const file = picked?.[0]
-    if (file !== undefined && (await open(file))) onOpened()
-    if (picker.current !== null) picker.current.value = ''
+  const onPick = async (file: File) => {
+    if (await open(file)) onOpened()
   }
   return (
     <Section title="Open">
@@ -28,13 +27,11 @@ export function OpenButton({ onOpened }: { readonly onOpened: () => void }) {
             : `Opening ${opening.name}`}
           {opening !== null && <span aria-hidden="true">: {Math.round(opening.done * 100)} %</span>}
         </p>
-        <input
+        <FilePicker
           ref={picker}
-          type="file"
-          hidden
           aria-label="Run or scenario to open"
           accept=".json,.raftrun.json,.svg,.raft,.edn,.txt,.log,.jsonl,.gz"
-          onChange={(event) => void onPick(event.target.files)}
+          onPick={(file) => void onPick(file)}
         />
       </div>
     </Section>

@@ -39,11 +39,7 @@ export function Header({ hasCluster, canPresent }: HeaderProps) {
           <Verdicts />
         </Region>
       )}
-      {showsPresent && (
-        <button type="button" title="Present (P)" onClick={() => setPresenting(viewStore, true)}>
-          Present
-        </button>
-      )}
+      {showsPresent && <PresentButton />}
       {showsShare && (
         <button type="button" onClick={() => viewStore.setState({ dialog: 'share' })}>
           Share
@@ -87,5 +83,14 @@ function Sections() {
         </a>
       ))}
     </nav>
+  )
+}
+
+export function PresentButton() {
+  const { viewStore } = useStores()
+  return (
+    <button type="button" title="Present (P)" onClick={() => setPresenting(viewStore, true)}>
+      Present
+    </button>
   )
 }

@@ -12,6 +12,7 @@ import {
   scenarioStore,
   type Draft,
 } from '../../../playground/store/scenario-store'
+import { FilePicker } from '../../parts/files/FilePicker'
 import controls from '../../parts/Controls.module.css'
 import { CopyLink } from '../../parts/CopyLink'
 import { Problem } from '../../parts/Section'
@@ -114,17 +115,11 @@ function OpenFile({ attempt }: Attempting) {
       <button type="button" className={controls.small} onClick={() => picker.current?.click()}>
         Open…
       </button>
-      <input
+      <FilePicker
         ref={picker}
-        type="file"
         accept=".raft,text/plain"
         aria-label="Open a scenario file"
-        hidden
-        onChange={({ currentTarget }) => {
-          const file = currentTarget.files?.[0]
-          if (file !== undefined) attempt(() => openScenarioFile(file))
-          currentTarget.value = ''
-        }}
+        onPick={(file) => attempt(() => openScenarioFile(file))}
       />
     </>
   )

@@ -3,6 +3,7 @@ import { canSend } from '../../../../core/explain/contact'
 import { entries } from '../../../../core/lib/persistent-map'
 import { diskOf } from '../../../../core/world/disk-of'
 import type { World } from '../../../../core/world/world'
+import { carries } from '../../layout/detail'
 import type { Aside } from '../logs-model'
 import type { Row } from './log-rows'
 
@@ -37,9 +38,7 @@ export function fateOf(followed: FollowedEntry, row: Row, world: World): Aside |
 
 function isOnItsWay({ leader, index }: FollowedEntry, to: ServerId, world: World): boolean {
   if (!canSend(world, leader, to)) return false
-  return [...entries(world.inFlight)].some(([, { message }]) => {
-    if (message.type !== 'AppendEntries' || message.from !== leader || message.to !== to)
-      return false
-    return message.prevLogIndex < index && index <= message.prevLogIndex + message.entries.length
-  })
+  return [...entries(world.inFlight)].some(
+    ([, { message }]) => message.to === to && carries(message, leader, index),
+  )
 }
