@@ -1,7 +1,7 @@
 import { capital, listed } from '../../core/explain/words'
 import { votersOf } from '../../core/raft/index'
 import type { Ballot, Candidacy, Resignation, Win } from './facts/fact'
-import type { EpisodeOf, HandOver } from './plot/episodes'
+import type { EpisodeOf } from './plot/episodes'
 import { failedVoteOf } from './plot/tell-elections'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords, TermVotes, VoteAnswer, Words } from './story-step'
@@ -44,7 +44,7 @@ function momentWords(election: Election): Words {
   if (end?.type === 'won') {
     const won = `${end.server} wins term ${end.term} with ${votesText(end)}`
     const handOver = handOverTo(election, [end.server])
-    return { title: withHandOver(won, handOver), sentence: winSentence(election, end) }
+    return { title: `${handOver?.label ?? ''}${won}`, sentence: winSentence(election, end) }
   }
   if (end?.type === 'needless') {
     const refusal = refusalOf(askers)
@@ -58,7 +58,7 @@ function momentWords(election: Election): Words {
     return withStepDown(words, deposed)
   }
   const handOver = handOverTo(election, servers)
-  const cause = handOver === undefined ? failedTermsText(election) : `${handOverText(handOver)}.`
+  const cause = handOver === undefined ? failedTermsText(election) : `${handOver.text}.`
   const asking =
     cause === null
       ? `${doing(servers, 'times out and asks', 'time out and ask')} ${wanted}.`
@@ -66,7 +66,7 @@ function momentWords(election: Election): Words {
   const refusal = isPreVote ? refusalOf(askers) : null
   const effect = deposed === null ? '' : ` ${deposed} steps down.`
   const sentence = `${asking}${behindText(election)}${refusal === null ? '' : ` ${refusal.text}.`}${effect}`
-  return { title: withHandOver(title, handOver), sentence }
+  return { title: `${handOver?.label ?? ''}${title}`, sentence }
 }
 
 /** Says that an election's term is out of date, as a sentence after a space. */
@@ -219,20 +219,19 @@ function votesText({ votes, voters }: Win): string {
   return voters === 1 && votes === 1 ? 'the only vote' : `${votes} of ${voters} votes`
 }
 
-/** The handover that asked one of these servers to campaign for the election's term. A later try follows from a timeout. */
-function handOverTo({ handOvers, term }: Election, servers: readonly string[]) {
-  return handOvers.findLast((each) => each.term === term && servers.includes(each.to))
-}
-
-function handOverText({ from, to, isLate }: HandOver): string {
-  return isLate
-    ? `${from}’s earlier request to take over still counts for ${to}`
-    : `${from} hands over its leadership`
-}
-
-function withHandOver(title: string, handOver: HandOver | undefined): string {
-  if (handOver === undefined) return title
-  return `${handOver.isLate ? 'Late handover' : 'Handover'}: ${title}`
+/**
+ * The handover that asked one of these servers to campaign for the election's term. It `isLate` if the leader has given
+ * up, or has chosen another successor, by the election's moment.
+ */
+function handOverTo({ shown, term, successors }: Election, servers: readonly string[]) {
+  const asked = shown.filter((each) => each.term === term && each.askedBy !== null)
+  const { server, askedBy } = asked.findLast((each) => servers.includes(each.server)) ?? {}
+  if (askedBy == null) return undefined
+  const isLate = successors[askedBy] !== undefined && successors[askedBy] !== server
+  const text = isLate
+    ? `${askedBy}’s earlier request to take over still counts for ${server}`
+    : `${askedBy} hands over its leadership`
+  return { text, isLate, label: isLate ? 'Late handover: ' : 'Handover: ' }
 }
 
 function winSentence(election: Election, won: Win): string {
@@ -244,7 +243,7 @@ function winSentence(election: Election, won: Win): string {
   const rivals = candidacies.filter((each) => each.term === term && each.server !== server)
   const effect = oldLeaderText(election, won) || rivalsText(rivals)
   if (handOver !== undefined)
-    return `${handOverText(handOver)}${handOver.isLate ? '.' : ', and'} ${server} ${wins}.`
+    return `${handOver.text}${handOver.isLate ? '.' : ', and'} ${server} ${wins}.`
   const failed = failedTermsText(election)
   if (failed !== null) return `${failed} ${server} ${wins}.${effect}`
   return !candidacies.some((each) => each.server === server && each.term === term)

@@ -25,7 +25,7 @@ function serversOf(facts: readonly { readonly server: string }[]): readonly stri
 
 /** The last term of an election: who times out, asks, answers and wins. */
 export function addElection(election: EpisodeOf<'election'>, add: Add): void {
-  const { term, trail, handOvers, deposed } = election
+  const { term, trail, deposed } = election
   const news = trail.flatMap((fact) =>
     fact.type === 'vote' ? { ...fact.news, event: fact.event, openTerms: fact.openTerms } : [],
   )
@@ -50,7 +50,7 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const too = preVote && !ids.includes(preVote.server) ? ' asked too, and got' : ''
   if (!candidates.some(({ isTimeout }) => isTimeout))
     cause = `${doing(ids, 'has', 'have')}${too} enough pre-votes.`
-  if (handOvers.some((each) => each.term === term && ids.join() === each.to))
+  if (candidates.length === 1 && candidates[0]?.askedBy !== null)
     cause = `${ids[0]} is asked to take over.`
   const begins = `${ids.length > 1 ? 'Each' : 'It'} begins term ${term}, and votes for itself.`
   const candidate = candidates.at(-1)

@@ -78,8 +78,6 @@ function topicsOfVote(news: ElectionNews): readonly string[] {
   switch (news.type) {
     case 'candidacy':
       return [candidacyTopic(news), ...(news.isPreVote ? [] : [`${news.term} begun`])]
-    case 'timeoutNow':
-      return [`${news.term} takeover by ${news.to}`]
     case 'won':
       return [`win ${news.server}`]
     case 'ballot':
@@ -134,9 +132,9 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
 function causesOfVote(news: ElectionNews, world: World): readonly Cause[] {
   switch (news.type) {
     case 'candidacy': {
-      const { server, term, isTimeout, lastLeader } = news
-      if (!isTimeout)
-        return [candidacyTopic({ server, term, isPreVote: true }), `${term} takeover by ${server}`]
+      const { server, term, isTimeout, askedBy, lastLeader } = news
+      if (askedBy !== null) return [`handover ${askedBy}`]
+      if (!isTimeout) return [candidacyTopic({ server, term, isPreVote: true })]
       if (lastLeader === null) return []
       const stillLeads = world.servers[lastLeader]?.server?.raft.role.type === 'leader'
       return stillLeads ? faultsOn(world, lastLeader, server) : [`deposed ${lastLeader}`]
@@ -145,8 +143,6 @@ function causesOfVote(news: ElectionNews, world: World): readonly Cause[] {
       const isAnswered = news.ballot.type === 'counted' || news.ballot.type === 'voteLost'
       return [isAnswered ? answerTopic(news, news.voter) : candidacyTopic(news)]
     }
-    case 'timeoutNow':
-      return [`handover ${news.from}`]
     case 'won': {
       const campaign = { server: news.server, term: news.term, isPreVote: false }
       const voters = news.electors.filter((id) => id !== news.server)

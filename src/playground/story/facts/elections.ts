@@ -29,12 +29,6 @@ export function followElections(observer: StepObserver, decision: ServerDecision
     case 'transferStarted':
     case 'transferGivenUp':
       return afterTransfer(observer, decision)
-    case 'timeoutNowTaken': {
-      const takeover = { from: decision.from, to: id, term: decision.term + 1 }
-      if (reachOf(observer.world, id, electionRules(raft.rules)).isQuorum)
-        noteNews(observer, { type: 'timeoutNow', ...takeover })
-      return
-    }
     case 'voteGranted': {
       const { mine, theirs, to: server } = decision
       const isLogTermLater = raft.rules.compareLastTermFirst && theirs.term > mine.term
@@ -164,9 +158,10 @@ function afterCandidacy(
     votersOf(reach.configuration).map((id) => [id, firstBallot(id)]),
   )
   const isOutside = members.isCommitted && standingOf(members.configuration, server) === 'outside'
-  const start = { isTimeout: timeout !== undefined, isOutside, lastLeader: known.lastLeader }
-  const progress = { ballots, tries: 1, hasWon: false }
-  noteNews(observer, { type: 'candidacy', server, term, isPreVote, ...start, ...progress }, isAct)
+  const askedBy = decisions.find((each) => each.type === 'timeoutNowTaken')?.from ?? null
+  const cause = { isTimeout: timeout !== undefined, askedBy, lastLeader: known.lastLeader }
+  const candidacy = { server, term, isPreVote, isOutside, ballots, tries: 1, hasWon: false }
+  noteNews(observer, { type: 'candidacy', ...candidacy, ...cause }, isAct)
 }
 
 function afterWin(

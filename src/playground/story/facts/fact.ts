@@ -391,17 +391,9 @@ export type ElectionNews =
   | ({ readonly type: 'ballot'; readonly voter: ServerId; readonly ballot: Ballot } & Campaign)
   /** An answer has reached a candidate after its term. */
   | { readonly type: 'lateAnswer'; readonly term: number }
-  | ({ readonly type: 'timeoutNow' } & Takeover)
   /** All candidates have given up, and this leader stays. */
   | { readonly type: 'needless'; readonly leader: ServerId }
   | Win
-
-/** A successor campaigns for this term because a leader has asked it to. */
-export interface Takeover {
-  readonly from: ServerId
-  readonly to: ServerId
-  readonly term: number
-}
 
 export interface Win extends Omit<DecisionOf<'becameLeader'>, 'type'> {
   readonly type: 'won'
@@ -426,6 +418,8 @@ export interface Candidacy {
   readonly isOutside: boolean
   /** Otherwise it follows from pre-votes or from a handover. */
   readonly isTimeout: boolean
+  /** The leader that has asked the server to take over, or null. */
+  readonly askedBy: ServerId | null
   readonly ballots: Readonly<Record<string, Ballot>>
   readonly hasWon: boolean
   /** In how many terms in a row, up to this one, the server got these answers. */

@@ -10,7 +10,7 @@ import type {
   ElectionNews,
   Fact,
   Incident,
-  Takeover,
+  Successors,
 } from '../facts/fact'
 
 /** The facts that make one step of the story. They describe the world at `event`. */
@@ -55,7 +55,7 @@ interface Election {
   readonly shown: readonly Candidacy[]
   /** The terms that had a candidate at the latest candidacy, unless the election is won. */
   readonly openTerms?: readonly number[]
-  readonly handOvers: readonly HandOver[]
+  readonly successors: Successors
   /** The leader that stepped down for the term. */
   readonly deposed: ServerId | null
   /** The first four answers that came after their term, at most two of each term. */
@@ -63,11 +63,6 @@ interface Election {
   /** Null while it goes on. It has `failed` if another has taken its place, and is `continued` if its term has a later step. */
   readonly end:
     Extract<ElectionNews, { type: 'won' | 'needless' }> | { type: 'failed' | 'continued' } | null
-}
-
-export interface HandOver extends Takeover {
-  /** Whether the leader has given up, or has chosen another successor, by the election's moment. */
-  readonly isLate: boolean
 }
 
 const limits = {
@@ -194,7 +189,7 @@ function shorten(episodes: Episodes): Episodes {
 /** Whether an episode follows from others, as opposed to an act of the user. */
 function isAutomatic(episode: Episode): boolean {
   if (episode.act !== null) return false
-  if (episode.type === 'election') return episode.handOvers.length === 0
+  if (episode.type === 'election') return episode.shown.every(({ askedBy }) => askedBy === null)
   const types = ['sum', 'stuck', 'stepDown', 'replacement', 'catchUp', 'commitWaits', 'snapshot']
   return types.includes(episode.type)
 }

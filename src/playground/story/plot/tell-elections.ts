@@ -1,4 +1,4 @@
-import type { Ballot, Campaign, Candidacy, Fact, FactOf, Takeover, Win } from '../facts/fact'
+import type { Ballot, Campaign, Candidacy, Fact, FactOf, Win } from '../facts/fact'
 import {
   begin,
   grow,
@@ -21,11 +21,9 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
   const open = openElection(episodes)
   switch (news.type) {
     case 'candidacy':
-      return tellCandidacy(episodes, fact, news)
+      return tellCandidacy(withoutHandOver(episodes, news), fact, news)
     case 'ballot':
       return tellBallot(episodes, fact, news)
-    case 'timeoutNow':
-      return tellHandOver(episodes, fact, news)
     case 'lateAnswer': {
       const known = open?.lateAnswers ?? []
       const isNews = known.length < 4 && known.filter(({ term }) => term === news.term).length < 2
@@ -74,15 +72,11 @@ function moveOn(
 ): Episodes {
   const term = change.term ?? own?.term ?? 0
   const first = { type: 'election', firstTerm: term, deposed: null, end: null } as const
-  const election = { ...first, candidacies: [], handOvers: [], lateAnswers: [], ...own, ...change }
-  const handOvers = election.handOvers.map((each) => {
-    const successor = fact.successors[each.from]
-    return { ...each, isLate: successor !== undefined && successor !== each.to }
-  })
+  const election = { ...first, candidacies: [], lateAnswers: [], ...own, ...change }
   const candidacies = election.candidacies.filter((each) => each.term <= term)
-  const { ledTerm } = fact
+  const { ledTerm, successors } = fact
   const terms = { term, ledTerm, stuckTerm: stuckTermBefore(episodes, term, ledTerm) }
-  const next = { ...election, ...terms, handOvers, candidacies, shown: candidacies }
+  const next = { ...election, ...terms, successors, candidacies, shown: candidacies }
   const isGrowing = own !== undefined && mayGrow(episodes, own, term, fact)
   const closed = episodes.map((each): Episode => {
     if (each.type !== 'election' || each.end !== null || (each === own && isGrowing)) return each
@@ -120,6 +114,13 @@ function amend(episodes: Episodes, election: Election, change: Partial<Election>
   return episodes.map((each) => (each === election ? { ...election, ...change } : each))
 }
 
+/** A handover and its election are one step, unless something was told between them. */
+function withoutHandOver(episodes: Episodes, { server, askedBy }: Candidacy): Episodes {
+  const last = lastTold(episodes)
+  const isOwn = last?.type === 'handOver' && last.server === askedBy && last.to === server
+  return isOwn ? without(episodes, [last]) : episodes
+}
+
 function tellCandidacy(episodes: Episodes, fact: Vote, candidacy: Candidacy): Episodes {
   const { server, term, isPreVote } = candidacy
   const isOwn = (each: Candidacy) => each.server === server && each.term === term
@@ -133,16 +134,6 @@ function tellCandidacy(episodes: Episodes, fact: Vote, candidacy: Candidacy): Ep
   const others = own?.candidacies.filter((each) => !isOwn(each)) ?? []
   const candidacies = [...others, candidacy].slice(-maxCandidacies)
   return moveOn(episodes, fact, own, { term, candidacies, openTerms: fact.openTerms, end: null })
-}
-
-/** A handover and its election are one step, unless something was told between them. */
-function tellHandOver(before: Episodes, fact: Vote, { from, to, term }: Takeover): Episodes {
-  const last = lastTold(before)
-  const isOwn = last?.type === 'handOver' && last.server === from && last.to === to
-  const episodes = isOwn ? without(before, [last]) : before
-  const own = electionToJoin(episodes, term)
-  const handOvers = [...(own?.handOvers ?? []), { from, to, term, isLate: false }]
-  return moveOn(episodes, fact, own, { term, handOvers })
 }
 
 /**
@@ -223,8 +214,8 @@ function foldRepeatedLoss(episodes: Episodes, fact: Vote): Episodes {
 
 /** The candidacy of an election that has had no other, and no effect. */
 function soleLossOf(election: Election): Candidacy | undefined {
-  const { candidacies, deposed, handOvers } = election
-  const isAlone = candidacies.length === 1 && deposed === null && handOvers.length === 0
+  const { candidacies, deposed } = election
+  const isAlone = candidacies.length === 1 && deposed === null && candidacies[0]?.askedBy === null
   return isAlone ? failedVoteOf(election)[0] : undefined
 }
 
