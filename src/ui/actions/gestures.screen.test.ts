@@ -13,6 +13,7 @@ import { openStores } from '../parts/stores'
 import { offerOf, type Offer } from './action'
 import { activeFaults } from './active-faults'
 import { clusterActions } from './cluster-actions'
+import { moveThroughRun } from './playback/use-move'
 import { shownStoryOf } from './playback/use-story'
 import { serverActions } from './server-actions'
 
@@ -141,6 +142,25 @@ describe('Split the vote', () => {
     await perform(split())
     expect(cluster.state().branches).toHaveLength(1)
     expect(shownStoryOf(cluster.state()).steps.at(-1)?.title).toMatch(/^The votes split/u)
+  })
+
+  it('ignores Next while it is under way', async () => {
+    const { cluster, clusterStore, viewStore, perform, split, leader, world } = await openClass()
+    viewStore.setState({ grain: 'substep' })
+    const presses: Promise<void>[] = []
+    const unsubscribe = clusterStore.subscribe((state) => {
+      if (state.world?.servers[leader]?.server !== null) return
+      unsubscribe()
+      presses.push(moveThroughRun(cluster, 'nextStep'), moveThroughRun(cluster, 'nextStep'))
+    })
+    await perform(split())
+    await Promise.all(presses)
+    expect(presses).toHaveLength(2)
+    const undisturbed = await openClass()
+    undisturbed.viewStore.setState({ grain: 'substep' })
+    await undisturbed.perform(undisturbed.split())
+    expect(world().count).toBe(undisturbed.world().count)
+    expect(cluster.state().moment?.event).toBe(undisturbed.cluster.state().moment?.event)
   })
 
   it('ends at the split by step', async () => {

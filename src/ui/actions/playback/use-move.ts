@@ -26,6 +26,9 @@ export function inGrain(move: Move, grain: Grain): AnyMove {
   return finerMoves[grain][move] ?? move
 }
 
+/** The clusters in which an action sends its requests one by one. A move between two of them would change its outcome. */
+export const busyClusters = new WeakSet<Debugger>()
+
 /**
  * A move as a button or a key makes it. `nextStep` plays the events that lead to the step, unless motion is reduced.
  * At the end of the run, moving on executes the next line of a running scenario.
@@ -35,6 +38,7 @@ export async function moveThroughRun(
   move: Move,
   grain: Grain = 'step',
 ): Promise<void> {
+  if (busyClusters.has(cluster)) return
   const to = inGrain(move, grain)
   const { moment, live, shown, pausedAt, work } = cluster.state()
   const isStep = to === 'nextStep' || to === 'nextSubstep'
