@@ -220,7 +220,8 @@ function readWords(command: Command, result: Done): Words {
     const truth =
       latest.value === null ? `The deletion of ${key}` : `${key}=${quoted(latest.value)}`
     const how = basis === 'local' ? ', from its own memory' : reason
-    const sentence = `${answeredBy} replies ${answer}${how}. That is stale. ${truth} was committed before the read was sent.`
+    const pending = command.isLatestPending ? ', but had no reply yet' : ''
+    const sentence = `${answeredBy} replies ${answer}${how}. That is stale. ${truth} was committed before the read was sent${pending}.`
     return { title: `${title}, which is stale`, sentence }
   }
   // Without this, the answer would look stale after the step of the write.

@@ -65,14 +65,14 @@ function momentWords(election: Election): Words {
       : `${cause} ${title}.`
   const refusal = isPreVote ? refusalOf(askers) : null
   const effect = deposed === null ? '' : ` ${deposed} steps down.`
-  const sentence = `${asking}${behindText(election)}${refusal === null ? '' : ` ${refusal.text}.`}${effect}`
+  const sentence = `${asking}${behindText(term, election.openTerms)}${refusal === null ? '' : ` ${refusal.text}.`}${effect}`
   return { title: `${handOver?.label ?? ''}${title}`, sentence }
 }
 
-/** Says that an election's term is out of date, as a sentence after a space. */
-export function behindText({ term, openTerms = [] }: Election): string {
+/** Says so if a later term has a candidate, as a sentence after a space. */
+export function behindText(term: number, openTerms: readonly number[] = []): string {
   const latest = Math.max(...openTerms)
-  return latest > term ? ` Another server has already begun term ${latest}.` : ''
+  return latest > term ? ` Term ${term} is out of date, because term ${latest} has begun.` : ''
 }
 
 /** Whether a server ran when an election's latest candidacy began. A rival that has crashed asks no more. */

@@ -255,6 +255,24 @@ it('a win names the leader that it ends, beside one that does not know', async (
   ).toMatch(/wins term 3 .* S5 has stepped down\. S1 does not know, and still acts as leader\.$/u)
 })
 
+it('a stale read says so if the write that it misses had no reply yet', async () => {
+  const cutReplies = (world: World): Request => {
+    return { type: 'cut', from: leader(world), to: clientId(Object.keys(world.clients)[0] ?? '') }
+  }
+  let server = serverId('S1')
+  const cutOffFollower = (world: World): Request => {
+    server = serverId(leader(world) === 'S5' ? 'S4' : 'S5')
+    return { type: 'partition', groups: [[server]] }
+  }
+  const readThere = (world: World) => ({ ...read(world), server, mode: 'local' }) as Request
+  const acts = [put('1'), cutOffFollower, cutReplies, put('2'), readThere]
+  expect(sentences((await runOf(acts, 1, defaultRaftOptions)).story)).toContainEqual(
+    expect.stringMatching(
+      /That is stale\. x=2 was committed before the read was sent, but had no reply yet\.$/u,
+    ),
+  )
+})
+
 describe('elections that fail', () => {
   it('say that answers come too late, and that the leader has stepped down', async () => {
     const rule = { delayMinMs: 250, delayMaxMs: 300, lossPercent: 0, duplicatePercent: 0 }
@@ -280,7 +298,7 @@ describe('elections that fail', () => {
     const story = await storyAfter(`${raised}; crash S1; timeout S5; settle; timeout S2; settle`)
     expect(story.at(-2)?.title).toBe('S5 asks for votes in term 2')
     expect(sentences(inDetail(story))).toContain(
-      'S3 and S4 vote for S5. Not every server gives its vote: S2 was in a later term.',
+      'S3 and S4 vote for S5. Not every server gives its vote: S2 was in a later term. Term 2 is out of date, because term 4 has begun.',
     )
   })
 
@@ -351,7 +369,9 @@ describe('elections that fail', () => {
       'S3 asks for votes in term 2',
     ])
     for (const steps of [story, inDetail(story)])
-      expect(sentences(steps).join(' ')).toContain('Another server has already begun term 3.')
+      expect(sentences(steps).join(' ')).toContain(
+        'Term 2 is out of date, because term 3 has begun.',
+      )
   })
 
   it('tell a later term before the win of an earlier one, which it then ends', async () => {
@@ -361,6 +381,14 @@ describe('elections that fail', () => {
       'S5 asks for votes in term 3',
       'S2 wins term 2 with 3 of 5 votes',
       'S2 steps down',
+    ])
+  })
+
+  it('say so if the voters answer for a term that is out of date', async () => {
+    const story = await storyAfter('crash S1; timeout S2; timeout S2; settle')
+    expect(sentences(inDetail(story)).filter((each) => each.includes('vote for S2'))).toEqual([
+      'S3, S4 and S5 vote for S2. Term 2 is out of date, because term 3 has begun.',
+      'S3, S4 and S5 vote for S2.',
     ])
   })
 
@@ -432,6 +460,19 @@ describe('in detail', () => {
       'A majority has x=3',
       'The followers learn of the commit',
     ])
+  })
+
+  it('a win says what becomes of a rival', async () => {
+    const story = await storyAfter('crash S1; timeout S2; timeout S3; settle')
+    expect(inDetail(story).at(-1)?.sentence).toMatch(
+      /leads term 2\. A rival gives up when it hears from S2\.$/u,
+    )
+  })
+
+  it('a read says why it is appended', async () => {
+    expect(inDetail(await storyAfter('get A x @S1 mode=log; settle'))[0]?.sentence).toMatch(
+      /^This kind of read goes through the log\. S1 appends “get x”/u,
+    )
   })
 
   it('a redirect names the leader', async () => {

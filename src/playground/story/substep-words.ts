@@ -56,9 +56,8 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const candidate = candidates.at(-1)
   // Answers in earlier terms may have come after this moment, so they are left out.
   const moment = candidate && { event: candidate.event, openTerms: candidate.openTerms }
-  const atCandidacy = { ...election, ...moment, candidacies: [] }
-  const failed = failedTermsText(atCandidacy) ?? ''
-  const start = `${failed} ${cause} ${begins}${behindText(atCandidacy)}`.trim()
+  const failed = failedTermsText({ ...election, ...moment, candidacies: [] }) ?? ''
+  const start = `${failed} ${cause} ${begins}${behindText(term, candidate?.openTerms)}`.trim()
 
   const requests = sent('requestsSent').filter(
     (each) => isEarly(each) && isUp(each.server, election),
@@ -87,19 +86,19 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   const stepDown = hasLeaderVoted
     ? ` ${deposed} steps down, because the candidate’s term is newer.`
     : ''
-  if (answers !== '') add(answer, 'The voters answer', `${answers}${stepDown}`)
+  const behind = behindText(term, ballots.at(-1)?.openTerms)
+  if (answers !== '') add(answer, 'The voters answer', `${answers}${stepDown}${behind}`)
   addWin(election, add)
 }
 
 function addWin(election: EpisodeOf<'election'>, add: Add): void {
-  const { end } = election
+  const { end, term, shown } = election
   if (end?.type !== 'won' || !end.isMajority || end.voters === 1) return
   const tally = `${end.server} has ${end.votes} of ${end.voters} votes.`
-  add(
-    election,
-    `${end.server} has a majority`,
-    `${tally} That is a majority, so it leads term ${end.term}.${oldLeaderText(election, end)}`,
-  )
+  const leads = `${tally} That is a majority, so it leads term ${term}.${oldLeaderText(election, end)}`
+  const hasRival = shown.some((each) => each.term === term && !each.isPreVote && !each.hasWon)
+  const rival = hasRival ? ` A rival gives up when it hears from ${end.server}.` : ''
+  add(election, `${end.server} has a majority`, `${leads}${rival}`)
 }
 
 /** What the voters of a term have decided. Rivals refuse each other, which is no news. */
@@ -179,7 +178,8 @@ export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
     ? 'The client has sent the same command again. '
     : `The client’s latest try reaches ${appended?.command.server}. `
   const cause = appended?.command.isResent ? again : overtakingText(command)
-  add(appended, appends, `${cause}${appends} to its own log${copy}.${loss}`)
+  const why = operation.type === 'get' ? 'This kind of read goes through the log. ' : ''
+  add(appended, appends, `${cause || why}${appends} to its own log${copy}.${loss}`)
   if (isRetry && repeat === 'only') {
     const knows = `${server} knows ${name} from the client’s session`
     add(episode, `${server} knows the command`, `${knows}, and does not execute it again.`)

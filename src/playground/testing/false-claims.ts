@@ -59,7 +59,7 @@ const claims: readonly Claim[] = [
       ),
   ],
   [
-    /term (\d+)[^.]*\. Another server has already begun term (\d+)/u,
+    /Term (\d+) is out of date, because term (\d+) has begun/u,
     (facts, own, later) =>
       Number(own) < Number(later) &&
       decisionsOf(facts, 'becameCandidate').some(({ term }) => term === Number(later)),

@@ -125,6 +125,14 @@ function send(observer: Observer, sent: Sent): void {
   if (first?.result === null && first.isResent && first.asked === sent.asked) return
   if (first === undefined && joinsLoad(observer, sent)) return
   const { world, known } = observer
+  const latest = sent.mode === null ? null : latestValue(world, sent.operation.key)
+  const write = known.commands.findLast(
+    ({ operation, committedAt }) =>
+      committedAt !== null &&
+      operation.type === 'put' &&
+      operation.key === sent.operation.key &&
+      operation.value === latest?.value,
+  )
   const command: Command = {
     ...unsent,
     ...sent,
@@ -132,7 +140,8 @@ function send(observer: Observer, sent: Sent): void {
     obstacle: obstacleFor(world, sent),
     entry: first?.committedAt === null ? first.entry : null,
     isResent: first !== undefined && (sent.mode === null || first.result === null),
-    latest: sent.mode === null ? null : latestValue(world, sent.operation.key),
+    latest,
+    isLatestPending: write?.result === null,
   }
   const others = known.commands.filter((each) => each !== first)
   const open = others.filter((each) => !isOver(each))

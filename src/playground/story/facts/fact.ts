@@ -356,6 +356,8 @@ export interface Command {
   readonly waiting: Operation | null
   /** For a read: the committed value of its key when it was sent, and the last entry that had been applied. */
   readonly latest: { readonly index: number; readonly value: string | null } | null
+  /** For a read: whether the write of that value still waited for its reply. */
+  readonly isLatestPending: boolean
   /** The leader that a follower has asked to confirm the read. */
   readonly forwardedTo: ServerId | null
   /** The leader's latest round of messages that a majority has confirmed while the read waited. */
