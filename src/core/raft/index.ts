@@ -43,7 +43,7 @@ export {
   raftOptions,
 } from './options'
 export type { QuorumRules } from './quorum'
-export { commitRules, countVotes, electionRules, hasQuorum, readRules } from './quorum'
+export { commitRules, countVotes, electionRules, hasQuorum, majority, readRules } from './quorum'
 export { leaseEnd } from './reads'
 export type * from './rules'
 export { allRules, obeysAll } from './rules'

@@ -4,7 +4,7 @@ import type { Votes } from './node'
 import type { Rules } from './rules'
 
 /** The size of a majority. Any two majorities have a server in common (§5.2). */
-export function majority(voters: readonly ServerId[]): number {
+export function majority(voters: readonly string[]): number {
   return Math.floor(voters.length / 2) + 1
 }
 

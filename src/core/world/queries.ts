@@ -7,6 +7,7 @@ import {
   isVoter,
   lastIndex,
   lastPosition,
+  majority,
   logIndex,
   type Configuration,
   type Log,
@@ -79,16 +80,12 @@ export function halvesOf(configuration: Configuration): readonly Half[] {
   const half = (name: Half['name'], voters: readonly ServerId[]): Half => ({
     name,
     voters,
-    needed: majorityOf(voters.length),
+    needed: majority(voters),
   })
   const { voters, outgoing } = configuration
   return isJoint(configuration)
     ? [half('old', outgoing), half('new', voters)]
     : [half('voters', voters)]
-}
-
-export function majorityOf(voters: number): number {
-  return Math.floor(voters / 2) + 1
 }
 
 /** The leader with the highest term. An older leader may not know yet that it was replaced. */

@@ -1,6 +1,5 @@
 import { listed } from '../../core/explain/words'
-import type { AppendEntries } from '../../core/raft/index'
-import { majorityOf } from '../../core/world/queries'
+import { majority, type AppendEntries } from '../../core/raft/index'
 import { askLines, pickLines, type Exercise, type Random } from './exercise'
 import {
   declareCluster,
@@ -49,7 +48,7 @@ export function majorityExercise(random: Random, variant: number): Exercise | nu
       'How many servers must come back, at least, before the write is committed?',
       {
         text: String(needed),
-        why: `A majority of ${ids.length} servers is ${majorityOf(ids.length)}. Now ${running === 1 ? 'only the leader runs' : `${running} servers run, including the leader`}.`,
+        why: `A majority of ${ids.length} servers is ${majority(ids)}. Now ${running === 1 ? 'only the leader runs' : `${running} servers run, including the leader`}.`,
       },
       [0, 1, 2, 3]
         .filter((count) => count !== needed)

@@ -1,8 +1,7 @@
 import { listed } from '../../core/explain/words'
 import { applyCommand, emptyStore, withSessions } from '../../core/kv/store'
 import { get } from '../../core/lib/persistent-map'
-import type { ServerId } from '../../core/raft/index'
-import { majorityOf } from '../../core/world/queries'
+import { majority, type ServerId } from '../../core/raft/index'
 import { askLines, pickLines, type Exercise, type Random } from './exercise'
 import {
   changeVoters,
@@ -198,7 +197,7 @@ export function membersExercise(random: Random): Exercise | null {
     return { answer: `"${group.join('+')}"`, isRight, why, group, run }
   })
   const isTelling = groups.some(
-    ({ group, isRight }) => isRight !== countIn(old, group) >= majorityOf(old.length),
+    ({ group, isRight }) => isRight !== countIn(old, group) >= majority(old),
   )
   const pick = pickLines('Which groups commit entry 2, if only they store it?', groups)
   if (pick === undefined || !isTelling || new Set(groups.map(({ answer }) => answer)).size < 4)

@@ -1,7 +1,7 @@
 import { RequestError } from '../../core/lib/request-error'
-import { isJoint, isVoter, type ServerId } from '../../core/raft/index'
+import { isJoint, isVoter, majority, type ServerId } from '../../core/raft/index'
 import { defaultLinkRule } from '../../core/server/links'
-import { byNewestLog, configurationIn, currentTermOf, majorityOf } from '../../core/world/queries'
+import { byNewestLog, configurationIn, currentTermOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
 import { isInPast } from '../../playground/debug/debugger'
 import { followNewBranch } from '../../playground/store/new-branch'
@@ -81,10 +81,10 @@ function planSplit(world: World): Split | string {
   const running = Object.values(world.servers).filter(
     ({ id, status }) => status === 'up' && isVoter(configuration, id),
   )
-  const majority = majorityOf(configuration.voters.length)
-  if (running.length < majority) return 'A majority of the voters must run.'
+  const needed = majority(configuration.voters)
+  if (running.length < needed) return 'A majority of the voters must run.'
   // One of two candidates would win, so it takes a crash or a third candidate.
-  const isOdd = Math.ceil(running.length / 2) >= majority
+  const isOdd = Math.ceil(running.length / 2) >= needed
   const crashed = isOdd ? (running.find(isLeader)?.id ?? null) : null
   const left = running.filter(({ id }) => id !== crashed).toSorted(byNewestLog)
   const term = Math.max(...running.map(currentTermOf))

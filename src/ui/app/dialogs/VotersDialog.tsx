@@ -1,14 +1,8 @@
 import { useState, type SubmitEvent } from 'react'
 
 import { count } from '../../../core/explain/words'
-import { isJoint, type Configuration, type ServerId } from '../../../core/raft/index'
-import {
-  configurationIn,
-  serversOf,
-  standingOf,
-  majorityOf,
-  type Standing,
-} from '../../../core/world/queries'
+import { isJoint, majority, type Configuration, type ServerId } from '../../../core/raft/index'
+import { configurationIn, serversOf, standingOf, type Standing } from '../../../core/world/queries'
 import { Choices } from '../../parts/Choices'
 import { dialogOf, type FormProps } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
@@ -131,8 +125,8 @@ export function changeOf(before: readonly string[], after: readonly string[]): V
     ...(coming.length > 0 ? [`adds ${coming.join(' ')}`] : []),
     ...(going.length > 0 ? [`removes ${going.join(' ')}`] : []),
   ]
-  const now = `${majorityOf(before.length)} of ${before.length}`
-  const then = `${majorityOf(after.length)} of ${count(after.length, 'voter')}`
+  const now = `${majority(before)} of ${before.length}`
+  const then = `${majority(after)} of ${count(after.length, 'voter')}`
   return {
     moves,
     how,
