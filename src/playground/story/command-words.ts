@@ -220,7 +220,7 @@ function readWords(command: Command, result: Done): Words {
     const truth =
       latest.value === null ? `The deletion of ${key}` : `${key}=${quoted(latest.value)}`
     const how = basis === 'local' ? ', from its own memory' : reason
-    const pending = command.isLatestPending ? ', but had no reply yet' : ''
+    const pending = latest.isPending ? ', but had no reply yet' : ''
     const sentence = `${answeredBy} replies ${answer}${how}. That is stale. ${truth} was committed before the read was sent${pending}.`
     return { title: `${title}, which is stale`, sentence }
   }

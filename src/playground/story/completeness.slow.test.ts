@@ -25,11 +25,17 @@ const runs = Object.entries(kinds).flatMap(([name, actsOf]) =>
   Array.from({ length: 4 * rounds }, (_, i) => ({ name, actsOf, seed: i + 1 })),
 )
 
-it.each(runs)('the story of $name $seed is complete and in order', async ({ actsOf, seed }) => {
-  const options = seed % 2 === 0 ? defaultRaftOptions : paperOptions
-  const { first, steps } = await playActs(actsOf(seed), seed, options)
-  expect(gapsOfStory(first, steps)).toEqual([])
-})
+/** A pre-vote by hand, after which timers begin further terms. */
+const laterTerms = { name: 'timeoutActs', actsOf: timeoutActs, seed: 18 }
+
+it.each([...runs, laterTerms])(
+  'the story of $name $seed is complete and in order',
+  async ({ actsOf, seed }) => {
+    const options = seed % 2 === 0 ? defaultRaftOptions : paperOptions
+    const { first, steps } = await playActs(actsOf(seed), seed, options)
+    expect(gapsOfStory(first, steps)).toEqual([])
+  },
+)
 
 it.each(lessons)('the story of each branch of $name is complete and true', async ({ text }) => {
   const parsed = parseScenario(text)

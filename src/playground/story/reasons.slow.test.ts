@@ -273,6 +273,14 @@ it('a stale read says so if the write that it misses had no reply yet', async ()
   )
 })
 
+it('a stale read does not take an earlier write of its value for the one that it misses', async () => {
+  const lost = 'part S1,S2,S3,S4|S5; put A x=2 @S1; deliver AE; crash S1; timeout S2; settle'
+  const later = 'put B x=3 @S2; settle; put C x=2 @S2; settle; put D y=1 @S2; settle'
+  expect((await told(`${lost}; ${later}; get E x @S5 mode=local`)).at(-1)).toMatch(
+    /x=2 was committed before the read was sent\.$/u,
+  )
+})
+
 describe('elections that fail', () => {
   it('say that answers come too late, and that the leader has stepped down', async () => {
     const rule = { delayMinMs: 250, delayMaxMs: 300, lossPercent: 0, duplicatePercent: 0 }
@@ -283,7 +291,7 @@ describe('elections that fail', () => {
   })
 
   it('stay before the step-down that their late request causes', async () => {
-    const late = 'timeout S2; wait 400; timeout S2; deliver RV S2>S1 nth=1'
+    const late = 'wait 400; timeout S2; wait 400; timeout S2; deliver RV S2>S1 nth=1'
     const story = await storyAfter(`${late}; settle`)
     expect(story.map(({ title }) => title)).toEqual([
       'S2 asks for votes in term 3',
@@ -392,6 +400,18 @@ describe('elections that fail', () => {
     ])
   })
 
+  it('are not out of date because of a candidate that is cut off', async () => {
+    const alone = 'part S5|S1,S2,S3,S4; timeout S5; wait 400; timeout S5'
+    const story = await storyAfter(`${alone}; crash S1; timeout S2; settle`)
+    expect(story.at(-1)?.title).toBe('S2 wins term 2 with 3 of 5 votes')
+    expect(sentences(inDetail(story)).join(' ')).not.toContain('out of date')
+  })
+
+  it('tell a rival that is timed out by hand after the first answer', async () => {
+    const story = await storyAfter('timeout S2; deliver RV S2>S1; timeout S3; settle')
+    expect(sentences(inDetail(story))).toContainEqual(expect.stringMatching(/^S3 times out/u))
+  })
+
   it('do not give up a term whose candidate may still win', async () => {
     const story = await storyAfter('crash S1; timeout S2; deliver RV; timeout S3')
     for (const steps of [story, inDetail(story)])
@@ -469,11 +489,22 @@ describe('in detail', () => {
     )
   })
 
-  it('a read says why it is appended', async () => {
-    expect(inDetail(await storyAfter('get A x @S1 mode=log; settle'))[0]?.sentence).toMatch(
-      /^This kind of read goes through the log\. S1 appends “get x”/u,
-    )
-  })
+  it.each(['crash S3; settle', 'deliver RV S2>S4,S5; timeout S3; deliver RVR'])(
+    'a win has no rival that has left the term: %s',
+    async (lines) => {
+      const story = await storyAfter(`crash S1; timeout S2; timeout S3; ${lines}`)
+      expect(inDetail(story).at(-1)?.sentence).toMatch(/so it leads term 2\.$/u)
+    },
+  )
+
+  it.each(['get A x @S1 mode=log', 'exists A x @S1'])(
+    '“%s” says why it is appended',
+    async (line) => {
+      expect(inDetail(await storyAfter(`${line}; settle`))[0]?.sentence).toMatch(
+        /^This kind of read goes through the log\. S1 appends “/u,
+      )
+    },
+  )
 
   it('a redirect names the leader', async () => {
     const { story } = await runOf([put('1'), crashLeader, put('2')])
@@ -587,7 +618,7 @@ describe('in detail', () => {
   it.each([
     ['get A x @S1 mode=readindex; settle', /replies that x is absent/u],
     ['part S1|S2,S3,S4,S5; timeout S2; settle', /leads term 2\. S1 does not know/u],
-    ['timeout S2; deliver RV S2>S1; timeout S3', /S1 steps down/u],
+    ['timeout S2; deliver RV S2>S1; wait 400; timeout S3', /S1 steps down/u],
     [
       'put A x=1 @S1; deliver AE S1>S2; drop *; crash S1; timeout S2; settle; hb S2; settle',
       /earlier term/u,
@@ -620,7 +651,10 @@ describe('in detail', () => {
       /S5 refuses.*S2 goes back.*S4 crashes/u,
     ],
     ['put A x=1 @S1; deliver AE; drop AER; hb S1; settle', /are dropped.*have x=1 on disk/u],
-    ['crash S1; timeout S2; deliver RV S2>S3; timeout S5; crash S4; settle', /S2 and S5 time out/u],
+    [
+      'crash S1; timeout S2; deliver RV S2>S3; wait 400; timeout S5; crash S4; settle',
+      /S2 and S5 time out/u,
+    ],
     [
       'crash S1; timeout S2; deliver RV S2>S3; deliver RV S2>S4; timeout S5; drop RV; timeout S5; deliver RVR; settle',
       /leads term 2.*for S5/u,

@@ -1,4 +1,5 @@
 import { capital, listed } from '../../core/explain/words'
+import { definitionOf } from '../../core/kv/operation'
 import { commandName, commandWords, fullName, overtakingText } from './command-words'
 import { behindText, failedTermsText, isUp, oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
@@ -23,8 +24,8 @@ function serversOf(facts: readonly { readonly server: string }[]): readonly stri
   return [...new Set(facts.map(({ server }) => server))]
 }
 
-/** The last term of an election: who times out, asks, answers and wins. */
-export function addElection(election: EpisodeOf<'election'>, add: Add): void {
+/** An election's term: who times out, asks, answers and wins. What happened by the event `toldUpTo` has its substeps already. */
+export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo: number): void {
   const { term, trail, deposed } = election
   const news = trail.flatMap((fact) =>
     fact.type === 'vote' ? { ...fact.news, event: fact.event, openTerms: fact.openTerms } : [],
@@ -33,7 +34,7 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
     detailsIn(trail, type).filter(
       (each) => each.detail.term === term && each.event < election.event,
     )
-  // A candidate that comes after the first answer is told by the step.
+  // A candidate that comes after the first answer is left to the step and its table of votes.
   const isEarly = ({ event }: Pick<Fact, 'event'>) =>
     event < (sent('answerSent')[0]?.event ?? Infinity)
   const tries = news
@@ -66,7 +67,7 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
   // If an act has interrupted the election, its earlier step has told the requests.
   const request = requests.findLast(({ event }) => event > (candidate?.event ?? election.from))
   // Next makes a timeout and its requests happen at once, so while they are the latest news, they are told together.
-  const isLatest = candidate && request && sent('answerSent').length === 0
+  const isLatest = (candidate?.event ?? -1) > toldUpTo && request && sent('answerSent').length === 0
   if (!isLatest) add(candidate, `${doing(ids, 'begins', 'begin')} term ${term}`, start)
   const reason = isLatest ? `${start} ` : ''
   add(request, `${asks} for votes`, `${reason}${asks} the other servers for their votes.`)
@@ -92,12 +93,13 @@ export function addElection(election: EpisodeOf<'election'>, add: Add): void {
 }
 
 function addWin(election: EpisodeOf<'election'>, add: Add): void {
-  const { end, term, shown } = election
+  const { end, term, openTerms = [] } = election
   if (end?.type !== 'won' || !end.isMajority || end.voters === 1) return
   const tally = `${end.server} has ${end.votes} of ${end.voters} votes.`
   const leads = `${tally} That is a majority, so it leads term ${term}.${oldLeaderText(election, end)}`
-  const hasRival = shown.some((each) => each.term === term && !each.isPreVote && !each.hasWon)
-  const rival = hasRival ? ` A rival gives up when it hears from ${end.server}.` : ''
+  const rival = openTerms.includes(term)
+    ? ` A rival gives up when it hears from ${end.server}.`
+    : ''
   add(election, `${end.server} has a majority`, `${leads}${rival}`)
 }
 
@@ -178,7 +180,7 @@ export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
     ? 'The client has sent the same command again. '
     : `The client’s latest try reaches ${appended?.command.server}. `
   const cause = appended?.command.isResent ? again : overtakingText(command)
-  const why = operation.type === 'get' ? 'This kind of read goes through the log. ' : ''
+  const why = definitionOf(operation).isRead ? 'This kind of read goes through the log. ' : ''
   add(appended, appends, `${cause || why}${appends} to its own log${copy}.${loss}`)
   if (isRetry && repeat === 'only') {
     const knows = `${server} knows ${name} from the client’s session`

@@ -23,7 +23,7 @@ export function substepsOf(episode: Episode, breaks: readonly number[]): readonl
       isFromFollower(fact) ? isBetween(fact) : fact.event <= end,
     )
     if (part.some(isBetween))
-      substeps.push(...collect(asUnended({ ...episode, trail: part })).filter(isBetween))
+      substeps.push(...collect(asUnended({ ...episode, trail: part }), start).filter(isBetween))
     start = end
   }
   return substeps
@@ -41,7 +41,7 @@ function asUnended(episode: Episode): Episode {
 }
 
 /** Only a substep that is added for the episode itself replaces the step's sentence. */
-function collect(episode: Episode): readonly Substep[] {
+function collect(episode: Episode, toldUpTo = -1): readonly Substep[] {
   const substeps: Substep[] = []
   const adderFor =
     (about: Pick<Substep, 'kind' | 'subject'>): words.Add =>
@@ -56,7 +56,7 @@ function collect(episode: Episode): readonly Substep[] {
   if (!isEnded) words.addAnswers(episode.trail, addToRepair)
   const add = adderFor({ subject: subjectOf(episode) })
   if (episode.type === 'election' && (isEnded || isUnderWay(episode)))
-    words.addElection(episode, add)
+    words.addElection(episode, add, toldUpTo)
   if (episode.type === 'members') words.addMembers(episode, add)
   if (episode.type === 'command') {
     words.addRequest(episode, add)

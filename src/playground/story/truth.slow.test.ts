@@ -58,6 +58,10 @@ it('a handover that was given up is late also when the successor’s term ends t
   expect(checkRun(468, undefined).falseOnes).toEqual([])
 })
 
+it('a candidate’s requests do not repeat what was true before an earlier term was won', () => {
+  expect(checkRun(99, 'oneChangeAtATime').falseOnes).toEqual([])
+})
+
 const cases = [...ruleNames, ...Array.from({ length: 15 }, () => undefined)]
 
 it.each(

@@ -65,6 +65,13 @@ const claims: readonly Claim[] = [
       decisionsOf(facts, 'becameCandidate').some(({ term }) => term === Number(later)),
   ],
   [
+    /leads term (\d+)\..* A rival gives up/u,
+    ({ world }, term) =>
+      serversOf(world)
+        .map((id) => raftOf(world, id))
+        .some((raft) => raft?.role.type === 'candidate' && raft.currentTerm === Number(term)),
+  ],
+  [
     /(S\d) hands over its leadership, and (S\d) wins term (\d+)/u,
     (facts, from, to, term) =>
       decisionsOf(facts, 'timeoutNowTaken', to).some(

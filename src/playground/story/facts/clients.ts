@@ -2,7 +2,7 @@ import type { ClientResult } from '../../../core/client/client'
 import type { ClientStepReport } from '../../../core/client/report'
 import { definitionOf, type Operation } from '../../../core/kv/operation'
 import { get } from '../../../core/lib/persistent-map'
-import { commitRules, readRules, type ServerId } from '../../../core/raft/index'
+import { commitRules, logIndex, readRules, type ServerId } from '../../../core/raft/index'
 import type {
   ClientOutcome,
   ClientRead,
@@ -11,7 +11,7 @@ import type {
   Message,
 } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
-import { commandId, operationOf } from '../../../core/server/sent-command'
+import { commandAt, commandId, operationOf } from '../../../core/server/sent-command'
 import type { Applied } from '../../../core/world/applied'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -125,14 +125,6 @@ function send(observer: Observer, sent: Sent): void {
   if (first?.result === null && first.isResent && first.asked === sent.asked) return
   if (first === undefined && joinsLoad(observer, sent)) return
   const { world, known } = observer
-  const latest = sent.mode === null ? null : latestValue(world, sent.operation.key)
-  const write = known.commands.findLast(
-    ({ operation, committedAt }) =>
-      committedAt !== null &&
-      operation.type === 'put' &&
-      operation.key === sent.operation.key &&
-      operation.value === latest?.value,
-  )
   const command: Command = {
     ...unsent,
     ...sent,
@@ -140,8 +132,7 @@ function send(observer: Observer, sent: Sent): void {
     obstacle: obstacleFor(world, sent),
     entry: first?.committedAt === null ? first.entry : null,
     isResent: first !== undefined && (sent.mode === null || first.result === null),
-    latest,
-    isLatestPending: write?.result === null,
+    latest: sent.mode === null ? null : latestValue(observer, sent.operation.key),
   }
   const others = known.commands.filter((each) => each !== first)
   const open = others.filter((each) => !isOver(each))
@@ -176,10 +167,16 @@ const unsent = {
 } as const
 
 /** The value of a key on the server that has applied the most. */
-function latestValue({ servers }: World, key: string): Command['latest'] {
-  const running = Object.values(servers).flatMap(({ server }) => server ?? [])
+function latestValue({ world, known }: Observer, key: string): Command['latest'] {
+  const running = Object.values(world.servers).flatMap(({ server }) => server ?? [])
   const [ahead] = running.toSorted((a, b) => b.lastApplied - a.lastApplied)
-  return ahead ? { index: ahead.lastApplied, value: get(ahead.store.values, key) ?? null } : null
+  if (ahead === undefined) return null
+  const value = get(ahead.store.values, key) ?? null
+  const last = commandAt(ahead.raft.log, logIndex(known.lastWrite))
+  const { operation: write, result } = known.commands.find(({ id }) => id === last?.id) ?? {}
+  const isPending =
+    result === null && write?.type === 'put' && write.key === key && write.value === value
+  return { index: ahead.lastApplied, value, isPending }
 }
 
 /** The fault that keeps a command from the server that is asked, or that server from a majority. */

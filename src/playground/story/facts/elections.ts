@@ -12,7 +12,7 @@ import {
 } from '../../../core/raft/index'
 import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
-import { leaderOf, membersOf, standingOf } from '../../../core/world/queries'
+import { currentTermOf, leaderOf, membersOf, standingOf } from '../../../core/world/queries'
 import type { ServerSlot } from '../../../core/world/world'
 import type { Ballot, Campaign, ElectionNews } from './fact'
 import { note, noteAct, remember, type Observer, type StepObserver } from './observer'
@@ -60,9 +60,9 @@ export function followElections(observer: StepObserver, decision: ServerDecision
 function noteNews(observer: Observer, news: ElectionNews, isAct = false): void {
   const { world, known } = observer
   const ledTerm = Math.max(known.ledTerm, known.unseenTerm)
-  const openTerms = Object.values(world.servers).flatMap(({ server }) =>
-    server?.raft.role.type === 'candidate' ? server.raft.currentTerm : [],
-  )
+  const openTerms = Object.values(world.servers)
+    .filter(({ id, server }) => server?.raft.role.type === 'candidate' && !known.stuck.includes(id))
+    .map(currentTermOf)
   note(observer, { type: 'vote', news, ledTerm, openTerms, successors: known.successors }, isAct)
 }
 

@@ -37,7 +37,7 @@ export type Happening =
       readonly news: ElectionNews
       /** The highest term that had a leader before, or may have had one. */
       readonly ledTerm: number
-      /** The terms that still have a candidate. */
+      /** The terms that still have a candidate, unless it reaches too few voters. */
       readonly openTerms: readonly number[]
       readonly successors: Successors
     }
@@ -354,10 +354,12 @@ export interface Command {
   readonly overtaken: Operation | null
   /** Another write that waited at the commit. */
   readonly waiting: Operation | null
-  /** For a read: the committed value of its key when it was sent, and the last entry that had been applied. */
-  readonly latest: { readonly index: number; readonly value: string | null } | null
-  /** For a read: whether the write of that value still waited for its reply. */
-  readonly isLatestPending: boolean
+  /** For a read when it was sent: the last entry applied, its key's value, and whether the put of that awaited its reply. */
+  readonly latest: {
+    readonly index: number
+    readonly value: string | null
+    readonly isPending: boolean
+  } | null
   /** The leader that a follower has asked to confirm the read. */
   readonly forwardedTo: ServerId | null
   /** The leader's latest round of messages that a majority has confirmed while the read waited. */

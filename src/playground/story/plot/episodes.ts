@@ -53,7 +53,7 @@ interface Election {
   readonly candidacies: readonly Candidacy[]
   /** The same at the episode's moment, without the answers that came later. */
   readonly shown: readonly Candidacy[]
-  /** The terms that had a candidate at the latest candidacy, unless the election is won. */
+  /** The terms that had a candidate at the latest candidacy. At a win, only the winner's term counts. */
   readonly openTerms?: readonly number[]
   readonly successors: Successors
   /** The leader that stepped down for the term. */

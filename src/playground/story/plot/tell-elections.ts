@@ -48,7 +48,8 @@ function tellWin(before: Episodes, fact: Vote, win: Win): Episodes {
   const own = electionOf(episodes, campaign) ?? openElection(episodes)
   // If events were skipped, it is not known what became of the candidates.
   const unseen = fact.ledTerm >= win.term && fact.ledTerm !== own?.ledTerm && { candidacies: [] }
-  return moveOn(episodes, fact, own, { ...unseen, term: win.term, openTerms: [], end: win })
+  const openTerms = fact.openTerms.filter((term) => term === win.term)
+  return moveOn(episodes, fact, own, { ...unseen, term: win.term, openTerms, end: win })
 }
 
 /** A leader's end belongs to the election of the term that it has heard of. Null if that is not under way. */
@@ -87,11 +88,16 @@ function moveOn(
   return isGrowing ? grow(closed, fact, own, next) : begin(closed, fact, next)
 }
 
-/** Only the latest election grows, and never back to an earlier term. Timeouts by hand are one act if they begin a term together. */
+/**
+ * Only the latest election grows, and into a later term only if it began by itself. Timeouts by hand are one act if they
+ * begin a term before any answer.
+ */
 function mayGrow(episodes: Episodes, election: Election, term: number, fact: Fact): boolean {
   if (election !== lastElection(episodes) || isFinal(episodes, election)) return false
-  if (fact.isAct) return term === election.term && isSameAct(election.from, fact.event)
-  return term >= election.term && election.end?.type !== 'won'
+  if (term !== election.term) return term > election.term && election.act === null && !fact.isAct
+  if (!fact.isAct) return election.end?.type !== 'won'
+  const isAnswered = election.trail.some((each) => each.type === 'vote' && 'ballot' in each.news)
+  return !isAnswered && isSameAct(election.from, fact.event)
 }
 
 /** An election's moment and sentence stay once the user has acted, or a leader has since stepped down for its term or a later one. */
