@@ -11,8 +11,10 @@ import {
 
 /** Elections, and the rules that prevent unnecessary ones. */
 export const electionWords = {
-  timedOut: ({ term }) =>
-    phrase(`times out: it has not heard from a leader of term ${term}`, '§5.2'),
+  timedOut: ({ term, isEarly }, { isTranscript }) => {
+    const how = isEarly && isTranscript !== true ? ' early, as if it had' : ': it has'
+    return phrase(`times out${how} not heard from a leader of term ${term}`, '§5.2')
+  },
   timersRestarted: ({ timers }) =>
     phrase(`${timersAnew(timers)} again, because time was paused`, null),
   becamePreCandidate: ({ term }) =>

@@ -152,7 +152,7 @@ function made(step: RecordedStep, lane: string, kind: string, content: unknown):
 
 /** Leaves out fields that differ only because of the time, or of the number of earlier events. */
 function plain(name: string, value: unknown): unknown {
-  return name === 'round' || name === 'leaseEnd' || name === 'now' ? undefined : value
+  return ['round', 'leaseEnd', 'now', 'isEarly'].includes(name) ? undefined : value
 }
 
 /** A client's full name ends with the run's id. Without it, the same client of two branches has the same name. */

@@ -111,6 +111,17 @@ it('a write that somebody had land is an event; one that landed by itself is non
   expect(await landed('hand')).toContainEqual(expect.objectContaining({ kind: 'stored' }))
 })
 
+it('a timer that is fired by hand is the same event as one that runs out', async () => {
+  const timedOut = async (ms: number) => {
+    const { ask, steps } = toldCluster(plainHeader)
+    await ask({ type: 'advance', ms })
+    await ask({ type: 'timeout', server: s1, timer: 'election' })
+    const own = steps.find(({ step }) => step.applied.decisions[0]?.type === 'timedOut')
+    return contentOf(own?.step ?? expect.unreachable())
+  }
+  expect(await timedOut(1)).toEqual(await timedOut(400))
+})
+
 function isOfWrite({ record }: RecordedStep): boolean {
   return record.type === 'step' && record.inputs.some(({ type }) => type === 'stored')
 }
