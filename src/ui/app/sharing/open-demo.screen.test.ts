@@ -3,7 +3,10 @@ import { expect, it } from 'vitest'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import { storyOf } from '../../../playground/story/story'
+import { playbacks } from '../../actions/playback/playbacks'
 import { openStores } from '../../parts/stores'
+import { openApp, waitFor } from '../testing/open-app'
 import { openDemo } from './open-demo'
 
 it('a demo is only watched, so it takes the place of no stored branch, and a “what if” is not', async () => {
@@ -12,4 +15,16 @@ it('a demo is only watched, so it takes the place of no stored branch, and a “
   expect(shownBranch(stores.cluster.state()).isWatched).toBe(true)
   await stores.cluster.fork()
   expect(shownBranch(stores.cluster.state()).isWatched).not.toBe(true)
+})
+
+it('a demo that plays by itself ends with the sentence of its last step', async () => {
+  const app = await openApp('#/demo/split-vote')
+  await waitFor(() => expect(app.cluster.state().moment).not.toBeNull())
+  const isReplaying = () => playbacks.get(app.clusterStore)?.getState().isReplaying
+  const last = storyOf(shownBranch(app.cluster.state()).timeline).at(-1) ?? expect.unreachable()
+  await app.cluster.goTo(last.event - 2)
+  await app.press('Replay')
+  await waitFor(() => expect(app.cluster.state().moment?.event).toBeGreaterThanOrEqual(last.event))
+  await waitFor(() => expect(isReplaying()).toBe(false))
+  expect(app.cluster.state().moment?.event).toBe(last.event)
 })

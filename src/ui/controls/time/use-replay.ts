@@ -42,7 +42,7 @@ export function useReplay({ isReplaying, perMille, stopReplay }: Playback): void
         return
       }
       if (now - last < restMs) return
-      const { timeline } = shownBranch(debugStore.getState())
+      const { timeline, isWatched } = shownBranch(debugStore.getState())
       const before: Pace = pace ?? { event: moment.event, at: moment.world.at, shownMs: 0 }
       const paced = paceOn(before, timeline, now - last, rate)
       const step = stepAfter(moment.event)
@@ -62,6 +62,8 @@ export function useReplay({ isReplaying, perMille, stopReplay }: Playback): void
         })
         .finally(() => {
           isGoing = false
+          // A run that is only watched ends with its last sentence, and not with the replies after it.
+          if (isAtStep && isWatched === true && stepAfter(next.event) === undefined) stop()
         })
     }
     frame = requestAnimationFrame(tick)
