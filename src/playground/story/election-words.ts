@@ -241,7 +241,7 @@ function winSentence(election: Election, won: Win): string {
   const although = isMajority ? '' : ', although that is no majority'
   const wins = `wins term ${term} with ${votesText(won)}${although}`
   const rivals = candidacies.filter((each) => each.term === term && each.server !== server)
-  const effect = oldLeaderText(election, won) || rivalsText(rivals)
+  const effect = `${rivalsText(rivals)}${oldLeaderText(election, won)}`
   if (handOver !== undefined)
     return `${handOver.text}${handOver.isLate ? '.' : ', and'} ${server} ${wins}.`
   const failed = failedTermsText(election)

@@ -281,6 +281,12 @@ it('a stale read does not take an earlier write of its value for the one that it
   )
 })
 
+it('a win names its rival beside the leader that it ends', async () => {
+  expect((await told('timeout S2; timeout S3; settle')).at(-1)).toMatch(
+    / S3 also tried\. S1 has stepped down\.$/u,
+  )
+})
+
 describe('elections that fail', () => {
   it('say that answers come too late, and that the leader has stepped down', async () => {
     const rule = { delayMinMs: 250, delayMaxMs: 300, lossPercent: 0, duplicatePercent: 0 }
