@@ -11,9 +11,10 @@ import {
 
 /** Elections, and the rules that prevent unnecessary ones. */
 export const electionWords = {
+  // A timer that is fired before its deadline may follow right on a heartbeat.
   timedOut: ({ term, isEarly }, { isTranscript }) => {
-    const how = isEarly && isTranscript !== true ? ' early, as if it had' : ': it has'
-    return phrase(`times out${how} not heard from a leader of term ${term}`, '§5.2')
+    if (isEarly && isTranscript !== true) return phrase('times out', '§5.2')
+    return phrase(`times out: it has not heard from a leader of term ${term}`, '§5.2')
   },
   timersRestarted: ({ timers }) =>
     phrase(`${timersAnew(timers)} again, because time was paused`, null),

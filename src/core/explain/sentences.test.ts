@@ -64,10 +64,7 @@ const table: readonly (readonly [string, ServerDecision])[] = [
     'S2 times out: it has not heard from a leader of term 1 (§5.2).',
     { type: 'timedOut', term: t(1), isEarly: false },
   ],
-  [
-    'S2 times out early, as if it had not heard from a leader of term 1 (§5.2).',
-    { type: 'timedOut', term: t(1), isEarly: true },
-  ],
+  ['S2 times out (§5.2).', { type: 'timedOut', term: t(1), isEarly: true }],
   [
     'S2 becomes a candidate in term 2 and votes for itself (§5.2).',
     { type: 'becameCandidate', term: t(2) },

@@ -235,7 +235,7 @@ describe('the announcer', () => {
     await nextSecondSays('S1 times out, asks for votes and wins term 1 with 2 of 3 votes.')
     await app.cluster.goTo(8)
     await nextSecondSays(
-      'Event 8. S1 times out early, as if it had not heard from a leader of term 0. S1 becomes a candidate in term 1 and votes for itself.',
+      'Event 8. S1 times out. S1 becomes a candidate in term 1 and votes for itself.',
     )
     speak('Link copied')
     await nextSecondSays('Link copied')

@@ -255,7 +255,7 @@ describe('a puzzle', () => {
     await app.user.selectOptions(find('select'), 'S2, follower')
     await sees('If its timer runs')
     expect(textOf(find('select ~ div p'))).toMatchInlineSnapshot(
-      `"If its timer runs out: S2 times out early, as if it had not heard from a leader of term 0; S2 becomes a candidate in term 1 and votes for itself."`,
+      `"If its timer runs out: S2 times out; S2 becomes a candidate in term 1 and votes for itself."`,
     )
     await pressWhenFree(app, 'Time out S2')
     await move(app, 'S2→S1 RequestVote, term 1', 'Deliver S2→S1')

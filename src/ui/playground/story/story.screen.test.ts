@@ -144,7 +144,7 @@ describe('the story', () => {
     const app = await openApp('#/sandbox', { scenario: 'cluster S1 S2\ntimeout S1\nsettle', only })
     await app.press('Show every event')
     await seesTexts('li', [
-      '4 S1 times out early, as if it had not heard from a leader of term 0 §5.2',
+      '4 S1 times out §5.2',
       '4 S1 becomes a candidate in term 1 and votes for itself §5.2',
       '6 S2 moves to term 1 after a message from S1 §5.1',
       '6 S2 votes for S1 in term 1: both logs end at index 0 in term 0 §5.2, §5.4.1',
