@@ -100,6 +100,15 @@ describe('a put on each side of a partition', () => {
     ])
   })
 
+  it('does not show a replaced write as waiting again after further commands', async () => {
+    const { cards, ask, send, until } = await bothSides()
+    await ask(heal)
+    await until('replaced its entry')
+    for (const value of [4, 5, 6]) await send(`put y ${value} @S3`)
+    expect((await cards()).join()).toContain('put y=4')
+    expect((await cards()).join()).not.toMatch(/x=2 at S1, waits/u)
+  })
+
   it('has a card for each of the two writes, also in the past', async () => {
     const { cluster, world, cards, ask, until } = await bothSides()
     const done = 'put x=3 at S3, done, index 5'

@@ -23,6 +23,8 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
   const older = Object.values(world.clients)
     .flatMap((client) => waitingOf(client, world).slice(0, searched))
     .filter(({ id }) => !recent.some((each) => each.id === id))
+    // Their history is not read, so a write to one server that is in no log may have been replaced.
+    .filter(({ id, pinned, readMode }) => !pinned || readMode !== null || isInSomeLog(world, id))
     .map((command): SentCommand => ({ ...command, firstAsked: null, replaced: null }))
   const newestAt = recent[0]?.submittedAt ?? 0
   const matters = ({ id, end }: SentCommand, i: number) =>
