@@ -163,8 +163,8 @@ const Row = memo(function Row({ step, place, event, isTabStop, children }: RowPr
           Votes
         </button>
       )}
-      {children}
       {isOpen && votes?.map((each) => <VoteTable key={each.term} votes={each} />)}
+      {children}
     </li>
   )
 })
