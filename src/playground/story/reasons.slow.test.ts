@@ -287,6 +287,13 @@ it('a win names its rival beside the leader that it ends', async () => {
   )
 })
 
+it('a step-down stays in the sentence of the replacement at its moment', async () => {
+  const apart = 'part S1|S2,S3,S4,S5; put A x=1 @S1; timeout S3; settle'
+  expect((await told(`${apart}; heal; hb S3; settle`)).at(-1)).toMatch(
+    /^S1 steps down\. S1 replaces x=1 /u,
+  )
+})
+
 describe('elections that fail', () => {
   it('say that answers come too late, and that the leader has stepped down', async () => {
     const rule = { delayMinMs: 250, delayMaxMs: 300, lossPercent: 0, duplicatePercent: 0 }

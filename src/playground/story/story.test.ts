@@ -643,7 +643,7 @@ describe('the story of', () => {
     const story = await storyAfter(`${split}; snapshot S2; snapshot S1; heal; hb S2; settle`)
     expect(sentences(story.filter(({ kind }) => kind === 'snapshot'))).toEqual([
       'S1 and S2 take a snapshot of what each has applied. Each drops the entries that the snapshot holds.',
-      'S1 installs S2’s snapshot up to index 2. It discards its old log, with x=2 and a change of members.',
+      'S1 steps down. S1 installs S2’s snapshot up to index 2. It discards its old log, with x=2 and a change of members.',
     ])
   })
 
@@ -823,7 +823,7 @@ settle`)
       const twice = 'part S1|S2,S3,S4,S5; remove S5; timeout S2; settle; remove S5; settle'
       const lines = `${five}; ${twice}${more}; heal; hb S2; settle`
       expect(sentences(await storyOfScenario(lines.replaceAll('; ', '\n'))).at(-1)).toBe(
-        'S1 replaces index 2 with the leader’s entries. What stood there was never committed, so no promise is broken.',
+        'S1 steps down. S1 replaces index 2 with the leader’s entries. What stood there was never committed, so no promise is broken.',
       )
     },
   )

@@ -180,8 +180,8 @@ function violationSteps(
 function joined(steps: readonly StoryStep[]): StoryStep {
   return steps.reduce((before, step, i) => {
     const both = [`${before.sentence} ${step.sentence}`]
-    // A restart from a damaged disk is the cause of its violation, so at least its title stays.
-    if (before.kind === 'repair' && step.kind === 'violation')
+    // A step-down or a restart from a damaged disk causes the other step, so at least its title stays.
+    if (before.kind === 'stepDown' || (before.kind === 'repair' && step.kind === 'violation'))
       both.push(`${before.title}. ${step.sentence}`)
     return {
       ...before,

@@ -91,13 +91,8 @@ export function afterCompaction(
   { lastIncludedIndex: index, baseIndex }: DecisionOf<'compacted'>,
   isByHand: boolean,
 ): void {
-  const snapshot = {
-    type: 'snapshot',
-    servers: [observer.raft.id],
-    sender: null,
-    isByHand,
-    index,
-  } as const
+  const { id } = observer.raft
+  const snapshot = { type: 'snapshot', servers: [id], sender: null, isByHand, index } as const
   const taken = { ...snapshot, isNeeded: true, kept: index - baseIndex, discarded: null }
   if (isByHand) noteAct(observer, taken)
   else note(observer, taken)
