@@ -2,6 +2,7 @@ import type { Client, ClientResult } from '../../../core/client/client'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { answererOf } from '../../../playground/story/facts/clients'
 import { between, countThrough } from '../../../playground/story/timeline/event-list'
+import { eventAt } from '../../../playground/story/timeline/milestones'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import type { Operation } from '../../../core/kv/operation'
 import { slice, type List } from '../../../core/lib/persistent-list'
@@ -61,8 +62,8 @@ const maxCached = 500
 const maxTruncations = 18
 
 /**
- * Returns a function that reads the last commands up to a world of a branch, newest first. It keeps no list of its own:
- * the timeline says at which events commands began and ended, and the worlds around them say the rest.
+ * Returns a function that reads the last commands up to a world of a branch, and older ones that still wait, newest
+ * first. The timeline says at which events commands began and ended, and the worlds around them say the rest.
  */
 export function commandReader(run: Run) {
   const cache: Source['cache'] = new Map()
@@ -82,7 +83,7 @@ async function readCommands(source: Source, timeline: Timeline, world: World, mo
   const starts = await readEach(source, 'start', startsAt, lastEvents(timeline.asked))
   const ended = await readEach(source, 'end', endsAt, lastEvents(timeline.answered))
   const waiting = Object.values(world.clients).flatMap((client) =>
-    waitingOf(client, world).slice(-most),
+    waitingOf(client, world).filter((_, i, all) => i < most || i >= all.length - most),
   )
   const found = new Map([...ended, ...waiting].map((command) => [command.id, command]))
   for (const start of starts.slice(-most)) {
@@ -91,14 +92,16 @@ async function readCommands(source: Source, timeline: Timeline, world: World, mo
     const command = await cached(source, `end of ${start.id}`, search)
     if (command !== undefined) found.set(command.id, command)
   }
-  const newest = [...found.values()]
+  const commands = [...found.values()]
     .toSorted((a, b) => b.submittedAt - a.submittedAt || b.serial - a.serial)
-    .slice(0, most)
-  const truncations = between(timeline.marks, starts[0]?.event ?? world.count, world.count)
+    .filter(({ end }, i) => i < most || end === null)
+  const oldestWaiting = commands.slice(most).at(-1)
+  const from = oldestWaiting ? eventAt(timeline, oldestWaiting.submittedAt - 1) : starts[0]?.event
+  const truncations = between(timeline.marks, from ?? world.count, world.count)
     .filter(({ type }) => type === 'truncation')
     .map(({ event }) => event)
   const removed = await readEach(source, 'removed', removedAt, truncations.slice(0, maxTruncations))
-  return newest.map((command): SentCommand => {
+  return commands.map((command): SentCommand => {
     const firstAsked = starts.find(({ id }) => id === command.id)?.server ?? null
     const places = removed.filter(({ id }) => id === command.id).map(({ place }) => place)
     const asked = command.pinned ?? firstAsked
@@ -126,7 +129,7 @@ async function readEach<T>(
   return (await Promise.all(found)).flat()
 }
 
-export function waitingOf({ id: client, pending }: Client, { options }: World): readonly Found[] {
+function waitingOf({ id: client, pending }: Client, { options }: World): readonly Found[] {
   return pending.map(({ serial, operation, submittedAt, pinned, request }) => {
     const id = commandId(client, serial)
     const readMode = request.type === 'read' ? (request.mode ?? options.reads) : null

@@ -106,7 +106,7 @@ describe('a put on each side of a partition', () => {
     await until('replaced its entry')
     for (const value of [4, 5, 6]) await send(`put y ${value} @S3`)
     expect((await cards()).join()).toContain('put y=4')
-    expect((await cards()).join()).not.toMatch(/x=2 at S1, waits/u)
+    expect(await cards()).toContain('put x=2 at S1, replaced')
   })
 
   it('has a card for each of the two writes, also in the past', async () => {
@@ -149,6 +149,22 @@ describe('a put on each side of a partition', () => {
     expect((await texts())[1]).toBe(
       'put x=2 to S1 | unknown: no answer in time. Its entry at index 4 is not committed',
     )
+  })
+})
+
+describe('a write that is in no log yet', () => {
+  it('keeps its card at a frozen server behind later commands', async () => {
+    const { cards, ask, send } = await sandbox()
+    await ask({ type: 'freeze', server: S2 })
+    await send('put x 2 @S2')
+    for (const value of [1, 2, 3, 4]) await send(`put y ${value} @S1`)
+    expect((await cards())[0]).toBe('put x=2 at S2, waits: S2 is frozen')
+  })
+
+  it('stands for the later ones that wait at its server', async () => {
+    const { cards, send } = await sandbox()
+    for (const value of [1, 2, 3, 4, 5, 6]) await send(`put z ${value} @S1`)
+    expect(await cards()).toEqual([expect.stringMatching(/^put z=1 at S1/u)])
   })
 })
 

@@ -2,7 +2,7 @@ import type { Debugger } from '../../../playground/debug/debugger'
 import type { World } from '../../../core/world/world'
 import type { CommandState } from './command-card'
 import { committedIndexOf, isInSomeLog } from './command-entries'
-import { commandReader, waitingOf, type SentCommand } from './command-history'
+import { commandReader, type SentCommand } from './command-history'
 import { whyNoAnswer } from './command-obstacle'
 
 /** How many of the last commands can still matter after they have ended. */
@@ -20,19 +20,16 @@ export function pageCommandReader(cluster: Debugger) {
  * newest was sent, or whose entry was lost or is still open. `recent` has the newest first.
  */
 function commandsThatMatter(recent: readonly SentCommand[], world: World): readonly CommandState[] {
-  const older = Object.values(world.clients)
-    .flatMap((client) => waitingOf(client, world).slice(0, searched))
-    .filter(({ id }) => !recent.some((each) => each.id === id))
-    // Their history is not read, so a write to one server that is in no log may have been replaced.
-    .filter(({ id, pinned, readMode }) => !pinned || readMode !== null || isInSomeLog(world, id))
-    .map((command): SentCommand => ({ ...command, firstAsked: null, replaced: null }))
   const newestAt = recent[0]?.submittedAt ?? 0
   const matters = ({ id, end }: SentCommand, i: number) =>
     i === 0 ||
     end === null ||
     end.at > newestAt ||
     (end.result.type === 'unknown' && committedIndexOf(world, id) === null)
-  return [...older, ...recent.filter(matters).toReversed()].map((each) => stateOf(each, world))
+  return recent
+    .filter(matters)
+    .toReversed()
+    .map((each) => stateOf(each, world))
 }
 
 /**

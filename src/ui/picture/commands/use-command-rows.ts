@@ -13,7 +13,7 @@ export function useCommandRows(most: number): readonly CommandRow[] {
     const { world } = clusterStore.getState()
     if (world === null) return []
     const commands = await read(cluster.state().shown, world, most)
-    return commands.map((command) => commandRow(command, world))
+    return commands.slice(0, most).map((command) => commandRow(command, world))
   }, [cluster, clusterStore, read, most])
   return useCommands(readRows) ?? []
 }
