@@ -27,6 +27,28 @@ test('a clicker goes through a demo, and one button returns from a “what if”
   await expect(view.servers).toHaveCount(5)
 })
 
+test('the votes of an election in detail open in view on a small laptop', async ({
+  raft,
+  view,
+}) => {
+  await raft.page.setViewportSize({ width: 1280, height: 720 })
+  await raft.visit('./#/demo/election')
+  await view.button('Stop presenting').click()
+  await view.button('Votes').first().click()
+  await expect(view.voteTable).toBeInViewport({ ratio: 1 })
+})
+
+test('the way back from a “what if” shares one row with the time controls on a phone', async ({
+  raft,
+  view,
+}) => {
+  await raft.page.setViewportSize({ width: 390, height: 844 })
+  await raft.visit('./#/demo/split-vote')
+  await view.actOn('S3', 'Crash')
+  const wayBack = await view.button('Back to the demo').boundingBox()
+  expect(await view.button('More time controls').boundingBox()).toMatchObject({ y: wayBack?.y })
+})
+
 test('a demo keeps its step through a reload and the browser’s Back', async ({ raft, view }) => {
   const second = 'S1 and S3 ask the other servers for their votes.'
   await raft.open()

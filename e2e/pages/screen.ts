@@ -184,6 +184,11 @@ export class Screen {
     return this.page.getByRole('list', { name: 'Story' }).getByRole('button', { name: words })
   }
 
+  /** The table of votes that is open in the story. */
+  get voteTable(): Locator {
+    return this.page.getByRole('list', { name: 'Story' }).getByRole('table')
+  }
+
   /** Clicks Back until the large sentence has these words. Returns the number of clicks. */
   async backTo(words: RegExp): Promise<number> {
     const shownEvent = () => this.page.evaluate(() => window.raft.where().event)
