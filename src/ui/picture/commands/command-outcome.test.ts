@@ -109,6 +109,15 @@ describe('a put on each side of a partition', () => {
     expect(await cards()).toContain('put x=2 at S1, replaced')
   })
 
+  it('does not hide waiting writes behind a replaced one at their server', async () => {
+    const { cards, ask, send, until } = await bothSides()
+    await ask(heal)
+    await until('replaced its entry')
+    await ask({ type: 'freeze', server: S1 })
+    for (const value of [1, 2]) await send(`put n ${value} @S1`)
+    expect(await cards()).toContain('put n=1 at S1, waits: S1 is frozen')
+  })
+
   it('has a card for each of the two writes, also in the past', async () => {
     const { cluster, world, cards, ask, until } = await bothSides()
     const done = 'put x=3 at S3, done, index 5'

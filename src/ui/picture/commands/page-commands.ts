@@ -5,7 +5,7 @@ import { committedIndexOf, isInSomeLog } from './command-entries'
 import { commandReader, type SentCommand } from './command-history'
 import { whyNoAnswer } from './command-obstacle'
 
-/** How many of the last commands can still matter after they have ended. */
+/** How many of the last commands can still matter after they have ended, and how many of a client's oldest are read. */
 const searched = 4
 
 /** Returns a function that reads the commands of the page's clients that matter in a world of the shown branch. */
@@ -16,7 +16,7 @@ export function pageCommandReader(cluster: Debugger) {
 }
 
 /**
- * Oldest first: every command that waits, the newest one, and of the other recent ones those that ended after the
+ * Oldest first: the commands that wait, the newest one, and of the other recent ones those that ended after the
  * newest was sent, or whose entry was lost or is still open. `recent` has the newest first.
  */
 function commandsThatMatter(recent: readonly SentCommand[], world: World): readonly CommandState[] {
@@ -35,7 +35,7 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
 /**
  * The commands that get a card, in the order of their sending, which an answer does not change.
  * A server has the command that it answered last, and two of its open ones, or only the oldest if it has more.
- * At most two answered commands have a card.
+ * A replaced one gives way to the others. At most two answered commands have a card.
  */
 function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
   const isOpen = ({ result }: CommandState) => result === null || result.type === 'unknown'
@@ -45,7 +45,8 @@ function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
     .toSorted((a, b) => (a.endEvent ?? 0) - (b.endEvent ?? 0))
   const keptOpen = open.filter((command) => {
     const atServer = open.filter(({ server }) => server === command.server)
-    return atServer.length <= 2 || atServer[0] === command
+    const oldest = atServer.find(({ isReplaced }) => !isReplaced) ?? atServer[0]
+    return atServer.length <= 2 || command === oldest
   })
   const keptAnswered = answered.filter(
     (command) => command === answered.findLast(({ server }) => server === command.server),
