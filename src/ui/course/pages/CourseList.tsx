@@ -8,7 +8,7 @@ import styles from './CourseList.module.css'
 /** A page with sections of cards: the course, or the tasks of the workshop. */
 export function ListPage({ children }: { readonly children: ReactNode }) {
   return (
-    <main className={styles.page}>
+    <main className="scrolling-page">
       <div className={styles.middle}>{children}</div>
     </main>
   )
