@@ -11,7 +11,7 @@ import {
 
 /** Elections, and the rules that prevent unnecessary ones. */
 export const electionWords = {
-  // A timer that is fired before its deadline may follow right on a heartbeat. Transcripts keep their released words.
+  // A server that is timed out by hand may have just had a heartbeat. Transcripts keep the reason, since programs read them.
   timedOut: ({ term, isEarly }, { isTranscript }) => {
     if (isEarly && isTranscript !== true) return phrase('times out', '§5.2')
     return phrase(`times out: it has not heard from a leader of term ${term}`, '§5.2')

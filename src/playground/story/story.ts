@@ -180,7 +180,7 @@ function violationSteps(
 function joined(steps: readonly StoryStep[]): StoryStep {
   return steps.reduce((before, step, i) => {
     const both = [`${before.sentence} ${step.sentence}`]
-    // A step-down or a restart from a damaged disk causes the other step, so its title stays if that fits.
+    // If both sentences are too long, a step-down or a restart from a damaged disk is shortened to its title.
     if (before.kind === 'stepDown' || (before.kind === 'repair' && step.kind === 'violation'))
       both.push(`${before.title}. ${step.sentence}`)
     return {

@@ -35,11 +35,11 @@ export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo:
       (each) => each.detail.term === term && each.event < election.event,
     )
   // A candidate that comes after the first answer is left to the step and its table of votes.
-  const isUnanswered = ({ event }: Pick<Fact, 'event'>) =>
+  const isBeforeFirstAnswer = ({ event }: Pick<Fact, 'event'>) =>
     event < (sent('answerSent')[0]?.event ?? Infinity)
   const tries = news
     .filter((each) => each.type === 'candidacy')
-    .filter((each) => each.term === term && isUnanswered(each))
+    .filter((each) => each.term === term && isBeforeFirstAnswer(each))
   const preVote = tries.find(({ isPreVote }) => isPreVote)
   const first = `${preVote?.server} times out. It first asks whether it could win term ${term}.`
   add(preVote, `${preVote?.server} asks for pre-votes`, first)
@@ -61,7 +61,7 @@ export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo:
   const start = `${failed} ${cause} ${begins}${behindText(term, candidate?.openTerms)}`.trim()
 
   const requests = sent('requestsSent').filter(
-    (each) => isUnanswered(each) && isUp(each.server, election),
+    (each) => isBeforeFirstAnswer(each) && isUp(each.server, election),
   )
   const asks = doing(serversOf(requests), 'asks', 'ask')
   // If an act has interrupted the election, its earlier step has told the requests.

@@ -91,8 +91,13 @@ export function afterCompaction(
   { lastIncludedIndex: index, baseIndex }: DecisionOf<'compacted'>,
   isByHand: boolean,
 ): void {
-  const { id } = observer.raft
-  const snapshot = { type: 'snapshot', servers: [id], sender: null, isByHand, index } as const
+  const snapshot = {
+    type: 'snapshot',
+    servers: [observer.raft.id],
+    sender: null,
+    isByHand,
+    index,
+  } as const
   const taken = { ...snapshot, isNeeded: true, kept: index - baseIndex, discarded: null }
   if (isByHand) noteAct(observer, taken)
   else note(observer, taken)

@@ -62,8 +62,8 @@ const maxCached = 500
 const maxTruncations = 18
 
 /**
- * Returns a function that reads the last `most` commands up to a world of a branch, newest first, and then those that
- * wait at either end of a client's queue.
+ * Returns a function that reads the last `most` commands up to a world of a branch, newest first. It adds older
+ * commands that still wait: the first and the last `most` of each client.
  * The timeline says at which events commands began and ended, and the worlds around them say the rest.
  */
 export function commandReader(run: Run) {
@@ -97,7 +97,7 @@ async function readCommands(source: Source, timeline: Timeline, world: World, mo
     .toSorted((a, b) => b.submittedAt - a.submittedAt || b.serial - a.serial)
     .filter(({ end }, i) => i < most || end === null)
   const oldestWaiting = commands.slice(most).at(-1)
-  // While time is paused, many events have one time. So the search begins just before it.
+  // Many events share one time while it is paused, so the search starts a microsecond earlier.
   const from = oldestWaiting ? eventAt(timeline, oldestWaiting.submittedAt - 1) : starts[0]?.event
   const truncations = between(timeline.marks, from ?? world.count, world.count)
     .filter(({ type }) => type === 'truncation')

@@ -35,7 +35,7 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
 /**
  * The commands that get a card, in the order of their sending, which an answer does not change.
  * A server has the command that it answered last, and two of its open ones, or only the oldest if it has more.
- * A replaced one gives way to the others. At most two answered commands have a card.
+ * A waiting command is chosen before a replaced one. At most two answered commands have a card.
  */
 function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
   const isOpen = ({ result }: CommandState) => result === null || result.type === 'unknown'
