@@ -1,6 +1,6 @@
 import { unreachable } from '../lib/assert'
 import type { ServerId } from '../raft/index'
-import type { ClientOutcome, ClientResponse } from '../server/messages'
+import type { ClientResponse } from '../server/messages'
 import { ask, backOff } from './attempt'
 import type { ClientResult } from './client'
 import type { Pending } from './pending'
@@ -16,7 +16,9 @@ export function onResponse(t: Transition, { from, serial, outcome }: ClientRespo
   if (one === null) return
   if (outcome.type === 'done') {
     if (outcome.mode === 'log') t.client.leaderHint = from
-    onDone(t, one, outcome)
+    if (one.type === 'registration') onRegistered(t, outcome.reply)
+    else if (outcome.reply.type === 'expired') onExpired(t, one, from)
+    else settle(t, one, outcome, { server: from, result: outcome })
     return
   }
   if (one.askedOf !== from) return
@@ -39,12 +41,6 @@ export function onResponse(t: Transition, { from, serial, outcome }: ClientRespo
   }
 }
 
-function onDone(t: Transition, one: Pending, done: Extract<ClientOutcome, { type: 'done' }>): void {
-  if (one.type === 'registration') onRegistered(t, done.reply)
-  else if (done.reply.type === 'expired') onExpired(t, one)
-  else settle(t, one, done)
-}
-
 /** Two servers could redirect the client to each other forever. */
 const maxRedirects = 3
 
@@ -65,7 +61,8 @@ function onRedirect(t: Transition, one: Pending, from: ServerId, leaderId: Serve
 function endIfPinned(t: Transition, one: Pending, refusal: Refused): boolean {
   if (one.type === 'registration' || one.pinned === null) return false
   const mayHaveHappened = one.isInDoubt && one.request.type === 'command'
-  settle(t, one, mayHaveHappened ? { type: 'unknown' } : refusal)
+  const answer = { server: one.pinned, result: refusal }
+  settle(t, one, mayHaveHappened ? { type: 'unknown' } : refusal, answer)
   return true
 }
 

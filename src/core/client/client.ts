@@ -86,7 +86,7 @@ export interface Submission {
 export type ClientResult =
   /** `mode` says how a read was answered. A `local` answer may be stale. */
   | { readonly type: 'done'; readonly reply: Reply; readonly mode: ReadMode }
-  /** No answer came in time. A write may have happened, or may still happen. */
+  /** An attempt got no answer in time. A write may have happened, or may still happen. */
   | { readonly type: 'unknown' }
   /**
    * The session was closed before the command arrived. The command was not executed, unless a copy of its
@@ -112,7 +112,15 @@ export type ClientEffect =
       readonly operation: Operation
       readonly result: ClientResult
       readonly submittedAt: Micros
+      /** Missing if the client's time ran out. If the result is unknown, it is the refusal of a retry. */
+      readonly answer?: Answer | undefined
     }
+
+/** The answer that has ended an operation. */
+export interface Answer {
+  readonly server: ServerId
+  readonly result: ClientResult
+}
 
 export interface ClientStep {
   readonly client: Client

@@ -1,5 +1,6 @@
 import { encodeCommand } from '../kv/command'
 import type { Reply } from '../kv/operation'
+import type { ServerId } from '../raft/index'
 import { addressOf, openedAt } from '../server/messages'
 import { ask } from './attempt'
 import { draftOfOperation, newRegistration, type PendingOperation } from './pending'
@@ -62,9 +63,10 @@ export function onRegistered(t: Transition, reply: Reply): void {
  * The servers have closed the session, so the command was not executed now. If it was sent more than once, an
  * earlier attempt may have been executed, and the outcome is unknown.
  */
-export function onExpired(t: Transition, operation: PendingOperation): void {
+export function onExpired(t: Transition, operation: PendingOperation, server: ServerId): void {
   const { request, attempts } = operation
   const isCurrent = request.type === 'command' && request.session === t.client.session
   if (isCurrent) t.client.session = null
-  settle(t, operation, { type: attempts > 1 ? 'unknown' : 'expired' })
+  const result = { type: 'expired' } as const
+  settle(t, operation, attempts > 1 ? { type: 'unknown' } : result, { server, result })
 }

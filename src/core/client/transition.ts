@@ -1,6 +1,6 @@
 import { bisect } from '../lib/bisect'
 import type { Micros, ServerId } from '../raft/index'
-import type { Client, ClientEffect, ClientResult } from './client'
+import type { Answer, Client, ClientEffect, ClientResult } from './client'
 import type { Pending, PendingOperation } from './pending'
 
 /** The state of a client during one step. Handlers assign to it; only `stepClient` sees it. */
@@ -52,11 +52,16 @@ export function keep(t: Transition, one: Pending): void {
 }
 
 /** Ends an operation. Later answers to it are ignored. */
-export function settle(t: Transition, ended: PendingOperation, result: ClientResult): void {
+export function settle(
+  t: Transition,
+  ended: PendingOperation,
+  result: ClientResult,
+  answer?: Answer,
+): void {
   const { serial, operation, submittedAt } = ended
   const { pending } = t.client
   pending.splice(indexOfSerial(pending, serial), 1)
-  t.effects.push({ type: 'settled', serial, operation, result, submittedAt })
+  t.effects.push({ type: 'settled', serial, operation, result, submittedAt, answer })
 }
 
 /** Forgets the supposed leader if it turned out to be wrong. */

@@ -3,6 +3,7 @@ import { decodeCommand } from '../kv/command'
 import { definitionOf, withTexts, type Command, type Operation, type Reply } from '../kv/operation'
 import { spellingOf, type Equals } from '../kv/spelling'
 import { asText, type Entry } from '../raft/index'
+import type { Settled } from '../world/applied'
 import { peerName, quoted } from './words'
 
 export function equalsFor(isTranscript: boolean): Equals {
@@ -64,6 +65,13 @@ export function describeResult(
         ? 'that server does not lead and knows no leader'
         : `that server does not lead: ${result.leaderId} does`
   }
+}
+
+/** The same for an operation of a recording, which shows whether a refusal has ended it. */
+export function describeSettled({ operation, result, answer }: Settled, equals?: Equals): string {
+  return result.type === 'unknown' && answer !== undefined
+    ? `${answer.server} refused the retry, but an earlier try may have happened`
+    : describeResult(operation, result, equals)
 }
 
 function describeReply(operation: Operation, reply: Reply, equals: Equals): string {

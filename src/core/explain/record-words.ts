@@ -10,7 +10,7 @@ import type { Applied } from '../world/apply'
 import type { WorldRecord } from '../world/record'
 import type { Sentence } from '../world/recorded-step'
 import { describeDiscard, describeHandled, describeLinks, network } from './network-words'
-import { describeOperation, describeResult, equalsFor } from './operation-words'
+import { describeOperation, describeSettled, equalsFor } from './operation-words'
 import { count, peerName, speed } from './words'
 import { sentence } from './phrase'
 
@@ -129,12 +129,11 @@ function describeClientStep(
         ]
       : [],
   )
-  const answers = settled.map(({ operation, result }) =>
-    ofClient(
-      record.client,
-      `${unanswered.includes(result.type) ? 'gives up on' : 'gets the answer to'} “${describeOperation(operation, equals)}”: ${describeResult(operation, result, equals)}`,
-    ),
-  )
+  const answers = settled.map((each) => {
+    const ends = unanswered.includes(each.result.type) ? 'gives up on' : 'gets the answer to'
+    const name = describeOperation(each.operation, equals)
+    return ofClient(record.client, `${ends} “${name}”: ${describeSettled(each, equals)}`)
+  })
   return [...asked, ...answers]
 }
 

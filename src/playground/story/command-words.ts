@@ -158,9 +158,11 @@ export function overtakingText({ operation, overtaken }: Command): string {
 
 /** The client ends a command whose commit an earlier step has told. */
 function giveUpWords(command: Command): Words {
-  const ends = command.result?.type === 'unknown' ? 'gives up on' : 'gets a refusal for'
-  const title = `The client ${ends} ${fullName(command)}`
-  return { title, sentence: `${title}. It does not know that the command was committed.` }
+  const { result, answer } = command
+  const isUnknown = result?.type === 'unknown'
+  const title = `The client ${isUnknown ? 'gives up on' : 'gets a refusal for'} ${fullName(command)}`
+  const why = isUnknown && answer !== null ? `, because ${answer.server} refuses its retry` : ''
+  return { title, sentence: `${title}${why}. It does not know that the command was committed.` }
 }
 
 /** Why an entry is committed. A server "stores" only what is on its disk. */
@@ -206,13 +208,14 @@ const readReasons: Readonly<Record<ReadBasis, string>> = {
 }
 
 function readWords(command: Command, result: Done): Words {
-  const { operation, answeredBy, readBy, overlapping, latest } = command
+  const { operation, readBy, overlapping, latest } = command
+  const server = command.answer?.server
   const { reply, mode } = result
   if (reply.type !== 'ok') return endWords(command, result)
   const key = quoted(operation.key)
   const value = reply.value === null ? null : quoted(reply.value)
   const answer = value === null ? `that ${key} is absent` : `with ${key}=${value}`
-  const known = answeredBy === null ? undefined : readBy[answeredBy]
+  const known = server && readBy[server]
   const basis = mode === 'log' ? mode : (known?.basis ?? null)
   const reason = basis === null ? '' : `, ${readReasons[basis]}`
   const title = `${fullName({ operation, mode })} returns ${value ?? 'nothing'}`
@@ -221,7 +224,7 @@ function readWords(command: Command, result: Done): Words {
       latest.value === null ? `The deletion of ${key}` : `${key}=${quoted(latest.value)}`
     const how = basis === 'local' ? ', from its own memory' : reason
     const pending = latest.isPending ? ', but had no reply yet' : ''
-    const sentence = `${answeredBy} replies ${answer}${how}. That is stale. ${truth} was committed before the read was sent${pending}.`
+    const sentence = `${server} replies ${answer}${how}. That is stale. ${truth} was committed before the read was sent${pending}.`
     return { title: `${title}, which is stale`, sentence }
   }
   // Without this, the answer would look stale after the step of the write.
@@ -229,18 +232,20 @@ function readWords(command: Command, result: Done): Words {
     overlapping === null
       ? ''
       : ` The read was sent before ${commandName(overlapping)} was committed.`
-  return { title, sentence: `${answeredBy ?? 'A server'} replies ${answer}${reason}.${overlap}` }
+  return { title, sentence: `${server} replies ${answer}${reason}.${overlap}` }
 }
 
 /** A command that has ended without a commit that the story has seen. */
-function endWords(command: Command, result: ClientResult): Words {
-  const { operation } = command
-  const server = command.answeredBy ?? command.server
+function endWords(command: Command, outcome: ClientResult): Words {
+  const { operation, answer } = command
+  const { server, result } = answer ?? { server: command.server, result: outcome }
   const full = fullName(command)
-  const refused = (why: string) => ({
-    title: `${server ?? 'The cluster'} refuses ${full}`,
-    sentence: `${server ?? 'The server'} refuses ${full}, because ${why}.`,
-  })
+  function refused(why: string): Words {
+    const isRetry = outcome.type === 'unknown'
+    const title = `${server ?? 'The cluster'} refuses ${isRetry ? 'the retry of ' : ''}${full}`
+    const doubt = isRetry ? ' The client cannot know what came of an earlier try.' : ''
+    return { title, sentence: `${title}, because ${why}.${doubt}` }
+  }
   switch (result.type) {
     case 'done':
       return {
@@ -266,6 +271,7 @@ function endWords(command: Command, result: ClientResult): Words {
     case 'overloaded':
       return refused('too many commands wait')
     case 'redirected':
+      if (outcome.type === 'unknown') return refused('it does not lead')
       return refused(
         result.leaderId === null
           ? 'it does not lead and knows no leader'

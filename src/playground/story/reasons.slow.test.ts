@@ -10,7 +10,17 @@ import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { runScenario } from '../../runtime/scenario/run/run'
 import { openDebugger } from '../debug/open-debugger'
 import { rangeOf } from '../sharing/step-range'
-import { add, crashLeader, cutOffTwo, leader, put, read, runOf } from '../testing/acted-run'
+import {
+  add,
+  crashFollower,
+  crashLeader,
+  cutOffTwo,
+  leader,
+  put,
+  read,
+  restart,
+  runOf,
+} from '../testing/acted-run'
 import { linkedRun } from '../testing/linked-run'
 import { inDetail, isPartOf, storyOf } from './story'
 import type { StoryStep } from './story-step'
@@ -769,5 +779,16 @@ describe('in detail', () => {
       expect(events).toEqual([...new Set(events)].toSorted((a, b) => a - b))
       expect(events).toEqual(expect.arrayContaining(story.map(({ event }) => event)))
     },
+  )
+})
+
+it('a write ends with the refusal of its retry, not with a timeout', async () => {
+  const toCrashed = (world: World) => ({
+    ...put('2')(world),
+    server: Object.values(world.servers).find(({ server }) => server === null)!.id,
+  })
+  const { story } = await runOf([put('1'), crashFollower, toCrashed, restart])
+  expect(sentences(story).at(-1)).toMatch(
+    /^S\d refuses the retry of put x=2, because it does not lead\. The client cannot know what came of an earlier try\.$/u,
   )
 })

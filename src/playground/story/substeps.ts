@@ -90,13 +90,13 @@ export function subjectOf(episode: Episode): Subject | undefined {
       return { type: 'election', term: episode.term, candidacies: episode.candidacies, from }
     case 'command': {
       const { entry, server: leader, mode, forwardedTo, asked, from: sent } = episode.command
-      const { repeat, round, readBy, answeredBy } = episode.command
+      const { repeat, round, readBy, answer } = episode.command
       const isRetry = repeat === 'only' || (repeat === 'remembered' && episode.stage === 'repeated')
       const retryAt = isRetry ? episode.event : undefined
       if (entry !== null && leader !== null)
         return { type: 'entry', leader, index: entry.index, from: sent, retryAt }
       if (mode === null) return undefined
-      const isConfirmed = answeredBy !== null && readBy[answeredBy]?.basis === 'readIndex'
+      const isConfirmed = answer !== null && readBy[answer.server]?.basis === 'readIndex'
       const confirmed = isConfirmed && round !== null ? { at: episode.event, round } : null
       return { type: 'read', leader: forwardedTo ?? leader ?? asked, from: sent, confirmed }
     }

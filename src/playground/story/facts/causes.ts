@@ -182,17 +182,17 @@ function causesOfStage(command: Command, past: Past): readonly Cause[] {
 
 /** The faults from before a read that keep the leader's entries from the server that has answered it. None unless the answer is stale. */
 function faultsOfStaleRead(read: Command, { world, latest }: Past): readonly Cause[] {
-  const { answeredBy, from } = read
+  const { answer, from } = read
   const leader = currentLeaderOf(world)
-  if (answeredBy === null || leader === null || !isStale(read)) return []
-  return faultsOn(world, leader, answeredBy).filter((topic) => (latest[topic] ?? from) < from)
+  if (answer === null || leader === null || !isStale(read)) return []
+  return faultsOn(world, leader, answer.server).filter((topic) => (latest[topic] ?? from) < from)
 }
 
 /** Whether a read's answer has missed a write that was committed before the read was sent. */
-export function isStale({ result, latest, answeredBy, readBy }: Command): boolean {
+export function isStale({ result, latest, answer, readBy }: Command): boolean {
   if (result?.type !== 'done' || result.reply.type !== 'ok') return false
-  if (latest === null || answeredBy === null || latest.value === result.reply.value) return false
-  return (readBy[answeredBy]?.applied ?? Infinity) < latest.index
+  if (latest === null || answer === null || latest.value === result.reply.value) return false
+  return (readBy[answer.server]?.applied ?? Infinity) < latest.index
 }
 
 function causesOfDetail(

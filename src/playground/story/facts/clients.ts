@@ -2,7 +2,7 @@ import type { ClientResult } from '../../../core/client/client'
 import type { ClientStepReport } from '../../../core/client/report'
 import { definitionOf, type Operation } from '../../../core/kv/operation'
 import { get } from '../../../core/lib/persistent-map'
-import { commitRules, logIndex, readRules, type ServerId } from '../../../core/raft/index'
+import { commitRules, logIndex, readRules } from '../../../core/raft/index'
 import type {
   ClientOutcome,
   ClientRead,
@@ -48,10 +48,10 @@ export function afterClientStep(
   }
   if (observer.known.commands.length > 0)
     for (const { message } of [...applied.sent, ...applied.lost]) afterAttempt(observer, message)
-  for (const { serial, operation, result } of settled) {
+  for (const { serial, operation, result, answer = null } of settled) {
     const command = findCommand(observer, client, serial)
     if (command === undefined) noteCounts(observer, countOf(operation, result))
-    else end(observer, { ...command, answeredBy: answererOf(applied, serial), result })
+    else end(observer, { ...command, answer, result })
   }
 }
 
@@ -59,15 +59,6 @@ export function afterClientStep(
 export function countOf(operation: Operation, { type }: ClientResult): Counts {
   if (type !== 'done') return { failed: 1 }
   return definitionOf(operation).isRead ? { reads: 1 } : {}
-}
-
-/** The server whose reply a client has used in a step. A result counts for more than a refusal. */
-export function answererOf({ taken }: Applied, serial: number): ServerId | null {
-  const replies = taken
-    .map(({ message }) => message)
-    .filter((message) => message.type === 'ClientResponse')
-    .filter((message) => message.serial === serial)
-  return (replies.find(({ outcome }) => outcome.type === 'done') ?? replies.at(-1))?.from ?? null
 }
 
 /** Follows a client from server to server, until one of them takes its command. */
@@ -105,8 +96,9 @@ export function afterReplies(observer: StepObserver): void {
     if (message.type !== 'ClientResponse' || message.to in world.clients) continue
     const { from, to, serial, outcome } = message
     const command = findCommand(observer, to, serial)
+    const result = resultOf(outcome)
     if (command?.result === null)
-      end(observer, { ...command, answeredBy: from, result: resultOf(outcome) })
+      end(observer, { ...command, result, answer: { server: from, result } })
     else if (command === undefined && serial > 0)
       noteCounts(observer, countOfReply(message, decisions))
   }
@@ -161,7 +153,7 @@ const unsent = {
   forwardedTo: null,
   round: null,
   readBy: {},
-  answeredBy: null,
+  answer: null,
   overlapping: null,
   result: null,
 } as const
@@ -200,10 +192,10 @@ function end(observer: Observer, command: Command): void {
 
 /** The first write that a read misses, of those that were committed after it was sent. */
 function missedWrite({ known }: Observer, read: Command): Operation | null {
-  const { operation, from, result, answeredBy, readBy } = read
+  const { operation, from, result, answer, readBy } = read
   if (operation.type !== 'get' || result?.type !== 'done' || result.reply.type !== 'ok') return null
   const { value } = result.reply
-  const seen = read.entry?.index ?? (answeredBy && readBy[answeredBy]?.applied) ?? 0
+  const seen = read.entry?.index ?? (answer && readBy[answer.server]?.applied) ?? 0
   const writes = known.commands
     .filter(({ committedAt, repeat }) => repeat !== 'only' && (committedAt ?? 0) > from)
     .filter((each) => each.operation.key === operation.key && changesValue(each.operation, value))

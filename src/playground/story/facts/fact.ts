@@ -1,4 +1,4 @@
-import type { ClientResult } from '../../../core/client/client'
+import type { Answer, ClientResult } from '../../../core/client/client'
 import type { Contact } from '../../../core/explain/contact'
 import type { DecisionOf } from '../../../core/explain/phrase'
 import type { Operation, Reply } from '../../../core/kv/operation'
@@ -365,8 +365,8 @@ export interface Command {
   /** The leader's latest round of messages that a majority has confirmed while the read waited. */
   readonly round: number | null
   readonly readBy: Readonly<Partial<Record<ServerId, ReadAnswer>>>
-  /** The server whose reply ended the command. A client that retries may get several. */
-  readonly answeredBy: ServerId | null
+  /** The reply that ended the command. A client that retries may get several. */
+  readonly answer: Answer | null
   /** A write that a read misses, and that was committed after the read was sent. */
   readonly overlapping: Operation | null
   /** What the client was told, or why it gave up. */

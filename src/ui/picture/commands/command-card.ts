@@ -27,6 +27,8 @@ export interface CommandState {
   readonly index: number | null
   /** Whether its entry was replaced, and no log has another. */
   readonly isReplaced: boolean
+  /** Whether the result is unknown although the last try was refused. */
+  readonly isRetryRefused?: boolean
   /** Whether it was confirmed, and another entry is committed in its place. Known only in scenarios. */
   readonly isLost?: boolean
   /** The event of the answer, where a serial number may be answered twice. */
@@ -80,6 +82,7 @@ function outcomeOf(
   if (command.isReplaced) return { state: 'replaced', outcome: 'replaced' }
   if (command.isLost === true && parts.has('commit'))
     return { state: 'replaced', outcome: 'done, but lost' }
+  if (command.isRetryRefused === true) return { state: 'failed', outcome: 'unknown; retry refused' }
   if (result === null || result.type === 'unknown') {
     // The reason would answer an open question, or speak of leaders before the lesson has.
     // It stays away after the answer, because a card that grows moves its neighbours.

@@ -1,6 +1,5 @@
 import type { Client, ClientResult } from '../../../core/client/client'
 import type { Debugger } from '../../../playground/debug/debugger'
-import { answererOf } from '../../../playground/story/facts/clients'
 import { between, countThrough } from '../../../playground/story/timeline/event-list'
 import { eventAt } from '../../../playground/story/timeline/milestones'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
@@ -10,7 +9,7 @@ import type { LogIndex, ReadMode, ServerId } from '../../../core/raft/index'
 import { commandId } from '../../../core/server/sent-command'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { commandsIn, committedIndexOf } from './command-entries'
+import { commandsIn, committedIndexOf, isInSomeLog } from './command-entries'
 
 /** A command of one of the run's clients, and what had happened to it at some moment. */
 export interface SentCommand {
@@ -34,7 +33,7 @@ export interface SentCommand {
 
 export interface CommandEnd {
   readonly result: ClientResult
-  /** The server whose answer ended it; null if the client gave up. */
+  /** The server whose answer ended it; null if the client's time ran out. */
   readonly server: ServerId | null
   readonly at: number
   readonly event: number
@@ -45,6 +44,14 @@ export interface CommandEnd {
 export interface EntryPlace {
   readonly server: ServerId
   readonly index: LogIndex
+}
+
+/** Where a command's entry was replaced, if no log has another and its client will ask no other server. Else null. */
+export function finalReplacement(command: SentCommand, world: World): EntryPlace | null {
+  const { id, pinned, end, replaced } = command
+  const isFinal =
+    end === null ? pinned !== null : end.result.type === 'unknown' && end.index === null
+  return replaced !== null && isFinal && !isInSomeLog(world, id) ? replaced : null
 }
 
 type Run = Pick<Debugger, 'state' | 'events' | 'worldAt'>
@@ -63,7 +70,7 @@ const maxTruncations = 18
 
 /**
  * Returns a function that reads the last `most` commands up to a world of a branch, newest first. It adds older
- * commands that still wait: the first and the last `most` of each client.
+ * commands: those among the last `most` that ended, and the first and the last `most` that wait for each client.
  * The timeline says at which events commands began and ended, and the worlds around them say the rest.
  */
 export function commandReader(run: Run) {
@@ -95,10 +102,10 @@ async function readCommands(source: Source, timeline: Timeline, world: World, mo
   }
   const commands = [...found.values()]
     .toSorted((a, b) => b.submittedAt - a.submittedAt || b.serial - a.serial)
-    .filter(({ end }, i) => i < most || end === null)
-  const oldestWaiting = commands.slice(most).at(-1)
+    .filter((each, i) => i < most || each.end === null || ended.includes(each, -most))
+  const oldest = commands.slice(most).at(-1)
   // Many events share one time while it is paused, so the search starts a microsecond earlier.
-  const from = oldestWaiting ? eventAt(timeline, oldestWaiting.submittedAt - 1) : starts[0]?.event
+  const from = oldest ? eventAt(timeline, oldest.submittedAt - 1) : starts[0]?.event
   const truncations = between(timeline.marks, from ?? world.count, world.count)
     .filter(({ type }) => type === 'truncation')
     .map(({ event }) => event)
@@ -164,9 +171,9 @@ async function endsAt({ run, branch }: Source, event: number): Promise<readonly 
   const { settled, world } = step.applied
   const client = (await run.worldAt(event - 1, branch)).clients[step.record.client]
   return (client === undefined ? [] : waitingOf(client, world)).flatMap((command) => {
-    const result = settled.find(({ serial }) => serial === command.serial)?.result
+    const { result, answer } = settled.find(({ serial }) => serial === command.serial) ?? {}
     if (result === undefined) return []
-    const server = answererOf(step.applied, command.serial)
+    const server = answer?.server ?? null
     const index = committedIndexOf(world, command.id)
     return { ...command, end: { result, server, at: world.at, event, index } }
   })

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { describeStep } from '../../../core/explain/sentences'
 import { emptyList } from '../../../core/lib/persistent-list'
 import { entries } from '../../../core/lib/persistent-map'
 import { serverId } from '../../../core/raft/index'
@@ -170,11 +171,64 @@ describe('a write that is in no log yet', () => {
     expect((await cards())[0]).toBe('put x=2 at S2, waits: S2 is frozen')
   })
 
-  it('stands for the later ones that wait at its server', async () => {
+  it('has a card if it is among the oldest three that wait at its server', async () => {
     const { cards, send } = await sandbox()
     for (const value of [1, 2, 3, 4, 5, 6]) await send(`put z ${value} @S1`)
-    expect(await cards()).toEqual([expect.stringMatching(/^put z=1 at S1/u)])
+    expect(await cards()).toEqual([1, 2, 3].map((value) => `put z=${value} at S1, waits for S1`))
   })
+})
+
+describe('a card shows its outcome', () => {
+  it('if several commands end together', async () => {
+    const { cards, send, stepUntil, rows } = await sandbox()
+    for (const key of ['a', 'b', 'c']) await send(`put ${key} 1 @S1`)
+    await stepUntil(async () => (await rows()).every(({ state }) => state === 'done'))
+    expect((await cards()).map((card) => card.split(', index')[0])).toEqual([
+      'put a=1 at S1, done',
+      'put b=1 at S1, done',
+      'put c=1 at S1, done',
+    ])
+  })
+
+  it('if many later commands have ended before it', async () => {
+    const { cards, ask, send, until } = await sandbox()
+    await ask({ type: 'freeze', server: S2 })
+    await send('get x local @S2')
+    for (const value of [1, 2, 3, 4, 5]) {
+      await send(`put y ${value} @S1`)
+      await until(`y=${value} to S1 | S1: committed`)
+    }
+    await ask({ type: 'thaw', server: S2 })
+    await until('which may be old')
+    expect((await cards())[0]).toMatch(/^get x \(local\) at S2, (?:x=1|no x)$/u)
+  })
+})
+
+it('a refused retry is not called a timeout, on its card, in its row or in its event', async () => {
+  const { cluster, world, cards, texts, ask, send, until, stepUntil } = await sandbox()
+  await ask({ type: 'crash', server: S2, fault: null })
+  await send('put c 1 @S2')
+  const { at } = world()
+  await stepUntil(() => world().at > at + 400_000)
+  await ask({ type: 'restart', server: S2 })
+  await until('unknown')
+  expect(await cards()).toEqual(['put c=1 at S2, unknown; retry refused'])
+  expect((await texts())[0]).toBe('put c=1 to S2 | unknown: S2 refused the retry')
+  const steps = await cluster.events(1, world().count)
+  expect(describeStep(steps.findLast(({ applied }) => applied.settled.length > 0)!)).toBe(
+    'C1 gives up on “put c=1”: S2 refused the retry, but an earlier try may have happened.',
+  )
+})
+
+it('a write to any server is not struck out while its client can still send it elsewhere', async () => {
+  const { split, send, until, cards, rows, ask } = await sandbox()
+  await split()
+  await send('put x 2')
+  await ask(heal)
+  await until('replaced its entry')
+  expect((await rows())[0]?.state).toBe('waiting')
+  expect((await cards()).at(-1)).toMatch(/^put x=2 at S1, waits/u)
+  await until('S3: committed')
 })
 
 it('names the server that was asked, even if its follower replaced the entry first', async () => {

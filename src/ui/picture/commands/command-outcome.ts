@@ -9,7 +9,12 @@ import { logOf, placedOf } from '../../../core/world/queries'
 import { countText } from '../../../core/world/quorum-texts'
 import type { World } from '../../../core/world/world'
 import { commandsIn, committedIndexOf } from './command-entries'
-import type { CommandEnd, EntryPlace, SentCommand } from './command-history'
+import {
+  finalReplacement,
+  type CommandEnd,
+  type EntryPlace,
+  type SentCommand,
+} from './command-history'
 import { whyNoAnswer } from './command-obstacle'
 
 /** A command as the list shows it. */
@@ -32,8 +37,7 @@ interface Outcome {
 export function commandRow(command: SentCommand, world: World): CommandRow {
   const { id, client, operation, pinned, firstAsked, end, replaced } = command
   const copies = copiesOf(command, world)
-  const isOpen = end === null || (end.result.type === 'unknown' && end.index === null)
-  const isReplaced = replaced !== null && copies.length === 0 && isOpen
+  const isReplaced = replaced !== null && finalReplacement(command, world) !== null
   const { state, outcome }: Outcome = isReplaced
     ? replacedOutcome(replaced, end)
     : end === null
@@ -124,7 +128,8 @@ function endedOutcome(
       return { state: 'done', outcome: `${server}: ${answerParts(command, end).join(', ')}` }
     case 'unknown': {
       const index = committedIndexOf(world, command.id) ?? end.index
-      return { state: 'unknown', outcome: `unknown: no answer in time${entryNote(index, copy)}` }
+      const why = server === null ? 'no answer in time' : `${server} refused the retry`
+      return { state: 'unknown', outcome: `unknown: ${why}${entryNote(index, copy)}` }
     }
     case 'redirected': {
       const hint = result.leaderId === null ? 'knows no leader' : `names ${result.leaderId}`

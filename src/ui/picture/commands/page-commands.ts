@@ -1,18 +1,19 @@
 import type { Debugger } from '../../../playground/debug/debugger'
 import type { World } from '../../../core/world/world'
 import type { CommandState } from './command-card'
-import { committedIndexOf, isInSomeLog } from './command-entries'
-import { commandReader, type SentCommand } from './command-history'
+import { committedIndexOf } from './command-entries'
+import { commandReader, finalReplacement, type SentCommand } from './command-history'
 import { whyNoAnswer } from './command-obstacle'
 
 /** How many of the last commands can still matter after they have ended, and how many of a client's oldest are read. */
 const searched = 4
+const maxCardsPerServer = 3
 
 /** Returns a function that reads the commands of the page's clients that matter in a world of the shown branch. */
 export function pageCommandReader(cluster: Debugger) {
   const read = commandReader(cluster)
   return async (world: World): Promise<readonly CommandState[]> =>
-    fewOf(commandsThatMatter(await read(cluster.state().shown, world, searched), world))
+    limitPerServer(commandsThatMatter(await read(cluster.state().shown, world, searched), world))
 }
 
 /**
@@ -32,34 +33,20 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
     .map((each) => stateOf(each, world))
 }
 
-/**
- * The commands that get a card, in the order of their sending, which an answer does not change.
- * A server has the command that it answered last, and two of its open ones, or only the oldest if it has more.
- * A waiting command is chosen before a replaced one. At most two answered commands have a card.
- */
-function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
-  const isOpen = ({ result }: CommandState) => result === null || result.type === 'unknown'
-  const open = commands.filter(isOpen)
-  const answered = commands
-    .filter((command) => !isOpen(command))
-    .toSorted((a, b) => (a.endEvent ?? 0) - (b.endEvent ?? 0))
-  const keptOpen = open.filter((command) => {
-    const atServer = open.filter(({ server }) => server === command.server)
-    const oldest = atServer.find(({ isReplaced }) => !isReplaced) ?? atServer[0]
-    return atServer.length <= 2 || command === oldest
+/** Keeps a server's oldest waiting commands, and then those that ended last. Their order stays. */
+function limitPerServer(commands: readonly CommandState[]): readonly CommandState[] {
+  const rankOf = ({ endEvent }: CommandState) => endEvent ?? Number.MAX_SAFE_INTEGER
+  const ranked = commands.toSorted((a, b) => rankOf(b) - rankOf(a))
+  return commands.filter((command) => {
+    const atServer = ranked.filter(({ server }) => server === command.server)
+    return atServer.indexOf(command) < maxCardsPerServer
   })
-  const keptAnswered = answered.filter(
-    (command) => command === answered.findLast(({ server }) => server === command.server),
-  )
-  const kept = new Set([...keptOpen, ...keptAnswered.slice(-2)])
-  return commands.filter((command) => kept.has(command))
 }
 
 function stateOf(command: SentCommand, world: World): CommandState {
-  const { id, client, serial, pinned, firstAsked, end, replaced } = command
+  const { id, client, serial, pinned, firstAsked, end } = command
   const index = committedIndexOf(world, id) ?? end?.index ?? null
-  const isOpen = index === null && (end === null || end.result.type === 'unknown')
-  const isReplaced = isOpen && replaced !== null && !isInSomeLog(world, id)
+  const replaced = finalReplacement(command, world)
   const { pending = [], registration } = world.clients[client] ?? {}
   // A client tries other servers while a leader holds its read, but the read waits at that leader.
   const holder = Object.values(world.servers).find(
@@ -72,10 +59,11 @@ function stateOf(command: SentCommand, world: World): CommandState {
   return {
     ...command,
     obstacle: whyNoAnswer(command, server, world, 'brief'),
-    server: isReplaced ? replaced.server : server,
+    server: replaced?.server ?? server,
     result: end?.result ?? null,
     index,
-    isReplaced,
+    isReplaced: replaced !== null,
+    isRetryRefused: end?.result.type === 'unknown' && end.server !== null,
     event: null,
     endEvent: end?.event ?? null,
   }

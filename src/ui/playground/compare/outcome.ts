@@ -1,7 +1,7 @@
 import {
   describeEntry,
   describeOperation,
-  describeResult,
+  describeSettled,
 } from '../../../core/explain/operation-words'
 import { grouped, peerName } from '../../../core/explain/words'
 import { decodeCommand } from '../../../core/kv/command'
@@ -155,9 +155,9 @@ function commandsOf(entries: readonly Entry[]): readonly Fact[] {
 
 /** The clients of a scenario don't run, so for them the server's message is the answer. */
 function answersIn({ applied }: RecordedStep): readonly Fact[] {
-  const ofPage = applied.settled.map(({ operation, result }) => ({
-    key: digest({ operation, result }),
-    words: `${describeOperation(operation)} ends with “${describeResult(operation, result)}”`,
+  const ofPage = applied.settled.map((each) => ({
+    key: digest([each.operation, each.result]),
+    words: `${describeOperation(each.operation)} ends with “${describeSettled(each)}”`,
   }))
   const ofScenario = applied.sent.flatMap(({ message }) => {
     if (message.type !== 'ClientResponse' || message.to in applied.world.clients) return []
