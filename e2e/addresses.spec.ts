@@ -71,6 +71,26 @@ test('a reload restarts the servers, and one button continues the scene, also af
   await expect(view.button('Continue where I was')).toBeHidden()
 })
 
+for (const run of ['own run', 'branch'])
+  test(`a new tab continues the ${run} of a closed one`, async ({ raft, otherTab, opened }) => {
+    await otherTab.openWithLeader()
+    await otherTab.pause()
+    if (run === 'branch') await otherTab.page.evaluate(() => window.raft.fork())
+    await otherTab.partition(['S1', 'S2'], ['S3', 'S4', 'S5'])
+    await otherTab.crash('S5')
+    await otherTab.audit()
+    opened.splice(opened.indexOf(otherTab), 1)
+    await otherTab.page.close()
+
+    await raft.open({ speed: 0 })
+    await raft.screen.button('Continue where I was').click()
+    const { links } = await raft.until(
+      ({ mode, servers }) => mode === 'paused' && servers[4]?.status === 'down',
+    )
+    expect(links.cuts).not.toEqual([])
+    await expect(raft.screen.button('Continue where I was')).toBeHidden()
+  })
+
 test('a reload shows the branch that was open', async ({ raft, debug, view }) => {
   await raft.openWithLeader()
   await raft.put('x', 'before the fork')

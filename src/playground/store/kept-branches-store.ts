@@ -4,8 +4,7 @@ import { openIndexedDbBranches, type KeptBranch } from '../../runtime/adapters/b
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
 import type { LeftRun } from '../sharing/before-reload'
-import { keepBranches, keepOwnName, putBranch } from '../debug/branches/kept-branches'
-import { beforeReload } from '../debug/branches/branch-names'
+import { evictedBy, keepBranches, keepOwnName } from '../debug/branches/kept-branches'
 import type { Debugger } from '../debug/debugger'
 import type { KeptAcrossReload } from './keep-across-reload'
 
@@ -38,22 +37,22 @@ export async function startKeepingBranches(
   const ownName = openStored(storageKeys.branchName)
   keepOwnName(cluster, ownName.read(name), (own) => ownName.write(name, own))
   const store = await openIndexedDbBranches(name)
-  async function put(runs: readonly LeftRun[]): Promise<void> {
-    for (const { text, ...kept } of runs) {
-      const isStored = (await store.list()).some(({ id, at }) => id === kept.id && at >= kept.at)
-      // The disk may be full.
-      if (!isStored) await putBranch(store, kept, text).catch(() => undefined)
-    }
+  async function put({ text, ...kept }: LeftRun, stored: readonly KeptBranch[]): Promise<void> {
+    const isStored = stored.some(({ id, at }) => id === kept.id && at >= kept.at)
+    // The disk may be full.
+    if (!isStored) await store.put(kept, text, evictedBy(kept, stored)).catch(() => undefined)
   }
-  await put(reload?.earlier ?? [])
+  for (const run of reload?.earlier ?? []) await put(run, await store.list())
   keptBranchesStore.setState({ branches: await store.list(), read: store.read })
   const onChange = (branches: readonly KeptBranch[]) => keptBranchesStore.setState({ branches })
   const flush = keepBranches(cluster, store, onChange, isLesson)
-  // A hidden page may be closed without another event.
+  // A hidden page may be closed without another event, so its writes must begin at once.
   document.addEventListener('visibilitychange', () => {
     if (!document.hidden) return
+    for (const run of reload?.leave() ?? [])
+      void put(run, keptBranchesStore.getState().branches ?? [])
     void flush()
-    put(reload?.current().filter((run) => run.name === beforeReload) ?? []).catch(() => undefined)
   })
+  await reload?.offerStored(store)
   return flush
 }

@@ -51,12 +51,14 @@ export async function openIndexedDbBranches(cluster: string): Promise<BranchStor
       )
       const branches = transaction.objectStore('branches')
       const recordings = transaction.objectStore('recordings')
-      await Promise.all([
+      const requests = [
         ...deleted.flatMap((id) => [branches.delete(id), recordings.delete(id)]),
         branches.put(kept),
         recordings.put(text, kept.id),
-        transaction.done,
-      ])
+      ]
+      // Otherwise the browser commits only once the page has seen the results, which a closing page never does.
+      transaction.commit()
+      await Promise.all([...requests, transaction.done])
     },
     read: async (id) =>
       (await abortIfCached(database.transaction('recordings')).store.get(id)) ?? null,

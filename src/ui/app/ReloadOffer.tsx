@@ -18,11 +18,11 @@ const dismiss = () => reloadStore.setState({ offer: null })
 function reloadWords({ id, name }: LeftRun, recording: string | null): string {
   if (recording !== null && id.startsWith(recording))
     return 'This is a recording from before the reload. Its servers don’t run.'
-  if (name !== beforeReload) return 'The reload ended the branch that you were in.'
-  return 'The reload restarted all servers from their disks, and removed any partition or network fault.'
+  if (name !== beforeReload) return 'The branch that you were in has stopped.'
+  return 'All servers have restarted from their disks, without any partition or network fault.'
 }
 
-/** After a reload, offers to continue the run that was on the screen before it. */
+/** After a reload or in a new tab, offers to continue the run that was last on the screen. */
 export function ReloadOffer() {
   const { cluster, clusterStore, debugStore } = useStores()
   const { run } = useRequest('notice')

@@ -125,7 +125,7 @@ describe('notices', () => {
 
 describe('the offer after a reload', () => {
   const restarted =
-    'The reload restarted all servers from their disks, and removed any partition or network fault.'
+    'All servers have restarted from their disks, without any partition or network fault.'
 
   it('continues the run from before it', async () => {
     const before = await openApp('#/sandbox', { header: { ...plainHeader, run: 'old' }, only: '' })
@@ -185,7 +185,7 @@ describe('the offer after a reload', () => {
     await cluster.fork()
     expect(cluster.state().shown).not.toBe(cluster.state().own)
     await drawn()
-    await seesTexts('p', ['The reload ended the branch that you were in.'])
+    await seesTexts('p', ['The branch that you were in has stopped.'])
   })
 
   it('can be taken only once the page has opened the branch that it showed', async () => {

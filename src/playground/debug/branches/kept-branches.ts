@@ -98,7 +98,8 @@ export function keepBranches(
     written.set(id, stamp(branch))
     const text = await textOf(cluster, branch)
     if (text === null) return
-    await putBranch(store, { id, name, length, at: Date.now() }, text, replacedBy(cluster, branch))
+    const kept = { id, name, length, at: Date.now() }
+    await store.put(kept, text, evictedBy(kept, await store.list(), replacedBy(cluster, branch)))
     onChange(await store.list())
   }
 
@@ -106,23 +107,22 @@ export function keepBranches(
 }
 
 /**
- * Stores a branch, and deletes others if there are too many: the oldest first, and those that the user has not named
- * before the others.
+ * The ids of the stored branches that must make room for this one: the oldest first, and those that the user has not
+ * named before the others.
  */
-export async function putBranch(
-  store: BranchStore,
+export function evictedBy(
   kept: KeptBranch,
-  text: string,
+  stored: readonly KeptBranch[],
   formerIds: readonly string[] = [],
-): Promise<void> {
+): readonly string[] {
   const isReload = isBeforeReload(kept)
-  const others = (await store.list()).filter(
+  const others = stored.filter(
     (other) => ![kept.id, ...formerIds].includes(other.id) && isBeforeReload(other) === isReload,
   )
   const named = others.filter(({ name }) => isGiven(name) && !generatedName.test(name))
   const rest = others.filter((other) => !named.includes(other))
   const deleted = [...named, ...rest].slice((isReload ? maxReloads : maxBranches) - 1)
-  await store.put(kept, text, [...formerIds, ...deleted.map(({ id }) => id)])
+  return [...formerIds, ...deleted.map(({ id }) => id)]
 }
 
 /**
