@@ -51,7 +51,6 @@ export function createBranchLog(
 ): BranchLog {
   /** The newest events, and the world before them. */
   let tail: Segment & { readonly steps: RecordedStep[] } = { before: first, steps: [] }
-  let last = first
   /** The events just before them: users who pause time look at what has just happened. */
   let older: Segment | null = null
   /** Most recently used first. */
@@ -84,19 +83,17 @@ export function createBranchLog(
 
   return {
     first,
-    last: () => last,
+    last: () => tail.steps.at(-1)?.applied.world ?? tail.before,
     addSteps(steps) {
       for (const step of steps) {
         tail.steps.push(step)
-        last = step.applied.world
         if (tail.steps.length < segmentLength) continue
         older = tail
-        tail = { before: last, steps: [] }
-        checkpoints.offer(last)
+        tail = { before: step.applied.world, steps: [] }
+        checkpoints.offer(tail.before)
       }
     },
     jump(world) {
-      last = world
       older = null
       tail = { before: world, steps: [] }
       checkpoints.add(world)

@@ -37,51 +37,38 @@ interface CheckpointLimits {
  */
 const usualLimits: CheckpointLimits = { interval: 1000, most: 2048, maxBytes: 80e6, longRun: 1e6 }
 
-interface Checkpoint {
-  readonly world: World
-  /** The bytes that it adds to the one before it. */
-  readonly bytes: number
-}
-
 export function createCheckpoints(first: World, limits = usualLimits): Checkpoints {
   let { interval } = limits
-  let kept: Checkpoint[] = [{ world: first, bytes: 0 }]
+  let kept = [first]
   let bytes = 0
 
   function add(world: World): void {
-    const last = kept.at(-1)?.world ?? first
+    const last = kept.at(-1) ?? first
     if (world.count <= last.count) return
-    put(world, last)
+    kept.push(world)
+    bytes += growth(last, world)
     const room = limits.maxBytes * Math.min(1, 0.3 + (0.7 * world.count) / (limits.longRun ?? 1))
     while (kept.length > 2 && (kept.length > limits.most || bytes > room)) thin()
-  }
-
-  function put(world: World, before: World): void {
-    const grown = growth(before, world)
-    kept.push({ world, bytes: grown })
-    bytes += grown
   }
 
   /** Drops every other world. The first one stays, since everything can be folded from there. */
   function thin(): void {
     interval *= 2
-    const left = kept.filter((_, i) => i % 2 === 0)
-    kept = left.slice(0, 1)
-    bytes = 0
-    for (const [i, { world }] of left.entries()) if (i > 0) put(world, left[i - 1]?.world ?? first)
+    kept = kept.filter((_, i) => i % 2 === 0)
+    bytes = kept.slice(1).reduce((sum, world, i) => sum + growth(kept[i] ?? first, world), 0)
   }
 
   return {
     offer(world) {
-      const last = kept.at(-1)?.world ?? first
+      const last = kept.at(-1) ?? first
       if (world.count - last.count >= interval) add(world)
     },
     add,
-    notAfter: (event) => kept.findLast(({ world }) => world.count <= event)?.world ?? first,
-    after: (event) => kept.find(({ world }, i) => i > 0 && world.count > event)?.world ?? null,
+    notAfter: (event) => kept.findLast((world) => world.count <= event) ?? first,
+    after: (event) => kept.find((world, i) => i > 0 && world.count > event) ?? null,
     before(event) {
       const copy = createCheckpoints(first, { ...limits, interval })
-      for (const { world } of kept) if (world.count < event) copy.add(world)
+      for (const world of kept) if (world.count < event) copy.add(world)
       return copy
     },
     count: () => kept.length,
