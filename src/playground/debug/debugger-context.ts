@@ -2,7 +2,7 @@ import type { Cluster, ClusterEvent } from '../../runtime/cluster/cluster'
 import { createSubscribers } from '../../runtime/cluster/subscribers'
 import type { World } from '../../core/world/world'
 import { BranchTree } from './branches/branch-tree'
-import { BreakpointState } from './breakpoints/breakpoint-state'
+import { BreakpointState, firstBreakpoints } from './breakpoints/breakpoint-state'
 import type { DebugState, Moment } from './debugger'
 
 /**
@@ -14,11 +14,9 @@ export interface DebuggerContext {
   readonly tree: BranchTree
   readonly breakpointState: BreakpointState
   /** The branch whose servers run. */
-  live(): string
-  setLive(branch: string): void
+  live: string
   /** Whether the live branch's time runs. */
-  isRunning(): boolean
-  setRunning(isRunning: boolean): void
+  isRunning: boolean
   state(): DebugState
   change(changed: Partial<DebugState>): void
   watch(listener: (state: DebugState) => void): () => void
@@ -43,31 +41,22 @@ export type ReportProgress = (done: number, of: number | null) => void
 
 export function createDebuggerContext(cluster: Cluster): DebuggerContext {
   const tree = new BranchTree()
-  const breakpointState = new BreakpointState()
   const { add: listen, tell: emit } = createSubscribers()
   const watchers = new Set<(state: DebugState) => void>()
-  let live = ''
-  let isRunning = false
   let noticeId = 0
-  let state: DebugState = { ...firstState, breakpoints: breakpointState.breakpoints() }
+  let state = firstState
 
   function change(changed: Partial<DebugState>): void {
-    state = { ...state, ...changed, branches: tree.branches(), live }
+    state = { ...state, ...changed, branches: tree.branches(), live: context.live }
     for (const watcher of watchers) watcher(state)
   }
 
-  return {
+  const context: DebuggerContext = {
     cluster,
     tree,
-    breakpointState,
-    live: () => live,
-    setLive(branch) {
-      live = branch
-    },
-    isRunning: () => isRunning,
-    setRunning(running) {
-      isRunning = running
-    },
+    breakpointState: new BreakpointState(),
+    live: '',
+    isRunning: false,
     state: () => state,
     change,
     watch(listener) {
@@ -84,24 +73,25 @@ export function createDebuggerContext(cluster: Cluster): DebuggerContext {
     },
     grow() {
       const { moment } = state
-      const wasEnd = moment?.branch === live && moment.isEnd
+      const wasEnd = moment?.branch === context.live && moment.isEnd
       change(wasEnd ? { moment: { ...moment, isEnd: false } } : {})
     },
     show(moment) {
       const wasPast = state.moment !== null
-      const isElsewhere = moment !== null && ![state.shown, live].includes(moment.branch)
+      const isElsewhere = moment !== null && ![state.shown, context.live].includes(moment.branch)
       change({
         moment,
         stop: isElsewhere ? null : state.stop,
-        shown: moment?.branch ?? live,
+        shown: moment?.branch ?? context.live,
         pausedAt: pausedAtAfter(state, moment),
         isPausedByMove: state.isPausedByMove && moment !== null,
       })
       if (moment !== null || wasPast) emit({ type: 'moment', moment })
     },
-    shownWorld: () => state.moment?.world ?? tree.last(live),
+    shownWorld: () => state.moment?.world ?? tree.last(context.live),
     ...createTask(change),
   }
+  return context
 }
 
 /** The present moves on with a user who looks at the events after it. */
@@ -118,7 +108,7 @@ const firstState: DebugState = {
   moment: null,
   stop: null,
   pausedAt: null,
-  breakpoints: [],
+  breakpoints: firstBreakpoints,
   behind: 0,
   unread: 0,
   playingTo: null,

@@ -29,26 +29,18 @@ export function openDebugger(cluster: Cluster): Debugger {
   const latest: Parts['latest'] = new Map()
   const parts: Parts = { context, runs, stopper, moves, latest, isHeld: false, lessonActs: 0 }
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
+  const { ensurePaused: _, requestInPast: __, ...publicMoves } = moves
 
   return {
+    ...publicMoves,
     request: (asked) => carryOut(parts, asked, 'shown'),
     requestLive: (asked) => carryOut(parts, asked, 'live'),
     diskChanges: (id) => tree.branch(id).diskChanges,
-    move: moves.move,
-    playNextStep: moves.playNextStep,
-    forkAsOwn: moves.forkAsOwn,
-    settled: moves.settled,
-    fork: moves.fork,
-    replayWithout: moves.replayWithout,
     state: context.state,
     watch: context.watch,
     subscribe: (listener) => subscribe(parts, listener),
-    goTo: moves.goTo,
     backToPresent: async () => moves.backToPresent(),
-    pauseAt: moves.pauseAt,
-    resume: moves.resume,
     runUntil: (breakpoint) => runUntil(parts, breakpoint),
-    runBackUntil: moves.runBackUntil,
     stopRunning: context.abort,
     events: (from, to, branch = context.state().shown) => tree.events(branch, from, to),
     recording: async (until, branch = context.state().shown, most = Infinity) =>
@@ -117,16 +109,16 @@ function onClusterEvent(parts: Parts, event: ClusterEvent): void {
     case 'world':
       return onWorld(parts, event)
     case 'records': {
-      const before = tree.last(context.live())
-      tree.addSteps(context.live(), event.steps)
+      const before = tree.last(context.live)
+      tree.addSteps(context.live, event.steps)
       const isAction = isByUser(parts, event.steps)
-      if (tree.branch(context.live()).isWatched === true && isAction)
-        tree.update(context.live(), { isWatched: false })
-      context.setRunning(event.world.perMille > 0)
+      if (tree.branch(context.live).isWatched === true && isAction)
+        tree.update(context.live, { isWatched: false })
+      context.isRunning = event.world.perMille > 0
       context.emit(event)
       context.grow()
-      if (isAction && !context.isRunning())
-        context.change({ actedTo: { branch: context.live(), event: event.world.count } })
+      if (isAction && !context.isRunning)
+        context.change({ actedTo: { branch: context.live, event: event.world.count } })
       return stopper.onSteps(before, event.steps)
     }
     case 'audit': {
@@ -168,23 +160,22 @@ function onWorld(
   if (isNewRun) {
     stopper.begin(world)
     beginRun(context, runs, world)
-    if (lessonActs > 0 && context.live() !== runs.own)
-      tree.update(context.live(), { isWatched: true })
+    if (lessonActs > 0 && context.live !== runs.own) tree.update(context.live, { isWatched: true })
   } else {
-    const before = tree.last(context.live())
-    tree.jump(context.live(), world)
+    const before = tree.last(context.live)
+    tree.jump(context.live, world)
     stopper.jump(before, world)
   }
   // A run without events has not reported yet whether its time is paused.
-  context.setRunning(world.perMille > 0 || world.count === 0)
+  context.isRunning = world.perMille > 0 || world.count === 0
   context.emit(event)
-  const begun = { own: runs.own, shown: context.live(), moment: null, stop: null, unread: 0 }
+  const begun = { own: runs.own, shown: context.live, moment: null, stop: null, unread: 0 }
   context.change(isNewRun ? { ...begun, pausedAt: null, ranOn: null, isPausedByMove: false } : {})
 }
 
 function onAudit({ context, runs, stopper }: Parts, { earliest, violations }: Audit): void {
   const { tree, breakpointState } = context
-  const live = context.live()
+  const live = context.live
   // Events before this run belong to earlier runs, which know what is still kept.
   const base = runs.all.at(-1)?.base ?? 0
   if (earliest - 1 > base) tree.setEarliest(live, earliest - 1)
@@ -197,7 +188,7 @@ function onAudit({ context, runs, stopper }: Parts, { earliest, violations }: Au
 
 /** Adds the violations in a branch that the servers have taken over, such as one that was replayed. */
 function withReplayed({ context, runs }: Parts, audit: Audit): Audit {
-  const { id, base, violations } = context.tree.branch(context.live())
+  const { id, base, violations } = context.tree.branch(context.live)
   const began = runs.all.find(({ branch }) => branch === id)?.base ?? base
   const earlier = violations.filter(({ event }) => event > base && event <= began)
   const later = audit.violations.filter(
@@ -213,7 +204,7 @@ function subscribe(
 ): () => void {
   const { moment } = context.state()
   for (const event of latest.values()) listener(event)
-  listener({ type: 'world', world: context.tree.last(context.live()), isNewRun: true })
+  listener({ type: 'world', world: context.tree.last(context.live), isNewRun: true })
   if (moment !== null) listener({ type: 'moment', moment })
   return context.listen(listener)
 }
@@ -245,7 +236,7 @@ async function carryOut(parts: Parts, asked: Request, target: Target): Promise<R
 function notePause(context: Parts['context'], asked: Request): void {
   const isOfTime = asked?.type === 'pause' || asked?.type === 'setSpeed'
   const isPause = isOfTime && (asked.type === 'pause' || asked.speed === 0)
-  if (isPause && !context.isRunning()) return
+  if (isPause && !context.isRunning) return
   if (context.state().isJustPaused !== isPause) context.change({ isJustPaused: isPause })
 }
 
@@ -265,9 +256,9 @@ async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
   return context.work('Opening', async (report) => {
     const opened = await openRun(tree, run, () => nextName(tree, 'opened'), report)
     if (parts.lessonActs > 0) tree.update(opened.branch, { isWatched: true })
-    if (context.isRunning()) {
+    if (context.isRunning) {
       await cluster.request({ type: 'pause' })
-      parts.isHeld = context.live() === runs.own
+      parts.isHeld = context.live === runs.own
     }
     if (run.breakpoints.length > 0) stopper.setBreakpoints(run.breakpoints)
     await moves.goTo(run.moment, (run.beside?.isShown ? opened.beside : null) ?? opened.branch)
@@ -280,7 +271,7 @@ async function backToOwn(parts: Parts): Promise<void> {
   const { cluster } = context
   runs.isGoingBack = true
   try {
-    if (context.live() !== runs.own) await cluster.backToOwn()
+    if (context.live !== runs.own) await cluster.backToOwn()
     else moves.backToPresent()
   } finally {
     runs.isGoingBack = false

@@ -36,15 +36,15 @@ export function newClusterRuns(): ClusterRuns {
 export function beginRun(context: DebuggerContext, runs: ClusterRuns, world: World): void {
   const { run: id, parent } = world.header
   const left = branchOf(runs, parent?.run ?? '')
-  if (runs.isGoingBack && left === runs.own) context.setLive(runs.own)
+  if (runs.isGoingBack && left === runs.own) context.live = runs.own
   else if (runs.isRewinding && context.tree.has(left)) rewindBranch(context, runs, left, world)
   else beginBranch(context, runs, world)
-  if (runs.isNextOwn) runs.own = context.live()
+  if (runs.isNextOwn) runs.own = context.live
   runs.isNextOwn = false
   runs.isGoingBack = false
   runs.isRewinding = false
   const base = parent === null ? 0 : world.count
-  runs.all = [...runs.all, { branch: context.live(), id, base }]
+  runs.all = [...runs.all, { branch: context.live, id, base }]
 }
 
 function beginBranch(context: DebuggerContext, runs: ClusterRuns, world: World): void {
@@ -59,7 +59,7 @@ function beginBranch(context: DebuggerContext, runs: ClusterRuns, world: World):
   const first = from === null ? newWorld(header) : world
   const left = from === null ? '' : branchOf(runs, from.run)
   const isFork = tree.has(left)
-  context.setLive(header.run)
+  context.live = header.run
   tree.add({
     id: header.run,
     name: from === null ? 'main' : nextName(tree, isFork ? 'fork' : 'run'),
@@ -82,7 +82,7 @@ function rewindBranch(
   context.tree.rewind(former, world, (event, count) => readBranch(context, runs, id, event, count))
   runs.all = runs.all.map((run) => (run.branch === former ? { ...run, branch: id } : run))
   if (runs.own === former) runs.own = id
-  context.setLive(id)
+  context.live = id
 }
 
 /** Most branches have the id of their only run. */

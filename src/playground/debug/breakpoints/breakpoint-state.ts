@@ -4,20 +4,18 @@ import type { World } from '../../../core/world/world'
 import type { Breakpoint, SetBreakpoint } from '../../../runtime/recording/breakpoint'
 import { hitBy } from './hits'
 
-/** The breakpoints, and what they have seen of the run. */
+export const firstBreakpoints: readonly SetBreakpoint[] = [
+  { id: 1, breakpoint: { type: 'violation' }, isOn: true },
+]
+
+/** The breakpoints that are on, and what they have seen of the run. */
 export class BreakpointState {
-  #set: readonly SetBreakpoint[] = [{ id: 1, breakpoint: { type: 'violation' }, isOn: true }]
-  #on: readonly Looked[] = this.#set.map(({ breakpoint }) => ({ breakpoint, after: 0 }))
+  #on: readonly Looked[] = firstBreakpoints.map(({ breakpoint }) => ({ breakpoint, after: 0 }))
   #armed: Looked | null = null
   #reported = { run: '', count: 0 }
 
-  breakpoints(): readonly SetBreakpoint[] {
-    return this.#set
-  }
-
   /** Replaces the breakpoints. Those that are new or were switched on look at events after `at`. */
   set(breakpoints: readonly SetBreakpoint[], at: number): void {
-    this.#set = breakpoints
     this.#on = breakpoints
       .filter(({ isOn }) => isOn)
       .map(({ breakpoint }) => {

@@ -183,7 +183,7 @@ async function readBack(backlog: Backlog, unchecked: UncheckedEvents): Promise<v
   const count = Math.min(readSlice, unchecked.until - before.count)
   let records: readonly WorldRecord[] = []
   try {
-    records = await context.tree.read(context.live(), before.count + 1, count)
+    records = await context.tree.read(context.live, before.count + 1, count)
   } catch (error) {
     // The run is over, so there is nothing left to stop.
     if (error instanceof RequestError) waiting.length = 0

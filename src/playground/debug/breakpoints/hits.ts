@@ -85,10 +85,7 @@ function termHit(
   const moved = movedBy(step)
   const slot = moved === null ? undefined : step.applied.world.servers[moved]
   if (slot === undefined || termOf(slot) <= above) return null
-  for (const id in before.servers) {
-    const other = before.servers[serverId(id)]
-    if (other !== undefined && termOf(other) > above) return null
-  }
+  if (Object.values(before.servers).some((other) => termOf(other) > above)) return null
   return `${slot.id}’s term exceeds ${above}`
 }
 

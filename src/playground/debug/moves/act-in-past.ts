@@ -136,7 +136,7 @@ export async function move(context: DebuggerContext, travel: Travel, to: EventMo
     case 'start':
       return travel.goTo(earliest)
     case 'end':
-      return shown === context.live() ? travel.backToPresent() : travel.goTo(length)
+      return shown === context.live ? travel.backToPresent() : travel.goTo(length)
     case 'previous':
       return travel.goTo((await stoppingPlaceBefore(tree, shown, from)) ?? earliest)
     case 'next': {

@@ -39,9 +39,9 @@ export async function forkWithout(
     const branch = await addFork(tree, parent, nextName(tree, 'fork'), records)
     tree.update(branch, { original: shown })
     await continueInBranch(context, runs, tree.last(branch))
-    await travel.goTo(before.count, context.live())
+    await travel.goTo(before.count, context.live)
     await goToHit(context, travel, onProgress)
     if (context.state().stop === null) travel.backToPresent()
-    context.change({ report: { ...report, branch: context.live() } })
+    context.change({ report: { ...report, branch: context.live } })
   })
 }

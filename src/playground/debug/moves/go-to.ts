@@ -31,13 +31,13 @@ export function createTravel(context: DebuggerContext): Travel {
   async function goTo(event: number, branch = context.state().shown, now?: number): Promise<void> {
     if (Number.isNaN(event)) throw new RequestError('Enter the number of an event.')
     const mine = ++going
-    const live = context.live()
+    const live = context.live
     // If another run begins in the meantime, the view stays there.
-    const isOver = () => mine !== going || live !== context.live()
+    const isOver = () => mine !== going || live !== context.live
     try {
       const found = await lookUp(event, branch)
       if (isOver()) return
-      if (branch === live && found.event === tree.last(live).count && !context.isRunning())
+      if (branch === live && found.event === tree.last(live).count && !context.isRunning)
         return backToPresent()
       const isEnd = found.event === tree.branch(branch).length
       const ahead = found.event - context.shownWorld().count
@@ -65,13 +65,13 @@ export function createTravel(context: DebuggerContext): Travel {
     goTo,
     backToPresent,
     async hold() {
-      const branch = context.live()
+      const branch = context.live
       const found = await lookUp(Infinity, branch)
       context.change({ pausedAt: found.event })
       context.show({ branch, ...found, isEnd: true })
     },
     async ensurePaused() {
-      if (context.state().moment === null && context.isRunning())
+      if (context.state().moment === null && context.isRunning)
         await cluster.request({ type: 'pause' })
     },
   }

@@ -57,7 +57,7 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
   }
 
   async function pauseAndMove(to: AnyMove, played: Playing | null): Promise<void> {
-    const wasRunning = context.isRunning()
+    const wasRunning = context.isRunning
     await travel.ensurePaused()
     if (to === 'next') await rewindIfAtPause(context, runs, { type: 'step' })
     if (to === 'nextStep' || to === 'nextSubstep')
@@ -65,7 +65,7 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     else if (to === 'previousStep' || to === 'previousSubstep')
       await previousStep(context, travel, to === 'previousSubstep')
     else await move(context, travel, to)
-    if (wasRunning && !context.isRunning() && context.state().moment !== null)
+    if (wasRunning && !context.isRunning && context.state().moment !== null)
       context.change({ isPausedByMove: true })
   }
 

@@ -13,9 +13,9 @@ export async function pauseAt(
   travel: Travel,
   event: number,
 ): Promise<void> {
-  if (context.isRunning()) await context.cluster.request({ type: 'pause' })
+  if (context.isRunning) await context.cluster.request({ type: 'pause' })
   context.change({ pausedAt: event })
-  await travel.goTo(event, context.live())
+  await travel.goTo(event, context.live)
 }
 
 /**

@@ -22,7 +22,7 @@ export async function runUntil(
   const why = whyNever(breakpoint)
   if (why !== null) throw new RequestError(why)
   await travel.ensurePaused()
-  const disarm = breakpointState.arm(breakpoint, context.tree.last(context.live()).count)
+  const disarm = breakpointState.arm(breakpoint, context.tree.last(context.live).count)
   try {
     await context.work('Running on', async (report) => {
       context.change({ stop: null })
@@ -45,7 +45,7 @@ export async function stepWhile(
   goesOn: () => boolean,
   onStep: () => void,
 ): Promise<void> {
-  const live = context.live()
+  const live = context.live
   const view = context.state().moment?.event
   let began = performance.now()
   while (shouldContinue(context, live, view) && goesOn()) {
@@ -80,7 +80,7 @@ export function whyNever(breakpoint: Breakpoint): string | null {
  */
 function shouldContinue(context: DebuggerContext, live: string, view: number | undefined): boolean {
   const { stop, moment } = context.state()
-  const isElsewhere = moment?.event !== view || context.isRunning() || context.live() !== live
+  const isElsewhere = moment?.event !== view || context.isRunning || context.live !== live
   return !context.isAborted() && stop === null && !isElsewhere
 }
 
@@ -89,10 +89,11 @@ function shouldContinue(context: DebuggerContext, live: string, view: number | u
  * branch cannot be continued.
  */
 export async function goToHit(
-  { tree, breakpointState, ...context }: DebuggerContext,
+  context: DebuggerContext,
   travel: Travel,
   report: ReportProgress,
 ): Promise<boolean> {
+  const { tree, breakpointState } = context
   const { shown } = context.state()
   const { length, violations } = tree.branch(shown)
   const first = context.shownWorld()

@@ -8,7 +8,7 @@ import type { DebuggerContext } from '../debugger-context'
 import { inDetail, isPartOf, stepAt, storyOf } from '../../story/story'
 import type { StoryStep, Subject } from '../../story/story-step'
 import { lastPlot } from '../../story/timeline/read-plot'
-import type { EventTime } from '../../story/timeline/timeline-data'
+import { eventTimeOf } from '../../story/timeline/timeline'
 import { eventBetweenSteps } from './between-steps'
 import type { Travel } from './go-to'
 import { stepWhile } from './run-until'
@@ -42,10 +42,10 @@ export async function nextStep(
 ): Promise<void> {
   const { count } = context.shownWorld()
   const step = shownStory(context, isDetailed).find(({ event }) => event > count)
-  const isLive = context.state().shown === context.live()
+  const isLive = context.state().shown === context.live
   if (step === undefined && isLive) travel.backToPresent()
   // If time goes on, the user has only looked back.
-  const canRunOn = isLive && !context.isRunning()
+  const canRunOn = isLive && !context.isRunning
   // A user who has gone back only returns. At a pause, what follows has not been shown yet.
   const isOpen = step === undefined || (isAtPause(context.state()) && mayStillGrow(context, count))
   if (canRunOn && isDetailed && isOpen) await runOnToSubstep(context, travel, playing)
@@ -62,12 +62,12 @@ function mayStillGrow(context: DebuggerContext, after: number): boolean {
   const [next, ...later] = shownStory(context, true).filter(({ event }) => event > after)
   const step = next && shownStory(context, false).findLast((each) => isPartOf(next, each))
   if (next === undefined || step === undefined) return false
-  const { count, servers, rules } = context.tree.last(context.live())
+  const { count, servers, rules } = context.tree.last(context.live)
   // A breakpoint's hit or a violation on the way would skip the substeps before it.
   const mayStop = context.breakpointState.isLooking() || !obeysAll(rules)
   if (mayStop && later.length > 0) return false
   const isCommand = step.kind === 'command' || step.kind === 'outcome'
-  const { loose } = lastPlot(context.tree.branch(context.live()).timeline.plot)
+  const { loose } = lastPlot(context.tree.branch(context.live).timeline.plot)
   const hasRepairBegun = loose.some(({ event }) => after < event && event < next.event)
   // A command may go on in another step, whose subject has the same start.
   const isOwn = (each: StoryStep) =>
@@ -102,15 +102,6 @@ async function runOnToSubstep(
   else if (playing?.cut !== 'leave') travel.backToPresent()
 }
 
-function goToStep(
-  context: DebuggerContext,
-  travel: Travel,
-  step: StoryStep,
-  playing: Playing | null,
-): Promise<void> {
-  return playing === null ? travel.goTo(step.event) : play(context, travel, step, playing)
-}
-
 /** Goes to the step before the one that is told, and from the first step to the start. */
 export async function previousStep(
   context: DebuggerContext,
@@ -136,14 +127,15 @@ function shownStory({ tree, state }: DebuggerContext, isDetailed: boolean): read
   return isDetailed ? inDetail(story) : story
 }
 
-async function play(
+async function goToStep(
   context: DebuggerContext,
   travel: Travel,
   step: StoryStep,
-  playing: Playing,
+  playing: Playing | null,
 ): Promise<void> {
+  if (playing === null) return travel.goTo(step.event)
   const { shown } = context.state()
-  const live = context.live()
+  const live = context.live
   const first = Math.max(
     context.shownWorld().count,
     step.from - 1,
@@ -151,37 +143,27 @@ async function play(
   )
   context.change({ playingTo: step.event })
   try {
-    const pace = paceOf(
-      await timesOf(context, first, step.event),
-      context.state().speed || undefined,
-    )
+    const events = await context.tree.events(shown, Math.max(1, first), step.event)
+    const times = events.map(({ applied }) => eventTimeOf(applied.world))
+    const pace = paceOf(times, context.state().speed || undefined)
     const began = performance.now()
-    while (playing.cut === null && live === context.live()) {
+    while (playing.cut === null && live === context.live) {
       const place = pace(performance.now() - began)
       if (place === null) break
       await travel.goTo(place.event, shown, place.at)
       await afterMs(frameMs)
     }
-    if (playing.cut !== 'leave' && live === context.live()) await travel.goTo(step.event, shown)
+    if (playing.cut !== 'leave' && live === context.live) await travel.goTo(step.event, shown)
   } finally {
     context.change({ playingTo: null })
   }
 }
 
-async function timesOf(
-  { tree, state }: DebuggerContext,
-  first: number,
-  last: number,
-): Promise<readonly EventTime[]> {
-  const steps = await tree.events(state().shown, Math.max(1, first), last)
-  return steps.map(({ event, applied }) => ({ event, at: applied.world.at }))
-}
-
 async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<void> {
   const start = context.shownWorld()
-  const live = context.live()
+  const live = context.live
   const view = context.state().moment?.event
-  const present = () => context.tree.last(context.live())
+  const present = () => context.tree.last(context.live)
   const known = shownStory(context, isDetailed).filter(({ event }) => event <= start.count)
   // A step that only grows, such as an election with one more vote, is not new until it says something else.
   const hasStep = () => {
@@ -206,7 +188,7 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
       () => report(present().count - start.count, null),
     )
     const { moment, stop } = context.state()
-    if (moment?.event !== view || stop !== null || live !== context.live()) return
+    if (moment?.event !== view || stop !== null || live !== context.live) return
     // A step may have grown on the way and kept its title.
     const hasNews =
       hasStep() || shownStory(context, isDetailed).at(-1)?.sentence !== known.at(-1)?.sentence

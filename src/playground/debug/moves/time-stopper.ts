@@ -40,19 +40,19 @@ export function createTimeStopper(context: DebuggerContext, moves: Moves): TimeS
     if (known !== null && known.event <= event) return
     // If the user looks at something else while time is paused, the view stays there.
     const isElsewhere = moment !== null && moment.event !== known?.event
-    const interruptsPlay = context.isRunning() || (event <= rewindLimit && !isElsewhere)
+    const interruptsPlay = context.isRunning || (event <= rewindLimit && !isElsewhere)
     const stop = { event, ...hit, interruptsPlay }
     watcher.cut(event)
     context.abort()
     context.change({ stop })
     // The events after a violation are evidence, and those after a pause may be the user's work. Both must stay.
-    const isPresent = context.isRunning() && hit.breakpoint.type !== 'violation'
+    const isPresent = context.isRunning && hit.breakpoint.type !== 'violation'
     if (interruptsPlay) showMoment(stop, isPresent).catch(ignoreEndedRun)
   }
 
   async function showMoment(stop: Stop, isPresent: boolean): Promise<void> {
-    const live = context.live()
-    if (context.isRunning()) await cluster.request({ type: 'pause' })
+    const live = context.live
+    if (context.isRunning) await cluster.request({ type: 'pause' })
     // The user may have moved on in the meantime, or an earlier hit was found.
     if (context.state().stop !== stop) return
     context.change({ pausedAt: isPresent ? stop.event : null })
@@ -79,7 +79,7 @@ export function createTimeStopper(context: DebuggerContext, moves: Moves): TimeS
       if (hit !== null) stopAt(violation.event, hit)
     },
     setBreakpoints(breakpoints) {
-      breakpointState.set(breakpoints, tree.last(context.live()).count)
+      breakpointState.set(breakpoints, tree.last(context.live).count)
       if (!breakpointState.isLooking()) watcher.forget()
       context.change({ breakpoints, unread: 0 })
     },
