@@ -12,8 +12,7 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
-import { committedThrough } from '../../../core/world/committed'
-import { halvesOf, logOf, placedOf, standingOf } from '../../../core/world/queries'
+import { halvesOf, membersOf, placedOf, standingOf } from '../../../core/world/queries'
 import { neededText } from '../../../core/world/quorum-texts'
 import type { World } from '../../../core/world/world'
 import type { ServerSubject } from '../../actions/server-actions'
@@ -132,8 +131,7 @@ const standingWords = {
 /** The members according to this server's log. A configuration applies as soon as it is in the log (§6). */
 export function ConfigurationSection({ world, slot }: ServerSubject) {
   const { id } = slot
-  const { index, configuration } = placedOf(slot)
-  const isCommitted = index <= committedThrough(world, logOf(slot))
+  const { index, configuration, isCommitted } = membersOf(world, id)
   const taught = [...configuration.learners, ...configuration.learnersNext]
   return (
     <Section title="Configuration" note={placeText(index, isCommitted)}>

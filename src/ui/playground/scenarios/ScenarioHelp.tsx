@@ -9,12 +9,7 @@ const ScenarioLanguage = lazy(async () => (await import('./ScenarioLanguage')).S
 export function ScenarioHelp() {
   const [wasOpened, setOpened] = useState(false)
   return (
-    <details
-      className={styles.help}
-      onToggle={({ currentTarget }) => {
-        if (currentTarget.open) setOpened(true)
-      }}
-    >
+    <details className={styles.help} onToggle={() => setOpened(true)}>
       <summary className="kicker">Scenario language</summary>
       {wasOpened && (
         <Region name="The language" loading={<p>Loading…</p>}>
