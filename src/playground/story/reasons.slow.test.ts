@@ -418,8 +418,8 @@ describe('elections that fail', () => {
   it('say so if the voters answer for a term that is out of date', async () => {
     const story = await storyAfter('crash S1; timeout S2; timeout S2; settle')
     expect(sentences(inDetail(story)).filter((each) => each.includes('vote for S2'))).toEqual([
-      'S3, S4 and S5 vote for S2. Term 2 is out of date, because term 3 has begun.',
-      'S3, S4 and S5 vote for S2.',
+      'S3, S4 and S5 vote for S2, because they had not voted in this term and their logs are not newer. Term 2 is out of date, because term 3 has begun.',
+      'S3, S4 and S5 vote for S2, because they had not voted in this term and their logs are not newer.',
     ])
   })
 
@@ -791,4 +791,16 @@ it('a write ends with the refusal of its retry, not with a timeout', async () =>
   expect(sentences(story).at(-1)).toMatch(
     /^S\d refuses the retry of put x=2, because it does not lead\. The client cannot know what came of an earlier try\.$/u,
   )
+})
+
+it('a vote is not explained by a check of the log that is switched off', async () => {
+  const behind = 'crash S5; put A x=1 @S1; settle; crash S1; restart S5'
+  const story = await storyAfter(`${behind}; opt voteOnlyForUpToDateLog=false; timeout S5; settle`)
+  expect(sentences(inDetail(story))).toContain('S2, S3 and S4 vote for S5.')
+})
+
+it('a voter whose disk has lost its vote is not said not to have voted', async () => {
+  const first = 'crash S1; part S2,S3|S1,S4,S5; timeout S2; settle; crash S3 losevote; restart S3'
+  const story = await storyAfter(`${first}; crash S2; heal; timeout S5; settle`)
+  expect(sentences(inDetail(story))).toContain('S3 and S4 vote for S5.')
 })

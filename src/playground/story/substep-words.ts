@@ -110,9 +110,7 @@ function answersText(
 ): string {
   const { length: candidates } = serversOf(ballots)
   const granted = ballots.filter(({ ballot }) => ballot.type === 'granted')
-  const isNewer = granted.every(({ ballot }) => ballot.type === 'granted' && ballot.isLogTermLater)
-  const why =
-    isNewer && candidates === 1 ? ', whose log is newer because it ends in a later term' : ''
+  const why = candidates === 1 ? grantReason(ballots.map(({ ballot }) => ballot)) : ''
   const yes = serversOf(granted).map((candidate) => {
     const voters = granted.filter(({ server }) => server === candidate).map(({ voter }) => voter)
     return `${doing(voters, 'votes', 'vote')} for ${candidate}${why}.`
@@ -120,9 +118,7 @@ function answersText(
   if (candidates > 1 && yes.length > 0)
     return `${yes.join(' ')} Each server has one vote in a term.`
   const refused = ballots
-    .filter(({ ballot }) =>
-      ['logBehind', 'leaderHeard', 'voted', 'olderTerm'].includes(ballot.type),
-    )
+    .filter(({ ballot }) => isRefusal(ballot))
     .map(({ voter, ballot }): [string, Ballot] => [voter, ballot])
   if (candidates > 1 || refused.length === 0) return yes.join(' ')
   const no =
@@ -130,6 +126,21 @@ function answersText(
       ? 'No other server has given its vote so far'
       : 'Not every server gives its vote'
   return [...yes, `${no}: ${refusalsText(refused)}.`].join(' ')
+}
+
+/** Why the voters say yes to a sole candidate, as a clause. The usual reason leaves its room to that of a refusal. */
+function grantReason(ballots: readonly Ballot[]): string {
+  const logs = ballots.filter((ballot) => ballot.type === 'granted').map(({ log }) => log)
+  if (logs.every((log) => log === 'laterTerm'))
+    return ', whose log is newer because it ends in a later term'
+  if (logs.includes(null) || ballots.some(isRefusal)) return ''
+  return logs.length === 1
+    ? ', because it had not voted in this term and its log is not newer'
+    : ', because they had not voted in this term and their logs are not newer'
+}
+
+function isRefusal({ type }: Ballot): boolean {
+  return ['logBehind', 'leaderHeard', 'voted', 'olderTerm'].includes(type)
 }
 
 function lastAt(trail: readonly Fact[], stage: CommandStage): FactOf<'command'> | undefined {

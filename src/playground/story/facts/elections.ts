@@ -20,7 +20,7 @@ import { latestLeader, reachOf } from './reach'
 
 /** Follows elections through one decision of a server. */
 export function followElections(observer: StepObserver, decision: ServerDecision): void {
-  const { raft } = observer
+  const { raft, known } = observer
   const { id } = raft
   switch (decision.type) {
     case 'becamePreCandidate':
@@ -32,7 +32,9 @@ export function followElections(observer: StepObserver, decision: ServerDecision
     case 'voteGranted': {
       const { mine, theirs, to: server } = decision
       const isLogTermLater = raft.rules.compareLastTermFirst && theirs.term > mine.term
-      return noteBallot(observer, { ...decision, server }, id, { type: 'granted', isLogTermLater })
+      const isSound = known.hasAllRules && known.crashes[id]?.fault == null
+      const log = isLogTermLater ? 'laterTerm' : isSound ? 'upToDate' : null
+      return noteBallot(observer, { ...decision, server }, id, { type: 'granted', log })
     }
     case 'voteRefused':
       return noteBallot(observer, { ...decision, server: decision.to }, id, decision.because)

@@ -434,8 +434,8 @@ export type Campaign = Pick<Candidacy, 'server' | 'term' | 'isPreVote'>
 
 export type Ballot =
   | VoteRefusal
-  /** The vote is given, but not counted yet. `isLogTermLater`: the voter has seen that the candidate's log ends in a later term. */
-  | { readonly type: 'granted'; readonly isLogTermLater: boolean }
+  /** The vote is given, but not counted yet. `log` describes the candidate's; null if a rule or a disk fault may have spoiled the voter's checks. */
+  | { readonly type: 'granted'; readonly log: 'laterTerm' | 'upToDate' | null }
   | { readonly type: 'counted' | 'unanswered' | 'down' | 'requestLost' | 'voteLost' }
 
 export type Counted =
