@@ -48,7 +48,7 @@ export function CommandCards() {
   const isCrowded = cards.length > 2 || servers.size > 5
   const isOnlyClient = (id: string) => pageClients.length === 1 && pageClients[0] === id
   // Where room is short, each card must be able to give way by itself.
-  const isStacked = kept.size <= most / 2
+  const isStacked = kept.size < most
   const stacks = new Map<string, readonly CommandCard[]>()
   for (const card of cards.filter((each) => kept.has(each))) {
     const key = `${card.client} ${isStacked ? card.server : card.serial}`

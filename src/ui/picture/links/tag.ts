@@ -85,7 +85,11 @@ export const briefTitles = {
 } as const
 
 function briefTitle(message: Message): string {
-  if (message.type === 'AppendEntriesResponse' && !message.success) return 'refused'
+  if (message.type === 'AppendEntriesResponse' && !message.success) {
+    if (message.conflictTerm !== null) return 'logs differ'
+    const isShort = message.conflictIndex <= message.prevLogIndex
+    return isShort ? `no index ${message.prevLogIndex}` : 'old term'
+  }
   if (message.type === 'ClientResponse') {
     const { outcome } = message
     return outcome.type === 'redirect' && outcome.leaderId !== null ? `ask ${outcome.leaderId}` : ''

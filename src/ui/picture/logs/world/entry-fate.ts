@@ -30,7 +30,7 @@ export function fateOf(followed: FollowedEntry, row: Row, world: World): Aside |
   // Beside another entry at that index, the note must say whose copy it means.
   const lost = own === null ? note('sent, lost') : note('copy from', `${leader.id} is lost`)
   if (own !== term) return wasLost ? { ...lost, fate: 'lost' } : null
-  if (index <= row.commitIndex) return wasLost ? note('sent again') : null
+  if (index <= row.commitIndex) return wasLost ? note('was sent', 'again') : null
   if (termAt(diskOf(row.slot).log, index) !== term) return note('not on', 'disk yet')
   const isConfirmed = (leader.role.progress[row.id]?.matchIndex ?? 0) >= index
   return isConfirmed ? note('stored,', 'confirmed') : note('stored')

@@ -1,4 +1,4 @@
-import { allRules, isUpToDate, serverId } from '../../../../core/raft/index'
+import { allRules, isUpToDate, logIndex, serverId, termAt } from '../../../../core/raft/index'
 import type { Message } from '../../../../core/server/messages'
 import type { InFlight, LostMessage, World } from '../../../../core/world/world'
 import type { Subject } from '../../../../playground/story/story-step'
@@ -24,6 +24,7 @@ export function lostInStep(
   for (const { flight, event, isCutOff } of lost) {
     const isOwn =
       subject !== undefined && event >= subject.from && isAbout(flight.message, subject, world)
+    if (isOwn && hasArrivedSince(flight, subject, world)) continue
     if (
       (isOwn && (isCutOff || !isSentAgain(flight, subject, world))) ||
       (event >= from && !isCutOff && !isQuiet(flight, null))
@@ -31,6 +32,14 @@ export function lostInStep(
       byLink.set(`${flight.from}>${flight.to}`, flight)
   }
   return [...byLink.values()].slice(-maxLost)
+}
+
+/** Whether the receiver of a lost copy has the entry by now. */
+function hasArrivedSince({ message }: InFlight, subject: Subject, world: World): boolean {
+  if (subject.type !== 'entry' || message.type !== 'AppendEntries') return false
+  const log = world.servers[message.to]?.server?.raft.log
+  const entry = message.entries[subject.index - message.prevLogIndex - 1]
+  return log !== undefined && termAt(log, logIndex(subject.index)) === entry?.term
 }
 
 function isSentAgain({ from, to }: InFlight, subject: Subject, world: World): boolean {

@@ -135,6 +135,41 @@ deliver AER S2>S1
     await seesTexts('[data-lost]', [])
   })
 
+  it('does not bring a lost copy back after the second one has arrived', async () => {
+    const { goTo } = await openInDetail(`${elected}settle
+put A x=1 @S1
+drop AE S1>S3,S4,S5
+settle
+hb S1
+settle`)
+    await goTo('3 messages are dropped')
+    await seesTexts('[data-lost]', ['x=1 lost', 'x=1 lost', 'x=1 lost'])
+    await goTo('put x=1 is committed', { isDetailed: false })
+    await seesTexts('[data-label]', ['3 of 5 copies confirmed'])
+    await seesTexts('[data-lost]', [])
+  })
+
+  it.each([
+    ['term=1 log=1', 'no index 2'],
+    ['term=1 log=1,1', 'logs differ'],
+    ['term=4 log=1', 'old term'],
+  ])('says why a follower with %s refuses it: %s', async (follower, word) => {
+    await openInDetail(`cluster S1 S2 S3
+node S1 term=2 log=1,2
+node S2 ${follower}
+ready
+timeout S1
+drop RV S1>S2
+deliver RV
+deliver RVR
+drop AE
+put A x=1 @S1
+hb S1
+deliver AE S1>S2 nth=1
+drop AE S1>S3`)
+    await becomes(() => textsOf(flights).at(-1), word)
+  })
+
   it('does not take what another leader has lost at the same index for its own', async () => {
     const { goTo } = await openInDetail(`${elected}settle
 part S1,S2|S3,S4,S5
