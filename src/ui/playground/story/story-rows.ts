@@ -7,6 +7,8 @@ export interface StoryRow {
   readonly parts: StoryStep[]
 }
 
+const repairKinds = new Set<StoryStep['kind']>(['repair', 'replacement', 'snapshot'])
+
 export function rowOf(step: StoryStep): StoryRow {
   return { step, parts: [step] }
 }
@@ -16,8 +18,11 @@ export function rowsInDetail(story: readonly StoryStep[]): readonly StoryRow[] {
   const groups: StoryRow[] = []
   for (const part of inDetail(story)) {
     const last = groups.at(-1)
-    if (last !== undefined && isPartOf(part, last.step)) last.parts.push(part)
-    else groups.push({ step: story.find((each) => isPartOf(part, each)) ?? part, parts: [part] })
+    const owner = story.find((each) => isPartOf(part, each)) ?? part
+    // An act also holds the repair that it has interrupted, which is no part of it.
+    const step = part.kind === 'repair' && !repairKinds.has(owner.kind) ? part : owner
+    if (last?.step === step) last.parts.push(part)
+    else groups.push({ step, parts: [part] })
   }
   return groups.flatMap((group) => {
     const own = groups.filter(({ step }) => step === group.step)

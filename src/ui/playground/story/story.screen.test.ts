@@ -79,6 +79,24 @@ describe('the story', () => {
     await seesTexts('li[data-later=true]', [])
   })
 
+  it('does not list a repair as a part of the crash that follows it', async () => {
+    const scenario = `cluster S1 S2 S3
+node S1 term=2 log=1,2
+ready
+timeout S1
+deliver RV
+deliver RVR
+deliver AE S1>S2
+crash S3`
+    const app = await openApp('#/sandbox', { scenario, only })
+    app.viewStore.setState({ grain: 'substep' })
+    await seesTexts('li', [
+      'S1 wins term 3 with 2 of 3 votes Votes',
+      'S2 refuses S1’s message',
+      'S3 crashes Why',
+    ])
+  })
+
   it('is walked by the arrow keys, round its ends', async () => {
     const { user } = await openApp('#/sandbox', { scenario: story, only })
     await sees('Votes')
