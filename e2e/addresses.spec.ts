@@ -83,6 +83,8 @@ for (const run of ['own run', 'branch'])
     await otherTab.page.close()
 
     await raft.open({ speed: 0 })
+    await expect(raft.screen.button('Continue where I was')).toBeEnabled()
+    expect(await raft.screen.axe()).toEqual([])
     await raft.screen.button('Continue where I was').click()
     const { links } = await raft.until(
       ({ mode, servers }) => mode === 'paused' && servers[4]?.status === 'down',

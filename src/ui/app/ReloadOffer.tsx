@@ -46,7 +46,7 @@ export function ReloadOffer() {
       reloadStore.setState({ offer: next, next: null })
     })
   return (
-    <div className={styles.notice}>
+    <section className={styles.notice} aria-label="Your last run">
       <p>{isContinuing ? 'Opening your run…' : reloadWords(offer, recording)}</p>
       <button
         type="button"
@@ -59,6 +59,6 @@ export function ReloadOffer() {
       <button type="button" aria-label="Dismiss the offer to continue" onClick={dismiss}>
         <Icon name="close" />
       </button>
-    </div>
+    </section>
   )
 }
