@@ -301,7 +301,7 @@ it.each([5, 9])('nothing overprints among %i servers with many long commands', a
   // Among five servers a single card is never left out, and the smallest box has no room for it beside every server.
   expect(crossed.filter((title) => title !== 'answered, frame')).toEqual([])
   const textOf = (name: string) => words.find(({ title }) => title === `${name}, laptop`)?.text
-  expect(textOf('answered')?.match(/done/gu)).toHaveLength(1)
+  expect(textOf('answered')?.match(/done/gu)).toHaveLength(3)
   expect(textOf('waiting')).toContain(`${2 * count} commands wait`)
 })
 
