@@ -418,8 +418,8 @@ describe('elections that fail', () => {
   it('say so if the voters answer for a term that is out of date', async () => {
     const story = await storyAfter('crash S1; timeout S2; timeout S2; settle')
     expect(sentences(inDetail(story)).filter((each) => each.includes('vote for S2'))).toEqual([
-      'S3, S4 and S5 vote for S2, because they had not voted in this term and their logs are not newer. Term 2 is out of date, because term 3 has begun.',
-      'S3, S4 and S5 vote for S2, because they had not voted in this term and their logs are not newer.',
+      'S3, S4 and S5 vote for S2, because they have given no other vote in this term and their logs are not newer. Term 2 is out of date, because term 3 has begun.',
+      'S3, S4 and S5 vote for S2, because they have given no other vote in this term and their logs are not newer.',
     ])
   })
 
@@ -801,6 +801,8 @@ it('a vote is not explained by a check of the log that is switched off', async (
 
 it('a voter whose disk has lost its vote is not said not to have voted', async () => {
   const first = 'crash S1; part S2,S3|S1,S4,S5; timeout S2; settle; crash S3 losevote; restart S3'
-  const story = await storyAfter(`${first}; crash S2; heal; timeout S5; settle`)
+  const story = await storyAfter(
+    `${first}; crash S3; restart S3; crash S2; heal; timeout S5; settle`,
+  )
   expect(sentences(inDetail(story))).toContain('S3 and S4 vote for S5.')
 })

@@ -128,15 +128,15 @@ function answersText(
   return [...yes, `${no}: ${refusalsText(refused)}.`].join(' ')
 }
 
-/** Why the voters say yes to a sole candidate, as a clause. The usual reason leaves its room to that of a refusal. */
+/** Why the voters say yes to a sole candidate, as a clause. The usual reason is left out if a refusal must be explained. */
 function grantReason(ballots: readonly Ballot[]): string {
   const logs = ballots.filter((ballot) => ballot.type === 'granted').map(({ log }) => log)
   if (logs.every((log) => log === 'laterTerm'))
     return ', whose log is newer because it ends in a later term'
   if (logs.includes(null) || ballots.some(isRefusal)) return ''
   return logs.length === 1
-    ? ', because it had not voted in this term and its log is not newer'
-    : ', because they had not voted in this term and their logs are not newer'
+    ? ', because it has given no other vote in this term and its log is not newer'
+    : ', because they have given no other vote in this term and their logs are not newer'
 }
 
 function isRefusal({ type }: Ballot): boolean {

@@ -32,7 +32,7 @@ export function followElections(observer: StepObserver, decision: ServerDecision
     case 'voteGranted': {
       const { mine, theirs, to: server } = decision
       const isLogTermLater = raft.rules.compareLastTermFirst && theirs.term > mine.term
-      const isSound = known.hasAllRules && known.crashes[id]?.fault == null
+      const isSound = known.hasAllRules && !known.hasDiskDamage
       const log = isLogTermLater ? 'laterTerm' : isSound ? 'upToDate' : null
       return noteBallot(observer, { ...decision, server }, id, { type: 'granted', log })
     }

@@ -40,6 +40,7 @@ export function afterCrash(observer: Observer, { server, failure }: CrashRecord)
   }
   const crashes = { ...known.crashes, [server]: crash }
   remember(observer, { crashes, leader: hasLed ? null : known.leader })
+  if (fault !== null) remember(observer, { hasDiskDamage: true })
   rememberFaultyDisks(observer)
   noteAct(observer, crash)
   afterCandidateEnds(observer)

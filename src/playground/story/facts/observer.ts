@@ -71,6 +71,8 @@ export interface Known {
   readonly unseenTerm: number
   /** Whether no rule has been off so far. */
   readonly hasAllRules: boolean
+  /** Whether a crash has damaged any disk so far. */
+  readonly hasDiskDamage: boolean
   /** The last crash of each server. */
   readonly crashes: Readonly<Partial<Record<ServerId, Crash>>>
   /** The servers whose disks are slow or full. */
@@ -125,6 +127,7 @@ export const nothingKnown: Known = {
   leader: null,
   successors: {},
   hasAllRules: true,
+  hasDiskDamage: false,
   crashes: {},
   faultyDisks: [],
   diskMode: 'auto',
