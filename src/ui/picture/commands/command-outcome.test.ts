@@ -190,6 +190,15 @@ describe('a card shows its outcome', () => {
     ])
   })
 
+  it('if three writes wait at its server', async () => {
+    const { cards, split, send, until } = await sandbox()
+    await split()
+    for (const key of ['a', 'b', 'c']) await send(`put ${key} 1 @S1`)
+    await send('get x local @S1')
+    await until('which may be old')
+    expect((await cards()).at(-1)).toBe('get x (local) at S1, x=1')
+  })
+
   it('if many later commands have ended before it', async () => {
     const { cards, ask, send, until } = await sandbox()
     await ask({ type: 'freeze', server: S2 })

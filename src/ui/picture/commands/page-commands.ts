@@ -33,10 +33,13 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
     .map((each) => stateOf(each, world))
 }
 
-/** Keeps a server's oldest waiting commands, and then those that ended last. Their order stays. */
+/** Keeps the command that ended last, a server's oldest waiting ones, and then those that ended before. Their order stays. */
 function limitPerServer(commands: readonly CommandState[]): readonly CommandState[] {
-  const rankOf = ({ endEvent }: CommandState) => endEvent ?? Number.MAX_SAFE_INTEGER
-  const ranked = commands.toSorted((a, b) => rankOf(b) - rankOf(a))
+  const waiting = commands.filter(({ endEvent }) => endEvent === null)
+  const ended = commands
+    .filter(({ endEvent }) => endEvent !== null)
+    .toSorted((a, b) => (b.endEvent ?? 0) - (a.endEvent ?? 0))
+  const ranked = [...ended.slice(0, 1), ...waiting, ...ended.slice(1)]
   return commands.filter((command) => {
     const atServer = ranked.filter(({ server }) => server === command.server)
     return atServer.indexOf(command) < maxCardsPerServer
