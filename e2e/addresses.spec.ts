@@ -93,6 +93,23 @@ for (const run of ['own run', 'branch'])
     await expect(raft.screen.button('Continue where I was')).toBeHidden()
   })
 
+test('a visit to a lesson passes the offer of the last run on', async ({ raft, view }) => {
+  await raft.openWithLeader()
+  await raft.crash('S5')
+  await raft.reload()
+  await expect(view.button('Continue where I was')).toBeEnabled()
+  await raft.page.evaluate(() => (location.hash = '#/learn/first-leader'))
+  await raft.page.waitForFunction(() => {
+    const { live, own } = window.raft.debug.state()
+    return live !== own
+  })
+  await view.pageLink('Sandbox').click()
+  await raft.until(({ mode }) => mode === 'live')
+  await raft.reload()
+  await view.button('Continue where I was').click()
+  await expect(view.server('S5')).toHaveAttribute('data-role', 'down')
+})
+
 test('a reload shows the branch that was open', async ({ raft, debug, view }) => {
   await raft.openWithLeader()
   await raft.put('x', 'before the fork')

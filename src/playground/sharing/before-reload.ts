@@ -205,7 +205,7 @@ function* versionsOf(tape: Tape, shown: number | undefined): Generator<Version> 
     yield { recorded: from(part.first, recordsOf(parts.slice(i))), shown }
 }
 
-/** Whether a record is a fault or a command. The page also pauses and sets the speed by itself. */
+/** Whether a record is a fault or a command. The page also sets the speed and pauses by itself, and a pause ends with an `advance`. */
 function isByUser(record: WorldRecord): boolean {
   switch (record.type) {
     case 'step':
@@ -214,7 +214,7 @@ function isByUser(record: WorldRecord): boolean {
     case 'discard':
       return record.reason === 'byHand'
     default:
-      return !['boot', 'clientBoot', 'hash', 'refused', 'speed'].includes(record.type)
+      return !['boot', 'clientBoot', 'hash', 'refused', 'speed', 'advance'].includes(record.type)
   }
 }
 

@@ -13,6 +13,7 @@ import { continueRun } from '../sharing/continue-run'
 import { storyOf } from '../story/story'
 import { keepAcrossReload } from './keep-across-reload'
 import { startKeepingBranches } from './kept-branches-store'
+import { reloadStore } from './reload-store'
 import { createViewStore } from './selection-store'
 
 afterEach(() => vi.restoreAllMocks())
@@ -39,11 +40,36 @@ it('stores the whole story of a long run when its tab is hidden', async () => {
 
   vi.spyOn(document, 'hidden', 'get').mockReturnValue(true)
   document.dispatchEvent(new Event('visibilitychange'))
-  await expect.poll(() => store.list()).toMatchObject([{ name: beforeReload }])
-  const [kept = expect.fail('a run is stored')] = await store.list()
+  await expect.poll(() => store.readLastRuns()).not.toBeNull()
   const later = openDebugger(openSimulatedCluster({ ...plainHeader, run: 'later' }))
+  await startKeepingBranches(later, name, () => false, null)
+  expect(await store.list()).toMatchObject([{ name: beforeReload }])
+  const [kept = expect.fail('a run is stored')] = await store.list()
   await continueRun(later, { ...kept, text: (await store.read(kept.id)) ?? '' })
   const opened = later.state().branches[1] ?? expect.fail('the run has opened')
   expect(sentencesOf(opened)).toEqual(sentencesOf(own()))
   expect(sentencesOf(opened).join(' ')).toMatch(/S1.*S3/u)
+})
+
+it('offers a hidden tab’s branch with its breakpoints, although the branch is stored again later', async () => {
+  const name = `hidden-${crypto.randomUUID()}`
+  async function openTab(run: string) {
+    const cluster = openDebugger(openSimulatedCluster({ ...plainHeader, run }))
+    const view = createViewStore({ route: { ...debugPage(), isPresenting: false } })
+    const reload = keepAcrossReload(cluster, view, name)
+    return { cluster, flush: await startKeepingBranches(cluster, name, () => false, reload) }
+  }
+  const { cluster, flush } = await openTab('first')
+  await cluster.request({ type: 'timeout', server: serverId('S1'), timer: 'election' })
+  await cluster.fork()
+  vi.spyOn(document, 'hidden', 'get').mockReturnValue(true)
+  document.dispatchEvent(new Event('visibilitychange'))
+  await cluster.request({ type: 'step' })
+  await flush()
+
+  const { cluster: later } = await openTab('later')
+  const offer = reloadStore.getState().offer ?? expect.fail('a run is offered')
+  expect(offer.id).toBe(cluster.state().live)
+  await continueRun(later, offer)
+  expect(later.state().breakpoints).toMatchObject([{ breakpoint: { type: 'violation' } }])
 })

@@ -4,9 +4,10 @@ import { openIndexedDbBranches, type KeptBranch } from '../../runtime/adapters/b
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
 import type { LeftRun } from '../sharing/before-reload'
-import { evictedBy, keepBranches, keepOwnName } from '../debug/branches/kept-branches'
+import { keepBranches, keepOwnName, putBranch } from '../debug/branches/kept-branches'
+import { beforeReload } from '../debug/branches/branch-names'
 import type { Debugger } from '../debug/debugger'
-import type { KeptAcrossReload } from './keep-across-reload'
+import { offerRuns, type KeptAcrossReload } from './keep-across-reload'
 
 /**
  * The branches stored in the browser: those of earlier pages, and those of this page as last
@@ -37,22 +38,24 @@ export async function startKeepingBranches(
   const ownName = openStored(storageKeys.branchName)
   keepOwnName(cluster, ownName.read(name), (own) => ownName.write(name, own))
   const store = await openIndexedDbBranches(name)
-  async function put({ text, ...kept }: LeftRun, stored: readonly KeptBranch[]): Promise<void> {
-    const isStored = stored.some(({ id, at }) => id === kept.id && at >= kept.at)
+  const lastRuns = JSON.parse((await store.readLastRuns()) ?? '[]') as readonly LeftRun[]
+  // A closed tab has taken its session storage with it.
+  if (reload?.earlier.length === 0) offerRuns(lastRuns)
+  const lastOwn = lastRuns.filter((run) => run.name === beforeReload)
+  for (const { text, ...kept } of [...(reload?.earlier ?? []), ...lastOwn]) {
+    const isStored = (await store.list()).some(({ id, at }) => id === kept.id && at >= kept.at)
     // The disk may be full.
-    if (!isStored) await store.put(kept, text, evictedBy(kept, stored)).catch(() => undefined)
+    if (!isStored) await putBranch(store, kept, text).catch(() => undefined)
   }
-  for (const run of reload?.earlier ?? []) await put(run, await store.list())
   keptBranchesStore.setState({ branches: await store.list(), read: store.read })
   const onChange = (branches: readonly KeptBranch[]) => keptBranchesStore.setState({ branches })
   const flush = keepBranches(cluster, store, onChange, isLesson)
-  // A hidden page may be closed without another event, so its writes must begin at once.
+  // A hidden page may be closed without another event.
   document.addEventListener('visibilitychange', () => {
     if (!document.hidden) return
-    for (const run of reload?.leave() ?? [])
-      void put(run, keptBranchesStore.getState().branches ?? [])
+    const runs = reload?.current() ?? null
+    if (runs !== null) store.putLastRuns(JSON.stringify(runs)).catch(() => undefined)
     void flush()
   })
-  await reload?.offerStored(store)
   return flush
 }

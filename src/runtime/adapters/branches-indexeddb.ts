@@ -24,13 +24,22 @@ export interface BranchStore {
   close(): void
 }
 
+/** Keeps what the page last showed, apart from the branches and their limits. */
+interface LastRunsStore {
+  /** The write ends even if the page closes right after this call. */
+  putLastRuns(json: string): Promise<void>
+  readLastRuns(): Promise<string | null>
+}
+
+const lastRunsKey = 'last runs'
+
 interface Schema extends DBSchema {
   branches: { key: string; value: KeptBranch }
   recordings: { key: string; value: string }
 }
 
 /** Rejects if the browser provides no database. */
-export async function openIndexedDbBranches(cluster: string): Promise<BranchStore> {
+export async function openIndexedDbBranches(cluster: string): Promise<BranchStore & LastRunsStore> {
   const database = await openDB<Schema>(databaseName(cluster, 'branches'), 1, {
     upgrade(created, _from, _to, transaction) {
       abortIfCached(transaction)
@@ -40,6 +49,8 @@ export async function openIndexedDbBranches(cluster: string): Promise<BranchStor
     // Another page wants to delete the database.
     blocking: () => database.close(),
   })
+  const read = async (id: string) =>
+    (await abortIfCached(database.transaction('recordings')).store.get(id)) ?? null
   return {
     async list() {
       const all = await abortIfCached(database.transaction('branches')).store.getAll()
@@ -51,17 +62,22 @@ export async function openIndexedDbBranches(cluster: string): Promise<BranchStor
       )
       const branches = transaction.objectStore('branches')
       const recordings = transaction.objectStore('recordings')
-      const requests = [
+      await Promise.all([
         ...deleted.flatMap((id) => [branches.delete(id), recordings.delete(id)]),
         branches.put(kept),
         recordings.put(text, kept.id),
-      ]
-      // Otherwise the browser commits only once the page has seen the results, which a closing page never does.
-      transaction.commit()
-      await Promise.all([...requests, transaction.done])
+        transaction.done,
+      ])
     },
-    read: async (id) =>
-      (await abortIfCached(database.transaction('recordings')).store.get(id)) ?? null,
+    read,
+    async putLastRuns(json) {
+      const transaction = database.transaction('recordings', 'readwrite')
+      const request = transaction.store.put(json, lastRunsKey)
+      // Otherwise the browser commits only once the page has seen the result.
+      transaction.commit()
+      await Promise.all([request, transaction.done])
+    },
+    readLastRuns: () => read(lastRunsKey),
     close: () => database.close(),
   }
 }

@@ -53,7 +53,6 @@ export async function deleteCluster(site: string, name: string): Promise<boolean
   openStored(storageKeys.clusterUsedAt, site).remove(name)
   openStored(storageKeys.serverPositions, site).remove(name)
   openStored(storageKeys.branchName, site).remove(name)
-  openStored(storageKeys.lastRunIds, site).remove(name)
   release()
   // Without Web Locks, the lock is a database as well.
   await deleteNamed(own.filter((each) => each === lock))

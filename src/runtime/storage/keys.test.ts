@@ -137,12 +137,6 @@ const cases: { readonly [Name in KeyName]: Case<ValueOf<Name>> } = {
     siteKey: 'raft-share/7',
     ...lastWriteWins({ title: 'a', note: '' }, { title: 'b', note: 'c' }),
   },
-  lastRunIds: {
-    key: 'raft-last/main',
-    siteKey: `raft-last/${site}main`,
-    ...lastWriteWins(['a'], ['b']),
-    partlyDamaged: [[1, 'a'], ['a']],
-  },
   runsBeforeReload: {
     key: 'raft-reload/main',
     siteKey: `raft-reload/${site}main`,

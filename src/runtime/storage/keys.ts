@@ -67,8 +67,6 @@ export const storageKeys = {
   branchName: perSite('raft-branch', v.string(), replace),
   /** The scenario editor's text and drafts. Other tabs list them. */
   scenarioDrafts: perSite('raft-scenario', schemas.scenarioDrafts, replace),
-  /** The ids of the stored branches that the page showed when it was last hidden or closed. */
-  lastRunIds: perSite('raft-last', schemas.listOf(v.string()), replace),
   /** The runs that the page showed before a reload. */
   runsBeforeReload: {
     ...perSite('raft-reload', schemas.listOf(schemas.leftRun), replace),

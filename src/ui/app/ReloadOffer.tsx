@@ -41,7 +41,7 @@ export function ReloadOffer() {
       const { earliest } = shownBranch(cluster.state())
       if (earliest > 0) {
         const gone = `The steps before event ${grouped(earliest)} are no longer stored.`
-        addNotice(clusterStore, `A reload keeps only a part of a long run. ${gone}`)
+        addNotice(clusterStore, `The browser keeps only a part of a long run. ${gone}`)
       }
       reloadStore.setState({ offer: next, next: null })
     })

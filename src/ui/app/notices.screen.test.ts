@@ -154,7 +154,7 @@ describe('the offer after a reload', () => {
     const app = await openApp('#/sandbox', { header: plainHeader, only })
     await app.press('Continue where I was')
     await sees(
-      `A reload keeps only a part of a long run. The steps before event ${length} are no longer stored.`,
+      `The browser keeps only a part of a long run. The steps before event ${length} are no longer stored.`,
     )
     await sees(`The story before event ${length} is no longer stored.`)
   })

@@ -98,8 +98,7 @@ export function keepBranches(
     written.set(id, stamp(branch))
     const text = await textOf(cluster, branch)
     if (text === null) return
-    const kept = { id, name, length, at: Date.now() }
-    await store.put(kept, text, evictedBy(kept, await store.list(), replacedBy(cluster, branch)))
+    await putBranch(store, { id, name, length, at: Date.now() }, text, replacedBy(cluster, branch))
     onChange(await store.list())
   }
 
@@ -107,22 +106,23 @@ export function keepBranches(
 }
 
 /**
- * The ids of the stored branches that must make room for this one: the oldest first, and those that the user has not
- * named before the others.
+ * Stores a branch, and deletes others if there are too many: the oldest first, and those that the user has not named
+ * before the others.
  */
-export function evictedBy(
+export async function putBranch(
+  store: BranchStore,
   kept: KeptBranch,
-  stored: readonly KeptBranch[],
+  text: string,
   formerIds: readonly string[] = [],
-): readonly string[] {
+): Promise<void> {
   const isReload = isBeforeReload(kept)
-  const others = stored.filter(
+  const others = (await store.list()).filter(
     (other) => ![kept.id, ...formerIds].includes(other.id) && isBeforeReload(other) === isReload,
   )
   const named = others.filter(({ name }) => isGiven(name) && !generatedName.test(name))
   const rest = others.filter((other) => !named.includes(other))
   const deleted = [...named, ...rest].slice((isReload ? maxReloads : maxBranches) - 1)
-  return [...formerIds, ...deleted.map(({ id }) => id)]
+  await store.put(kept, text, [...formerIds, ...deleted.map(({ id }) => id)])
 }
 
 /**
