@@ -39,7 +39,7 @@ export interface LogsView {
   /** The log of a server that has every committed entry. */
   readonly committed: Log
   readonly commitIndex: number
-  /** The leader whose matchIndex and nextIndex are marked, or null. */
+  /** The server whose matchIndex and nextIndex are marked if it leads, or null. */
   readonly marked: ServerId | null
   /** Whether a row shows only what its own server knows, and nothing that takes a look at all servers. */
   readonly isLocal: boolean

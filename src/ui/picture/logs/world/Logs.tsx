@@ -12,7 +12,7 @@ import type { FollowedEntry } from './entry-fate'
 import { moveInGrid } from './grid-keys'
 import { logsView, type LogsView } from '../log-view'
 import type { Grid } from '../use-grid'
-import { useLogsWorld, useSelectedLeader } from './use-logs'
+import { useLogsWorld } from './use-logs'
 import { worldLogs } from './world-logs'
 
 export interface LogsProps {
@@ -35,10 +35,13 @@ export function Logs({ size, only, showsTerms = false, before, followed, foot }:
   const { world, isBusy } = useLogsWorld()
   const spec = usePicture()
   const { parts } = spec
-  const leader = useSelectedLeader()
+  const { viewStore } = useStores()
+  const selection = useFrameStore(viewStore, (state) => state.selection)
   const view = logsView(world, {
     only,
-    showsProgress: isSlide ? parts.has('indexes') : (leader ?? false),
+    showsProgress: isSlide
+      ? parts.has('indexes')
+      : selection?.type === 'server' && selection.server,
     isLocal: isSlide,
     keepsCompacted: parts.has('snapshot'),
   })
@@ -46,8 +49,6 @@ export function Logs({ size, only, showsTerms = false, before, followed, foot }:
   const isTouch = useMedia('(pointer: coarse)')
   // A mark could give the answer away.
   const since = spec.isAsking ? null : (before ?? null)
-  const { viewStore } = useStores()
-  const selection = useFrameStore(viewStore, (state) => state.selection)
   const marked = useFrameStore(viewStore, (state) => state.marked)
   const selected = selection?.type === 'entry' ? selection.index : undefined
   const pictured = { world, before: since, view, spec, head, isTouch, selected, followed } as const

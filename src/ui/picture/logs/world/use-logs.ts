@@ -1,7 +1,6 @@
 import { useState } from 'react'
 import { shallow } from 'zustand/vanilla/shallow'
 
-import type { ServerId } from '../../../../core/raft/index'
 import type { World } from '../../../../core/world/world'
 import { drawnRole } from '../../../parts/server/server-view'
 import { useStores } from '../../../parts/stores'
@@ -54,17 +53,4 @@ export function drawnParts(world: World): readonly unknown[] {
     ].flat()
   })
   return [world.header, world.rules, world.committed.index, ...servers]
-}
-
-/** The selected server if it is a leader, also one of an old term. */
-export function useSelectedLeader(): ServerId | null {
-  const { clusterStore, viewStore } = useStores()
-  const selected = useFrameStore(viewStore, ({ selection }) =>
-    selection?.type === 'server' ? selection.server : null,
-  )
-  return useFrameStore(clusterStore, ({ world }) =>
-    selected !== null && world?.servers[selected]?.server?.raft.role.type === 'leader'
-      ? selected
-      : null,
-  )
 }
