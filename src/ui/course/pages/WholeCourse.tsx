@@ -3,9 +3,10 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject }
 import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
 import { lessonLink } from '../../../route'
+import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { ReadingPage } from './ReadingPage'
 import { Source } from '../lesson/Glossary'
-import type { Stores } from '../../parts/stores'
+import { useAsync } from '../../parts/use-async'
 import { StepPicture, StepWords } from '../lesson/Handout'
 import styles from './WholeCourse.module.css'
 import { rehearse, type Rehearsal } from '../player/rehearsal'
@@ -185,31 +186,22 @@ function LessonText({ file }: { readonly file: LessonFile }) {
   )
 }
 
-let sentenceQueue: Promise<unknown> = Promise.resolve()
+const sentenceQueue = createTaskQueue()
 
 /** Null until values such as `{S1.term}` are known. Lessons run for them one by one, so the page stays responsive. */
 function useSentences(lesson: Lesson, stepAt: Rehearsal): readonly string[] | null {
-  const [sentences, setSentences] = useState(() =>
-    lesson.steps.some(({ say }) => say.values.length > 0)
-      ? null
-      : lesson.steps.map(({ say }) => say.text),
-  )
-  useEffect(() => {
-    if (sentences !== null) return
-    let isGone = false
-    sentenceQueue = sentenceQueue.then(async () => {
-      if (isGone) return
+  const hasValues = lesson.steps.some(({ say }) => say.values.length > 0)
+  const filled = useAsync(hasValues ? [lesson, stepAt] : null, (signal) =>
+    sentenceQueue.run(async () => {
+      if (signal.aborted) return null
       await new Promise((resolve) => setTimeout(resolve))
       const texts = lesson.steps.map(async ({ say }, i) =>
         say.values.length > 0 ? (await stepAt(i)).text : say.text,
       )
-      setSentences(await Promise.all(texts))
-    })
-    return () => {
-      isGone = true
-    }
-  }, [lesson, stepAt, sentences])
-  return sentences
+      return Promise.all(texts)
+    }),
+  )
+  return hasValues ? (filled ?? null) : lesson.steps.map(({ say }) => say.text)
 }
 
 interface LazyPictureProps {
@@ -222,7 +214,6 @@ interface LazyPictureProps {
 function LazyPicture({ lesson, index, stepAt }: LazyPictureProps) {
   const box = useRef<HTMLDivElement>(null)
   const [isNear, setNear] = useState(false)
-  const [stores, setStores] = useState<Stores | null>(null)
   useEffect(() => {
     if (box.current === null) return
     const observer = new IntersectionObserver(
@@ -235,15 +226,13 @@ function LazyPicture({ lesson, index, stepAt }: LazyPictureProps) {
     observer.observe(box.current)
     return () => observer.disconnect()
   }, [])
-  useEffect(() => {
-    if (isNear) void stepAt(index).then((step) => setStores(step.stores))
-  }, [isNear, stepAt, index])
+  const stores = useAsync(isNear ? [stepAt, index] : null, () => stepAt(index))?.stores
   const parts = lesson.steps[index]?.parts
   const hasSliders = parts?.has('timing') === true
   const isTall = hasSliders || parts?.has('fields') === true || parts?.has('history') === true
   return (
     <div ref={box} className={styles.picture} data-tall-picture={isTall} inert={!hasSliders}>
-      {isNear && stores !== null && <StepPicture lesson={lesson} index={index} stores={stores} />}
+      {stores !== undefined && <StepPicture lesson={lesson} index={index} stores={stores} />}
     </div>
   )
 }
