@@ -1,5 +1,5 @@
-import { useCallback, useRef, useSyncExternalStore } from 'react'
-import { shallow } from 'zustand/vanilla/shallow'
+import { useCallback, useSyncExternalStore } from 'react'
+import { useShallow } from 'zustand/shallow'
 
 export interface ReadableStore<S> {
   readonly getState: () => S
@@ -15,13 +15,8 @@ export function useFrameStore<S, T>(
   selector: (state: S) => T,
   restMs = 0,
 ): T {
-  const last = useRef<{ readonly value: T } | null>(null)
-  const read = () => {
-    const value = selector(store.getState())
-    if (last.current !== null && shallow(last.current.value, value)) return last.current.value
-    last.current = { value }
-    return value
-  }
+  const select = useShallow(selector)
+  const read = () => select(store.getState())
   const subscribe = useCallback(
     (listener: () => void) => onFrame(store, restMs, listener),
     [store, restMs],
