@@ -115,18 +115,16 @@ export function tell(message: FrameMessage): void {
 export function useRest({ isPlaying, play, pause }: FramePlayer): () => void {
   const isSeen = useIsSeen()
   const isResting = useRef(false)
-  const rest = useEffectEvent(() => {
-    isResting.current = true
-    pause()
+  const restOrGoOn = useEffectEvent(() => {
+    if (!isSeen && isPlaying) {
+      isResting.current = true
+      pause()
+    } else if (isSeen && isResting.current) {
+      isResting.current = false
+      play()
+    }
   })
-  const goOn = useEffectEvent(() => {
-    isResting.current = false
-    play()
-  })
-  useEffect(() => {
-    if (!isSeen && isPlaying) rest()
-    else if (isSeen && isResting.current) goOn()
-  }, [isSeen, isPlaying])
+  useEffect(() => restOrGoOn(), [isSeen, isPlaying])
   return () => {
     isResting.current = false
   }

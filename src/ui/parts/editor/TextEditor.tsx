@@ -30,25 +30,20 @@ export function TextEditor(props: TextEditorProps) {
     props.onEdit(edited, isPastedOver)
   })
   const onTooLong = useEffectEvent(() => props.onTooLong())
-  const open = useEffectEvent((element: HTMLElement) => {
-    const opened = openEditor(element, text, props.language, { onEdit, onTooLong })
+  const open = useEffectEvent(() => {
+    if (host.current === null) return undefined
+    const opened = openEditor(host.current, text, props.language, { onEdit, onTooLong })
     inEditor.current = text
     // An id does not reach out of the shadow root.
     const state = document.getElementById(props.describedBy)
     opened.contentDOM.ariaDescribedByElements = state && [state]
     props.onOpen(opened)
-    return opened
+    return () => {
+      closeEditor(opened)
+      props.onOpen(null)
+    }
   })
-  const close = useEffectEvent((opened: EditorView) => {
-    closeEditor(opened)
-    props.onOpen(null)
-  })
-
-  useLayoutEffect(() => {
-    if (host.current === null) return undefined
-    const opened = open(host.current)
-    return () => close(opened)
-  }, [])
+  useLayoutEffect(() => open(), [])
   useLayoutEffect(() => {
     if (editor === null || inEditor.current === text) return
     inEditor.current = text
