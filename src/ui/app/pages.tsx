@@ -3,9 +3,9 @@ import { createElement, type ReactNode } from 'react'
 import { isLinked, type Page, type PageName, type PageNamed } from '../../route'
 import { earlyText } from '../course/lesson/early-text'
 import { lazy } from '../parts/Region'
-import type { Stores } from '../parts/stores'
 import { FirstRunPage } from './first-run/FirstRunPage'
 import type { FirstRun } from './first-run/use-first-run'
+import { openAnyFile } from './sharing/open-any-file'
 
 // A new visitor needs none of these before the first click.
 const Screen = lazy(async () => (await import('../playground/screen/Screen')).Screen)
@@ -143,8 +143,4 @@ export function partOf(page: Page): LazyPart | null {
 function lessonPart(name: string): typeof PracticePage {
   if (/^(practice|what-if)-/u.test(name)) return PracticePage
   return isLinked(name) || earlyText(name) !== undefined ? LessonPage : CourseLessonPage
-}
-
-async function openAnyFile(file: File, stores: Stores): Promise<void> {
-  return (await import('./sharing/open-any-file')).openAnyFile(file, stores, () => {})
 }

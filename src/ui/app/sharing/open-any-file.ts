@@ -7,7 +7,7 @@ import { openRunFile } from '../../playground/sharing/show-run'
 export async function openAnyFile(
   file: File,
   stores: Stores,
-  onProgress: (done: number) => void,
+  onProgress: (done: number) => void = () => {},
 ): Promise<void> {
   const { viewStore } = stores
   if (/\.[cm]?js$/iu.test(file.name))

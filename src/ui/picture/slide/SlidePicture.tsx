@@ -70,60 +70,46 @@ export function SlidePicture(props: SlidePictureProps) {
     )
   if (supposition !== undefined)
     return alone(styles.box, 'The supposed leader', <SupposedLeader {...{ supposition, spec }} />)
-  return (
-    <WorldColours>
-      <ClusterPicture {...{ spec, view, isLive, isMoving }} futures={props.futures} />
-    </WorldColours>
-  )
-}
-
-interface ClusterPictureProps {
-  readonly spec: PictureSpec
-  readonly view: Exclude<PictureView, 'none'>
-  readonly isLive: boolean
-  readonly isMoving: boolean
-  readonly futures: ReactNode
-}
-
-function ClusterPicture({ spec, view, isLive, isMoving, futures }: ClusterPictureProps) {
   const inset = insetOf(spec)
   const Marks = followsStory(spec) ? StepMarks : Fragment
   return (
-    <PictureContext value={spec}>
-      <div className={styles.box} data-slide>
-        <div className={styles.picture} data-view={view} data-inset={inset}>
-          {view !== 'logs' && (
-            <div className={styles.ring} data-messages={isMoving || spec.parts.has('messages')}>
-              <Region name="The servers">
-                <Marks>
-                  <SlideStage />
-                </Marks>
-              </Region>
-            </div>
-          )}
-          {view !== 'ring' && (
-            <div className={styles.logs}>
-              <Region name="The logs">
-                <SlideLogs showsTerms={view === 'logs' || inset === 'fields'} />
-              </Region>
-            </div>
-          )}
-          {inset !== undefined && (
-            <div className={styles.inset}>
-              <Region name={insetNames[inset]} isSmall>
-                {inset === 'fields' && <SlideMessage isMoving={isMoving} />}
-                {inset === 'history' && <SlideHistory isLive={isLive} />}
-                {inset === 'futures' && futures}
-              </Region>
-            </div>
-          )}
+    <WorldColours>
+      <PictureContext value={spec}>
+        <div className={styles.box} data-slide>
+          <div className={styles.picture} data-view={view} data-inset={inset}>
+            {view !== 'logs' && (
+              <div className={styles.ring} data-messages={isMoving || spec.parts.has('messages')}>
+                <Region name="The servers">
+                  <Marks>
+                    <SlideStage />
+                  </Marks>
+                </Region>
+              </div>
+            )}
+            {view !== 'ring' && (
+              <div className={styles.logs}>
+                <Region name="The logs">
+                  <SlideLogs showsTerms={view === 'logs' || inset === 'fields'} />
+                </Region>
+              </div>
+            )}
+            {inset !== undefined && (
+              <div className={styles.inset}>
+                <Region name={insetNames[inset]} isSmall>
+                  {inset === 'fields' && <SlideMessage isMoving={isMoving} />}
+                  {inset === 'history' && <SlideHistory isLive={isLive} />}
+                  {inset === 'futures' && props.futures}
+                </Region>
+              </div>
+            )}
+          </div>
+          <div className={styles.dock} data-dock />
+          <div className={styles.key}>
+            <PictureKey view={view} />
+          </div>
         </div>
-        <div className={styles.dock} data-dock />
-        <div className={styles.key}>
-          <PictureKey view={view} />
-        </div>
-      </div>
-    </PictureContext>
+      </PictureContext>
+    </WorldColours>
   )
 }
 
