@@ -282,16 +282,11 @@ function successorOf({ world, slot }: ServerSubject): ServerId | null {
   const role = slot.server?.raft.role
   if (role?.type !== 'leader') return null
   const { configuration } = placedOf(slot)
-  let best: ServerId | null = null
-  let bestMatch = -1
-  for (const { id: other, status } of Object.values(world.servers)) {
-    const match = role.progress[other]?.matchIndex ?? -1
-    if (other === slot.id || status !== 'up' || !isVoter(configuration, other)) continue
-    if (match <= bestMatch) continue
-    best = other
-    bestMatch = match
-  }
-  return best
+  const matchOf = ({ id }: ServerSlot) => role.progress[id]?.matchIndex ?? -1
+  const [best] = Object.values(world.servers)
+    .filter(({ id, status }) => id !== slot.id && status === 'up' && isVoter(configuration, id))
+    .toSorted((a, b) => matchOf(b) - matchOf(a))
+  return best !== undefined && matchOf(best) >= 0 ? best.id : null
 }
 
 function otherServers({ world, slot }: ServerSubject): readonly ServerId[] {

@@ -135,11 +135,9 @@ function noteOf(world: World, slot: ServerSlot): string {
 
 /** The number of messages that have arrived at a frozen server. */
 function waitingFor(world: World, id: ServerId): number {
-  let waiting = 0
-  for (const [, flight] of entries(world.inFlight)) {
-    if (flight.to === id && !flight.isStray && flight.due <= world.at) waiting++
-  }
-  return waiting
+  return [...entries(world.inFlight)].filter(
+    ([, { to, isStray, due }]) => to === id && !isStray && due <= world.at,
+  ).length
 }
 
 export const roleWords: Readonly<Record<DrawnRole, string>> = {

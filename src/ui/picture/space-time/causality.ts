@@ -29,13 +29,9 @@ export function causalityOf(steps: readonly RecordedStep[]): Causality {
 
 /** All direct and indirect causes of an event. */
 export function causesOf(causes: Causality, event: number): ReadonlySet<number> {
-  const past = new Set<number>()
-  const open = [...(causes.get(event) ?? [])]
-  for (let cause = open.pop(); cause !== undefined; cause = open.pop()) {
-    if (past.has(cause)) continue
-    past.add(cause)
-    open.push(...(causes.get(cause) ?? []))
-  }
+  const past = new Set(causes.get(event))
+  // The loop also visits what it adds.
+  for (const cause of past) for (const earlier of causes.get(cause) ?? []) past.add(earlier)
   return past
 }
 
