@@ -21,13 +21,13 @@ export const nextEventActions = {
 export function nextEventOffers(event: NextEvent, world: World): readonly Offer[] {
   const { timeOut, completeWrite, dropWrite, retry } = nextEventActions
   const { kind, flying, peer, request } = event
+  const slot = isServer(peer) ? world.servers[peer] : undefined
   switch (kind) {
     case 'message':
       return flying === null
         ? []
         : offersOf(messageActions, { world, id: flying.id, isPaused: true })
     case 'timer': {
-      const slot = isServer(peer) ? world.servers[peer] : undefined
       const isElection = slot !== undefined && event.timer === 'election' && event.blocked === null
       // The server's own button lets the election go as in Figure 2.
       return [
@@ -39,7 +39,6 @@ export function nextEventOffers(event: NextEvent, world: World): readonly Offer[
     case 'client':
       return [offerOf(retry, event)]
     case 'server': {
-      const slot = isServer(peer) ? world.servers[peer] : undefined
       const { freezeOrThaw, crashOrRestart } = serverActions
       const action = request.type === 'thaw' ? freezeOrThaw : crashOrRestart
       return slot === undefined ? [] : [offerOf(action, { world, slot })]

@@ -179,16 +179,13 @@ function eventSentence(recent: readonly RecordedStep[]): string {
 
 /** Crashes the leader, or the server that the reader has selected. A crashed one is restarted. */
 function Crash() {
-  const { clusterStore, viewStore } = useStores()
+  const { viewStore } = useStores()
   const { perform } = usePerform('notice')
   const selection = useFrameStore(viewStore, (state) => state.selection)
-  const target = useFrameStore(clusterStore, ({ world }) => {
-    if (world === null) return null
-    if (selection?.type === 'server') return selection.server
-    const crashed = Object.values(world.servers).find(({ status }) => status === 'down')
-    return crashed?.id ?? leaderOf(world)
-  })
   const offer = useWorldOffer(({ world }) => {
+    const crashed = Object.values(world.servers).find(({ status }) => status === 'down')
+    const target =
+      selection?.type === 'server' ? selection.server : (crashed?.id ?? leaderOf(world))
     const slot = target === null ? undefined : world.servers[target]
     return slot === undefined ? null : offerOf(serverActions.crashOrRestart, { world, slot })
   })

@@ -231,10 +231,9 @@ function areKept(cluster: Debugger, pictures: readonly Picture[]): boolean {
 
 /** Whether the servers are still as in a picture. The recorder adds hashes without any change. */
 async function isAsLeft(cluster: Debugger, { branch, event }: Picture): Promise<boolean> {
-  const { live, branches } = cluster.state()
-  const now = branches.find(({ id }) => id === branch)
-  if (live !== branch || now === undefined) return false
-  if (now.length === event) return true
-  const since = await cluster.events(event + 1, now.length, branch)
+  const now = present(cluster)
+  if (now.branch !== branch) return false
+  if (now.event === event) return true
+  const since = await cluster.events(event + 1, now.event, branch)
   return since.every(({ record }) => record.type === 'hash')
 }
