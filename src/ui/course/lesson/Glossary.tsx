@@ -2,28 +2,24 @@ import { Fragment } from 'react'
 
 import { glossary } from '../../../course/lesson/glossary'
 import { sourceLinks } from '../../../course/lesson/source-links'
-import { Dialog, type DialogState } from '../../parts/Dialog'
+import { dialogOf } from '../../parts/Dialog'
 import styles from './Glossary.module.css'
 
 /** All words of the course. */
-export function GlossaryDialog(props: DialogState) {
-  return (
-    <Dialog title="Glossary" {...props}>
-      <dl className={styles.list}>
-        {glossary
-          .toSorted((a, b) => a.word.localeCompare(b.word, 'en'))
-          .map(({ word, meaning, source }) => (
-            <div key={word}>
-              <dt>{word}</dt>
-              <dd>
-                {meaning} <Source text={source} />
-              </dd>
-            </div>
-          ))}
-      </dl>
-    </Dialog>
-  )
-}
+export const GlossaryDialog = dialogOf('Glossary', () => (
+  <dl className={styles.list}>
+    {glossary
+      .toSorted((a, b) => a.word.localeCompare(b.word, 'en'))
+      .map(({ word, meaning, source }) => (
+        <div key={word}>
+          <dt>{word}</dt>
+          <dd>
+            {meaning} <Source text={source} />
+          </dd>
+        </div>
+      ))}
+  </dl>
+))
 
 /** Where to read more. Sections and figures link to their page in the paper. */
 export function Source({ text }: { readonly text: string }) {
