@@ -26,7 +26,7 @@ export interface BranchStore {
 
 /** Keeps what the page last showed, apart from the branches and their limits. */
 interface LastRunsStore {
-  /** The write ends even if the page closes right after this call. */
+  /** Except in WebKit, the write ends even if the page closes right after this call. */
   putLastRuns(json: string): Promise<void>
   readLastRuns(): Promise<string | null>
 }

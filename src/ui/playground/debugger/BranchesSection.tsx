@@ -274,8 +274,8 @@ function KeptLimit() {
   return (
     <p className="kicker">
       {maxBranches} of your own branches survive a reload, named ones first, each with its last{' '}
-      {grouped(maxEvents)} events. Your cluster’s run is kept as “{beforeReload}” when you leave
-      this tab, but quitting the browser can lose it.
+      {grouped(maxEvents)} events. Your cluster’s run is kept as “{beforeReload}”. Quitting the
+      browser, or closing the tab in Safari, can lose it.
     </p>
   )
 }

@@ -88,7 +88,7 @@ describe('the panel of branches', () => {
     ]
     keptBranchesStore.setState({ branches })
     await seesTexts('[title=Open], ul + p', [
-      '10 of your own branches survive a reload, named ones first, each with its last 5,000 events. Your cluster’s run is kept as “before reload” when you leave this tab, but quitting the browser can lose it.',
+      '10 of your own branches survive a reload, named ones first, each with its last 5,000 events. Your cluster’s run is kept as “before reload”. Quitting the browser, or closing the tab in Safari, can lose it.',
       'main (2) 1,200 events, from before',
     ])
     await app.press(/from before$/u)
