@@ -280,7 +280,7 @@ function endWords(command: Command, outcome: ClientResult): Words {
     case 'failed':
       if (result.because === 'transferring') return refused('it is handing over its leadership')
       return refused(
-        command.forwardedTo === null
+        command.forwardedTo === null || command.refusedBy === server
           ? 'it has lost its leadership'
           : `it had forwarded the read to ${command.forwardedTo}, and got no confirmation`,
       )

@@ -250,6 +250,13 @@ describe('a read', () => {
     )
   })
 
+  it('is refused for a lost leadership, although a retry is forwarded before the refusal arrives', async () => {
+    const { story } = await linkedRun('retry-crosses-refusal')
+    expect(sentences(story).filter((each) => each.includes('S3 refuses get x'))).toEqual([
+      'S3 refuses get x, because it has lost its leadership.',
+    ])
+  })
+
   it('is called stale if a newer value was committed before it', async () => {
     const behind =
       'put A x=1 @S1; settle; hb S1; settle; part S5|S1,S2,S3,S4; put B x=2 @S1; settle'

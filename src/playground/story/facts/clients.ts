@@ -151,6 +151,7 @@ const unsent = {
   waiting: null,
   overtaken: null,
   forwardedTo: null,
+  refusedBy: null,
   round: null,
   readBy: {},
   answer: null,

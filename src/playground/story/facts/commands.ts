@@ -55,6 +55,12 @@ export function followCommands(observer: StepObserver, decision: ServerDecision)
         if (isUnanswered(read) && (read.forwardedTo ?? read.asked) === raft.id)
           rememberCommand(observer, { ...read, round: decision.round })
       return
+    case 'readRefused':
+      if (decision.because !== 'lostLeadership') return
+      for (const read of known.commands)
+        if (isUnanswered(read) && read.asked === raft.id && read.forwardedTo === null)
+          rememberCommand(observer, { ...read, refusedBy: raft.id })
+      return
     case 'readAnswered':
       return afterAnswer(observer, decision)
     case 'truncated':

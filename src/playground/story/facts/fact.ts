@@ -362,6 +362,8 @@ export interface Command {
   } | null
   /** The leader that a follower has asked to confirm the read. */
   readonly forwardedTo: ServerId | null
+  /** The leader that has refused the read because it stepped down. It may have forwarded a retry since. */
+  readonly refusedBy: ServerId | null
   /** The leader's latest round of messages that a majority has confirmed while the read waited. */
   readonly round: number | null
   readonly readBy: Readonly<Partial<Record<ServerId, ReadAnswer>>>
@@ -434,7 +436,7 @@ export type Campaign = Pick<Candidacy, 'server' | 'term' | 'isPreVote'>
 
 export type Ballot =
   | VoteRefusal
-  /** The vote is given, but not counted yet. `log` describes the candidate's; null if a rule or a disk fault may have spoiled the voter's checks. */
+  /** The vote is given, but not counted yet. `log` says how the candidate's log compares with the voter's. It is null if a rule or a disk fault may have spoiled the voter's checks. */
   | { readonly type: 'granted'; readonly log: 'laterTerm' | 'upToDate' | null }
   | { readonly type: 'counted' | 'unanswered' | 'down' | 'requestLost' | 'voteLost' }
 
