@@ -195,8 +195,10 @@ describe('a card shows its outcome', () => {
     await split()
     for (const key of ['a', 'b', 'c']) await send(`put ${key} 1 @S1`)
     await send('get x local @S1')
-    await until('which may be old')
-    expect((await cards()).at(-1)).toBe('get x (local) at S1, x=1')
+    await send('get x local @S2')
+    await until('to S1 | S1: x=1')
+    await until('to S2 | S2: ')
+    expect(await cards()).toContain('get x (local) at S1, x=1')
   })
 
   it('if many later commands have ended before it', async () => {

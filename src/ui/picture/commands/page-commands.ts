@@ -33,16 +33,16 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
     .map((each) => stateOf(each, world))
 }
 
-/** Keeps the command that ended last, a server's oldest waiting ones, and then those that ended before. Their order stays. */
+/** A server keeps the command that ended last, its oldest waiting ones, and then those that ended before. Their order stays. */
 function limitPerServer(commands: readonly CommandState[]): readonly CommandState[] {
-  const waiting = commands.filter(({ endEvent }) => endEvent === null)
-  const ended = commands
-    .filter(({ endEvent }) => endEvent !== null)
-    .toSorted((a, b) => (b.endEvent ?? 0) - (a.endEvent ?? 0))
-  const ranked = [...ended.slice(0, 1), ...waiting, ...ended.slice(1)]
   return commands.filter((command) => {
-    const atServer = ranked.filter(({ server }) => server === command.server)
-    return atServer.indexOf(command) < maxCardsPerServer
+    const atServer = commands.filter(({ server }) => server === command.server)
+    const waiting = atServer.filter(({ endEvent }) => endEvent === null)
+    const ended = atServer
+      .filter(({ endEvent }) => endEvent !== null)
+      .toSorted((a, b) => (b.endEvent ?? 0) - (a.endEvent ?? 0))
+    const ranked = [...ended.slice(0, 1), ...waiting, ...ended.slice(1)]
+    return ranked.indexOf(command) < maxCardsPerServer
   })
 }
 
