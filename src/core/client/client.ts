@@ -112,7 +112,7 @@ export type ClientEffect =
       readonly operation: Operation
       readonly result: ClientResult
       readonly submittedAt: Micros
-      /** Missing if the client's time ran out. If the result is unknown, it is the refusal of a retry. */
+      /** Missing if no server's answer ended it. If the result is unknown, it is the refusal of a retry. */
       readonly answer?: Answer | undefined
     }
 

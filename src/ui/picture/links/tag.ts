@@ -87,6 +87,7 @@ export const briefTitles = {
 function briefTitle(message: Message): string {
   if (message.type === 'AppendEntriesResponse' && !message.success) {
     if (message.conflictTerm !== null) return 'logs differ'
+    // A refusal for an old term has prevLogIndex 0, unless `echoOnlyWithinTerm` is off.
     const isShort = message.conflictIndex <= message.prevLogIndex
     return isShort ? `no index ${message.prevLogIndex}` : 'old term'
   }
