@@ -15,7 +15,7 @@ import type { Debugger } from '../debug/debugger'
 import { firstEventOf } from '../../runtime/recording/shared-run'
 import { inSlices } from '../../runtime/recording/in-slices'
 import { encodeRunFile } from '../../runtime/recording/run-file'
-import { keptRun, maxEvents, sizeOf } from '../debug/branches/kept-branches'
+import { keptRun, maxEvents, shortSuffix, sizeOf } from '../debug/branches/kept-branches'
 import { beforeReload } from '../debug/branches/branch-names'
 
 /** A branch as the page left it, with the text of its run file. */
@@ -244,7 +244,7 @@ function leftRuns(
     for (const version of versionsOf(tape, moment?.branch === id ? moment.event : undefined)) {
       const { header, records } = version.recorded
       // The branch may also be stored with its own numbers.
-      const keptId = version.isRenumbered ? `${id}-short` : id
+      const keptId = version.isRenumbered ? id + shortSuffix : id
       const kept = { id: keptId, name, length: firstEventOf(header) + records.length }
       const text = encodeRunFile({ ...keptRun(version.recorded, kept), breakpoints })
       const past = version.shown === undefined ? elsewhere : { shown: version.shown }

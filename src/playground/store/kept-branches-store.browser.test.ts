@@ -11,7 +11,7 @@ import type { Branch } from '../debug/debugger'
 import { openDebugger } from '../debug/open-debugger'
 import { continueRun } from '../sharing/continue-run'
 import { storyOf } from '../story/story'
-import { keepAcrossReload } from './keep-across-reload'
+import { keepAcrossReload, offerRuns } from './keep-across-reload'
 import { startKeepingBranches } from './kept-branches-store'
 import { reloadStore } from './reload-store'
 import { createViewStore } from './selection-store'
@@ -73,3 +73,25 @@ it('offers a hidden tab’s branch with its breakpoints, although the branch is 
   await continueRun(later, offer)
   expect(later.state().breakpoints).toMatchObject([{ breakpoint: { type: 'violation' } }])
 })
+
+it.each([
+  { at: 1, offered: 'closed' },
+  { at: 3, offered: 'own' },
+])(
+  'lists a closed tab’s branch to its end, and offers the newer run: $offered',
+  async ({ at, offered }) => {
+    const name = `closed-${crypto.randomUUID()}`
+    const store = await openIndexedDbBranches(name)
+    const branch = { id: 'closed', name: 'fork 1', length: 5, at: 0 }
+    await store.put(branch, 'beginning', [])
+    await store.putLastRuns(JSON.stringify([{ ...branch, length: 9, at: 2, text: 'whole' }]))
+    const earlier = [{ id: 'own', name: beforeReload, length: 1, at, text: '' }]
+    offerRuns(earlier)
+    const cluster = openDebugger(openSimulatedCluster(plainHeader))
+    await startKeepingBranches(cluster, name, () => false, { earlier, current: () => null })
+    expect([reloadStore.getState().offer?.id, await store.read('closed')]).toEqual([
+      offered,
+      'whole',
+    ])
+  },
+)

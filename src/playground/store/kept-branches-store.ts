@@ -5,7 +5,6 @@ import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
 import type { LeftRun } from '../sharing/before-reload'
 import { keepBranches, keepOwnName, putBranch } from '../debug/branches/kept-branches'
-import { beforeReload } from '../debug/branches/branch-names'
 import type { Debugger } from '../debug/debugger'
 import { offerRuns, type KeptAcrossReload } from './keep-across-reload'
 
@@ -39,10 +38,12 @@ export async function startKeepingBranches(
   keepOwnName(cluster, ownName.read(name), (own) => ownName.write(name, own))
   const store = await openIndexedDbBranches(name)
   const lastRuns = JSON.parse((await store.readLastRuns()) ?? '[]') as readonly LeftRun[]
-  // A closed tab has taken its session storage with it.
-  if (reload?.earlier.length === 0) offerRuns(lastRuns)
-  const lastOwn = lastRuns.filter((run) => run.name === beforeReload)
-  for (const { text, ...kept } of [...(reload?.earlier ?? []), ...lastOwn]) {
+  const earlier = reload?.earlier ?? []
+  const isFromLaterTab = lastRuns.some((run) =>
+    earlier.every(({ id, at }) => id !== run.id && at < run.at),
+  )
+  if (reload !== null && isFromLaterTab) offerRuns(lastRuns)
+  for (const { text, ...kept } of [...earlier, ...lastRuns]) {
     const isStored = (await store.list()).some(({ id, at }) => id === kept.id && at >= kept.at)
     // The disk may be full.
     if (!isStored) await putBranch(store, kept, text).catch(() => undefined)

@@ -73,7 +73,7 @@ export async function openIndexedDbBranches(cluster: string): Promise<BranchStor
     async putLastRuns(json) {
       const transaction = database.transaction('recordings', 'readwrite')
       const request = transaction.store.put(json, lastRunsKey)
-      // Otherwise the browser commits only once the page has seen the result.
+      // Otherwise the browser commits only once the page has seen the result. `abortIfCached` can't abort it after this.
       transaction.commit()
       await Promise.all([request, transaction.done])
     },

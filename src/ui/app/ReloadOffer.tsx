@@ -17,7 +17,7 @@ const dismiss = () => reloadStore.setState({ offer: null })
 
 function reloadWords({ id, name }: LeftRun, recording: string | null): string {
   if (recording !== null && id.startsWith(recording))
-    return 'This is a recording from before the reload. Its servers don’t run.'
+    return 'This is a recording of your last run. Its servers don’t run.'
   if (name !== beforeReload) return 'The branch that you were in has stopped.'
   return 'All servers have restarted from their disks, without any partition or network fault.'
 }

@@ -168,7 +168,7 @@ describe('the offer after a reload', () => {
     reloadStore.setState({ offer, next: { ...offer, name: 'before reload' } })
     const app = await open('#/sandbox')
     await app.cluster.open(run)
-    await seesTexts('p', ['This is a recording from before the reload. Its servers don’t run.'])
+    await seesTexts('p', ['This is a recording of your last run. Its servers don’t run.'])
     await app.press('Continue where I was')
     await becomes(() => reloadStore.getState().offer?.name, 'before reload')
     await seesTexts('p', [])

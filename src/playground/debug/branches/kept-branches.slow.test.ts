@@ -10,7 +10,7 @@ import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { continueRun } from '../../sharing/continue-run'
 import { openFile } from '../../sharing/share-run'
-import { keepBranches, keepOwnName, maxBranches, maxEvents } from './kept-branches'
+import { keepBranches, keepOwnName, maxBranches, maxEvents, putBranch } from './kept-branches'
 
 const s1 = serverId('S1')
 
@@ -241,4 +241,10 @@ it('the own cluster’s branch has the name that it was given on an earlier page
   expect(open('second')).toBe('my experiment')
   debug.rename('second', 'main')
   expect(open('third')).toBe('main')
+})
+
+it('the shortened copy of a long branch evicts no branch', async () => {
+  const ids = [...Array.from({ length: maxBranches }, (_, i) => `mine${i}`), 'mine9-short']
+  for (const [at, id] of ids.entries()) await putBranch(store, { id, name: id, length: 1, at }, '')
+  expect(kept.map(({ id }) => id).toReversed()).toEqual(ids)
 })

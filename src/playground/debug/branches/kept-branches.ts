@@ -31,6 +31,8 @@ const usualRestMs = 5000
 const restPerWork = 20
 /** How many such runs are stored besides the branches. */
 const maxReloads = 3
+/** Ends the id of a branch's copy without its quiet stretches. */
+export const shortSuffix = '-short'
 /** The names that a reload, chaos and the futures of an entry give their branches. */
 const generatedName = /^(continued|after reload|chaos \d+|entry \d+ lost)( \(\d+\))?$/u
 
@@ -115,9 +117,9 @@ export async function putBranch(
   text: string,
   formerIds: readonly string[] = [],
 ): Promise<void> {
-  const isReload = isBeforeReload(kept)
+  const isReload = isLeftByPage(kept)
   const others = (await store.list()).filter(
-    (other) => ![kept.id, ...formerIds].includes(other.id) && isBeforeReload(other) === isReload,
+    (other) => ![kept.id, ...formerIds].includes(other.id) && isLeftByPage(other) === isReload,
   )
   const named = others.filter(({ name }) => isGiven(name) && !generatedName.test(name))
   const rest = others.filter((other) => !named.includes(other))
@@ -140,6 +142,11 @@ function replacedBy(cluster: Debugger, branch: Branch): readonly string[] {
 /** The event from which a branch of this length is stored. */
 function firstKept(length: number): number {
   return Math.max(0, Math.floor((length - maxEvents) / cutInterval) * cutInterval)
+}
+
+/** The own cluster's run, or a long branch's copy without its quiet stretches. Neither may push out a branch. */
+function isLeftByPage(kept: KeptBranch): boolean {
+  return isBeforeReload(kept) || kept.id.endsWith(shortSuffix)
 }
 
 function isBeforeReload({ name }: Pick<Branch, 'name'>): boolean {
