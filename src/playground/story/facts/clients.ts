@@ -105,9 +105,12 @@ export function afterReplies(observer: StepObserver): void {
 }
 
 export function afterLostReply(observer: Observer, message: Message): void {
-  if (message.type !== 'ClientResponse' || message.outcome.type !== 'done') return
+  if (message.type !== 'ClientResponse') return
   const command = findCommand(observer, message.to, message.serial)
-  if (command?.result === null && !command.isReplyLost && !command.isResent)
+  if (command?.result !== null) return
+  if (message.outcome.type === 'failed' && command.refusedBy === message.from)
+    rememberCommand(observer, { ...command, refusedBy: null })
+  if (message.outcome.type === 'done' && !command.isReplyLost && !command.isResent)
     rememberCommand(observer, { ...command, isReplyLost: true })
 }
 

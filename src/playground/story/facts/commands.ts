@@ -55,12 +55,12 @@ export function followCommands(observer: StepObserver, decision: ServerDecision)
         if (isUnanswered(read) && (read.forwardedTo ?? read.asked) === raft.id)
           rememberCommand(observer, { ...read, round: decision.round })
       return
-    case 'readRefused':
-      if (decision.because !== 'lostLeadership') return
-      for (const read of known.commands)
-        if (isUnanswered(read) && read.asked === raft.id && read.forwardedTo === null)
-          rememberCommand(observer, { ...read, refusedBy: raft.id })
+    case 'clientRefused': {
+      const command = findCommand(observer, decision.client, decision.serial)
+      if (decision.because === 'lostLeadership' && command?.forwardedTo === null)
+        rememberCommand(observer, { ...command, refusedBy: raft.id })
       return
+    }
     case 'readAnswered':
       return afterAnswer(observer, decision)
     case 'truncated':

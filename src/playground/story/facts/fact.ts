@@ -362,7 +362,7 @@ export interface Command {
   } | null
   /** The leader that a follower has asked to confirm the read. */
   readonly forwardedTo: ServerId | null
-  /** The leader that has refused the read because it stepped down. It may have forwarded a retry since. */
+  /** The leader that has refused the read because it stepped down, unless that reply is lost. It may have forwarded a retry since. */
   readonly refusedBy: ServerId | null
   /** The leader's latest round of messages that a majority has confirmed while the read waited. */
   readonly round: number | null

@@ -8,6 +8,7 @@ import { serverId } from '../../../core/raft/index'
 import { leaderOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
+import { storyOf } from '../../../playground/story/story'
 import { parseCommand } from '../../controls/command-bar/parse-command'
 import { openStores } from '../../parts/stores'
 import { usualSpec } from '../../parts/picture-context'
@@ -445,4 +446,31 @@ it('finds an answer that the page skipped while it was behind', async () => {
   }))
   const behind = commandReader({ ...cluster, state: () => ({ ...state, branches }) })
   expect(await rows(behind)).toEqual(await rows())
+})
+
+it('a read whose first refusal is lost is told with the reason of the second', async () => {
+  const options = { ...plainHeader.options, forward: true, reads: 'readIndex' } as const
+  const { cluster, world, split, send, stepUntil, until, ask } = await sandbox({
+    ...plainHeader,
+    options,
+  })
+  const inFlight = (type: string) =>
+    [...entries(world().inFlight)].find(([, { message }]) => message.type === type)?.[1].id
+  await split()
+  await send('get x @S1')
+  await stepUntil(() => world().servers[S1]!.server!.reads.length > 0)
+  await ask(heal)
+  while (inFlight('ReadIndex') === undefined) {
+    const message = inFlight('ClientResponse')
+    await ask(message === undefined ? { type: 'step' } : { type: 'drop', message })
+  }
+  const message = inFlight('ReadIndex')!
+  await ask({ type: 'hold', message })
+  await ask({ type: 'crash', server: S3, fault: null })
+  await ask({ type: 'restart', server: S3 })
+  await ask({ type: 'release', message })
+  await until('before it could answer')
+  expect(storyOf(cluster.state().branches[0]!.timeline).at(-1)?.sentence).toContain(
+    'because it had forwarded the read to S3, and got no confirmation.',
+  )
 })
