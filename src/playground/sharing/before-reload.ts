@@ -15,7 +15,13 @@ import type { Debugger } from '../debug/debugger'
 import { firstEventOf } from '../../runtime/recording/shared-run'
 import { inSlices } from '../../runtime/recording/in-slices'
 import { encodeRunFile } from '../../runtime/recording/run-file'
-import { keptRun, maxEvents, shortSuffix, sizeOf } from '../debug/branches/kept-branches'
+import {
+  isReproducible,
+  keptRun,
+  maxEvents,
+  shortSuffix,
+  sizeOf,
+} from '../debug/branches/kept-branches'
 import { beforeReload } from '../debug/branches/branch-names'
 
 /** A branch as the page left it, with the text of its run file. */
@@ -25,6 +31,8 @@ export interface LeftRun extends KeptBranch {
   readonly shown?: number | undefined
   /** The branch of that event, if it is not this one. */
   readonly shownIn?: string | undefined
+  /** Such a run is offered, but not stored. It is absent after a reload, which reopens the run from the stored branches. */
+  readonly isReproducible?: boolean
 }
 
 /** The most characters of a run. Session storage has room for two of them. */
@@ -248,7 +256,8 @@ function leftRuns(
       const kept = { id: keptId, name, length: firstEventOf(header) + records.length }
       const text = encodeRunFile({ ...keptRun(version.recorded, kept), breakpoints })
       const past = version.shown === undefined ? elsewhere : { shown: version.shown }
-      if (text.length <= maxLength) return [{ ...kept, ...past, at: Date.now(), text }]
+      if (text.length <= maxLength)
+        return [{ ...kept, ...past, isReproducible: isReproducible(branch), at: Date.now(), text }]
     }
     return []
   })

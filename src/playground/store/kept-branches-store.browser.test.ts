@@ -95,3 +95,18 @@ it.each([
     ])
   },
 )
+
+it('offers a closed tab’s branch that was only watched, but does not list it', async () => {
+  const name = `watched-${crypto.randomUUID()}`
+  const store = await openIndexedDbBranches(name)
+  const cluster = openDebugger(openSimulatedCluster(plainHeader))
+  const view = createViewStore({ route: { ...debugPage(), isPresenting: false } })
+  const { current } = keepAcrossReload(cluster, view, name)
+  await cluster.request({ type: 'step' })
+  await cluster.byLesson(() => cluster.fork())
+  await store.putLastRuns(JSON.stringify(current()))
+  const later = openDebugger(openSimulatedCluster({ ...plainHeader, run: 'later' }))
+  await startKeepingBranches(later, name, () => false, { earlier: [], current: () => null })
+  expect(reloadStore.getState().offer?.id).toBe(cluster.state().live)
+  expect(await store.list()).toMatchObject([{ name: beforeReload }])
+})

@@ -39,14 +39,15 @@ export async function startKeepingBranches(
   const store = await openIndexedDbBranches(name)
   const lastRuns = JSON.parse((await store.readLastRuns()) ?? '[]') as readonly LeftRun[]
   const earlier = reload?.earlier ?? []
+  // A reload writes the same runs to both places, a moment apart.
   const isFromLaterTab = lastRuns.some((run) =>
     earlier.every(({ id, at }) => id !== run.id && at < run.at),
   )
   if (reload !== null && isFromLaterTab) offerRuns(lastRuns)
-  for (const { text, ...kept } of [...earlier, ...lastRuns]) {
+  for (const { text, isReproducible = false, ...kept } of [...earlier, ...lastRuns]) {
     const isStored = (await store.list()).some(({ id, at }) => id === kept.id && at >= kept.at)
     // The disk may be full.
-    if (!isStored) await putBranch(store, kept, text).catch(() => undefined)
+    if (!isStored && !isReproducible) await putBranch(store, kept, text).catch(() => undefined)
   }
   keptBranchesStore.setState({ branches: await store.list(), read: store.read })
   const onChange = (branches: readonly KeptBranch[]) => keptBranchesStore.setState({ branches })

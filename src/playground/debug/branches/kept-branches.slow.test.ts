@@ -243,8 +243,13 @@ it('the own cluster’s branch has the name that it was given on an earlier page
   expect(open('third')).toBe('main')
 })
 
-it('the shortened copy of a long branch evicts no branch', async () => {
-  const ids = [...Array.from({ length: maxBranches }, (_, i) => `mine${i}`), 'mine9-short']
-  for (const [at, id] of ids.entries()) await putBranch(store, { id, name: id, length: 1, at }, '')
-  expect(kept.map(({ id }) => id).toReversed()).toEqual(ids)
+it('a branch and its shortened copy count as one, and are evicted together', async () => {
+  const mine = Array.from({ length: maxBranches }, (_, i) => `mine${i}`)
+  const put = (id: string, name = id) => putBranch(store, { id, name, length: 1, at: 0 }, '')
+  for (const id of ['mine0-short', ...mine, 'mine9-short']) await put(id)
+  for (const id of ['a', 'b', 'c']) await put(id, 'before reload')
+  const rest = [...mine.slice(1), 'mine9-short', 'a', 'b', 'c']
+  expect(kept.map(({ id }) => id).toReversed()).toEqual(['mine0-short', 'mine0', ...rest])
+  await put('new')
+  expect(kept.map(({ id }) => id).toReversed()).toEqual([...rest, 'new'])
 })

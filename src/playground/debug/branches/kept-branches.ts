@@ -29,7 +29,7 @@ const maxLetters = 5_000_000
  */
 const usualRestMs = 5000
 const restPerWork = 20
-/** How many such runs are stored besides the branches. */
+/** How many runs of the own cluster are stored besides the branches. */
 const maxReloads = 3
 /** Ends the id of a branch's copy without its quiet stretches. */
 export const shortSuffix = '-short'
@@ -75,8 +75,7 @@ export function keepBranches(
     return branches.filter(
       (branch) =>
         branch.id !== own &&
-        branch.isWatched !== true &&
-        !isRuleRun(branch) &&
+        !isReproducible(branch) &&
         !isBeforeReload(branch) &&
         written.get(branch.id) !== stamp(branch),
     )
@@ -117,13 +116,14 @@ export async function putBranch(
   text: string,
   formerIds: readonly string[] = [],
 ): Promise<void> {
-  const isReload = isLeftByPage(kept)
+  const isReload = isBeforeReload(kept)
   const others = (await store.list()).filter(
-    (other) => ![kept.id, ...formerIds].includes(other.id) && isLeftByPage(other) === isReload,
+    (other) => !formerIds.includes(other.id) && isBeforeReload(other) === isReload,
   )
   const named = others.filter(({ name }) => isGiven(name) && !generatedName.test(name))
-  const rest = others.filter((other) => !named.includes(other))
-  const deleted = [...named, ...rest].slice((isReload ? maxReloads : maxBranches) - 1)
+  const ranked = new Set([kept, ...named, ...others].map(originalId))
+  const evicted = new Set([...ranked].slice(isReload ? maxReloads : maxBranches))
+  const deleted = others.filter((other) => evicted.has(originalId(other)))
   await store.put(kept, text, [...formerIds, ...deleted.map(({ id }) => id)])
 }
 
@@ -144,18 +144,18 @@ function firstKept(length: number): number {
   return Math.max(0, Math.floor((length - maxEvents) / cutInterval) * cutInterval)
 }
 
-/** The own cluster's run, or a long branch's copy without its quiet stretches. Neither may push out a branch. */
-function isLeftByPage(kept: KeptBranch): boolean {
-  return isBeforeReload(kept) || kept.id.endsWith(shortSuffix)
+/** A branch and its copy without the quiet stretches count as one. */
+function originalId({ id }: KeptBranch): string {
+  return id.endsWith(shortSuffix) ? id.slice(0, -shortSuffix.length) : id
 }
 
 function isBeforeReload({ name }: Pick<Branch, 'name'>): boolean {
   return name.replace(/ \(\d+\)$/u, '') === beforeReload
 }
 
-/** A rule's run (`rules/rule-run.ts`) can be made again, so it must not push out the user's branches. */
-function isRuleRun({ id, name }: Branch): boolean {
-  return id.startsWith('rule-') && /^rule (on|off)\b/u.test(name)
+/** A watched branch or a rule's run (`rules/rule-run.ts`) can be made again, so it must not evict the user's branches. */
+export function isReproducible({ id, name, isWatched }: Branch): boolean {
+  return isWatched === true || (id.startsWith('rule-') && /^rule (on|off)\b/u.test(name))
 }
 
 function stamp({ name, length }: Branch): string {
