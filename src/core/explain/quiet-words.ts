@@ -49,19 +49,25 @@ function ofStep({ inputs, server }: StepReport, applied: Applied, isTranscript: 
   if (divergence !== null) return phrase('took a step that its recording does not explain', null)
   if (slot?.failure != null) return phrase(`stops: ${slot.failure.replace(/\.$/, '')}`, null)
   const sends = sentBy(applied)
-  // A heartbeat can also carry entries or a part of the snapshot that its receiver is missing.
-  const heartbeats = sends.filter(
-    ({ type }) => type === 'AppendEntries' || type === 'InstallSnapshot',
-  )
   const [message] = taken
   if (message !== undefined)
     return ofMessage(message.message, slot?.server?.raft ?? null, sends, isTranscript)
-  if (heartbeats.length > 0)
-    return phrase(`sends heartbeats to ${receivers(heartbeats)} as the leader`, '§5.2')
+  const parts = ['heartbeats', 'entries', 'its snapshot'].flatMap((payload) => {
+    const messages = sends.filter((each) => payloadOf(each, isTranscript) === payload)
+    return messages.length === 0 ? [] : `${payload} to ${receivers(messages)}`
+  })
+  if (parts.length > 0) return phrase(`sends ${parts.join(' and ')} as the leader`, '§5.2')
   const [first] = inputs
   return first === undefined
     ? phrase('takes a step, and nothing changes', null)
     : ofInput(first, slot?.server?.raft ?? null)
+}
+
+/** A follower that is behind gets what it lacks in place of a heartbeat. Transcripts keep their released words. */
+function payloadOf(message: Message, isTranscript: boolean): string | null {
+  if (message.type === 'InstallSnapshot') return isTranscript ? 'heartbeats' : 'its snapshot'
+  if (message.type !== 'AppendEntries') return null
+  return isTranscript || message.entries.length === 0 ? 'heartbeats' : 'entries'
 }
 
 function sentBy({ sent, lost }: Applied): readonly Message[] {

@@ -1,6 +1,10 @@
+import { readFileSync } from 'node:fs'
+
 import { beforeEach, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { runScenario } from '../../../runtime/scenario/run/run'
 import { micros } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
@@ -113,6 +117,18 @@ it('says that elections go on failing', async () => {
   const term = stores.clusterStore.getState().world?.servers[s3]?.server?.raft.currentTerm
   expect(caption()).toBe(
     `More elections find no winner, up to term ${term}. No leader: 2 of 3 must be running.`,
+  )
+  const state = stores.debugStore.getState()
+  const playing = { ...state, playingTo: shownBranch(state).length }
+  expect(sentenceOf(playing, stores.clusterStore.getState(), false).text).toBe(caption())
+})
+
+it('does not call a message with entries a heartbeat', async () => {
+  const parsed = parseScenario(readFileSync('src/playground/demos/lost-message.raft', 'utf8'))
+  if (parsed.type === 'bad') return expect.unreachable()
+  await runScenario(parsed.scenario, stores.cluster)
+  expect(await captions('previous', 6)).toContain(
+    'S1 sends heartbeats to S2 and entries to S3 as the leader (§5.2).',
   )
 })
 
