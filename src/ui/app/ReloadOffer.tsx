@@ -19,6 +19,8 @@ function reloadWords({ id, name }: LeftRun, recording: string | null): string {
   if (recording !== null && id.startsWith(recording))
     return 'This is a recording of your last run. Its servers don’t run.'
   if (name !== beforeReload) return 'The branch that you were in has stopped.'
+  if (recording !== null)
+    return 'This is a recording. Your own servers have restarted from their disks.'
   return 'All servers have restarted from their disks, without any partition or network fault.'
 }
 
