@@ -148,12 +148,12 @@ function isDecisive(
   return tallyOf(candidacy) + missed > Object.keys(candidacy.ballots).length / 2
 }
 
-function hasLostDecidingVote(candidacy: Candidacy): boolean {
+/** Whether a majority has voted for a candidate, but it has not counted enough of these votes. */
+function hasUncountedMajority(candidacy: Candidacy): boolean {
   const uncounted = Object.entries(candidacy.ballots).filter(
     ([, { type }]) => type === 'voteLost' || type === 'granted',
   )
-  const hasLost = uncounted.some(([, { type }]) => type === 'voteLost')
-  return hasLost && isDecisive(candidacy, reasonsOf(uncounted))
+  return uncounted.length > 0 && isDecisive(candidacy, reasonsOf(uncounted))
 }
 
 /** `S2 and S3 had newer logs; S4 had already voted for S1` */
@@ -181,7 +181,7 @@ function splitWords(rivals: readonly Candidacy[], term: number, deposed: string 
       rivals.every(({ ballots }) => ballots[voter]?.type === type),
   )
   const cause = refusals.length === 0 ? '' : ` ${textOf(mainReasons(refusals, 1))}.`
-  const isSplit = haveMostVoted(rivals)
+  const isSplit = isSplitVote(rivals)
   const title = `${isSplit ? 'The votes split' : 'No candidate has enough votes'} in term ${term}`
   const end = isSplit ? ' None has enough to win.' : ''
   return { title, sentence: `${title}: ${tallies}.${cause}${losses}${end}` }
@@ -200,14 +200,19 @@ function lossText(rivals: readonly Candidacy[]): string {
   ].join('')
 }
 
-/** Whether a majority has voted in the term of these candidacies. Otherwise a sole candidate would have failed too. */
-function haveMostVoted(rivals: readonly Candidacy[]): boolean {
-  const ballots = rivals.flatMap((each) => Object.entries(each.ballots))
-  const all = new Set(ballots.map(([voter]) => voter))
-  const cast = ballots.filter(([, { type }]) =>
-    ['counted', 'granted', 'voteLost', 'voted'].includes(type),
-  )
-  return new Set(cast.map(([voter]) => voter)).size > all.size / 2
+/** Whether a majority has voted, and no candidate could win even with its lost votes and the undecided voters. */
+function isSplitVote(rivals: readonly Candidacy[]): boolean {
+  const byRival = rivals.map((each) => Object.entries(each.ballots))
+  const half = new Set(byRival.flat().map(([voter]) => voter)).size / 2
+  const cast = byRival.flat().filter(([, ballot]) => isYes(ballot) || ballot.type === 'voted')
+  const decided = new Set(cast.map(([voter]) => voter))
+  const isPossible = ([voter, ballot]: [string, Ballot]) =>
+    isYes(ballot) || (ballot.type === 'unanswered' && !decided.has(voter))
+  return decided.size > half && byRival.every((own) => own.filter(isPossible).length <= half)
+}
+
+export function isYes(ballot: Ballot | undefined): boolean {
+  return ballot?.type === 'granted' || ballot?.type === 'counted' || ballot?.type === 'voteLost'
 }
 
 /** The votes that a candidate has counted, with its own. */
@@ -283,18 +288,16 @@ export function failedTermsText(election: Election): string | null {
     return `${capital(termsText(firstTerm, term - 1))} have no winner${yet}.${troubleText(election, firstTerm, term - 1)}`
   const noWinner = `term ${firstTerm} has no winner${yet}`
   const earlier = candidacies.filter((each) => each.term === firstTerm)
-  const ballots = earlier.flatMap((each) => Object.values(each.ballots))
-  if (earlier.some(hasLostDecidingVote)) return `A vote is lost, and ${noWinner}.`
-  if (ballots.some(({ type }) => type === 'voted') && haveMostVoted(earlier))
+  const chosen = earlier.find((each) => !each.isPreVote && hasUncountedMajority(each))
+  if (Object.values(chosen?.ballots ?? {}).some(({ type }) => type === 'voteLost'))
+    return `A vote is lost, and ${noWinner}.`
+  if (isSplitVote(earlier.filter((each) => !each.isPreVote)))
     return `The votes split, so ${noWinner}.`
   const refusal = refusalOf(earlier)
-  const [loser] = earlier
-  return earlier.length === 1 &&
-    loser !== undefined &&
-    refusal !== null &&
-    isDecisive(loser, [refusal])
-    ? `${loser.server} ${yet === '' ? 'does not win' : 'has not won'} term ${firstTerm}${yet}: ${refusal.text}.`
-    : `${capital(noWinner)}.${troubleText(election, firstTerm, firstTerm)}`
+  const loser = earlier.length === 1 && chosen === undefined ? earlier[0] : undefined
+  if (loser !== undefined && refusal !== null && isDecisive(loser, [refusal]))
+    return `${loser.server} ${yet === '' ? 'does not win' : 'has not won'} term ${firstTerm}${yet}: ${refusal.text}.`
+  return `${capital(noWinner)}.${troubleText(election, firstTerm, firstTerm)}`
 }
 
 /** What the network has done to the elections of some terms, as a sentence after a space. */

@@ -458,6 +458,10 @@ describe('elections that fail', () => {
   it.each([
     [
       'put A x=1 @S1; deliver AE S1>S2; drop AE; crash S1; restart S1; timeout S5; deliver RV; timeout S2',
+      'Term 2 has no winner yet. S2 asks',
+    ],
+    [
+      'put A x=1 @S1; deliver AE S1>S2; drop AE; crash S1; restart S1; crash S4; timeout S5; deliver RV; timeout S2',
       'S5 has not won term 2 yet: S1 and S2 had newer logs.',
     ],
     [
@@ -812,4 +816,26 @@ it('a voter whose disk has lost its vote is not said not to have voted', async (
     `${first}; crash S3; restart S3; crash S2; heal; timeout S5; settle`,
   )
   expect(sentences(inDetail(story))).toContain('S3 and S4 vote for S5.')
+})
+
+describe('an election with a rival', () => {
+  const rivals = 'crash S1; timeout S2; timeout S3; deliver RV S3>S2; deliver RV S2>S4'
+
+  it.each([
+    ['deliver RV S2>S5; timeout S2; settle', 'Term 2 has no winner. Answers arrive too late'],
+    ['deliver RV S2>S5; crash S2; settle', 'No candidate has enough votes in term 2'],
+    ['timeout S2', 'Term 2 has no winner'],
+  ])('is no split vote if a candidate could have won: %s', async (lines, start) => {
+    expect((await told(`${rivals}; ${lines}`)).at(-1)).toContain(start)
+  })
+
+  it('keeps its substeps when the next term overtakes it', async () => {
+    const { story } = await linkedRun('overtaken-election')
+    expect(sentences(inDetail(story))).toContainEqual(expect.stringContaining('begins term 6'))
+  })
+})
+
+it('a read is called stale although no running server has applied the newer value', async () => {
+  const story = await told('put A x=1 @S1; settle; crash S1; get B x @S2 mode=local; settle')
+  expect(story.at(-1)).toContain('That is stale. x=1 was committed before the read was sent.')
 })

@@ -1,3 +1,4 @@
+import { isYes } from './election-words'
 import type { Fact } from './facts/fact'
 import type { Episode } from './plot/episodes'
 import { isAtLeader } from './plot/plot'
@@ -55,8 +56,13 @@ function collect(episode: Episode, toldUpTo = -1): readonly Substep[] {
   words.addRepair(episode.trail, addToRepair)
   if (!isEnded) words.addAnswers(episode.trail, addToRepair)
   const add = adderFor({ subject: subjectOf(episode) })
-  if (episode.type === 'election' && (isEnded || isUnderWay(episode)))
+  if (episode.type === 'election' && (isEnded || isUnderWay(episode))) {
+    // The step may have begun with the election of the term before.
+    const overtaken = { ...episode, term: episode.term - 1, deposed: null, end: null }
+    if (overtaken.term >= episode.firstTerm)
+      words.addElection(overtaken, adderFor({ subject: subjectOf(overtaken) }), toldUpTo)
     words.addElection(episode, add, toldUpTo)
+  }
   if (episode.type === 'members') words.addMembers(episode, add)
   if (episode.type === 'command') {
     words.addRequest(episode, add)
@@ -76,9 +82,7 @@ export function isUnderWay(episode: Episode): boolean {
   const { end, deposed, candidacies, shown } = episode
   if (end?.type === 'won' || end?.type === 'needless') return false
   // The voters' answers tell a leader's end only if it has voted.
-  const ballots = candidacies.map((each) => each.ballots[deposed ?? '']?.type ?? '')
-  const hasVoted = ballots.some((type) => ['granted', 'counted', 'voteLost'].includes(type))
-  if (deposed !== null && !hasVoted) return false
+  if (deposed !== null && !candidacies.some(({ ballots }) => isYes(ballots[deposed]))) return false
   const hasCandidate = shown.some((each) => each.term === episode.term && !each.isPreVote)
   return hasCandidate && failedVoteOf({ ...episode, candidacies: shown }).length === 0
 }

@@ -417,6 +417,18 @@ const claims: readonly Claim[] = [
       }),
   ],
   [
+    /The votes split(?: in|, so) term (\d+)/u,
+    (facts, term) =>
+      Object.values(facts.world.servers).every(({ id: candidate }, _, all) => {
+        const voters = all.filter(({ id }) =>
+          decisionsOf(facts, 'voteGranted', id).some(
+            (vote) => vote.term === Number(term) && vote.to === candidate && !vote.isPreVote,
+          ),
+        )
+        return voters.length + 1 <= all.length / 2
+      }),
+  ],
+  [
     /(?:Under load, |In short: )(\d+) writes? (?:is |are )?committed/u,
     (facts, n) =>
       decisionsOf(facts, 'applied').filter(({ kind }) => kind === 'write').length >= Number(n),

@@ -15,6 +15,7 @@ export const liveRuns = [
   'late-vote-request',
   'lossy',
   'lost-entry',
+  'overtaken-election',
   'partition-demo',
   'removed-candidate',
   'replies-out-of-order',

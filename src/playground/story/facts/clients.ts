@@ -2,7 +2,7 @@ import type { ClientResult } from '../../../core/client/client'
 import type { ClientStepReport } from '../../../core/client/report'
 import { definitionOf, type Operation } from '../../../core/kv/operation'
 import { get } from '../../../core/lib/persistent-map'
-import { commitRules, logIndex, readRules } from '../../../core/raft/index'
+import { commitRules, readRules } from '../../../core/raft/index'
 import type {
   ClientOutcome,
   ClientRead,
@@ -11,7 +11,7 @@ import type {
   Message,
 } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
-import { commandAt, commandId, operationOf } from '../../../core/server/sent-command'
+import { commandId, operationOf } from '../../../core/server/sent-command'
 import type { Applied } from '../../../core/world/applied'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -162,17 +162,24 @@ const unsent = {
   result: null,
 } as const
 
-/** The value of a key on the server that has applied the most. */
+/** A key's committed value: that of the server that has applied the most, or of a later put whose leader has crashed. */
 function latestValue({ world, known }: Observer, key: string): Command['latest'] {
   const running = Object.values(world.servers).flatMap(({ server }) => server ?? [])
   const [ahead] = running.toSorted((a, b) => b.lastApplied - a.lastApplied)
   if (ahead === undefined) return null
-  const value = get(ahead.store.values, key) ?? null
-  const last = commandAt(ahead.raft.log, logIndex(known.lastWrite))
-  const { operation: write, result } = known.commands.find(({ id }) => id === last?.id) ?? {}
-  const isPending =
-    result === null && write?.type === 'put' && write.key === key && write.value === value
-  return { index: ahead.lastApplied, value, isPending }
+  const { operation, entry, result } = executedWrites(known.commands, key).at(-1) ?? {}
+  const put = operation?.type === 'put' ? operation : null
+  const index = Math.max(ahead.lastApplied, (put && entry?.index) ?? 0)
+  const value = (index > ahead.lastApplied ? put?.value : get(ahead.store.values, key)) ?? null
+  return { index, value, isPending: result === null && put?.value === value }
+}
+
+/** The commands that have written a key, in the order of the log. */
+function executedWrites(commands: readonly Command[], key: string): readonly Command[] {
+  return commands
+    .filter(({ operation }) => operation.key === key && !definitionOf(operation).isRead)
+    .filter(({ reply, repeat }) => reply?.type === 'ok' && repeat !== 'only')
+    .toSorted((a, b) => (a.entry?.index ?? 0) - (b.entry?.index ?? 0))
 }
 
 /** The fault that keeps a command from the server that is asked, or that server from a majority. */
@@ -200,17 +207,15 @@ function missedWrite({ known }: Observer, read: Command): Operation | null {
   if (operation.type !== 'get' || result?.type !== 'done' || result.reply.type !== 'ok') return null
   const { value } = result.reply
   const seen = read.entry?.index ?? (answer && readBy[answer.server]?.applied) ?? 0
-  const writes = known.commands
-    .filter(({ committedAt, repeat }) => repeat !== 'only' && (committedAt ?? 0) > from)
-    .filter((each) => each.operation.key === operation.key && changesValue(each.operation, value))
-    .filter(({ entry, reply }) => entry !== null && entry.index > seen && reply?.type === 'ok')
-    .toSorted((a, b) => (a.entry?.index ?? 0) - (b.entry?.index ?? 0))
-  return writes[0]?.operation ?? null
+  const missed = executedWrites(known.commands, operation.key)
+    .filter(({ committedAt, entry }) => (committedAt ?? 0) > from && (entry?.index ?? 0) > seen)
+    .find((each) => changesValue(each.operation, value))
+  return missed?.operation ?? null
 }
 
 function changesValue(operation: Operation, value: string | null): boolean {
   if (operation.type === 'put') return operation.value !== value
-  return operation.type === 'delete' ? value !== null : !definitionOf(operation).isRead
+  return operation.type !== 'delete' || value !== null
 }
 
 function resultOf(outcome: ClientOutcome): ClientResult {
