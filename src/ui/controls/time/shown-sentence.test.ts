@@ -118,9 +118,14 @@ it('says that elections go on failing', async () => {
   expect(caption()).toBe(
     `More elections find no winner, up to term ${term}. No leader: 2 of 3 must be running.`,
   )
-  const state = stores.debugStore.getState()
-  const playing = { ...state, playingTo: shownBranch(state).length }
-  expect(sentenceOf(playing, stores.clusterStore.getState(), false).text).toBe(caption())
+  const whileRunning = new Set<string>()
+  const before = caption()
+  const end = stores.cluster.state().ranOn?.event
+  stores.cluster.watch(
+    ({ work, ranOn }) => work && ranOn?.event === end && whileRunning.add(caption()),
+  )
+  await stores.cluster.move('nextSubstep')
+  expect([...whileRunning]).toEqual([before])
 })
 
 it('does not call a message with entries a heartbeat', async () => {

@@ -80,7 +80,8 @@ export function sentenceOf(
   if (single !== null) return { text: describeStep(single), event: single.event }
   const now = headlineOf(moment?.world ?? world).sentence
   const isQuiet = ranOn?.hasStep === false && ranOn.event >= (step?.event ?? 0)
-  if (isQuiet && (moment === null || playingTo === ranOn.event) && world?.perMille === 0) {
+  const isHeldByNext = work !== null && moment?.event === ranOn?.event
+  if (isQuiet && (moment === null || isHeldByNext) && world?.perMille === 0) {
     // The story tells only once that a server cannot win, however often it tries.
     const term = termAt(timeline, moment?.event ?? length)
     const quiet =
