@@ -148,12 +148,9 @@ function isDecisive(
   return tallyOf(candidacy) + missed > Object.keys(candidacy.ballots).length / 2
 }
 
-/** Whether a majority has voted for a candidate, but it has not counted enough of these votes. */
-function hasUncountedMajority(candidacy: Candidacy): boolean {
-  const uncounted = Object.entries(candidacy.ballots).filter(
-    ([, { type }]) => type === 'voteLost' || type === 'granted',
-  )
-  return uncounted.length > 0 && isDecisive(candidacy, reasonsOf(uncounted))
+function hasMajority({ ballots }: Candidacy, counts: (ballot: Ballot) => boolean): boolean {
+  const all = Object.values(ballots)
+  return all.filter(counts).length > all.length / 2
 }
 
 /** `S2 and S3 had newer logs; S4 had already voted for S1` */
@@ -288,11 +285,11 @@ export function failedTermsText(election: Election): string | null {
     return `${capital(termsText(firstTerm, term - 1))} have no winner${yet}.${troubleText(election, firstTerm, term - 1)}`
   const noWinner = `term ${firstTerm} has no winner${yet}`
   const earlier = candidacies.filter((each) => each.term === firstTerm)
-  const chosen = earlier.find((each) => !each.isPreVote && hasUncountedMajority(each))
-  if (Object.values(chosen?.ballots ?? {}).some(({ type }) => type === 'voteLost'))
+  const rivals = earlier.filter((each) => !each.isPreVote)
+  const chosen = rivals.find((each) => hasMajority(each, isYes))
+  if (chosen && !hasMajority(chosen, ({ type }) => type === 'counted' || type === 'granted'))
     return `A vote is lost, and ${noWinner}.`
-  if (isSplitVote(earlier.filter((each) => !each.isPreVote)))
-    return `The votes split, so ${noWinner}.`
+  if (yet === '' && isSplitVote(rivals)) return `The votes split, so ${noWinner}.`
   const refusal = refusalOf(earlier)
   const loser = earlier.length === 1 && chosen === undefined ? earlier[0] : undefined
   if (loser !== undefined && refusal !== null && isDecisive(loser, [refusal]))

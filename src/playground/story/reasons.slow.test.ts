@@ -839,3 +839,24 @@ it('a read is called stale although no running server has applied the newer valu
   const story = await told('put A x=1 @S1; settle; crash S1; get B x @S2 mode=local; settle')
   expect(story.at(-1)).toContain('That is stale. x=1 was committed before the read was sent.')
 })
+
+it('a read is called stale although no running server has applied the deletion', async () => {
+  const deleted = 'put A x=1 @S1; settle; delete C x @S1; settle; crash S1'
+  const story = await told(`${deleted}; get B x @S2 mode=local; settle`)
+  expect(story.at(-1)).toContain('That is stale. The deletion of x was committed')
+})
+
+it.each([
+  [3, 'crash S1; timeout S2; timeout S3; restart S1; timeout S3'],
+  [5, 'crash S1; timeout S2; deliver RV; drop RVR S3>S2; timeout S3'],
+])('a term that may still be won gets no reason for failing: %i, %s', async (size, lines) => {
+  const story = await storyAfter(lines, 'noop=true', size)
+  expect(story.at(-1)?.sentence).toMatch(/^Term 2 has no winner yet\./u)
+})
+
+it('a split vote is named as the cause, although the next term begins before its last answer', async () => {
+  const split = 'crash S1; timeout S2; timeout S3; deliver RV S2>S4; deliver RV S3>S5'
+  expect((await told(`${split}; timeout S2; settle`)).at(-1)).toMatch(
+    /^The votes split, so term 2 has no winner\./u,
+  )
+})

@@ -57,7 +57,7 @@ function collect(episode: Episode, toldUpTo = -1): readonly Substep[] {
   if (!isEnded) words.addAnswers(episode.trail, addToRepair)
   const add = adderFor({ subject: subjectOf(episode) })
   if (episode.type === 'election' && (isEnded || isUnderWay(episode))) {
-    // The step may have begun with the election of the term before.
+    // Of the step's earlier terms, only the last has substeps, so that endless elections stay short.
     const overtaken = { ...episode, term: episode.term - 1, deposed: null, end: null }
     if (overtaken.term >= episode.firstTerm)
       words.addElection(overtaken, adderFor({ subject: subjectOf(overtaken) }), toldUpTo)

@@ -153,7 +153,7 @@ function isBeforeReload({ name }: Pick<Branch, 'name'>): boolean {
   return name.replace(/ \(\d+\)$/u, '') === beforeReload
 }
 
-/** A watched branch or a rule's run (`rules/rule-run.ts`) can be made again, so it must not evict the user's branches. */
+/** A watched branch or a rule's run (`rules/rule-run.ts`) can be made again, so it is stored only for a reload. */
 export function isReproducible({ id, name, isWatched }: Branch): boolean {
   return isWatched === true || (id.startsWith('rule-') && /^rule (on|off)\b/u.test(name))
 }

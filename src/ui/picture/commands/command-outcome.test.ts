@@ -460,10 +460,12 @@ it('a read whose first refusal is lost is told with the reason of the second', a
   await send('get x @S1')
   await stepUntil(() => world().servers[S1]!.server!.reads.length > 0)
   await ask(heal)
-  while (inFlight('ReadIndex') === undefined) {
-    const message = inFlight('ClientResponse')
-    await ask(message === undefined ? { type: 'step' } : { type: 'drop', message })
-  }
+  await stepUntil(() => inFlight('ClientResponse') !== undefined)
+  await stepUntil(async () => {
+    const refusal = inFlight('ClientResponse')
+    if (refusal !== undefined) await ask({ type: 'drop', message: refusal })
+    return inFlight('ReadIndex') !== undefined
+  })
   const message = inFlight('ReadIndex')!
   await ask({ type: 'hold', message })
   await ask({ type: 'crash', server: S3, fault: null })
