@@ -88,7 +88,7 @@ describe('two branches side by side', () => {
       textsOf(`${view} tr[data-server=${server}] [data-committed=true]`)
     expect([solid('S1'), solid('S2')]).toEqual([[], ['term 1 no-op', 'term 1 no-op']])
     expect(textsOf(`${view} tr[data-row]`).slice(0, 3)).toEqual([
-      '82 fork 1 S1 sends heartbeats to S2, S3, S4, S5 as the leader (§5.2). only here not in run 1',
+      '82 fork 1 S1 sends entries to S2, S3, S4, S5 as the leader (§5.2). only here not in run 1',
       '83 fork 1 AppendEntries from S1 to S4 is dropped by hand. only here not in run 1',
       '84 fork 1 S2 appends 1 entry from S1: its log now ends at index 3 (§5.3). only here not in run 1',
     ])
