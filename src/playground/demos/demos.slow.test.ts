@@ -35,7 +35,7 @@ it.each([
   ['leader-crash', /S2 and S3 had newer logs.*x=2 .* S2 commits it/u],
   ['partition', /S1 and S2 replace x=2 .* never committed/u],
   ['retry', /sent the same command again(?!.*sent).*does not execute it again\.$/u],
-  ['stale-read', /That is stale.*S1 refuses get x/u],
+  ['stale-read', /That is stale.*S1 has refused get x/u],
   ['figure-8', /x=2 is in the logs of 4 of 5 servers.* replace x=2 .*no promise is broken\.$/u],
   ['snapshot', /S3 installs S1’s snapshot/u],
   ['new-member', /S4 joins as a learner.*S4 becomes a voter/u],

@@ -240,11 +240,13 @@ function endWords(command: Command, outcome: ClientResult): Words {
   const { operation, answer } = command
   const { server, result } = answer ?? { server: command.server, result: outcome }
   const full = fullName(command)
+  // The step is at the reply's arrival, when the server may have another role. So its reason is in the past tense.
   function refused(why: string): Words {
     const isRetry = outcome.type === 'unknown'
-    const title = `${server ?? 'The cluster'} refuses ${isRetry ? 'the retry of ' : ''}${full}`
+    const [who, what] = [server ?? 'The cluster', isRetry ? `the retry of ${full}` : full]
     const doubt = isRetry ? ' The client cannot know what came of an earlier try.' : ''
-    return { title, sentence: `${title}, because ${why}.${doubt}` }
+    const sentence = `${who} has refused ${what}, because ${why}.${doubt}`
+    return { title: `${who} refuses ${what}`, sentence }
   }
   switch (result.type) {
     case 'done':
@@ -267,21 +269,20 @@ function endWords(command: Command, outcome: ClientResult): Words {
         sentence: `The client gives up on ${full}, because no leader opened its session in time.`,
       }
     case 'expired':
-      return refused('the client’s session has ended')
+      return refused('the client’s session had ended')
     case 'overloaded':
-      return refused('too many commands wait')
-    case 'redirected':
-      if (outcome.type === 'unknown') return refused('it does not lead')
-      return refused(
-        result.leaderId === null
-          ? 'it does not lead and knows no leader'
-          : `it does not lead. It names ${result.leaderId} as the leader`,
-      )
+      return refused('too many commands were waiting')
+    case 'redirected': {
+      if (outcome.type === 'unknown') return refused('it did not lead then')
+      const { leaderId } = result
+      const hint = leaderId === null ? 'knew no leader' : `named ${leaderId} as the leader`
+      return refused(`it did not lead when the request came. It ${hint}`)
+    }
     case 'failed':
-      if (result.because === 'transferring') return refused('it is handing over its leadership')
+      if (result.because === 'transferring') return refused('it was handing over its leadership')
       return refused(
         command.forwardedTo === null || command.refusedBy === server
-          ? 'it has lost its leadership'
+          ? 'it had lost its leadership'
           : `it had forwarded the read to ${command.forwardedTo}, and got no confirmation`,
       )
   }

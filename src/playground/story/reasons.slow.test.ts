@@ -252,8 +252,8 @@ describe('a read', () => {
 
   it('is refused for a lost leadership, although a retry is forwarded before the refusal arrives', async () => {
     const { story } = await linkedRun('retry-crosses-refusal')
-    expect(sentences(story).filter((each) => each.includes('S3 refuses get x'))).toEqual([
-      'S3 refuses get x, because it has lost its leadership.',
+    expect(sentences(story).filter((each) => each.includes('S3 has refused get x'))).toEqual([
+      'S3 has refused get x, because it had lost its leadership.',
     ])
   })
 
@@ -800,7 +800,7 @@ it('a write ends with the refusal of its retry, not with a timeout', async () =>
   })
   const { story } = await runOf([put('1'), crashFollower, toCrashed, restart])
   expect(sentences(story).at(-1)).toMatch(
-    /^S\d refuses the retry of put x=2, because it does not lead\. The client cannot know what came of an earlier try\.$/u,
+    /^S\d has refused the retry of put x=2, because it did not lead then\. The client cannot know what came of an earlier try\.$/u,
   )
 })
 
@@ -859,4 +859,15 @@ it('a split vote is named as the cause, although the next term begins before its
   expect((await told(`${split}; timeout S2; settle`)).at(-1)).toMatch(
     /^The votes split, so term 2 has no winner\./u,
   )
+})
+
+it('a refusal that arrives after its server has won does not say that it does not lead', async () => {
+  expect(sentences((await linkedRun('refusal-after-win')).story)).toContain(
+    'S2 has refused get x, because it did not lead when the request came. It knew no leader.',
+  )
+})
+
+it('a rival that campaigns after the first answer is named in detail', async () => {
+  const story = inDetail((await linkedRun('overtaken-election')).story)
+  expect(sentences(story)).toContainEqual(expect.stringMatching(/^S5 campaigns too\./u))
 })

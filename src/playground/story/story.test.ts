@@ -205,7 +205,7 @@ describe('the story of', () => {
       told: [
         'S2 crashes. 2 of 3 servers still run, which is a majority.',
         'S1 begins to hand over its leadership to S2. It accepts no new writes meanwhile.',
-        'S1 refuses put x=2, because it is handing over its leadership.',
+        'S1 has refused put x=2, because it was handing over its leadership.',
         'S1 gives up the handover to S2, because its time has run out. S1 accepts writes again.',
       ],
     },
@@ -260,7 +260,9 @@ describe('the story of', () => {
     {
       what: 'a write to a follower',
       lines: 'put A x=2 @S2; settle',
-      told: ['S2 refuses put x=2, because it does not lead. It names S1 as the leader.'],
+      told: [
+        'S2 has refused put x=2, because it did not lead when the request came. It named S1 as the leader.',
+      ],
     },
     {
       what: 'a write whose replies are cut off',

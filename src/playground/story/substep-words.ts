@@ -34,12 +34,13 @@ export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo:
     detailsIn(trail, type).filter(
       (each) => each.detail.term === term && each.event < election.event,
     )
-  // A candidate that comes after the first answer is left to the step and its table of votes.
+  // A candidate that comes after the first answer is told with the answers.
   const isBeforeFirstAnswer = ({ event }: Pick<Fact, 'event'>) =>
     event < (sent('answerSent')[0]?.event ?? Infinity)
-  const tries = news
-    .filter((each) => each.type === 'candidacy')
-    .filter((each) => each.term === term && isBeforeFirstAnswer(each))
+  const allTries = news.flatMap((each) =>
+    each.type === 'candidacy' && each.term === term ? each : [],
+  )
+  const tries = allTries.filter(isBeforeFirstAnswer)
   const preVote = tries.find(({ isPreVote }) => isPreVote)
   const first = `${preVote?.server} times out. It first asks whether it could win term ${term}.`
   add(preVote, `${preVote?.server} asks for pre-votes`, first)
@@ -73,9 +74,10 @@ export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo:
   add(request, `${asks} for votes`, `${reason}${asks} the other servers for their votes.`)
 
   const answer = sent('answerSent').at(-1)
+  const answeredAt = answer?.event ?? 0
   const ballots = news
     .filter((each) => each.type === 'ballot')
-    .filter((each) => each.term === term && !each.isPreVote && each.event <= (answer?.event ?? 0))
+    .filter((each) => each.term === term && !each.isPreVote && each.event <= answeredAt)
   // An election that goes on after an act lacks the earlier answers.
   const answers = answersText(
     ballots,
@@ -88,7 +90,10 @@ export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo:
     ? ` ${deposed} steps down, because the candidate’s term is newer.`
     : ''
   const behind = behindText(term, ballots.at(-1)?.openTerms)
-  if (answers !== '') add(answer, 'The voters answer', `${answers}${stepDown}${behind}`)
+  const since = allTries.slice(tries.length).filter(({ event }) => event > toldUpTo)
+  const late = serversOf(since.filter((each) => !each.isPreVote && each.event <= answeredAt))
+  const rivals = late.length === 0 ? '' : `${doing(late, 'campaigns', 'campaign')} too. `
+  if (answers !== '') add(answer, 'The voters answer', `${rivals}${answers}${stepDown}${behind}`)
   addWin(election, add)
 }
 

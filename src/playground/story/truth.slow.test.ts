@@ -120,7 +120,7 @@ it('the story of a commit beside a damaged disk says nothing false', async () =>
   expect(sentences).toContainEqual(expect.stringMatching(/^S1 commits x=2/u))
 })
 
-it.each(['late-give-up', 'late-replies'])(
+it.each(['overtaken-election', 'refusal-after-win', 'late-give-up', 'late-replies'])(
   'the story of the run %s says nothing false',
   async (name) => {
     const { first, steps } = await linkedRun(name)

@@ -446,7 +446,11 @@ const claims: readonly Claim[] = [
       ),
   ],
   [
-    /(S\d) refuses (?!to |S\d’s).*, because/u,
+    /(S\d)(?: refuses [^.]*, because it)? does not lead/u,
+    ({ world }, id) => raftOf(world, id)?.role.type !== 'leader',
+  ],
+  [
+    /(S\d) (?:refuses|has refused) (?!to |S\d’s).*, because/u,
     (facts, id) =>
       outcomesOf(facts, id).some(
         (outcome) => outcome.type !== 'done' || outcome.reply.type === 'expired',

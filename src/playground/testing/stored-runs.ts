@@ -17,6 +17,7 @@ export const liveRuns = [
   'lost-entry',
   'overtaken-election',
   'partition-demo',
+  'refusal-after-win',
   'removed-candidate',
   'replies-out-of-order',
   'retry-at-new-leader',
