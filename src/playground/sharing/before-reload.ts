@@ -31,7 +31,7 @@ export interface LeftRun extends KeptBranch {
   readonly shown?: number | undefined
   /** The branch of that event, if it is not this one. */
   readonly shownIn?: string | undefined
-  /** Such a run is offered, but not stored. Session storage omits the flag, because a reload reopens the run from the stored branches. */
+  /** A reproducible run is offered, but not stored. Session storage omits the flag, because a reload reopens the run from the stored branches. */
   readonly isReproducible?: boolean
 }
 

@@ -40,7 +40,7 @@ export function keepAcrossReload(
     if (offer === null) return
     // The user has asked for a new cluster.
     if (state.own !== own) reloadStore.setState({ offer: null })
-    // The user has begun another branch or a lesson. The offered one stays in the list of branches, unless it was only watched.
+    // The user has begun another branch or a lesson. The offered one stays in the list of branches, unless it is reproducible.
     else if (state.live !== own && offer.name !== beforeReload)
       reloadStore.setState({ offer: next, next: null })
   })

@@ -161,7 +161,7 @@ function giveUpWords(command: Command): Words {
   const { result, answer } = command
   const isUnknown = result?.type === 'unknown'
   const title = `The client ${isUnknown ? 'gives up on' : 'gets a refusal for'} ${fullName(command)}`
-  const why = isUnknown && answer !== null ? `, because ${answer.server} refuses its retry` : ''
+  const why = isUnknown && answer !== null ? `, because ${answer.server} has refused its retry` : ''
   return { title, sentence: `${title}${why}. It does not know that the command was committed.` }
 }
 
@@ -273,7 +273,7 @@ function endWords(command: Command, outcome: ClientResult): Words {
     case 'overloaded':
       return refused('too many commands were waiting')
     case 'redirected': {
-      if (outcome.type === 'unknown') return refused('it did not lead then')
+      if (outcome.type === 'unknown') return refused('it did not lead when it came')
       const { leaderId } = result
       const hint = leaderId === null ? 'knew no leader' : `named ${leaderId} as the leader`
       return refused(`it did not lead when the request came. It ${hint}`)

@@ -132,10 +132,8 @@ function refusalTo(candidacy: Candidacy): VotersReason | null {
 /** The commonest reasons. A refusal for the log is always among them, because waiting does not end it. */
 function mainReasons(ballots: readonly [string, Ballot][], most: number): readonly VotersReason[] {
   const all = reasonsOf(ballots)
-  const chosen = [...new Set([...logReasons(ballots), ...all].map(({ text }) => text))].slice(
-    0,
-    most,
-  )
+  const ranked = new Set([...logReasons(ballots), ...all].map(({ text }) => text))
+  const chosen = [...ranked].slice(0, most)
   return all.filter(({ text }) => chosen.includes(text))
 }
 
@@ -287,7 +285,8 @@ export function failedTermsText(election: Election): string | null {
   const earlier = candidacies.filter((each) => each.term === firstTerm)
   const rivals = earlier.filter((each) => !each.isPreVote)
   const chosen = rivals.find((each) => hasMajority(each, isYes))
-  if (chosen && !hasMajority(chosen, ({ type }) => type === 'counted' || type === 'granted'))
+  const isKept = ({ type }: Ballot) => type === 'counted' || type === 'granted'
+  if (yet === '' && chosen && !hasMajority(chosen, isKept))
     return `A vote is lost, and ${noWinner}.`
   if (yet === '' && isSplitVote(rivals)) return `The votes split, so ${noWinner}.`
   const refusal = refusalOf(earlier)

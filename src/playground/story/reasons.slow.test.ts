@@ -800,7 +800,7 @@ it('a write ends with the refusal of its retry, not with a timeout', async () =>
   })
   const { story } = await runOf([put('1'), crashFollower, toCrashed, restart])
   expect(sentences(story).at(-1)).toMatch(
-    /^S\d has refused the retry of put x=2, because it did not lead then\. The client cannot know what came of an earlier try\.$/u,
+    /^S\d has refused the retry of put x=2, because it did not lead when it came\. The client cannot know what came of an earlier try\.$/u,
   )
 })
 
@@ -840,15 +840,19 @@ it('a read is called stale although no running server has applied the newer valu
   expect(story.at(-1)).toContain('That is stale. x=1 was committed before the read was sent.')
 })
 
-it('a read is called stale although no running server has applied the deletion', async () => {
-  const deleted = 'put A x=1 @S1; settle; delete C x @S1; settle; crash S1'
-  const story = await told(`${deleted}; get B x @S2 mode=local; settle`)
-  expect(story.at(-1)).toContain('That is stale. The deletion of x was committed')
+it.each([
+  ['delete C x', 'The deletion of x'],
+  ['append C x=2', 'x=12'],
+])('a read is called stale although no running server has applied %s', async (write, newer) => {
+  const written = `put A x=1 @S1; settle; ${write} @S1; settle; crash S1`
+  const story = await told(`${written}; get B x @S2 mode=local; settle`)
+  expect(story.at(-1)).toContain(`That is stale. ${newer} was committed`)
 })
 
 it.each([
   [3, 'crash S1; timeout S2; timeout S3; restart S1; timeout S3'],
   [5, 'crash S1; timeout S2; deliver RV; drop RVR S3>S2; timeout S3'],
+  [5, 'crash S1; timeout S2; deliver RV S2>S3; deliver RV S2>S4; drop RVR S3>S2; timeout S3'],
 ])('a term that may still be won gets no reason for failing: %i, %s', async (size, lines) => {
   const story = await storyAfter(lines, 'noop=true', size)
   expect(story.at(-1)?.sentence).toMatch(/^Term 2 has no winner yet\./u)

@@ -1051,7 +1051,9 @@ it('tells a commit once, although its client gives up much later', async () => {
     'put y=2 is committed',
     'The client gives up on put y=2',
   ])
-  expect(story.map(({ sentence }) => sentence).join()).toContain('because S5 refuses its retry.')
+  expect(story.map(({ sentence }) => sentence).join()).toContain(
+    'because S5 has refused its retry.',
+  )
 })
 
 it('tells that a server catches up when it has the entries, not when it learns the term', async () => {

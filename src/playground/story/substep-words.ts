@@ -27,9 +27,7 @@ function serversOf(facts: readonly { readonly server: string }[]): readonly stri
 /** An election's term: who times out, asks, answers and wins. What happened by the event `toldUpTo` has its substeps already. */
 export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo: number): void {
   const { term, trail, deposed } = election
-  const news = trail.flatMap((fact) =>
-    fact.type === 'vote' ? { ...fact.news, event: fact.event, openTerms: fact.openTerms } : [],
-  )
+  const news = newsOfTerm(election)
   const sent = (type: 'requestsSent' | 'answerSent') =>
     detailsIn(trail, type).filter(
       (each) => each.detail.term === term && each.event < election.event,
@@ -37,15 +35,13 @@ export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo:
   // A candidate that comes after the first answer is told with the answers.
   const isBeforeFirstAnswer = ({ event }: Pick<Fact, 'event'>) =>
     event < (sent('answerSent')[0]?.event ?? Infinity)
-  const allTries = news.flatMap((each) =>
-    each.type === 'candidacy' && each.term === term ? each : [],
-  )
-  const tries = allTries.filter(isBeforeFirstAnswer)
-  const preVote = tries.find(({ isPreVote }) => isPreVote)
+  const tries = news.filter((each) => each.type === 'candidacy')
+  const earlyTries = tries.filter(isBeforeFirstAnswer)
+  const preVote = earlyTries.find(({ isPreVote }) => isPreVote)
   const first = `${preVote?.server} times out. It first asks whether it could win term ${term}.`
   add(preVote, `${preVote?.server} asks for pre-votes`, first)
 
-  const candidates = tries.filter(({ isPreVote }) => !isPreVote)
+  const candidates = earlyTries.filter(({ isPreVote }) => !isPreVote)
   const ids = serversOf(candidates)
   let cause = `${doing(ids, 'becomes a candidate', 'become candidates')}.`
   if (candidates.every(({ isTimeout }) => isTimeout)) cause = `${doing(ids, 'times', 'time')} out.`
@@ -77,12 +73,10 @@ export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo:
   const answeredAt = answer?.event ?? 0
   const ballots = news
     .filter((each) => each.type === 'ballot')
-    .filter((each) => each.term === term && !each.isPreVote && each.event <= answeredAt)
+    .filter((each) => !each.isPreVote && each.event <= answeredAt)
   // An election that goes on after an act lacks the earlier answers.
-  const answers = answersText(
-    ballots,
-    ballots.every(({ server }) => ids.includes(server)),
-  )
+  const isComplete = ballots.every(({ server }) => ids.includes(server))
+  const answers = answersText(ballots, isComplete)
   const hasLeaderVoted = ballots.some(
     ({ voter, ballot }) => voter === deposed && ballot.type === 'granted',
   )
@@ -90,11 +84,18 @@ export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo:
     ? ` ${deposed} steps down, because the candidate’s term is newer.`
     : ''
   const behind = behindText(term, ballots.at(-1)?.openTerms)
-  const since = allTries.slice(tries.length).filter(({ event }) => event > toldUpTo)
-  const late = serversOf(since.filter((each) => !each.isPreVote && each.event <= answeredAt))
-  const rivals = late.length === 0 ? '' : `${doing(late, 'campaigns', 'campaign')} too. `
-  if (answers !== '') add(answer, 'The voters answer', `${rivals}${answers}${stepDown}${behind}`)
+  const lateTries = tries.slice(earlyTries.length).filter(({ event }) => event > toldUpTo)
+  const rivals = serversOf(lateTries.filter((each) => !each.isPreVote && each.event <= answeredAt))
+  const rivalry = rivals.length === 0 ? '' : `${doing(rivals, 'campaigns', 'campaign')} too. `
+  if (answers !== '') add(answer, 'The voters answer', `${rivalry}${answers}${stepDown}${behind}`)
   addWin(election, add)
+}
+
+function newsOfTerm({ trail, term }: EpisodeOf<'election'>) {
+  return trail
+    .filter((fact) => fact.type === 'vote')
+    .map(({ news, event, openTerms }) => ({ ...news, event, openTerms }))
+    .filter((each) => 'term' in each && each.term === term)
 }
 
 function addWin(election: EpisodeOf<'election'>, add: Add): void {

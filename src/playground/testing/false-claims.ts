@@ -446,7 +446,7 @@ const claims: readonly Claim[] = [
       ),
   ],
   [
-    /(S\d)(?: refuses [^.]*, because it)? does not lead/u,
+    /(S\d)(?: (?:refuses|has refused) [^.]*, because it)? does not lead/u,
     ({ world }, id) => raftOf(world, id)?.role.type !== 'leader',
   ],
   [

@@ -162,17 +162,17 @@ const unsent = {
   result: null,
 } as const
 
-/** A key's committed value: that of the server that has applied the most, or of a later put or delete whose leader has crashed. */
+/** A key's committed value: that of the server that has applied the most, or of a later write whose leader has crashed. */
 function latestValue({ world, known }: Observer, key: string): Command['latest'] {
   const running = Object.values(world.servers).flatMap(({ server }) => server ?? [])
   const [ahead] = running.toSorted((a, b) => b.lastApplied - a.lastApplied)
   if (ahead === undefined) return null
-  const { operation, entry, result } = executedWrites(known.commands, key).at(-1) ?? {}
-  const isKnown = operation?.type === 'put' || operation?.type === 'delete'
-  const written = operation?.type === 'put' ? operation.value : null
-  const index = Math.max(ahead.lastApplied, isKnown && entry ? entry.index : 0)
+  const { operation, entry, reply, result } = executedWrites(known.commands, key).at(-1) ?? {}
+  const replied = reply?.type === 'ok' && operation?.type !== 'delete' ? reply.value : null
+  const written = operation?.type === 'put' ? operation.value : replied
+  const index = Math.max(ahead.lastApplied, entry?.index ?? 0)
   const value = index > ahead.lastApplied ? written : (get(ahead.store.values, key) ?? null)
-  return { index, value, isPending: isKnown && result === null && written === value }
+  return { index, value, isPending: result === null && written === value }
 }
 
 /** The commands that have written a key, in the order of the log. */

@@ -354,7 +354,7 @@ export interface Command {
   readonly overtaken: Operation | null
   /** Another write that waited at the commit. */
   readonly waiting: Operation | null
-  /** For a read when it was sent: the last entry applied, its key's value, and whether the put of that awaited its reply. */
+  /** For a read when it was sent: the last entry applied, its key's value, and whether the write of that awaited its reply. */
   readonly latest: {
     readonly index: number
     readonly value: string | null

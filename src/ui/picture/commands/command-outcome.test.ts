@@ -298,7 +298,7 @@ it('a put to any server says that the old leader had it first, and who answered'
 })
 
 it.each([
-  ['put x 2 @S2', 'redirected: S2 does not lead, and names S1'],
+  ['put x 2 @S2', 'redirected: S2 did not lead, and named S1'],
   ['get x readindex', 'S1: x=1, by ReadIndex'],
   ['get x log', 'S1: x=1, committed at index 4'],
   ['get x local @S1', 'S1: x=1, which may be old'],

@@ -132,8 +132,8 @@ function endedOutcome(
       return { state: 'unknown', outcome: `unknown: ${why}${entryNote(index, copy)}` }
     }
     case 'redirected': {
-      const hint = result.leaderId === null ? 'knows no leader' : `names ${result.leaderId}`
-      return { state: 'refused', outcome: `redirected: ${server} does not lead, and ${hint}` }
+      const hint = result.leaderId === null ? 'knew no leader' : `named ${result.leaderId}`
+      return { state: 'refused', outcome: `redirected: ${server} did not lead, and ${hint}` }
     }
     default:
       return { state: 'refused', outcome: describeResult(command.operation, result) }

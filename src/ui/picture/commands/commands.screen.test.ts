@@ -41,7 +41,7 @@ it('lists the last commands with their outcomes, newest first, and selects an en
   expect(textsOf('li')).toMatchInlineSnapshot(`
     [
       "put z=3 to S1 waiting: sent to S1. Step on, or press Play",
-      "put y=2 to S2 redirected: S2 does not lead, and names S1",
+      "put y=2 to S2 redirected: S2 did not lead, and named S1",
       "put x=1 to S1 S1: committed at index 3, 109 ms",
     ]
   `)
