@@ -33,7 +33,8 @@ test('two copies of the site on one host have a cluster each', async ({
   await raft.openWithLeader()
   await raft.put('title', 'of the site')
 
-  await otherTab.visit(preview.slice(0, -1))
+  // Two clusters in real time can starve each other on a busy machine.
+  await otherTab.visit(`${preview.slice(0, -1)}?speed=0.25`)
   await otherTab.openedWithLeader()
   expect(await otherTab.get('title')).toMatchObject({ reply: { value: null } })
   await otherTab.put('title', 'of the preview')
