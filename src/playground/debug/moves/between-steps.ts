@@ -16,6 +16,7 @@ export function eventBetweenSteps(
   const main = mainOf(recent)
   if (main === undefined || main.event <= (step?.event ?? 0)) return null
   const { record, applied } = main
+  if (record.type === 'hash') return null
   // A run may end on any event while time runs, or while the servers of a new branch start.
   const isAtEnd = moment === null || (moment.isEnd && shown !== live)
   // The user has only paused time, or changed its speed.

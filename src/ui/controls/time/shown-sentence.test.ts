@@ -202,3 +202,13 @@ it('counts no copies of a write that is under way while time runs', async () => 
   const running = { ...paused, world: paused.world && { ...paused.world, perMille: 50 } }
   expect(sentenceOf(stores.debugStore.getState(), running, false).text).toBe('put y=2 goes to S1.')
 })
+
+it('does not tell a hash with which a run begins', async () => {
+  await captions('next', 60)
+  const state = stores.clusterStore.getState()
+  const last = state.lately.at(-1) ?? expect.unreachable()
+  const record = { type: 'hash', server: s1, incarnation: 1, n: 0, hash: 0 } as const
+  const lately = [{ ...last, record }]
+  const { text } = sentenceOf(stores.debugStore.getState(), { ...state, lately }, false)
+  expect(text).toBe(story().at(-1)?.sentence)
+})
