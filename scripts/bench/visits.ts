@@ -65,11 +65,15 @@ async function visit(
   page.on('response', (response) => responses.push(response))
   await page.goto(`${site}${visits[name].hash}`, { waitUntil: 'commit' })
   await page.waitForFunction(() => 'readyMs' in window, null, { polling: 200 })
-  const [began, ms] = await page.evaluate<[number, number]>('[performance.timeOrigin, readyMs]')
+  const [began, waitingMs, ms] = await page.evaluate<[number, number, number]>(
+    '[performance.timeOrigin, waitingMs, readyMs]',
+  )
   const arrived = responses.filter((response) => {
     const { startTime, responseEnd } = response.request().timing()
     const isInTime = responseEnd >= 0 && startTime + responseEnd <= began + ms
-    return isInTime && !response.url().endsWith('.woff2')
+    // The finished picture asks for more files. On a busy machine they arrive while it is being drawn.
+    const isAwaited = startTime <= began + waitingMs
+    return isAwaited && isInTime && !response.url().endsWith('.woff2')
   })
   // Five servers start from one download.
   const sizes = new Map(arrived.map((file) => [file.url(), file.headers()['content-length']]))
@@ -77,16 +81,20 @@ async function visit(
   return { kb: Number.isNaN(ms) ? NaN : Math.round(bytes / 1000), seconds: ms / 1000 }
 }
 
-/** Runs in the page: sets `window.readyMs` in the first frame that has all these elements, outside the prerendered pictures. */
+/**
+ * Runs in the page: sets `window.readyMs` in the first frame that has all these elements, outside the prerendered
+ * pictures. `window.waitingMs` is the time of the frame before.
+ */
 function watch(ready: readonly string[]): void {
   // A service worker's downloads would bypass the slow line.
   Reflect.deleteProperty(Navigator.prototype, 'serviceWorker')
   const isDrawn = (part: string) => document.querySelector(`#root > :not(#first-frame) ${part}`)
-  const end = (readyMs: number) => Object.assign(window, { readyMs })
-  function look(): void {
-    if (ready.every(isDrawn)) end(performance.now())
+  function look(waitingMs: number): void {
+    const now = performance.now()
+    const end = (readyMs: number) => Object.assign(window, { waitingMs, readyMs })
+    if (ready.every(isDrawn)) end(now)
     else if (document.body?.textContent.includes('This address opens nothing')) end(NaN)
-    else requestAnimationFrame(look)
+    else requestAnimationFrame(() => look(now))
   }
-  look()
+  look(0)
 }
