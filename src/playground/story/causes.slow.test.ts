@@ -87,6 +87,15 @@ it('a catching up goes back to the restart', async () => {
   expect(await chainOf(missed, 'catchUp')).toEqual(['catchUp', 'restart'])
 })
 
+it('a snapshot that is sent goes back to the restart', async () => {
+  const missed = 'crash S3; put A x=1 @S1; settle; snapshot S1; restart S3; hb S1; settle'
+  expect(await chainOf(missed, 'snapshot')).toEqual(['snapshot', 'restart'])
+})
+
+it('a refusal during a handover goes back to the handover', async () => {
+  expect(await chainOf('transfer S1>S2; put A x=1 @S1', 'ended')).toEqual(['ended', 'handOver'])
+})
+
 it('a fault is no cause of a read whose value is up to date', async () => {
   const missed = 'cut S1>S5; put A y=1 @S1; settle; get B x @S5 mode=local'
   expect(await chainOf(missed, 'ended')).toEqual(['ended'])

@@ -109,7 +109,8 @@ function openWords(command: Command): Words {
 
 /** A second entry with the same command is executed, or is not. */
 function retryWords(command: Command): Words {
-  const { operation, server, repeat, isResent, isReplyLost } = command
+  const { operation, server, repeat, isResent } = command
+  const isReplyLost = command.replyLostAt !== null
   const [full, name] = [fullName(command), commandName(operation)]
   const again = isReplyLost
     ? `The reply was lost, so the client has sent ${name} again.`
@@ -273,10 +274,10 @@ function endWords(command: Command, outcome: ClientResult): Words {
     case 'overloaded':
       return refused('too many commands were waiting')
     case 'redirected': {
-      if (outcome.type === 'unknown') return refused('it did not lead when it came')
+      if (outcome.type === 'unknown') return refused('it was not the leader then')
       const { leaderId } = result
       const hint = leaderId === null ? 'knew no leader' : `named ${leaderId} as the leader`
-      return refused(`it did not lead when the request came. It ${hint}`)
+      return refused(`it was not the leader then. It ${hint}`)
     }
     case 'failed':
       if (result.because === 'transferring') return refused('it was handing over its leadership')

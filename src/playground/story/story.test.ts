@@ -261,7 +261,7 @@ describe('the story of', () => {
       what: 'a write to a follower',
       lines: 'put A x=2 @S2; settle',
       told: [
-        'S2 has refused put x=2, because it did not lead when the request came. It named S1 as the leader.',
+        'S2 has refused put x=2, because it was not the leader then. It named S1 as the leader.',
       ],
     },
     {

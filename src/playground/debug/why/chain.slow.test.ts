@@ -16,6 +16,8 @@ import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
 import { inDetail, storyOf } from '../../story/story'
 import { shownBranch } from '../../store/debug-store'
+import { linkedRun } from '../../testing/linked-run'
+import { extendTimeline, newTimeline } from '../../story/timeline/timeline'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { chainOf } from './chain'
@@ -258,4 +260,22 @@ describe('the story marks a mistake', () => {
     await cluster.fork()
     expect(shownBranch(cluster.state()).timeline.mistakes).toEqual([])
   })
+})
+
+it.each([
+  ['mixed-faults', 'S1 and S2 replace x=8', 'The network is partitioned'],
+  ['mixed-faults', 'S1 catches up', 'is dropped by hand'],
+  ['mixed-faults', 'get x goes to S1, and waits', 'The network is partitioned'],
+  ['mixed-faults', 'S1 refuses get x', 'The network is partitioned'],
+  ['returning-leader', 'S3 catches up', 'S3 restarts'],
+])('in %s, the chain of “%s” ends at its own cause', async (name, title, cause) => {
+  const { first, steps, story } = await linkedRun(name)
+  const { event } = story.findLast((step) => step.title === title) ?? expect.unreachable()
+  const source = {
+    events: async (at: number) => steps.filter((step) => step.event === at),
+    worldAt: async () => first,
+  }
+  const timeline = steps.reduce(extendTimeline, newTimeline(first))
+  const links = await chainOf(source, { id: name, timeline, earliest: 0 }, event, null)
+  expect(links.at(-1)?.sentence).toContain(cause)
 })

@@ -3,6 +3,7 @@ import { ruleWords } from '../../../core/raft/rule-table'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { inSlices } from '../../../runtime/recording/in-slices'
+import type { Fact } from '../../story/facts/fact'
 import { factsAt } from '../../story/timeline/read-plot'
 import type { MistakeMark } from '../../story/timeline/mark'
 import type { Timeline } from '../../story/timeline/timeline-data'
@@ -66,12 +67,19 @@ function causesFrom({ plot }: Timeline, event: number): readonly number[] {
     const effect: number = at
     events.push(effect)
     const facts = factsAt(plot, effect)
-    if (facts.some(({ isAct, causes }) => isAct && causes.length === 0) && effect !== event) break
+    // The causes of a sending explain only why its command waits.
+    if (effect !== event && facts.some(({ isAct, type }) => isAct && type === 'command')) break
     const caused = facts.filter(({ causes }) => causes.some((cause) => cause < effect))
-    const main = caused.findLast(({ type }) => type !== 'detail') ?? caused.at(-1)
+    const main = caused.findLast((fact) => !isSideEffect(fact)) ?? caused.at(-1)
     at = main?.causes.findLast((cause) => cause < effect)
   }
   return events
+}
+
+/** A message that repairs a log also brings other entries and their commits, which have not caused the repair. */
+function isSideEffect(fact: Fact): boolean {
+  if ('stage' in fact) return ['copied', 'confirmed', 'learned'].includes(fact.stage)
+  return fact.type === 'detail'
 }
 
 /** Of an event's sentences, the mistake has those that its rule would change. If there are none, it is something left undone. */

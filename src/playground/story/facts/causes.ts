@@ -116,12 +116,9 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
     case 'commitWaits':
       return [`win ${happening.server}`]
     case 'catchUp':
-      // What has last kept a server behind, or has ended that.
-      return happening.servers.map((id) =>
-        latestOf(latest, [`status ${id}`, `link ${happening.leader}>${id}`, `drop ${id}`]),
-      )
+      return happening.servers.map((id) => causeOfLag(latest, happening.leader, id))
     case 'snapshot':
-      return happening.sender === null ? [] : [`win ${happening.sender}`]
+      return happening.servers.map((id) => causeOfLag(latest, happening.sender, id))
     case 'replacement':
       return happening.servers.map((id) => winKnownTo(world, id))
     default:
@@ -164,20 +161,29 @@ function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[
   return [latest[`${term} begun`] ?? (stuck > (latest[`win ${server}`] ?? 0) ? stuck : undefined)]
 }
 
-/** The stage before the one that a command has reached at this event, or the faults that make it wait. */
+/** What has kept a command from its usual way, or else its stage before this event. */
 function causesOfStage(command: Command, past: Past): readonly Cause[] {
-  const { world } = past
-  const { from, appendedAt, committedAt, obstacle, forwardedTo, asked } = command
-  const before = [from, appendedAt ?? Infinity, committedAt ?? Infinity].findLast(
-    (at) => at < world.count,
-  )
-  const faults = faultsOfStaleRead(command, past)
-  if (faults.length > 0) return faults
+  const hindrances = hindrancesOf(command, past)
+  if (hindrances.length > 0) return hindrances
+  const { from, appendedAt, committedAt } = command
+  const stages = [from, appendedAt ?? Infinity, committedAt ?? Infinity]
+  return [stages.findLast((at) => at < past.world.count)]
+}
+
+/** Why a command is repeated, refused or stale, or why it waits. */
+function hindrancesOf(command: Command, past: Past): readonly Cause[] {
+  const { obstacle, forwardedTo, asked, answer, repeat, replyLostAt } = command
+  if (repeat !== null && replyLostAt !== null) return [replyLostAt]
+  if (answer?.result.type === 'done') return faultsOfStaleRead(command, past)
+  if (answer?.result.type === 'failed') {
+    if (answer.result.because === 'transferring') return [`handover ${answer.server}`]
+    if (command.refusedBy === answer.server) return [`deposed ${answer.server}`]
+  }
   const server = command.server ?? asked
-  if (obstacle === null || server === null) return [before]
-  if (obstacle === 'ownTerm') return [before, `win ${forwardedTo ?? server}`]
+  if (obstacle === null || server === null) return []
+  if (obstacle === 'ownTerm') return [`win ${forwardedTo ?? server}`]
   if (obstacle === 'noMajority') return faultsAround(past, forwardedTo ?? server)
-  return faultsOn(world, server, forwardedTo ?? server)
+  return faultsOn(past.world, server, forwardedTo ?? server)
 }
 
 /** The faults from before a read that keep the leader's entries from the server that has answered it. None unless the answer is stale. */
@@ -208,7 +214,9 @@ function causesOfDetail(
   return ['follower' in detail ? `win ${server}` : winKnownTo(world, server)]
 }
 
-function latestOf(latest: Latest, topics: readonly string[]): Cause {
+/** What has last kept a follower behind its leader, or has ended that. */
+function causeOfLag(latest: Latest, leader: ServerId | null, id: ServerId): Cause {
+  const topics = leader === null ? [] : [`status ${id}`, `link ${leader}>${id}`, `drop ${id}`]
   return Math.max(0, ...topics.map((topic) => latest[topic] ?? 0)) || undefined
 }
 

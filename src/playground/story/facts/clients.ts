@@ -20,7 +20,7 @@ import { recounted } from './copies'
 import { noteDetail } from './details'
 import type { Command, Counts, Obstacle } from './fact'
 import { joinsLoad } from './load'
-import { noteAct, noteCounts, remember, type Observer, type StepObserver } from './observer'
+import { note, noteCounts, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
 
 /** The most commands that are followed at a time. Older ones are only counted when they end. */
@@ -110,8 +110,8 @@ export function afterLostReply(observer: Observer, message: Message): void {
   if (command?.result !== null) return
   if (message.outcome.type === 'failed' && command.refusedBy === message.from)
     rememberCommand(observer, { ...command, refusedBy: null })
-  if (message.outcome.type === 'done' && !command.isReplyLost && !command.isResent)
-    rememberCommand(observer, { ...command, isReplyLost: true })
+  if (message.outcome.type === 'done' && command.replyLostAt === null && !command.isResent)
+    rememberCommand(observer, { ...command, replyLostAt: observer.world.count })
 }
 
 function send(observer: Observer, sent: Sent): void {
@@ -136,7 +136,7 @@ function send(observer: Observer, sent: Sent): void {
     commands: [...ended, ...open.slice(1 - maxOpenCommands), command],
     isCounting: known.isCounting || open.length >= maxOpenCommands,
   })
-  noteAct(observer, { type: 'command', stage: 'sent', command })
+  note(observer, { type: 'command', stage: 'sent', command }, true)
 }
 
 const unsent = {
@@ -146,7 +146,7 @@ const unsent = {
   committedAt: null,
   reply: null,
   repeat: null,
-  isReplyLost: false,
+  replyLostAt: null,
   isReplaced: false,
   isMoved: false,
   isCommitWeak: false,

@@ -23,7 +23,7 @@ export type Fact = Happening & {
   readonly event: number
   /** Whether it is an act of the user or a fault. The steps before it then stay where they are. */
   readonly isAct: boolean
-  /** The events of the facts that have caused it, oldest first. An act has none, but for a timeout by hand, which scenarios use in place of waiting. */
+  /** The events of the facts that have caused it, oldest first. Of the acts, only a timeout by hand and a command that must wait have any. */
   readonly causes: readonly number[]
 }
 export type FactOf<Type extends Fact['type']> = Extract<Fact, { readonly type: Type }>
@@ -340,9 +340,9 @@ export interface Command {
    * the `only` one that was followed if the first is from before this command was sent.
    */
   readonly repeat: 'remembered' | 'executed' | 'only' | null
-  /** Whether the client has sent it more than once, and whether a reply was lost before that. */
+  /** Whether the client has sent it more than once, and the event at which a reply was lost before that. */
   readonly isResent: boolean
-  readonly isReplyLost: boolean
+  readonly replyLostAt: number | null
   readonly isReplaced: boolean
   /** Whether an earlier leader had appended it too. */
   readonly isMoved: boolean

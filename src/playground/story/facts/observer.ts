@@ -139,18 +139,18 @@ export function remember(observer: Observer, change: Partial<Known>): void {
   observer.known = { ...observer.known, ...change }
 }
 
-/** Appends a fact that follows from others. It `isAct` too if the user has only made it happen sooner. */
+/** Appends a fact that follows from others. It `isAct` too if it is a timeout by hand, or the sending of a command. */
 export function note(observer: Observer, happening: Happening, isAct = false): void {
   const { world, known } = observer
   const causes = causesOf(happening, { world, latest: known.latest, commands: known.commands })
   append(observer, { ...happening, event: world.count, isAct, causes })
 }
 
-/** Appends an act of the user, or a fault. */
+/** Appends any other act of the user, or a fault. */
 export function noteAct(observer: Observer, happening: Happening): void {
   const { count: event } = observer.world
   append(observer, { ...happening, event, isAct: true, causes: [] })
-  if (happening.type !== 'command') remember(observer, { lastAct: event })
+  remember(observer, { lastAct: event })
 }
 
 function append(observer: Observer, fact: Fact): void {
