@@ -26,7 +26,7 @@ function NewClusterForm({ onClose }: FormProps) {
   return (
     <form onSubmit={onSubmit}>
       <p className={styles.text}>
-        This deletes your cluster with all its data, and creates a new one.
+        This deletes your cluster with all its data. The new one keeps your options and rules.
       </p>
       <div className={styles.row}>
         <label htmlFor="new-servers">Servers, 1 to 9</label>

@@ -36,7 +36,7 @@ it.each<[string, Operation | null, ClientResult]>([
   ['yes', exists, ok('true')],
   ['no', exists, ok('false')],
   ['ask S2', put, { type: 'redirected', leaderId: s2 }],
-  ['did not lead', put, { type: 'redirected', leaderId: null }],
+  ['knew no leader', put, { type: 'redirected', leaderId: null }],
   ['no answer', put, { type: 'unknown' }],
   ['too long', put, { type: 'done', reply: { type: 'tooLong' }, mode: 'local' }],
 ])('a client’s card says "%s"', (answer, operation, result) => {

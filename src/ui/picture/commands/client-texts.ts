@@ -27,7 +27,7 @@ export const failures = {
 /** A server's answer in a word or two. */
 export function answerText(operation: Operation | null, result: ClientResult): string {
   if (result.type === 'redirected')
-    return result.leaderId === null ? 'did not lead' : `ask ${result.leaderId}`
+    return result.leaderId === null ? 'knew no leader' : `ask ${result.leaderId}`
   if (result.type !== 'done') return failures[result.type]
   const { reply } = result
   if (reply.type !== 'ok') return failures[reply.type]

@@ -2,8 +2,9 @@ import type { ClientResult } from '../../../core/client/client'
 import { canSend, canTalk } from '../../../core/explain/contact'
 import type { Operation } from '../../../core/kv/operation'
 import { get } from '../../../core/lib/persistent-map'
-import type { ReadMode, ServerId } from '../../../core/raft/index'
+import { logIndex, termAt, type ReadMode, type ServerId } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
+import { committedLog } from '../../../core/world/committed'
 import type { World } from '../../../core/world/world'
 import { showsSerials, type PictureSpec } from '../../parts/picture-context'
 import { answerText, requestText } from './client-texts'
@@ -86,8 +87,10 @@ function outcomeOf(
   if (result === null || result.type === 'unknown') {
     // The reason would answer an open question, or speak of leaders before the lesson has.
     // It stays away after the answer, because a card that grows moves its neighbours.
-    const reason =
-      isAsking || hasQuestion || !parts.has('roles') ? null : obstacleOf(command, world)
+    const isExplained = !isAsking && !hasQuestion && parts.has('roles')
+    const reason = isExplained ? obstacleOf(command, world) : null
+    if (isExplained && reason === null && isOfEarlierTerm(command, world))
+      return { state: 'waiting', outcome: 'committed; no answer' }
     const textOf = result === null ? waitingText : unansweredText
     return { state: 'waiting', outcome: textOf(command, world, reason) }
   }
@@ -95,6 +98,12 @@ function outcomeOf(
   const hasIndex = isDone && index !== null && showsNoValue(operation) && parts.has('commit')
   const outcome = answerText(operation, result) + (hasIndex ? `, index ${index}` : '')
   return { state: isDone ? 'done' : 'failed', outcome }
+}
+
+/** Whether a command is committed, and a later term has commits too. A leader forgets its clients when its term ends. */
+function isOfEarlierTerm({ index }: CommandState, world: World): boolean {
+  const term = index === null ? null : termAt(committedLog(world), logIndex(index))
+  return term !== null && term < world.committed.term
 }
 
 function waitingText(command: CommandState, world: World, reason: string | null): string {

@@ -476,3 +476,17 @@ it('a read whose first refusal is lost is told with the reason of the second', a
     'because it had forwarded the read to S3, and got no confirmation.',
   )
 })
+
+it('a write that is sent once and committed in a later term is called committed', async () => {
+  const { ask, cards, stepUntil, until, world } = await sandbox()
+  await ask({ type: 'partition', groups: [[S1], [S2], [S3]] })
+  const put = { type: 'put', key: 'x', value: '2', server: S1, mode: null, as: null } as const
+  ask({ ...put, isOnce: true }).catch(() => {})
+  await stepUntil(() => world().servers[S1]?.server?.waiting.length === 1)
+  await ask({ type: 'crash', server: S1, fault: null })
+  await ask({ type: 'crash', server: S2, fault: null })
+  await ask({ type: 'restart', server: S1 })
+  await ask(heal)
+  await until('though index 4 is committed')
+  expect(await cards()).toEqual(['put x=2 at S1, committed; no answer'])
+})

@@ -194,7 +194,7 @@ function nameOf({ message, to }: InFlight): string {
   return `${messageName(message)} to ${peerName(to)}`
 }
 
-/** The most messages with a button that goes to their sending. For the others, the user selects the message. */
+/** The most senders with a button that goes to their last sending. For any other, the user selects the message. */
 const mostSends = 3
 
 /** The actions for an event: go there, begin a branch there, replay the run without it, or go to its cause. */
@@ -206,7 +206,8 @@ function EventActions({ seen: { step, before } }: { readonly seen: SeenEvent }) 
   const isRequested = before !== null && requestsIn(step, before).length > 0
   const subject = { event, isShown, isRequested }
   const replayWithout = offerOf(eventActions.replayWithout, subject)
-  const sends = step.applied.taken.slice(0, mostSends)
+  const lastBySender = new Map(step.applied.taken.map((flying) => [flying.from, flying]))
+  const sends = [...lastBySender.values()].slice(0, mostSends)
   const hasOthers = sends.length > 1
   // No second move may begin while one is under way.
   const shared = isBusy ? { perform, disabled: true } : { perform }
