@@ -75,7 +75,7 @@ function entryOf(decision: ServerDecision, { log }: RaftNode): Entry | undefined
  * The configuration in force when a decision was made: changes later in the same step do not count
  * yet.
  */
-function configurationAt(
+export function configurationAt(
   raft: RaftNode,
   decisions: readonly ServerDecision[],
   decision: ServerDecision,

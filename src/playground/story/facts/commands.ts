@@ -1,9 +1,9 @@
 import { isInContact } from '../../../core/explain/contact'
 import type { DecisionOf } from '../../../core/explain/phrase'
+import { configurationAt } from '../../../core/explain/sentences'
 import { entries } from '../../../core/lib/persistent-map'
 import {
   commitRules,
-  currentConfiguration,
   readRules,
   termAt,
   type RaftNode,
@@ -12,7 +12,6 @@ import {
 import type { ServerDecision } from '../../../core/server/step'
 import { commandAt, commandId, sentIn } from '../../../core/server/sent-command'
 import {
-  atCommit,
   copiesAmong,
   copiesOf,
   isCommitWeak,
@@ -132,7 +131,7 @@ function isInFlight({ world }: Observer, { id }: Command): boolean {
 
 /** A leader executes a command's entry, or a later copy of it. */
 function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>): void {
-  const { world, known } = observer
+  const { world, known, raft, decisions } = observer
   const { client, serial, index, kind, isRetry, reply } = execution
   const open = findCommand(observer, client, serial)
   if (open?.entry == null) return
@@ -140,18 +139,19 @@ function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>
     const isNews = kind === 'write' && index > open.entry.index && open.repeat === null
     const repeat = isRetry ? 'remembered' : 'executed'
     if (isNews && reply.type !== 'expired')
-      noteCommand(observer, 'repeated', { ...open, server: observer.raft.id, repeat })
+      noteCommand(observer, 'repeated', { ...open, server: raft.id, repeat })
     return
   }
-  const raft = atCommit(observer, index)
+  const commit = decisions.find((each) => each.type === 'committed' && each.toIndex >= index)
+  const configuration = configurationAt(raft, decisions, commit ?? execution)
   const entry = positionAt(world, raft, index) ?? { index, term: raft.currentTerm }
   const waiting = known.commands.find((each) => each !== open && isStuckInLog(each))
   noteCommand(observer, 'committed', {
     ...open,
     server: raft.id,
     entry,
-    copies: copiesAmong(world, currentConfiguration(raft), entry),
-    tooFew: tooFewCopiesOf(world, raft, entry),
+    copies: copiesAmong(world, configuration, entry),
+    tooFew: tooFewCopiesOf(world, raft, configuration, entry),
     obstacle: null,
     committedAt: world.count,
     reply,

@@ -15,7 +15,6 @@ import { diskOf, isDiskDamaged } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { Command, Copies, Reach } from './fact'
-import type { StepObserver } from './observer'
 import { isQuorumWeak, votersWhere } from './reach'
 
 /** The voters whose logs hold an entry. It need not be on their disks yet. */
@@ -51,32 +50,22 @@ export function recounted(world: World, command: Command): Command {
   return { ...command, copies: copiesAmong(world, copies.configuration, entry) }
 }
 
-/**
- * A leader with the members by which it has committed an index in this step. It may have changed them since, as with a
- * promotion that waited for the commit.
- */
-export function atCommit({ raft, decisions }: StepObserver, index: number): RaftNode {
-  const commit = decisions.findIndex((each) => each.type === 'committed' && each.toIndex >= index)
-  const later = commit < 0 ? [] : decisions.slice(commit)
-  const change = later.find((each) => each.type === 'configurationTaken')
-  const configurations = raft.configurations.filter(
-    (each) => each.index < (change?.index ?? Infinity),
-  )
-  // A snapshot in the same step may have dropped the earlier ones.
-  return configurations.length === 0 ? raft : { ...raft, configurations }
-}
-
 /** The copies that a leader's commit rests on, if they are no majority. `world` is that of the commit. */
-export function tooFewCopiesOf(world: World, leader: RaftNode, entry: Position): Reach | null {
+export function tooFewCopiesOf(
+  world: World,
+  leader: RaftNode,
+  configuration: Configuration,
+  entry: Position,
+): Reach | null {
   const { role, rules } = leader
-  const isWeak = isQuorumWeak(rules, currentConfiguration(leader))
+  const isWeak = isQuorumWeak(rules, configuration)
   // With a weak quorum, a majority may have the entry by chance, before the leader knows of it.
   const isConfirmed = (id: ServerId) =>
     !isWeak ||
     id === leader.id ||
     (role.type === 'leader' && (role.progress[id]?.matchIndex ?? 0) >= entry.index)
   const isCounted = (id: ServerId) => isOnDisk(world, id, entry) && isConfirmed(id)
-  const copies = votersWhere(world, currentConfiguration(leader), isCounted)
+  const copies = votersWhere(world, configuration, isCounted)
   return copies.isQuorum ? null : copies
 }
 
