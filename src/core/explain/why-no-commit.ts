@@ -3,6 +3,7 @@ import { configurationIn, leaderOf } from '../world/queries'
 import { scriptConfigurationIn } from '../world/script-configuration'
 import type { World } from '../world/world'
 import { serverObstacle, type Form } from './server-obstacle'
+import { listed } from './words'
 
 /**
  * What keeps a command from being committed in this world, such as `S2 reaches 2 of 5 and needs 3`. Null if
@@ -34,9 +35,8 @@ function notRunning(world: World, configuration: Configuration): string {
   return ['down', 'frozen', 'starting']
     .flatMap((state) => {
       const ids = votersOf(configuration).filter((id) => stateOf(id) === state)
-      const last = ids.pop()
-      if (last === undefined) return []
-      return ids.length === 0 ? `${last} is ${state}` : `${ids.join(', ')} and ${last} are ${state}`
+      if (ids.length === 0) return []
+      return `${listed(ids, Infinity)} ${ids.length === 1 ? 'is' : 'are'} ${state}`
     })
     .join(', ')
 }

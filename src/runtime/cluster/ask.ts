@@ -1,3 +1,4 @@
+import { describeRefusal } from '../../core/explain/member-words'
 import type { OperationType } from '../../core/kv/operation'
 import { unreachable } from '../../core/lib/assert'
 import {
@@ -122,21 +123,14 @@ export function onlyByHand({ type }: Request): RequestError {
 }
 
 function sentenceOf(server: ServerId, because: AdminRefusal): string {
-  return `${server} refuses: ${reasons[because]}.`
+  return `${server} refuses: ${releasedReasons[because] ?? describeRefusal(because)}.`
 }
 
-const reasons: Readonly<Record<AdminRefusal, string>> = {
-  notLeader: 'it does not lead',
+/** Where the errors that programs get differ from the story's words. */
+const releasedReasons: Readonly<Partial<Record<AdminRefusal, string>>> = {
   inProgress: 'the last membership change is not committed yet',
-  noCommittedEntryInTerm: 'it has not committed an entry of its own term yet',
-  transferring: 'it is transferring its leadership',
   severalVoters: 'a change outside joint consensus adds or removes one voter',
-  noVotersLeft: 'there would be no voters left',
   noVotersYet: 'nobody votes yet',
-  joint: 'joint consensus must end first',
-  notJoint: 'there is no joint consensus to leave',
-  notMember: 'that server is not a member',
-  alreadyMember: 'that server is a member already',
   notEligible: 'that server leads already, or has no vote',
   unchanged: 'that would change nothing',
 }

@@ -1,7 +1,6 @@
-import { RequestError } from '../../../core/lib/request-error'
 import type { Request } from '../../../core/world/request'
-import { checkRequest } from '../../../core/world/validate'
 import type { World } from '../../../core/world/world'
+import { validRequest } from '../../../runtime/cluster/dispatch'
 import type { ClusterRuns } from '../branches/cluster-runs'
 import { isAtPause } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
@@ -31,8 +30,7 @@ export async function rewindIfAtPause(
   if (!isAtPause(state)) return
   const { live, own, branches } = state
   const world = context.shownWorld()
-  const checked = checkRequest(asked, world)
-  if (checked.type === 'bad') throw new RequestError(checked.sentence)
+  validRequest(asked, world)
   // In these cases the later events are needed, so the request forks.
   const isStarting = Object.values(world.servers).some(({ status }) => status === 'starting')
   const isEvidence = context.tree.branch(live).violations.some(({ event }) => event > world.count)

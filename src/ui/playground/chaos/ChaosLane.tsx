@@ -18,7 +18,6 @@ const letter = 6.3
 export function ChaosLane({ view, width }: LaneProps) {
   const { cluster, debugStore } = useStores()
   const report = useFrameStore(chaosStoreOf(cluster), (state) => state.report)
-  const shown = useFrameStore(debugStore, (state) => state.shown)
   const timeline = useFrameStore(
     debugStore,
     (state) => (state.shown === report?.branch ? shownBranch(state).timeline : null),
@@ -26,7 +25,7 @@ export function ChaosLane({ view, width }: LaneProps) {
   )
   const past = useFrameStore(debugStore, ({ moment }) => moment?.event ?? null)
   const height = useMedia('(max-height: 799px), (max-width: 599px)') ? 38 : 52
-  if (report?.branch !== shown || timeline === null) return null
+  if (report === null || timeline === null) return null
   const { samples, faults } = report
   const x = (ms: number) => xOf(view, width, eventAt(timeline, ms * 1000))
   const y = (value: number, max: number) => height - 1 - (value / (max || 1)) * (height - top - 2)

@@ -1,6 +1,5 @@
 import type { Debugger } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { newWorld } from '../../../core/world/new-world'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
@@ -34,19 +33,9 @@ export function useReadInBranch<T>(
   return useAsync(key === null ? null : [branch, key], () => read().catch(() => null))
 }
 
-async function readEvent(
-  cluster: Pick<Debugger, 'events' | 'state'>,
-  event: number,
-): Promise<SeenEvent | null> {
-  const steps = await cluster.events(Math.max(1, event - 1), event)
-  const step = steps.find((each) => each.event === event)
+async function readEvent(cluster: Debugger, event: number): Promise<SeenEvent | null> {
+  const { shown } = cluster.state()
+  const [step] = await cluster.events(event, event, shown)
   if (step === undefined) return null
-  const earlier = steps.find((each) => each.event === event - 1)
-  return { step, before: earlier?.applied.world ?? firstWorld(cluster, event) }
-}
-
-/** The world at the beginning of a branch, for its first event. */
-function firstWorld(cluster: Pick<Debugger, 'state'>, event: number): World | null {
-  const first = newWorld(shownBranch(cluster.state()).header)
-  return first.count === event - 1 ? first : null
+  return { step, before: await cluster.worldAt(event - 1, shown).catch(() => null) }
 }

@@ -111,7 +111,10 @@ describe('the title of the stage', () => {
   it('names both leaders, and which of them has a majority', () => {
     const cuts = ['S1', 'S2'].flatMap((a) => ['S3', 'S4', 'S5'].flatMap((b) => both(a, b)))
     const two = withRole(withCuts(...cuts), 'S3', leader)
-    const up = withSlot(two, 'S4', { server: two.servers[serverId('S5')]?.server ?? null })
+    const up = withSlot(two, 'S4', {
+      status: 'up',
+      server: two.servers[serverId('S5')]?.server ?? null,
+    })
     expect(headlineOf(up).sentence).toBe(
       'Two leaders: S3 in term 5 with a majority, S1 in term 3 without.',
     )

@@ -1,4 +1,5 @@
-import { canTalk, contactOf, isInContact } from '../../../../core/explain/contact'
+import { contactOf, isInContact } from '../../../../core/explain/contact'
+import { sidesText } from '../../../../core/explain/network-words'
 import { count, counts, listed } from '../../../../core/explain/words'
 import {
   hasQuorum,
@@ -89,12 +90,9 @@ function severalLeaders(world: World, leaders: readonly ServerSlot[]): string {
     const said = `${leader.id} in term ${currentTermOf(leader)}`
     if (leader.status === 'frozen') return `${said}, frozen`
     const isFollowing = (slot: ServerSlot) =>
-      slot.server !== null &&
-      slot.status !== 'frozen' &&
-      currentTermOf(slot) <= currentTermOf(leader) &&
-      canTalk(world, leader.id, slot.id)
+      isInContact(world, leader.id, slot.id) && currentTermOf(slot) <= currentTermOf(leader)
     const followers = Object.values(world.servers).filter(isFollowing)
-    const isIn = (id: ServerId) => id === leader.id || followers.some((each) => each.id === id)
+    const isIn = (id: ServerId) => followers.some((each) => each.id === id)
     const { configuration } = placedOf(leader)
     if (hasQuorum(configuration, isIn)) {
       hasMajority = true
@@ -140,9 +138,7 @@ function cutsOf(world: World): string {
     }
   })
   const sides = partitionOf(world)
-  if (sides.length > 0) {
-    return `partitioned: ${sides.map((side) => side.join(' ')).join(' | ')}`
-  }
+  if (sides.length > 0) return `partitioned: ${sidesText(sides)}`
   return cuts.length <= 2 ? cuts.join(', ') : count(cuts.length, 'link is', 'links are') + ' cut'
 }
 
