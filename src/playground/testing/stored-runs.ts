@@ -9,6 +9,7 @@ export const liveRuns = [
   'command-with-heartbeat',
   'commit-before-promotion',
   'cut-after-heal',
+  'forgotten-client',
   'heal-and-violation',
   'late-give-up',
   'late-replies',

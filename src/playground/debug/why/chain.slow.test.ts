@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest'
 
+import { entries } from '../../../core/lib/persistent-map'
 import { serverId } from '../../../core/raft/index'
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
+import { plainHeader } from '../../../core/world/testing/header'
 import {
   clientHistoryFrom,
   foldClients,
@@ -262,13 +264,8 @@ describe('the story marks a mistake', () => {
   })
 })
 
-it.each([
-  ['mixed-faults', 'S1 and S2 replace x=8', 'The network is partitioned'],
-  ['mixed-faults', 'S1 catches up', 'is dropped by hand'],
-  ['mixed-faults', 'get x goes to S1, and waits', 'The network is partitioned'],
-  ['mixed-faults', 'S1 refuses get x', 'The network is partitioned'],
-  ['returning-leader', 'S3 catches up', 'S3 restarts'],
-])('in %s, the chain of “%s” ends at its own cause', async (name, title, cause) => {
+/** The sentences in the chain of the last step with this title, in a stored run. */
+async function chainIn(name: string, title: string) {
   const { first, steps, story } = await linkedRun(name)
   const { event } = story.findLast((step) => step.title === title) ?? expect.unreachable()
   const source = {
@@ -277,5 +274,53 @@ it.each([
   }
   const timeline = steps.reduce(extendTimeline, newTimeline(first))
   const links = await chainOf(source, { id: name, timeline, earliest: 0 }, event, null)
-  expect(links.at(-1)?.sentence).toContain(cause)
+  return links.map(({ sentence }) => sentence)
+}
+
+it.each([
+  ['mixed-faults', 'S1 and S2 replace x=8', 'The network is partitioned'],
+  ['mixed-faults', 'S1 catches up', 'is dropped by hand'],
+  ['mixed-faults', 'get x goes to S1, and waits', 'The network is partitioned'],
+  ['mixed-faults', 'S1 refuses get x', 'The network is partitioned'],
+  ['returning-leader', 'S3 catches up', 'S3 restarts'],
+])('in %s, the chain of “%s” ends at its own cause', async (name, title, cause) => {
+  expect((await chainIn(name, title)).at(-1)).toContain(cause)
+})
+
+it('the chain of a read has the leader’s confirmation', async () => {
+  expect(await chainIn('mixed-faults', 'get x returns nothing')).toEqual([
+    expect.stringContaining('C1 gets the answer'),
+    expect.stringContaining('S3 knows from heartbeat round 6 that it leads'),
+    expect.stringContaining('C1 asks'),
+  ])
+})
+
+it('the chain of a write that is sent once and never answered has its leader’s end', async () => {
+  const [, cause] = await chainIn('forgotten-client', 'The client gives up on put x=3')
+  expect(cause).toContain('S3 steps down')
+})
+
+it('a link says once that a server refuses several tries of a read', async () => {
+  const [, stepDown = ''] = await chainIn('mixed-faults', 'S1 refuses get x')
+  expect(stepDown.match(/S1 refuses/gu)).toHaveLength(1)
+})
+
+it('the chain of a retry ends at the dropped reply', async () => {
+  const cluster = openDebugger(openSimulatedCluster(plainHeader))
+  const branch = () => shownBranch(cluster.state())
+  const retry = () => storyOf(branch().timeline).find(({ title }) => title.endsWith('is a retry'))
+  const put = { type: 'put', key: 'x', value: '1', server: null, mode: null, as: null } as const
+  cluster.request(put).catch(() => {})
+  let isDropped = false
+  while (retry() === undefined && branch().length < 2000) {
+    const { inFlight } = await cluster.worldAt(branch().length, branch().id)
+    const reply = [...entries(inFlight)]
+      .map(([, flying]) => flying)
+      .find(({ message }) => message.type === 'ClientResponse' && message.serial === 1)
+    if (reply === undefined || isDropped) await cluster.request({ type: 'step' })
+    else await cluster.request({ type: 'drop', message: reply.id })
+    isDropped ||= reply !== undefined
+  }
+  const links = await chainOf(cluster, branch(), retry()?.event ?? 0, null)
+  expect(links.at(-1)?.sentence).toContain('is dropped by hand')
 })

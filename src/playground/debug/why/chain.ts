@@ -55,7 +55,7 @@ export async function chainOf(
     const step = await stepAt(at)
     if (step === undefined) break
     if (at === mistake?.event) links.push(linkOf(mistake, await cluster.worldAt(at - 1, id), step))
-    else links.push({ event: at, sentence: textsWithoutSections(step).join(' ') })
+    else links.push({ event: at, sentence: [...new Set(textsWithoutSections(step))].join(' ') })
   }
   return links
 }

@@ -165,20 +165,24 @@ function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[
 function causesOfStage(command: Command, past: Past): readonly Cause[] {
   const hindrances = hindrancesOf(command, past)
   if (hindrances.length > 0) return hindrances
-  const { from, appendedAt, committedAt } = command
-  const stages = [from, appendedAt ?? Infinity, committedAt ?? Infinity]
-  return [stages.findLast((at) => at < past.world.count)]
+  const { from, appendedAt, committedAt, answer, readBy } = command
+  const read = answer && readBy[answer.server]
+  const stages = [from, appendedAt, committedAt, read?.basis === 'readIndex' ? read.event : null]
+  return [stages.filter((at) => at !== null).findLast((at) => at < past.world.count)]
 }
 
 /** Why a command is repeated, refused or stale, or why it waits. */
 function hindrancesOf(command: Command, past: Past): readonly Cause[] {
-  const { obstacle, forwardedTo, asked, answer, repeat, replyLostAt } = command
+  const { obstacle, forwardedTo, asked, answer, result, repeat, replyLostAt } = command
   if (repeat !== null && replyLostAt !== null) return [replyLostAt]
   if (answer?.result.type === 'done') return faultsOfStaleRead(command, past)
   if (answer?.result.type === 'failed') {
     if (answer.result.because === 'transferring') return [`handover ${answer.server}`]
     if (command.refusedBy === answer.server) return [`deposed ${answer.server}`]
   }
+  // A leader forgets its clients when it steps down, so only a retry gets an answer.
+  const isForgotten = (past.latest[`deposed ${asked}`] ?? 0) > (command.appendedAt ?? Infinity)
+  if (result?.type === 'unknown' && isForgotten && !command.isResent) return [`deposed ${asked}`]
   const server = command.server ?? asked
   if (obstacle === null || server === null) return []
   if (obstacle === 'ownTerm') return [`win ${forwardedTo ?? server}`]

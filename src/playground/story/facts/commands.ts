@@ -212,7 +212,8 @@ function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>)
   // If a server answers twice in different ways, either reply may be the one that arrives.
   const isSame = (command.readBy[raft.id] ?? { basis }).basis === basis
   const applied = world.servers[raft.id]?.server?.lastApplied ?? 0
-  const readBy = { ...command.readBy, [raft.id]: { basis: isSame ? basis : null, applied } }
+  const read = { basis: isSame ? basis : null, applied, event: world.count }
+  const readBy = { ...command.readBy, [raft.id]: read }
   rememberCommand(observer, { ...command, server: raft.id, readBy })
   if (basis === 'readIndex' && raft.rules.readWhenApplied)
     noteDetail(observer, command.id, raft.id, { type: 'readConfirmed' })

@@ -380,6 +380,7 @@ interface ReadAnswer {
   readonly basis: ReadBasis | null
   /** The last entry that the server had applied. */
   readonly applied: number
+  readonly event: number
 }
 
 /** unconfirmed: a rule is off, so the leader has not asked whether it still leads. */
