@@ -23,7 +23,7 @@ import styles from './EventPanel.module.css'
 import { Reason, WhySection } from './WhySection'
 import { useEvent, type SeenEvent } from './use-event'
 
-/** The most messages whose fields are shown. The others are counted. */
+/** The most messages that get their fields, or a button to their sending. The others are counted. */
 const mostMessages = 3
 
 /**
@@ -194,9 +194,6 @@ function nameOf({ message, to }: InFlight): string {
   return `${messageName(message)} to ${peerName(to)}`
 }
 
-/** The most senders with a button that goes to their last sending. For any other, the user selects the message. */
-const mostSends = 3
-
 /** The actions for an event: go there, begin a branch there, replay the run without it, or go to its cause. */
 function EventActions({ seen: { step, before } }: { readonly seen: SeenEvent }) {
   const { event } = step
@@ -207,7 +204,7 @@ function EventActions({ seen: { step, before } }: { readonly seen: SeenEvent }) 
   const subject = { event, isShown, isRequested }
   const replayWithout = offerOf(eventActions.replayWithout, subject)
   const lastBySender = new Map(step.applied.taken.map((flying) => [flying.from, flying]))
-  const sends = [...lastBySender.values()].slice(0, mostSends)
+  const sends = [...lastBySender.values()].slice(0, mostMessages)
   const hasOthers = sends.length > 1
   // No second move may begin while one is under way.
   const shared = isBusy ? { perform, disabled: true } : { perform }

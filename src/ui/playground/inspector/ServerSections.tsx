@@ -111,15 +111,15 @@ function fieldsOf(
     ...(raft.uncommittedBytes === 0
       ? []
       : [['uncommitted', `${grouped(raft.uncommittedBytes)} B`] as const]),
-    ['quorum check', `in ${ms(role.quorumCheckDeadline - own)}`],
+    ['quorum check', raft.options.checkQuorum ? `in ${ms(role.quorumCheckDeadline - own)}` : 'off'],
   ]
 }
 
 function leaseText(raft: RaftNode, role: Leader, own: number): string {
   const end = leaseEnd(raft, role)
-  if (end === null) return 'none yet: no quorum has answered'
+  if (end === null) return 'none'
   if (role.isSuccessorAsked) return 'ended by a leadership transfer'
-  return end > own ? `for ${ms(end - own)} more` : 'ended: no quorum has answered recently'
+  return end > own ? `for ${ms(end - own)} more` : 'ended'
 }
 
 const standingWords = {

@@ -48,7 +48,8 @@ export function Reason({ boxes }: { readonly boxes: readonly RuleBox[] }) {
   if (line === undefined) return null
   return (
     <p className={styles.reason} data-testid="reason">
-      <b>Why:</b> {line.text} {line.evaluated !== null && <code>{line.evaluated}</code>}
+      <b>{line.state === 'false' ? 'Condition not met:' : 'Why:'}</b> {line.text}{' '}
+      {line.evaluated !== null && <code>{line.evaluated}</code>}
     </p>
   )
 }

@@ -470,3 +470,14 @@ it('closing the panel clears the selection', async () => {
   await press('Clear the selection')
   expect(viewStore.getState().selection).toBeNull()
 })
+
+it('a leader without a lease or a quorum check is not said to wait for either', async () => {
+  await inspect(ledByS1, server('S1'))
+  await sees('lease none pending reads none transfer none quorum check off')
+})
+
+it('a deciding rule whose condition is false is not given as if it held', async () => {
+  const oneVote = 'cluster S1 S2 S3 S4 S5\ntimeout S1\ndeliver RV S1>S2\ndeliver RVR'
+  await inspect(oneVote, ({ count }) => ({ type: 'event', event: count }))
+  await sees('Condition not met: With a majority of the votes, it leads')
+})
