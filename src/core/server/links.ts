@@ -3,6 +3,7 @@ import { draw, randomFrom } from '../lib/random'
 import { fromMs, micros, type ServerId, type Micros } from '../raft/index'
 import { messageId, type Peer, type Message } from './messages'
 import type { Envelope } from './ports'
+import { sentIn } from './sent-command'
 
 /** The faults of one direction of a link. */
 export interface LinkRule {
@@ -82,17 +83,22 @@ export function isCut({ cuts }: LinkRules, from: Peer, to: Peer): boolean {
   return cuts.length > 0 && cuts.includes(linkKey(from, to))
 }
 
-/**
- * Why a link drops a message that is due, or null. Every receiver asks this before it takes a message. `dropsNext`
- * spares heartbeats, and replies to AppendEntries, because those to heartbeats look like all others.
- */
+/** Why a link drops a message that is due, or null. Every receiver asks this before it takes a message. */
 export function lossOnDelivery(
   links: LinkRules,
   { message }: Pick<Envelope, 'id' | 'message'>,
 ): 'cut' | 'byHand' | null {
   if (isCut(links, message.from, message.to)) return 'cut'
-  if (!dropsNext(links, message.to)) return null
-  return isHeartbeat(message) || message.type === 'AppendEntriesResponse' ? null : 'byHand'
+  return dropsNext(links, message.to) && !isBookkeeping(message) ? 'byHand' : null
+}
+
+/** Heartbeats, no-ops and the opening of sessions. The replies to them look like those to any AppendEntries. */
+export function isBookkeeping(message: Message): boolean {
+  if (message.type === 'ClientRequest') return sentIn(message.command) === undefined
+  if (message.type !== 'AppendEntries') return message.type === 'AppendEntriesResponse'
+  return message.entries.every((entry) =>
+    entry.type === 'command' ? sentIn(entry.command) === undefined : entry.type === 'noop',
+  )
 }
 
 export function isHeartbeat(message: Message): boolean {

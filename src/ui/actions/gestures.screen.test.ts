@@ -18,7 +18,7 @@ import { shownStoryOf } from './playback/use-story'
 import { serverActions } from './server-actions'
 
 /** A paused cluster with a leader, in which x=1 is committed. */
-async function openClass(size = 5, seed = 1, options: Partial<RaftOptions> = {}) {
+async function openClass(size = 5, seed = 1, options: Partial<RaftOptions> = {}, hasWrite = true) {
   const servers = Array.from({ length: size }, (_, i) => serverId(`S${i + 1}`))
   const header = { ...plainHeader, servers, seed, options: { ...paperOptions, ...options } }
   const told = toldCluster(header)
@@ -47,7 +47,7 @@ async function openClass(size = 5, seed = 1, options: Partial<RaftOptions> = {})
   const put = (key: string) =>
     send({ type: 'put', key, value: '1', server: null, mode: null, as: null })
   await run()
-  await put('x')
+  if (hasWrite) await put('x')
   await run()
   const leader = leaderOf(world()) ?? serverId('S1')
   const follower = servers.find((id) => id !== leader) ?? leader
@@ -226,6 +226,14 @@ describe('Drop the next message', () => {
     const bytes = finish(writeRun({ ...recording(), beside: null }, Infinity)) ?? new Uint8Array()
     const { records } = recording()
     expect(finish(readRun(bytes))).toMatchObject({ ending: null, recording: { records } })
+  })
+
+  it.each([1, 2, 3])('spares the session of the first write, seed %i', async (seed) => {
+    const { act, run, leader, follower, story } = await openClass(3, seed, {}, false)
+    await act('dropNext', follower)
+    await act('put', leader)
+    await run()
+    expect(story()).toContain(`${leader}’s copy of x=1 for ${follower} is dropped.`)
   })
 
   it('can be cancelled', async () => {

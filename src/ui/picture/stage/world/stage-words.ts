@@ -67,13 +67,11 @@ function leadership(world: World): string {
   const split = splitVoteIn(world)
   if (split !== null)
     return `No leader: ${listed(split.candidates, 9)} split the votes of term ${split.term}.`
-  const candidates = having('candidate')
-  if (candidates.length > 0) {
-    return `No leader. ${listed(candidates, 9)} ${candidates.length === 1 ? 'asks' : 'ask'} for votes.`
-  }
-  const probing = having('preCandidate')
-  if (probing.length === 0) return 'No leader. Writes have to wait.'
-  return `No leader. ${listed(probing, 9)} ${probing.length === 1 ? 'asks' : 'ask'} for pre-votes.`
+  const isPreVote = having('candidate').length === 0
+  const asking = having(isPreVote ? 'preCandidate' : 'candidate')
+  if (asking.length === 0) return 'No leader. Writes have to wait.'
+  const asks = `${listed(asking, 9)} ${asking.length === 1 ? 'asks' : 'ask'}`
+  return `No leader. ${asks} for ${isPreVote ? 'pre-votes' : 'votes'}.`
 }
 
 /** All servers that take themselves for the leader, the latest term first. */

@@ -4,7 +4,6 @@ import type { InFlight, LostMessage, World } from '../../../../core/world/world'
 import type { Subject } from '../../../../playground/story/story-step'
 import { queueOf } from '../../../../runtime/cluster/paused'
 import { carries, isOfElection, isQuiet } from '../../layout/detail'
-import { cellText, isQuiet as isQuietText } from '../../logs/log-texts'
 import { roundOfRead } from './server-counts'
 
 /** More would cover the picture. */
@@ -55,13 +54,6 @@ function isAbout(message: Message, subject: Subject, world: World): boolean {
   const raft = world.servers[subject.leader]?.server?.raft
   const isOfEarlierTerm = raft?.role.type === 'leader' && message.term < raft.currentTerm
   return !isOfEarlierTerm && carries(message, subject.leader, subject.index)
-}
-
-/** Whether a message only distracts from a step, as a new leader's no-op does from its election. */
-export function isDistraction({ message }: InFlight, subject: Subject): boolean {
-  if (subject.type !== 'election') return false
-  if (message.type !== 'AppendEntries') return message.type === 'AppendEntriesResponse'
-  return message.entries.every((entry) => isQuietText(cellText(entry)))
 }
 
 /** The plain word for a heartbeat or a reply that means something in this step, or else empty. */

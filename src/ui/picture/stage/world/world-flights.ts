@@ -1,4 +1,5 @@
 import { spokenFlight } from '../../../../core/explain/messages'
+import { isBookkeeping } from '../../../../core/server/links'
 import type { InFlight } from '../../../../core/world/world'
 import type { ClusterState } from '../../../../playground/store/cluster-store'
 import { select, type ViewStore } from '../../../../playground/store/selection-store'
@@ -15,7 +16,7 @@ import { lowStage } from '../../layout/ring'
 import type { RingFlight, RingModel } from '../../layout/ring-model'
 import type { Step } from '../../layout/stage-context'
 import { envelopeOf, slideName, tagIn, tagOf } from '../../links/tag'
-import { isDistraction, lostInStep, wordInStep } from './step-messages'
+import { lostInStep, wordInStep } from './step-messages'
 
 /** More messages than this would cover each other with their names. */
 const maxNamed = { usual: 5, onLowStage: 2 }
@@ -83,7 +84,7 @@ export function createTraffic(
         // The mark of a late reply could contradict the outcome on the command's card.
         const isDot = quiet.get(flight.id) === true || isLateReply(flight, world)
         const word = subject === undefined ? '' : wordInStep(flight, subject, world)
-        const distracts = subject !== undefined && isDistraction(flight, subject)
+        const distracts = subject?.type === 'election' && isBookkeeping(flight.message)
         const look = { isDot: word === '' && (isDot || distracts), isNamed, word }
         return drawingOf(flight, { ...look, lostAt: lostAt(flight, world) })
       })
