@@ -65,14 +65,14 @@ async function visit(
   page.on('response', (response) => responses.push(response))
   await page.goto(`${site}${visits[name].hash}`, { waitUntil: 'commit' })
   await page.waitForFunction(() => 'readyMs' in window, null, { polling: 200 })
-  const [began, waitingMs, ms] = await page.evaluate<[number, number, number]>(
-    '[performance.timeOrigin, waitingMs, readyMs]',
+  const [began, priorFrameMs, ms] = await page.evaluate<[number, number, number]>(
+    '[performance.timeOrigin, priorFrameMs, readyMs]',
   )
   const arrived = responses.filter((response) => {
     const { startTime, responseEnd } = response.request().timing()
     const isInTime = responseEnd >= 0 && startTime + responseEnd <= began + ms
     // The finished picture asks for more files. On a busy machine they arrive while it is being drawn.
-    const isAwaited = startTime <= began + waitingMs
+    const isAwaited = startTime <= began + priorFrameMs
     return isAwaited && isInTime && !response.url().endsWith('.woff2')
   })
   // Five servers start from one download.
@@ -83,15 +83,15 @@ async function visit(
 
 /**
  * Runs in the page: sets `window.readyMs` in the first frame that has all these elements, outside the prerendered
- * pictures. `window.waitingMs` is the time of the frame before.
+ * pictures. `window.priorFrameMs` is the time of the frame before.
  */
 function watch(ready: readonly string[]): void {
   // A service worker's downloads would bypass the slow line.
   Reflect.deleteProperty(Navigator.prototype, 'serviceWorker')
   const isDrawn = (part: string) => document.querySelector(`#root > :not(#first-frame) ${part}`)
-  function look(waitingMs: number): void {
+  function look(priorFrameMs: number): void {
     const now = performance.now()
-    const end = (readyMs: number) => Object.assign(window, { waitingMs, readyMs })
+    const end = (readyMs: number) => Object.assign(window, { priorFrameMs, readyMs })
     if (ready.every(isDrawn)) end(now)
     else if (document.body?.textContent.includes('This address opens nothing')) end(NaN)
     else requestAnimationFrame(() => look(now))

@@ -92,7 +92,7 @@ export function lossOnDelivery(
   return dropsNext(links, message.to) && !isBookkeeping(message) ? 'byHand' : null
 }
 
-/** Heartbeats, no-ops and the opening of sessions. The replies to them look like those to any AppendEntries. */
+/** Heartbeats, no-ops, the opening of sessions, and every reply to AppendEntries, because those all look alike. */
 export function isBookkeeping(message: Message): boolean {
   if (message.type === 'ClientRequest') return sentIn(message.command) === undefined
   if (message.type !== 'AppendEntries') return message.type === 'AppendEntriesResponse'

@@ -87,9 +87,9 @@ it('a catching up goes back to the restart', async () => {
   expect(await chainOf(missed, 'catchUp')).toEqual(['catchUp', 'restart'])
 })
 
-it('a snapshot that is sent goes back to the restart', async () => {
+it('a snapshot that is sent goes back to the leader’s own, which has dropped the entries', async () => {
   const missed = 'crash S3; put A x=1 @S1; settle; snapshot S1; restart S3; hb S1; settle'
-  expect(await chainOf(missed, 'snapshot')).toEqual(['snapshot', 'restart'])
+  expect(await chainOf(missed, 'snapshot')).toEqual(['snapshot', 'snapshot'])
 })
 
 it('a refusal during a handover goes back to the handover', async () => {

@@ -274,10 +274,10 @@ function endWords(command: Command, outcome: ClientResult): Words {
     case 'overloaded':
       return refused('too many commands were waiting')
     case 'redirected': {
-      if (outcome.type === 'unknown') return refused('it was not the leader then')
+      if (outcome.type === 'unknown') return refused('it was not the leader')
       const { leaderId } = result
       const hint = leaderId === null ? 'knew no leader' : `named ${leaderId} as the leader`
-      return refused(`it was not the leader then. It ${hint}`)
+      return refused(`it was not the leader. It ${hint}`)
     }
     case 'failed':
       if (result.because === 'transferring') return refused('it was handing over its leadership')

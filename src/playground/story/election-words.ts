@@ -2,7 +2,7 @@ import { capital, listed } from '../../core/explain/words'
 import { votersOf } from '../../core/raft/index'
 import type { Ballot, Candidacy, Resignation, Win } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
-import { failedVoteOf } from './plot/tell-elections'
+import { failedVoteOf, isRefusal } from './plot/tell-elections'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords, TermVotes, VoteAnswer, Words } from './story-step'
 
@@ -20,8 +20,18 @@ export const leadershipWords = {
 /** The sentence tells what is true at the step's moment. The table of votes also has the answers that came later. */
 function electionWords(election: Election): StepWords {
   const votes = election.candidacies.length === 0 ? {} : { votes: votesOf(election) }
-  const { title, sentence } = momentWords({ ...election, candidacies: election.shown })
-  return { kind: 'election', title, sentence: `${outsidersText(election)}${sentence}`, ...votes }
+  const atMoment = { ...election, candidacies: election.shown }
+  const words = momentWords(atMoment)
+  const sentence = `${outsidersText(election)}${words.sentence}`
+  return { kind: 'election', ...words, sentence, whyEvent: whyEventOf(atMoment), ...votes }
+}
+
+/** A vote that has failed is explained by its last refusal. */
+function whyEventOf(election: Election): number {
+  const { trail, end, event } = election
+  if (end?.type === 'won' || failedVoteOf(election).length === 0) return event
+  const answers = trail.filter((fact) => fact.type === 'vote').filter((fact) => fact.event <= event)
+  return answers.findLast(({ news }) => 'ballot' in news && isRefusal(news.ballot))?.event ?? event
 }
 
 /** The candidates of the latest term that are not members, as a sentence before a space. A win is about the winner. */

@@ -800,7 +800,7 @@ it('a write ends with the refusal of its retry, not with a timeout', async () =>
   })
   const { story } = await runOf([put('1'), crashFollower, toCrashed, restart])
   expect(sentences(story).at(-1)).toMatch(
-    /^S\d has refused the retry of put x=2, because it was not the leader then\. The client cannot know what came of an earlier try\.$/u,
+    /^S\d has refused the retry of put x=2, because it was not the leader\. The client cannot know what came of an earlier try\.$/u,
   )
 })
 
@@ -867,7 +867,7 @@ it('a split vote is named as the cause, although the next term begins before its
 
 it('a refusal that arrives after its server has won does not say that it does not lead', async () => {
   expect(sentences((await linkedRun('refusal-after-win')).story)).toContain(
-    'S2 has refused get x, because it was not the leader then. It knew no leader.',
+    'S2 has refused get x, because it was not the leader. It knew no leader.',
   )
 })
 

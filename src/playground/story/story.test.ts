@@ -260,9 +260,7 @@ describe('the story of', () => {
     {
       what: 'a write to a follower',
       lines: 'put A x=2 @S2; settle',
-      told: [
-        'S2 has refused put x=2, because it was not the leader then. It named S1 as the leader.',
-      ],
+      told: ['S2 has refused put x=2, because it was not the leader. It named S1 as the leader.'],
     },
     {
       what: 'a write whose replies are cut off',

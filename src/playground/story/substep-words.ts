@@ -5,6 +5,7 @@ import { behindText, failedTermsText, isUp, oldLeaderText, refusalsText } from '
 import { changeName } from './entry-words'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
+import { isRefusal } from './plot/tell-elections'
 import { doing } from './reach-words'
 
 /** Adds a substep at the event of a fact, unless the trail lacks that fact. It must say nothing of what comes later. */
@@ -143,10 +144,6 @@ function grantReason(ballots: readonly Ballot[]): string {
   return logs.length === 1
     ? ', because it has given no other vote in this term and its log is not newer'
     : ', because they have given no other vote in this term and their logs are not newer'
-}
-
-function isRefusal({ type }: Ballot): boolean {
-  return ['logBehind', 'leaderHeard', 'voted', 'olderTerm'].includes(type)
 }
 
 function lastAt(trail: readonly Fact[], stage: CommandStage): FactOf<'command'> | undefined {

@@ -123,11 +123,11 @@ export function onlyByHand({ type }: Request): RequestError {
 }
 
 function sentenceOf(server: ServerId, because: AdminRefusal): string {
-  return `${server} refuses: ${releasedReasons[because] ?? describeRefusal(because)}.`
+  return `${server} refuses: ${apiReasons[because] ?? describeRefusal(because)}.`
 }
 
 /** Where the errors that programs get differ from the story's words. */
-const releasedReasons: Readonly<Partial<Record<AdminRefusal, string>>> = {
+const apiReasons: Readonly<Partial<Record<AdminRefusal, string>>> = {
   inProgress: 'the last membership change is not committed yet',
   severalVoters: 'a change outside joint consensus adds or removes one voter',
   noVotersYet: 'nobody votes yet',

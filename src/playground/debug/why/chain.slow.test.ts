@@ -267,13 +267,14 @@ describe('the story marks a mistake', () => {
 /** The sentences in the chain of the last step with this title, in a stored run. */
 async function chainIn(name: string, title: string) {
   const { first, steps, story } = await linkedRun(name)
-  const { event } = story.findLast((step) => step.title === title) ?? expect.unreachable()
+  const { event, whyEvent = event } =
+    story.findLast((step) => step.title === title) ?? expect.unreachable()
   const source = {
     events: async (at: number) => steps.filter((step) => step.event === at),
     worldAt: async () => first,
   }
   const timeline = steps.reduce(extendTimeline, newTimeline(first))
-  const links = await chainOf(source, { id: name, timeline, earliest: 0 }, event, null)
+  const links = await chainOf(source, { id: name, timeline, earliest: 0 }, whyEvent, null)
   return links.map(({ sentence }) => sentence)
 }
 
@@ -300,19 +301,27 @@ it('the chain of a write that is sent once and never answered has its leader’s
   expect(cause).toContain('S3 steps down')
 })
 
+it('the chain of a split vote begins with a refusal, which names the rival', async () => {
+  const [first] = await chainIn('mixed-faults', 'The votes split in term 8')
+  expect(first).toMatch(/refuses.*voted for/u)
+})
+
 it('a link says once that a server refuses several tries of a read', async () => {
   const [, stepDown = ''] = await chainIn('mixed-faults', 'S1 refuses get x')
   expect(stepDown.match(/S1 refuses/gu)).toHaveLength(1)
 })
 
-it('the chain of a retry ends at the dropped reply', async () => {
+it.each([
+  ['is a retry', {}],
+  ['gives up', { isOnce: true, server: serverId('S2') }],
+] as const)('the chain of “%s” ends at the dropped reply', async (words, how) => {
   const cluster = openDebugger(openSimulatedCluster(plainHeader))
   const branch = () => shownBranch(cluster.state())
-  const retry = () => storyOf(branch().timeline).find(({ title }) => title.endsWith('is a retry'))
+  const outcome = () => storyOf(branch().timeline).find(({ title }) => title.includes(words))
   const put = { type: 'put', key: 'x', value: '1', server: null, mode: null, as: null } as const
-  cluster.request(put).catch(() => {})
+  cluster.request({ ...put, ...how }).catch(() => {})
   let isDropped = false
-  while (retry() === undefined && branch().length < 2000) {
+  while (outcome() === undefined && branch().length < 5000) {
     const { inFlight } = await cluster.worldAt(branch().length, branch().id)
     const reply = [...entries(inFlight)]
       .map(([, flying]) => flying)
@@ -321,6 +330,6 @@ it('the chain of a retry ends at the dropped reply', async () => {
     else await cluster.request({ type: 'drop', message: reply.id })
     isDropped ||= reply !== undefined
   }
-  const links = await chainOf(cluster, branch(), retry()?.event ?? 0, null)
+  const links = await chainOf(cluster, branch(), outcome()?.event ?? 0, null)
   expect(links.at(-1)?.sentence).toContain('is dropped by hand')
 })

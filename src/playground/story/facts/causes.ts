@@ -23,7 +23,7 @@ type Cause = number | string | undefined
 /** The topics of an election are forgotten this many terms later. */
 const keptTerms = 4
 
-/** The events of the facts that have caused one which is no act. It has none if they are from before the story. */
+/** The events of the facts that have caused another. It has none if they are from before the story. */
 export function causesOf(happening: Happening, past: Past): readonly number[] {
   const events = directCauses(happening, past).flatMap(
     (cause) => (typeof cause === 'string' ? past.latest[cause] : cause) ?? [],
@@ -62,7 +62,8 @@ function topicsOf(fact: Fact): readonly string[] {
     case 'stepDown':
       return [`deposed ${fact.server}`]
     case 'stuck':
-      return fact.servers.map((id) => `stuck ${id}`)
+    case 'snapshot':
+      return fact.servers.map((id) => `${fact.type} ${id}`)
     case 'handOver':
       return [`handover ${fact.server}`]
     case 'members':
@@ -118,7 +119,7 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
     case 'catchUp':
       return happening.servers.map((id) => causeOfLag(latest, happening.leader, id))
     case 'snapshot':
-      return happening.servers.map((id) => causeOfLag(latest, happening.sender, id))
+      return happening.sender === null ? [] : [`snapshot ${happening.sender}`]
     case 'replacement':
       return happening.servers.map((id) => winKnownTo(world, id))
     default:
@@ -173,16 +174,19 @@ function causesOfStage(command: Command, past: Past): readonly Cause[] {
 
 /** Why a command is repeated, refused or stale, or why it waits. */
 function hindrancesOf(command: Command, past: Past): readonly Cause[] {
-  const { obstacle, forwardedTo, asked, answer, result, repeat, replyLostAt } = command
-  if (repeat !== null && replyLostAt !== null) return [replyLostAt]
+  const { obstacle, forwardedTo, asked, answer, result, repeat } = command
+  const { appendedAt, committedAt, replyLostAt } = command
+  const isUnanswered = result?.type === 'unknown' && !command.isResent
+  if (replyLostAt !== null && (repeat !== null || isUnanswered)) return [replyLostAt]
+  // A leader that steps down before the commit forgets its client.
+  const deposedAt = past.latest[`deposed ${asked}`] ?? 0
+  const isForgotten = (appendedAt ?? 0) < deposedAt && deposedAt < (committedAt ?? 0)
+  if (isUnanswered && isForgotten) return [deposedAt]
   if (answer?.result.type === 'done') return faultsOfStaleRead(command, past)
   if (answer?.result.type === 'failed') {
     if (answer.result.because === 'transferring') return [`handover ${answer.server}`]
     if (command.refusedBy === answer.server) return [`deposed ${answer.server}`]
   }
-  // A leader forgets its clients when it steps down, so only a retry gets an answer.
-  const isForgotten = (past.latest[`deposed ${asked}`] ?? 0) > (command.appendedAt ?? Infinity)
-  if (result?.type === 'unknown' && isForgotten && !command.isResent) return [`deposed ${asked}`]
   const server = command.server ?? asked
   if (obstacle === null || server === null) return []
   if (obstacle === 'ownTerm') return [`win ${forwardedTo ?? server}`]
@@ -219,8 +223,8 @@ function causesOfDetail(
 }
 
 /** What has last kept a follower behind its leader, or has ended that. */
-function causeOfLag(latest: Latest, leader: ServerId | null, id: ServerId): Cause {
-  const topics = leader === null ? [] : [`status ${id}`, `link ${leader}>${id}`, `drop ${id}`]
+function causeOfLag(latest: Latest, leader: ServerId, id: ServerId): Cause {
+  const topics = [`status ${id}`, `link ${leader}>${id}`, `drop ${id}`]
   return Math.max(0, ...topics.map((topic) => latest[topic] ?? 0)) || undefined
 }
 

@@ -165,6 +165,10 @@ export function failedVoteOf({ term, candidacies, ledTerm }: Election): readonly
   return (term > ledTerm || rivals.length === 1) && isAnswered && isRefused ? rivals : []
 }
 
+export function isRefusal({ type }: Ballot): boolean {
+  return ['logBehind', 'leaderHeard', 'voted', 'olderTerm'].includes(type)
+}
+
 /** Which ballots replace which: a copy of a message may be lost, or refused, after another has counted. */
 function rankOf({ type }: Ballot): number {
   const order = ['unanswered', 'down', 'requestLost', 'refused', 'granted', 'voteLost', 'counted']

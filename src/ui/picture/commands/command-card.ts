@@ -89,7 +89,7 @@ function outcomeOf(
     // It stays away after the answer, because a card that grows moves its neighbours.
     const isExplained = !isAsking && !hasQuestion && parts.has('roles')
     const reason = isExplained ? obstacleOf(command, world) : null
-    if (isExplained && reason === null && isOfEarlierTerm(command, world))
+    if (isExplained && reason === null && isCommittedFromEarlierTerm(command, world))
       return { state: 'waiting', outcome: 'committed; no answer' }
     const textOf = result === null ? waitingText : unansweredText
     return { state: 'waiting', outcome: textOf(command, world, reason) }
@@ -101,7 +101,7 @@ function outcomeOf(
 }
 
 /** Whether a command is committed, and a later term has commits too. A leader forgets its clients when its term ends. */
-function isOfEarlierTerm({ index }: CommandState, world: World): boolean {
+function isCommittedFromEarlierTerm({ index }: CommandState, world: World): boolean {
   const term = index === null ? null : termAt(committedLog(world), logIndex(index))
   return term !== null && term < world.committed.term
 }

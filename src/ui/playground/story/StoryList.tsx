@@ -146,7 +146,6 @@ const Row = memo(function Row({ step, place, event, isTabStop, children }: RowPr
         <button
           type="button"
           className={styles.link}
-          tabIndex={-1}
           onClick={() => lookAtEvent(viewStore, whyEvent)}
         >
           Why
