@@ -117,7 +117,11 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
     case 'commitWaits':
       return [`win ${happening.server}`]
     case 'catchUp':
-      return happening.servers.map((id) => causeOfLag(latest, happening.leader, id))
+      // What has kept a server behind, or has ended that.
+      return happening.servers.map((id) => {
+        const topics = [`status ${id}`, `link ${happening.leader}>${id}`, `drop ${id}`]
+        return Math.max(...topics.map((topic) => latest[topic] ?? 0)) || undefined
+      })
     case 'snapshot':
       return happening.sender === null ? [] : [`snapshot ${happening.sender}`]
     case 'replacement':
@@ -220,12 +224,6 @@ function causesOfDetail(
   if (detail.type === 'requestsSent')
     return [candidacyTopic({ server, term: detail.term, isPreVote: false })]
   return ['follower' in detail ? `win ${server}` : winKnownTo(world, server)]
-}
-
-/** What has last kept a follower behind its leader, or has ended that. */
-function causeOfLag(latest: Latest, leader: ServerId, id: ServerId): Cause {
-  const topics = [`status ${id}`, `link ${leader}>${id}`, `drop ${id}`]
-  return Math.max(0, ...topics.map((topic) => latest[topic] ?? 0)) || undefined
 }
 
 /** The win of the leader that a server follows. */

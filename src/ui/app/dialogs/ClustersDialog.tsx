@@ -10,6 +10,7 @@ import { sizeText } from '../../../runtime/recording/size-text'
 import { reasonOf } from '../../../core/lib/reason-of'
 import { dialogOf } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
+import { TableHead } from '../../parts/TableHead'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './ClustersDialog.module.css'
 
@@ -62,16 +63,7 @@ function Clusters() {
     <>
       {clusters.length > 0 && (
         <table className={styles.table}>
-          <thead>
-            <tr>
-              <th scope="col">Name</th>
-              <th scope="col">Size</th>
-              <th scope="col">Last opened</th>
-              <th>
-                <span className="vh">Actions</span>
-              </th>
-            </tr>
-          </thead>
+          <TableHead columns={['Name', 'Size', 'Last opened', 'Actions']} hidden="Actions" />
           <tbody>
             {clusters.map((cluster) => (
               <Row key={cluster.name} cluster={cluster} onDelete={() => remove(cluster.name)} />

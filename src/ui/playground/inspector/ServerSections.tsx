@@ -18,6 +18,7 @@ import type { World } from '../../../core/world/world'
 import type { ServerSubject } from '../../actions/server-actions'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields } from '../../parts/Section'
+import { TableHead } from '../../parts/TableHead'
 import { ms } from './server-words'
 
 interface LeaderSectionProps {
@@ -39,14 +40,7 @@ export function LeaderSection({ raft, role, own }: LeaderSectionProps) {
         {others.length === 0 && <p className={panel.note}>There are no other servers.</p>}
         {others.length > 0 && (
           <table className={panel.table}>
-            <thead>
-              <tr>
-                <th scope="col">server</th>
-                <th scope="col">match</th>
-                <th scope="col">next</th>
-                <th scope="col">state</th>
-              </tr>
-            </thead>
+            <TableHead columns={['server', 'match', 'next', 'state']} />
             <tbody>
               {others.map(([id, progress]) => (
                 <tr key={id}>

@@ -8,6 +8,7 @@ import styles from '../../parts/Controls.module.css'
 import type { FormProps } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
+import { TableHead } from '../../parts/TableHead'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 
@@ -59,18 +60,7 @@ interface SideTableProps {
 function SideTable({ servers, chosen, onChoose }: SideTableProps) {
   return (
     <table className={styles.sides}>
-      <thead>
-        <tr>
-          <th scope="col">
-            <span className="vh">side</span>
-          </th>
-          {servers.map((id) => (
-            <th key={id} scope="col">
-              {id}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead columns={['side', ...servers]} hidden="side" />
       <tbody>
         {sides.map((side) => (
           <tr key={side}>

@@ -7,6 +7,7 @@ import type { StoryStep, TermVotes } from '../../../playground/story/story-step'
 import { useIsDetailed, useStory, useStoryInGrain } from '../../actions/playback/use-story'
 import { rove } from '../../parts/roving'
 import { useStores } from '../../parts/stores'
+import { TableHead } from '../../parts/TableHead'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { AllEvents } from './AllEvents'
@@ -212,16 +213,7 @@ function VoteTable({ votes }: { readonly votes: TermVotes }) {
         <p key={sentence}>{sentence}</p>
       ))}
       <table aria-label={`Votes in term ${term}`}>
-        <thead>
-          <tr>
-            <th scope="col">term {term}</th>
-            {candidates.map((candidate) => (
-              <th key={candidate} scope="col">
-                for {candidate}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={[`term ${term}`, ...candidates.map((each) => `for ${each}`)]} />
         <tbody>
           {rows.map(({ voter, answers }) => (
             <tr key={voter}>
