@@ -38,7 +38,7 @@ export const replicationWords = {
       `finds that ${follower} broke its promise: it had acknowledged everything up to index ${matchIndex}, and has lost some of it`,
       'Figure 2, persistent state',
     ),
-  answerIgnored,
+  answerIgnored: (decision, { isTranscript }) => answerIgnored(decision, isTranscript),
   committed: ({ fromIndex, toIndex, stored, voters }, { isJoint, rules }) =>
     phrase(
       `commits ${range(fromIndex, toIndex)}: stored on ${stored} of ${voters}` +
@@ -68,7 +68,8 @@ function appended({ from, added, prevLogIndex, lastIndex }: DecisionOf<'appended
       )
 }
 
-function answerIgnored({ from, because, term, currentTerm }: DecisionOf<'answerIgnored'>): Phrase {
+function answerIgnored(decision: DecisionOf<'answerIgnored'>, isTranscript = false): Phrase {
+  const { from, because, term, currentTerm } = decision
   if (term < currentTerm) {
     return phrase(
       `ignores ${from}’s answer of term ${term}: it is term ${currentTerm} by now`,
@@ -82,8 +83,9 @@ function answerIgnored({ from, because, term, currentTerm }: DecisionOf<'answerI
       `ignores ${from}’s answer: it is from before ${from} was added again, or was asked again about its log`,
       'thesis §4',
     )
+  const stale = isTranscript ? 'a later one has overtaken it' : 'it tells nothing new'
   return because === 'stale'
-    ? phrase(`ignores ${from}’s answer: a later one has overtaken it`, '§5.3')
+    ? phrase(`ignores ${from}’s answer: ${stale}`, '§5.3')
     : phrase(`ignores ${from}’s answer: it does not lead ${from} in term ${currentTerm}`, '§5.3')
 }
 

@@ -31,7 +31,7 @@ export function useSubject(): { subject: Subject | undefined; isAtMoment: boolea
   // A lesson's step may be any substep of its recording.
   const grain = usePicture().kind === 'recordedLesson' ? 'substep' : chosen
   return useFrameStore(debugStore, (state) => {
-    const { steps } = shownStoryOf(state, grain === 'substep')
+    const { steps } = shownStoryOf(state, grain !== 'step')
     const event = state.playingTo ?? state.moment?.event ?? shownBranch(state).length
     const step = steps[stepAt(steps, event)]
     return { subject: step?.subject, isAtMoment: grain !== 'event' && step?.event === event }

@@ -212,3 +212,14 @@ it('does not tell a hash with which a run begins', async () => {
   const { text } = sentenceOf(stores.debugStore.getState(), { ...state, lately }, false)
   expect(text).toBe(story().at(-1)?.sentence)
 })
+
+it('tells a write by its events, if the user moves by event', async () => {
+  const { cluster, debugStore, clusterStore } = stores
+  void cluster.request({ type: 'put', key: 'x', value: '1', server: null, mode: null, as: null })
+  const told = []
+  for (let i = 0; i < 60; i++) {
+    await cluster.move('next')
+    told.push(sentenceOf(debugStore.getState(), clusterStore.getState(), false, 'event').text)
+  }
+  expect(told).toContainEqual(expect.stringContaining('C1 gets the answer to “put x=1”'))
+})

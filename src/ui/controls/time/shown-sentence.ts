@@ -6,8 +6,8 @@ import { eventBetweenSteps } from '../../../playground/debug/moves/between-steps
 import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import { shownBranch } from '../../../playground/store/debug-store'
+import type { ViewState } from '../../../playground/store/selection-store'
 import { usePlayback } from '../../actions/playback/use-playback'
-import { useIsDetailed } from '../../actions/playback/use-story'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { headlineOf } from '../../picture/stage/world/stage-words'
@@ -31,9 +31,9 @@ export interface ShownSentence {
 
 /** The one sentence about the shown moment. It does not render for heartbeats. */
 export function useShownSentence(): ShownSentence {
-  const { clusterStore, debugStore } = useStores()
+  const { clusterStore, debugStore, viewStore } = useStores()
   const { isReplaying } = usePlayback()
-  const isDetailed = useIsDetailed()
+  const grain = useFrameStore(viewStore, (state) => state.grain)
   const isRunning = useFrameStore(
     clusterStore,
     ({ world, present }) => present === null && world?.perMille !== 0,
@@ -41,7 +41,7 @@ export function useShownSentence(): ShownSentence {
   // The debugger's state changes with every change of the cluster's.
   const latest = useFrameStore(
     debugStore,
-    (state) => sentenceOf(state, clusterStore.getState(), isReplaying, isDetailed && !isRunning),
+    (state) => sentenceOf(state, clusterStore.getState(), isReplaying, isRunning ? 'step' : grain),
     isRunning ? readMs : 0,
   )
   return useHeld(latest, isRunning)
@@ -69,14 +69,17 @@ export function sentenceOf(
   state: DebugState,
   { world, lately }: ClusterState,
   isReplaying: boolean,
-  isDetailed = false,
+  grain: ViewState['grain'] = 'step',
 ): ShownSentence {
   const { moment, playingTo, ranOn, work } = state
   const { timeline, length } = shownBranch(state)
-  const story = isDetailed ? inDetail(storyOf(timeline)) : storyOf(timeline)
+  const story = grain === 'substep' ? inDetail(storyOf(timeline)) : storyOf(timeline)
   const step = story[stepAt(story, playingTo ?? moment?.event ?? length)]
   const isPassing = isReplaying || playingTo !== null || work !== null
-  const single = isPassing ? null : eventBetweenSteps(state, step, moment?.recent ?? lately)
+  // A command's step grows with each of its events, and would hide them all.
+  const isCommand = step?.subject?.type === 'entry' && step.kind !== 'violation' && !step.isMistake
+  const told = grain === 'event' && isCommand ? undefined : step
+  const single = isPassing ? null : eventBetweenSteps(state, told, moment?.recent ?? lately)
   if (single !== null) return { text: describeStep(single), event: single.event }
   const now = headlineOf(moment?.world ?? world).sentence
   const isQuiet = ranOn?.hasStep === false && ranOn.event >= (step?.event ?? 0)

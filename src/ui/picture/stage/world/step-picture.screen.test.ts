@@ -281,3 +281,11 @@ settle`)
     await seesTexts('[data-client]', ['A get x waits: no commit in S1’s term yet'])
   })
 })
+
+it('by event, the count of copies is that of the write that is under way', async () => {
+  const writes = 'settle\nput A x=1 @S1\nsettle\nput B x=2 @S1\nsettle'
+  const { goTo, viewStore } = await openInDetail(`${elected}${writes}`)
+  viewStore.setState({ grain: 'event' })
+  await goTo('The followers store x=2')
+  await becomes(() => textsOf('[data-label]').join().includes('1 of 5 copies confirmed'), true)
+})
