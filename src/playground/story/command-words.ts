@@ -60,7 +60,7 @@ function openWords(command: Command): Words {
   const waits = (sentence: string) => ({ title: `${goes}, and waits`, sentence })
   if (copies?.inDoubt.length === 0) {
     // A log in memory is ahead of its disk, so the entry is not called stored.
-    const entry = command.isMoved ? `The retry’s entry for ${name}` : name
+    const entry = command.isFromRetry ? `The retry’s entry for ${name}` : name
     const logs = `${entry} is in the logs of ${reachText(copies)}`
     const why = copies.isQuorum
       ? `, but too few replies reach ${to}, so the client waits.`
@@ -142,7 +142,9 @@ function commitWords({ command, stage }: EpisodeOf<'command'>, copies: Copies): 
   const done = isOutcome ? `${full} is committed` : `${full} goes to ${server}, and is committed`
   const title = reply?.type === 'expired' ? `${full} is committed, but not executed` : done
   const committed = commitText(command, copies)
-  const arrival = command.isMoved ? `The client has sent ${name} again. ` : overtakingText(command)
+  const arrival = command.isFromRetry
+    ? `The client has sent ${name} again. `
+    : overtakingText(command)
   // An inherited entry needs the room for its own reason.
   const before = command.inherited === null ? arrival : ''
   return {

@@ -875,3 +875,9 @@ it('a rival that campaigns after the first answer is named in detail', async () 
   const story = inDetail((await linkedRun('overtaken-election')).story)
   expect(sentences(story)).toContainEqual(expect.stringMatching(/^S5 campaigns too\./u))
 })
+
+it('the commit of a command whose request was dropped names the retry', async () => {
+  expect(sentences((await linkedRun('returning-leader')).story)).toContainEqual(
+    expect.stringMatching(/^The client has sent “append a to x” again\. S1 stores/u),
+  )
+})

@@ -148,7 +148,7 @@ const unsent = {
   repeat: null,
   replyLostAt: null,
   isReplaced: false,
-  isMoved: false,
+  isFromRetry: false,
   isCommitWeak: false,
   inherited: null,
   waiting: null,

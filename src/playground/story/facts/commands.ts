@@ -115,7 +115,7 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
     copies,
     obstacle: reachOf(world, raft.id, commitRules(raft.rules)).isQuorum ? null : 'noMajority',
     isReplaced: false,
-    isMoved: command.entry !== null,
+    isFromRetry: command.entry !== null || (command.isResent && known.lastAct > command.from),
     isCommitWeak: isCommitWeak(raft, copies.configuration),
   })
   for (const { message } of lost)

@@ -344,8 +344,8 @@ export interface Command {
   readonly isResent: boolean
   readonly replyLostAt: number | null
   readonly isReplaced: boolean
-  /** Whether an earlier leader had appended it too. */
-  readonly isMoved: boolean
+  /** Whether the entry is from a retry, after an earlier leader's entry or a fault. */
+  readonly isFromRetry: boolean
   /** Whether a rule is off, so that the commit does not wait for the disks of a majority. */
   readonly isCommitWeak: boolean
   /** How an entry of an earlier term was committed: with a later entry, or without the rule of §5.4.2, by counting its copies. */
