@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 
 import { RequestError } from '../../core/lib/request-error'
 import { reasonOf } from '../../core/lib/reason-of'
-import { addNotice } from '../../playground/store/cluster-store'
+import { addNotice, dismissNotice } from '../../playground/store/cluster-store'
 import { followNewBranch } from '../../playground/store/new-branch'
 import type { Request } from '../../core/world/request'
 import { useStores } from './stores'
@@ -17,6 +17,9 @@ interface Requester {
   readonly problem: string | null
 }
 
+/** The text of the latest failure that has become a notice. The next attempt of any control ends it. */
+let lastFailure = ''
+
 /**
  * Does what a control asks for, and reports a failure. With `notice`, the failure becomes a notice of the page, and
  * `isBusy` and `problem` never change.
@@ -27,8 +30,13 @@ export function useRequest(report: 'inline' | 'notice' = 'inline'): Requester {
   const [problem, setProblem] = useState<string | null>(null)
   const actions = useMemo(() => {
     const run: Requester['run'] = (task) => {
+      const outdated = clusterStore.getState().notices.filter(({ text }) => text === lastFailure)
+      for (const { id } of outdated) dismissNotice(clusterStore, id)
       if (report === 'notice') {
-        task().catch((error: unknown) => addNotice(clusterStore, problemText(error)))
+        task().catch((error: unknown) => {
+          lastFailure = problemText(error)
+          addNotice(clusterStore, lastFailure)
+        })
         return
       }
       setProblem(null)
