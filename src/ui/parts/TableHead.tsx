@@ -8,8 +8,8 @@ export function TableHead({ columns, hidden }: TableHeadProps) {
   return (
     <thead>
       <tr>
-        {columns.map((name) => (
-          <th key={name} scope="col">
+        {columns.map((name, i) => (
+          <th key={`${i} ${name}`} scope="col">
             {name === hidden ? <span className="vh">{name}</span> : name}
           </th>
         ))}

@@ -5,7 +5,7 @@ import { minGapEvents } from '../../../playground/story/timeline/quiet-lookup'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import { at, emptyList, slice, type List } from '../../../core/lib/persistent-list'
-import { tintOf as usualTintOf } from '../../parts/server/server-view'
+import { chipWidth, tintOf as usualTintOf } from '../../parts/server/server-view'
 import { axisEvents, eventsIn, exactEventAtX, xOf, eventAtX, type View } from './timeline-view'
 
 /** The timeline as rectangles: a row for each server, the role by height, the term by colour. */
@@ -195,11 +195,6 @@ function drawLane(
     if (role === 'leader' && room > chipWidth(term) + 2) chips.push({ x: left, term, tint })
   }
   return { bars, chips }
-}
-
-/** The width of the box with a term's number. */
-export function chipWidth(term: number): number {
-  return 9 + 7.3 * String(term).length
 }
 
 /** The states that are visible. If there are more than pixels, one for each pixel. */

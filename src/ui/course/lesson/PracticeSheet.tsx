@@ -12,6 +12,7 @@ import { AnswerText, Reasons } from './QuestionReasons'
 import { rehearse } from '../player/rehearsal'
 import { EntryCell } from '../../picture/logs/EntryCell'
 import { showAside } from '../../picture/slide/still'
+import { TableHead } from '../../parts/TableHead'
 import { StepCode } from './StepText'
 import styles from './PracticeSheet.module.css'
 
@@ -134,19 +135,11 @@ function serverTable(world: World, parts: LessonStep['parts']): ReactNode {
   const slots = Object.values(world.servers)
   const length = Math.max(...slots.map((slot) => lastIndex(logOf(slot))))
   const hasTerms = parts.has('terms')
+  const indexes = Array.from({ length }, (_, i) => `${i + 1}`)
   return (
     <table>
       {length > 0 && <caption>Each box is a log entry with its term, below its index.</caption>}
-      <thead>
-        <tr>
-          <th>Server</th>
-          {hasTerms && <th>Term</th>}
-          {hasTerms && <th>Vote</th>}
-          {Array.from({ length }, (_, i) => (
-            <th key={i}>{i + 1}</th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead columns={['Server', ...(hasTerms ? ['Term', 'Vote'] : []), ...indexes]} />
       <tbody>
         {slots.map((slot) => {
           const { id, server } = slot

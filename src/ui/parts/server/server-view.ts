@@ -174,6 +174,11 @@ export function tintOf(term: number): number {
   return term === 0 ? 0 : ((term - 1) % 8) + 1
 }
 
+/** The width of the box with a term's number. */
+export function chipWidth(term: number): number {
+  return 9 + 7.3 * String(term).length
+}
+
 /** What is left of a leader's lease by its own clock, in microseconds. Null if it has had none. */
 export function leaseLeft({ server, clock }: ServerSlot, now: number): number | null {
   const raft = server?.raft

@@ -2,10 +2,10 @@ import { sentenceText, sentencesOf } from '../../../core/explain/sentences'
 import { weakMemoize } from '../../../core/lib/memoize'
 import { count, peerName } from '../../../core/explain/words'
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import { tintOf } from '../../parts/server/server-view'
+import { chipWidth, tintOf } from '../../parts/server/server-view'
 import type { Point } from './space-time'
 import type { Lit } from './space-time-cone'
-import { chipWidth, type PlacedLabel } from './space-time-labels'
+import type { PlacedLabel } from './space-time-labels'
 import type { Bar, Layout, PointAt } from './space-time-layout'
 import {
   barBox,

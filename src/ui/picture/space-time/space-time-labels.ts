@@ -1,4 +1,5 @@
 import { ellipsize } from '../../../core/lib/printable'
+import { chipWidth } from '../../parts/server/server-view'
 import type { Point, Standing } from './space-time'
 import type { Lit } from './space-time-cone'
 import type { At, Layout, LineAt, PointAt, View } from './space-time-layout'
@@ -102,10 +103,6 @@ function wantedTerms({ lanes, points }: Layout): readonly Wanted[] {
         return { at: { t, u }, event, text: String(term), term, standing, weight: 1.5 }
       }),
   )
-}
-
-export function chipWidth(term: number): number {
-  return 8 + 7.3 * String(term).length
 }
 
 function weightOf({ point, standing }: PointAt): number {

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 
 import type { Standing } from './space-time'
 import type { Lit } from './space-time-cone'
-import { chipWidth, placeLabels } from './space-time-labels'
+import { chipWidth } from '../../parts/server/server-view'
+import { placeLabels } from './space-time-labels'
 import type { At, Bar, Layout, LineAt, PointAt } from './space-time-layout'
 import { barBox, barEdges, conePaths, messagePaths } from './space-time-shapes'
 

@@ -7,6 +7,7 @@ import controls from '../../parts/Controls.module.css'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
+import { TableHead } from '../../parts/TableHead'
 import { Diamond } from './CompareStates'
 import styles from './CompareView.module.css'
 import { countWords, sideOf } from './compare-words'
@@ -70,12 +71,7 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
         </button>
       )}
       <table data-side={side} aria-labelledby="compared-events">
-        <thead>
-          <tr>
-            <th scope="col">{names.a}</th>
-            <th scope="col">{names.b}</th>
-          </tr>
-        </thead>
+        <TableHead columns={[names.a, names.b]} />
         <tbody>
           {rows.slice(0, most).map((row) => (
             <tr key={keyOf(row)} data-row={row.type}>
