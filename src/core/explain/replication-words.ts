@@ -83,7 +83,7 @@ function answerIgnored(decision: DecisionOf<'answerIgnored'>, isTranscript = fal
       `ignores ${from}’s answer: it is from before ${from} was added again, or was asked again about its log`,
       'thesis §4',
     )
-  const stale = isTranscript ? 'a later one has overtaken it' : 'it tells nothing new'
+  const stale = isTranscript ? 'a later one has overtaken it' : 'it has no news about the log'
   return because === 'stale'
     ? phrase(`ignores ${from}’s answer: ${stale}`, '§5.3')
     : phrase(`ignores ${from}’s answer: it does not lead ${from} in term ${currentTerm}`, '§5.3')

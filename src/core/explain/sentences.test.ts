@@ -238,7 +238,7 @@ const table: readonly (readonly [string, ServerDecision])[] = [
     { type: 'promiseBroken', follower: S3, matchIndex: i(9), refusedAt: i(9) },
   ],
   [
-    'S2 ignores S3’s answer: it tells nothing new (§5.3).',
+    'S2 ignores S3’s answer: it has no news about the log (§5.3).',
     { type: 'answerIgnored', from: S3, because: 'stale', term: t(4), currentTerm: t(4) },
   ],
   [
