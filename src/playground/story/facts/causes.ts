@@ -23,7 +23,7 @@ type Cause = number | string | undefined
 /** The topics of an election are forgotten this many terms later. */
 const keptTerms = 4
 
-/** The events of the facts that have caused another. It has none if they are from before the story. */
+/** The events that have caused a fact, except those from before the story. */
 export function causesOf(happening: Happening, past: Past): readonly number[] {
   const events = directCauses(happening, past).flatMap(
     (cause) => (typeof cause === 'string' ? past.latest[cause] : cause) ?? [],
@@ -166,7 +166,7 @@ function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[
   return [latest[`${term} begun`] ?? (stuck > (latest[`win ${server}`] ?? 0) ? stuck : undefined)]
 }
 
-/** What has kept a command from its usual way, or else its stage before this event. */
+/** What has gone wrong for a command. If nothing has, the cause is its previous stage. */
 function causesOfStage(command: Command, past: Past): readonly Cause[] {
   const hindrances = hindrancesOf(command, past)
   if (hindrances.length > 0) return hindrances

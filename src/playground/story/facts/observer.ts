@@ -139,7 +139,7 @@ export function remember(observer: Observer, change: Partial<Known>): void {
   observer.known = { ...observer.known, ...change }
 }
 
-/** Appends a fact that follows from others. It `isAct` too if it is a timeout by hand, or the sending of a command. */
+/** Appends a fact that follows from others. Set `isAct` for a timeout by hand, and for the sending of a command. */
 export function note(observer: Observer, happening: Happening, isAct = false): void {
   const { world, known } = observer
   const causes = causesOf(happening, { world, latest: known.latest, commands: known.commands })

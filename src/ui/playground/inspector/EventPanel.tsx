@@ -23,7 +23,7 @@ import styles from './EventPanel.module.css'
 import { Reason, WhySection } from './WhySection'
 import { useEvent, type SeenEvent } from './use-event'
 
-/** The most messages that get their fields, or a button to their sending. The others are counted. */
+/** The panel shows at most this many received messages, and this many “Go to sending” buttons. */
 const mostMessages = 3
 
 /**
