@@ -284,6 +284,7 @@ export class Host {
       isRunning: this.#isRunning,
       isTimerDue: this.#isTimerDue(at),
       links: this.#links,
+      log: server.raft.log,
     })
   }
 

@@ -1,4 +1,4 @@
-import type { Micros } from '../raft/index'
+import type { Log, Micros } from '../raft/index'
 import type { Inbox } from './inbox'
 import { lossOnDelivery, withDropNext, type LinkRules } from './links'
 import type { Message, MessageId } from './messages'
@@ -25,6 +25,7 @@ interface Moment {
   readonly isTimerDue: boolean
   /** The current rules. A message over a cut link is dropped on delivery. */
   readonly links: LinkRules
+  readonly log: Log
 }
 
 /**
@@ -72,9 +73,9 @@ export class Intake {
   }
 
   /** Adds the messages that are due, except those that their link drops. */
-  #addMessages(batch: Gathered[], { at, links }: Moment): void {
+  #addMessages(batch: Gathered[], { at, links, log }: Moment): void {
     for (const envelope of this.#inbox.take(at)) {
-      const loss = lossOnDelivery(links, envelope)
+      const loss = lossOnDelivery(links, envelope, log)
       if (loss === 'byHand') links = withDropNext(links, envelope.message.to, false)
       if (loss !== null) this.#inbox.onDiscarded(envelope.id, loss)
       else batch.push(received(envelope.id, envelope.message, envelope.due))

@@ -1,6 +1,14 @@
 import { digestText } from '../lib/digest'
 import { draw, randomFrom } from '../lib/random'
-import { fromMs, micros, type ServerId, type Micros } from '../raft/index'
+import {
+  fromMs,
+  logIndex,
+  micros,
+  termAt,
+  type Log,
+  type ServerId,
+  type Micros,
+} from '../raft/index'
 import { messageId, type Peer, type Message } from './messages'
 import type { Envelope } from './ports'
 import { sentIn } from './sent-command'
@@ -83,13 +91,24 @@ export function isCut({ cuts }: LinkRules, from: Peer, to: Peer): boolean {
   return cuts.length > 0 && cuts.includes(linkKey(from, to))
 }
 
-/** Why a link drops a message that is due, or null. Every receiver asks this before it takes a message. */
+/** Why a link drops a message that is due, or null. Every receiver asks this, and a server gives its log. */
 export function lossOnDelivery(
   links: LinkRules,
   { message }: Pick<Envelope, 'id' | 'message'>,
+  log?: Log,
 ): 'cut' | 'byHand' | null {
   if (isCut(links, message.from, message.to)) return 'cut'
-  return dropsNext(links, message.to) && !isBookkeeping(message) ? 'byHand' : null
+  if (log === undefined || !dropsNext(links, message.to)) return null
+  return isBookkeeping(withoutHeldEntries(message, log)) ? null : 'byHand'
+}
+
+/** A leader sends entries again until they are confirmed, so a message may repeat what its receiver has. */
+function withoutHeldEntries(message: Message, log: Log): Message {
+  if (message.type !== 'AppendEntries') return message
+  const entries = message.entries.filter(
+    ({ term }, i) => termAt(log, logIndex(message.prevLogIndex + 1 + i)) !== term,
+  )
+  return { ...message, entries }
 }
 
 /** Heartbeats, no-ops, the opening of sessions, and every reply to AppendEntries, because those all look alike. */

@@ -1,7 +1,7 @@
 import { clientDeadline, type Client } from '../client/client'
 import { entries } from '../lib/persistent-map'
 import { runningTimers, type Micros, type Timer } from '../raft/index'
-import { isServer, lossOnDelivery } from '../server/links'
+import { isCut, isServer, lossOnDelivery } from '../server/links'
 import type { Peer } from '../server/messages'
 import { worldTime } from '../server/own-clock'
 import type { Request } from './request'
@@ -77,13 +77,24 @@ function messagesOf(world: World): readonly NextEvent[] {
     })
 }
 
-/** A sentence if the message would be lost when it is delivered now, else null. */
-function lossOf(flying: InFlight, { links, servers }: World): string | null {
+/** Why a message would be lost if it were delivered now, or null. */
+export function lossIn(
+  { links, servers }: World,
+  flying: InFlight,
+): 'cut' | 'byHand' | 'down' | null {
   const { from, to } = flying
-  const loss = lossOnDelivery(links, flying)
+  if (!isServer(to)) return lossOnDelivery(links, flying)
+  const log = servers[to]?.server?.raft.log
+  if (log === undefined) return isCut(links, from, to) ? 'cut' : 'down'
+  return lossOnDelivery(links, flying, log)
+}
+
+/** The same as a sentence. */
+function lossOf(flying: InFlight, world: World): string | null {
+  const { from, to } = flying
+  const loss = lossIn(world, flying)
   if (loss === 'cut') return `It is lost: the link from ${from} to ${to} is cut.`
-  if (isServer(to) && (servers[to]?.server ?? null) === null)
-    return `It is lost: ${to} has crashed.`
+  if (loss === 'down') return `It is lost: ${to} has crashed.`
   return loss && `It is lost: the next message to ${to} is dropped.`
 }
 
@@ -91,7 +102,7 @@ function lossOf(flying: InFlight, { links, servers }: World): string | null {
 export function whyNotDelivered(flying: InFlight, world: World): string | null {
   const { to, isHeld } = flying
   if (isHeld) return 'That message is held.'
-  if (!isServer(to) || lossOf(flying, world) !== null) return null
+  if (!isServer(to) || lossIn(world, flying) !== null) return null
   const slot = world.servers[to]
   return slot === undefined ? null : whyBusy(slot, world)
 }

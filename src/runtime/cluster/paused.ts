@@ -4,7 +4,7 @@ import type { Operation } from '../../core/kv/operation'
 import { entries, get } from '../../core/lib/persistent-map'
 import { fromMs, micros, type ServerId } from '../../core/raft/index'
 import type { HostOrder } from '../../core/server/host-order'
-import { dropsNext, isServer, lossOnDelivery } from '../../core/server/links'
+import { dropsNext, isServer } from '../../core/server/links'
 import {
   clientId,
   messageId,
@@ -16,7 +16,7 @@ import {
   type MessageId,
 } from '../../core/server/messages'
 import type { DiscardReason } from '../../core/server/report'
-import { nextEvent, whyNotDelivered } from '../../core/world/next-events'
+import { lossIn, nextEvent, whyNotDelivered } from '../../core/world/next-events'
 import type { PageRecord } from '../../core/world/record'
 import type { Asking, Request } from '../../core/world/request'
 import type { InFlight, ServerSlot, World } from '../../core/world/world'
@@ -150,9 +150,7 @@ async function deliver(flying: InFlight, ports: PausedPorts): Promise<void> {
   const world = ports.world()
   const sentence = whyNotDelivered(flying, world)
   if (sentence !== null) throw new RequestError(sentence)
-  const loss = lossOnDelivery(world.links, flying)
-  const isDown = isServer(to) && slotIn(world, to).server === null
-  if (isDown && loss !== 'cut') return lose(flying, 'down', ports)
+  const loss = lossIn(world, flying)
   if (loss !== null) return lose(flying, loss, ports)
   const envelope = { id, due, message }
   if (!isServer(to)) return ports.orderClient(to, { type: 'deliver', envelope })

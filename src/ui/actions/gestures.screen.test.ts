@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import { entries } from '../../core/lib/persistent-map'
 import { lastIndex, paperOptions, serverId, type RaftOptions } from '../../core/raft/index'
 import { leaderOf, logOf, serversOf } from '../../core/world/queries'
 import type { Request } from '../../core/world/request'
@@ -234,6 +235,22 @@ describe('Drop the next message', () => {
     await act('put', leader)
     await run()
     expect(story()).toContain(`${leader}’s copy of x=1 for ${follower} is dropped.`)
+  })
+
+  it('spares a second copy of what the server has', async () => {
+    const { act, send, run, world, leader, follower, story } = await openClass()
+    const copy = () =>
+      [...entries(world().inFlight)]
+        .map(([, flying]) => flying)
+        .find(({ to, message }) => to === follower && 'entries' in message && message.entries[0])
+    await act('put', leader)
+    while (copy() === undefined) await send({ type: 'step' })
+    const { id } = copy() ?? expect.unreachable()
+    await send({ type: 'duplicate', message: id }, { type: 'deliver', message: id })
+    await act('dropNext', follower)
+    await act('put', leader)
+    await run()
+    expect(story()).toContain(`${leader}’s copy of x=3 for ${follower} is dropped.`)
   })
 
   it('can be cancelled', async () => {

@@ -5,7 +5,8 @@ import { digest } from '../../../core/lib/digest'
 import { entries, get } from '../../../core/lib/persistent-map'
 import type { Micros, Timer } from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
-import { isServer, lossOnDelivery } from '../../../core/server/links'
+import { isServer } from '../../../core/server/links'
+import { lossIn } from '../../../core/world/next-events'
 import type { MessageId } from '../../../core/server/messages'
 import { ownTime } from '../../../core/server/own-clock'
 import type {
@@ -270,11 +271,6 @@ function repeatReceive(
   }
   received.add(flying.id)
   return [{ type: 'receive', message: flying.id }]
-}
-
-function lossIn({ links, servers }: World, flying: InFlight): 'cut' | 'byHand' | 'down' | null {
-  const isDown = isServer(flying.to) && servers[flying.to]?.server == null
-  return lossOnDelivery(links, flying) ?? (isDown ? 'down' : null)
 }
 
 /** A message that the first run lost arrives in this one. */

@@ -1,6 +1,7 @@
 import { describeStep } from '../../../core/explain/sentences'
 import { entries } from '../../../core/lib/persistent-map'
-import { isServer, lossOnDelivery } from '../../../core/server/links'
+import { isServer } from '../../../core/server/links'
+import { lossIn } from '../../../core/world/next-events'
 import type { Peer } from '../../../core/server/messages'
 import { micros, type Micros } from '../../../core/raft/index'
 import type { WorldRecord } from '../../../core/world/record'
@@ -150,7 +151,7 @@ function surplusArrival(again: Repetition, leftOut: readonly InFlight[]): WorldR
   for (const first of here.filter(({ due }) => due <= at).sort((a, b) => a.due - b.due)) {
     const isAlike = (kind: string): boolean => kind === kindOf(first)
     if (here.map(kindOf).filter(isAlike).length <= awaited.filter(isAlike).length) continue
-    const reason = lossOnDelivery(world.links, first)
+    const reason = lossIn(world, first)
     if (reason !== null) return { type: 'discard', message: first.id, at, reason }
     const [arrival] = deliver(again, first)
     if (arrival !== undefined) return arrival
