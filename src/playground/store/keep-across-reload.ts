@@ -28,9 +28,9 @@ export function keepAcrossReload(
   const earlier = stored.read(name) ?? []
   const isIntroduction = () => sectionOf(view.getState().route) === null
   const isRunRemade = () => isIntroduction() || bringsItsRun(view.getState().route)
-  const left = recordForReload(cluster, isIntroduction)
+  const left = recordForReload(cluster, isIntroduction, isRunRemade)
   function current(): readonly LeftRun[] | null {
-    const runs = left().filter((run) => run.name === beforeReload || !isRunRemade())
+    const runs = left()
     return runs.length === 0 && reloadStore.getState().offer !== null ? null : runs
   }
   offerRuns(earlier)
