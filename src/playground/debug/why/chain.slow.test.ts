@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { entries } from '../../../core/lib/persistent-map'
 import { serverId } from '../../../core/raft/index'
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
+import type { Request } from '../../../core/world/request'
+import type { InFlight } from '../../../core/world/world'
 import { plainHeader } from '../../../core/world/testing/header'
 import {
   clientHistoryFrom,
@@ -311,25 +313,42 @@ it('a link says once that a server refuses several tries of a read', async () =>
   expect(stepDown.match(/S1 refuses/gu)).toHaveLength(1)
 })
 
-it.each([
-  ['is a retry', {}],
-  ['gives up', { isOnce: true, server: serverId('S2') }],
-] as const)('the chain of “%s” ends at the dropped reply', async (words, how) => {
+/** Sends a write, and does something to its first reply. Returns the chain of the step whose title has these words. */
+async function chainAfterReply(words: string, how: object, acts: (reply: InFlight) => Request[]) {
   const cluster = openDebugger(openSimulatedCluster(plainHeader))
   const branch = () => shownBranch(cluster.state())
   const outcome = () => storyOf(branch().timeline).find(({ title }) => title.includes(words))
   const put = { type: 'put', key: 'x', value: '1', server: null, mode: null, as: null } as const
   cluster.request({ ...put, ...how }).catch(() => {})
-  let isDropped = false
+  let hasActed = false
   while (outcome() === undefined && branch().length < 5000) {
     const { inFlight } = await cluster.worldAt(branch().length, branch().id)
     const reply = [...entries(inFlight)]
       .map(([, flying]) => flying)
       .find(({ message }) => message.type === 'ClientResponse' && message.serial === 1)
-    if (reply === undefined || isDropped) await cluster.request({ type: 'step' })
-    else await cluster.request({ type: 'drop', message: reply.id })
-    isDropped ||= reply !== undefined
+    if (reply === undefined || hasActed) await cluster.request({ type: 'step' })
+    else for (const request of acts(reply)) await cluster.request(request)
+    hasActed ||= reply !== undefined
   }
   const links = await chainOf(cluster, branch(), outcome()?.event ?? 0, null)
-  expect(links.at(-1)?.sentence).toContain('is dropped by hand')
+  return links.map(({ sentence }) => sentence)
+}
+
+const sentOnce = { isOnce: true, server: serverId('S2') }
+
+it.each([
+  ['is a retry', {}],
+  ['gives up', sentOnce],
+])('the chain of “%s” ends at the dropped reply', async (words, how) => {
+  const chain = await chainAfterReply(words, how, ({ id }) => [{ type: 'drop', message: id }])
+  expect(chain.at(-1)).toContain('is dropped by hand')
+})
+
+it('a leader’s crash after its reply is not why the client gives up', async () => {
+  const chain = await chainAfterReply('gives up', sentOnce, ({ id }) => [
+    { type: 'hold', message: id },
+    { type: 'crash', server: sentOnce.server, fault: null },
+  ])
+  expect(chain[1]).toContain('S2 commits')
+  expect(chain.join(' ')).not.toContain('crashes')
 })

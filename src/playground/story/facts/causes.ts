@@ -118,10 +118,9 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
       return [`win ${happening.server}`]
     case 'catchUp':
       // What has kept a server behind, or has ended that.
-      return happening.servers.map((id) => {
-        const topics = [`status ${id}`, `link ${happening.leader}>${id}`, `drop ${id}`]
-        return Math.max(...topics.map((topic) => latest[topic] ?? 0)) || undefined
-      })
+      return happening.servers.map((id) =>
+        latestOf(latest, [`status ${id}`, `link ${happening.leader}>${id}`, `drop ${id}`]),
+      )
     case 'snapshot':
       return happening.sender === null ? [] : [`snapshot ${happening.sender}`]
     case 'replacement':
@@ -176,21 +175,33 @@ function causesOfStage(command: Command, past: Past): readonly Cause[] {
   return [stages.filter((at) => at !== null).findLast((at) => at < past.world.count)]
 }
 
-/** Why a command is repeated, refused or stale, or why it waits. */
+/** Why a command has missed its reply, has got a stale answer or a refusal, or waits. */
 function hindrancesOf(command: Command, past: Past): readonly Cause[] {
-  const { obstacle, forwardedTo, asked, answer, result, repeat } = command
-  const { appendedAt, committedAt, replyLostAt } = command
-  const isUnanswered = result?.type === 'unknown' && !command.isResent
-  if (replyLostAt !== null && (repeat !== null || isUnanswered)) return [replyLostAt]
+  const setback = causeOfMissedReply(command, past) ?? causeOfRefusal(command)
+  if (setback !== undefined) return [setback]
+  const isDone = command.answer?.result.type === 'done'
+  return isDone ? faultsOfStaleRead(command, past) : causesOfWait(command, past)
+}
+
+/** Why a client has repeated a command that was executed, or has given up after its only try. */
+function causeOfMissedReply(command: Command, { latest }: Past): Cause {
+  const { asked, result, repeat, isResent, appendedAt, committedAt, replyLostAt } = command
+  const isUnanswered = result?.type === 'unknown' && !isResent
+  if (replyLostAt !== null && (repeat !== null || isUnanswered)) return replyLostAt
   // A leader that steps down before the commit forgets its client.
-  const deposedAt = past.latest[`deposed ${asked}`] ?? 0
+  const deposedAt = latest[`deposed ${asked}`] ?? 0
   const isForgotten = (appendedAt ?? 0) < deposedAt && deposedAt < (committedAt ?? 0)
-  if (isUnanswered && isForgotten) return [deposedAt]
-  if (answer?.result.type === 'done') return faultsOfStaleRead(command, past)
-  if (answer?.result.type === 'failed') {
-    if (answer.result.because === 'transferring') return [`handover ${answer.server}`]
-    if (command.refusedBy === answer.server) return [`deposed ${answer.server}`]
-  }
+  return isUnanswered && isForgotten ? deposedAt : undefined
+}
+
+function causeOfRefusal({ answer, refusedBy }: Command): Cause {
+  if (answer?.result.type !== 'failed') return undefined
+  if (answer.result.because === 'transferring') return `handover ${answer.server}`
+  return refusedBy === answer.server ? `deposed ${refusedBy}` : undefined
+}
+
+function causesOfWait(command: Command, past: Past): readonly Cause[] {
+  const { obstacle, forwardedTo, asked } = command
   const server = command.server ?? asked
   if (obstacle === null || server === null) return []
   if (obstacle === 'ownTerm') return [`win ${forwardedTo ?? server}`]
@@ -224,6 +235,10 @@ function causesOfDetail(
   if (detail.type === 'requestsSent')
     return [candidacyTopic({ server, term: detail.term, isPreVote: false })]
   return ['follower' in detail ? `win ${server}` : winKnownTo(world, server)]
+}
+
+function latestOf(latest: Latest, topics: readonly string[]): Cause {
+  return Math.max(0, ...topics.map((topic) => latest[topic] ?? 0)) || undefined
 }
 
 /** The win of the leader that a server follows. */
