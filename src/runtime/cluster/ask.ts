@@ -50,10 +50,7 @@ export async function carryOutAsk(
   const ask = async (server: ServerId, wanted: AdminRequest) => {
     mustListen(server)
     const outcome = await ports.ask(server, wanted)
-    if (outcome.type === 'refused') {
-      const why = apiReasons[outcome.because] ?? describeRefusal(outcome.because)
-      throw new RequestError(`${server} refuses: ${why}.`)
-    }
+    if (outcome.type === 'refused') throw new RequestError(sentenceOf(server, outcome.because))
   }
   const leader = () => requiredLeader(ports.world())
   if (isOperation(request)) {
@@ -123,6 +120,10 @@ function requiredLeader(world: World): ServerId {
 /** The refusal of a request that only a cluster with its own clocks and clients can carry out. */
 export function onlyByHand({ type }: Request): RequestError {
   return new RequestError(`This cluster moves by hand only: it knows no ${type}.`)
+}
+
+function sentenceOf(server: ServerId, because: AdminRefusal): string {
+  return `${server} refuses: ${apiReasons[because] ?? describeRefusal(because)}.`
 }
 
 /** Where the errors that programs get differ from the story's words. */

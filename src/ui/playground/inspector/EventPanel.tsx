@@ -63,12 +63,11 @@ function Told({ seen }: { readonly seen: SeenEvent }) {
   const id = serverOf(step)
   const term = id === null ? undefined : applied.world.servers[id]?.server?.raft.currentTerm
   const boxes = figure2(step, before)
-  const ms = (applied.world.at / 1000).toLocaleString('en', { maximumFractionDigits: 1 })
   const more = applied.taken.length - mostMessages
   return (
     <>
       <PanelHead title={`Event ${event}`}>
-        <span>at {ms} ms</span>
+        <span>at {ms(applied.world.at)} ms</span>
         {id !== null && term !== undefined && <TermChip term={term}>{id} in </TermChip>}
       </PanelHead>
       <CauseChain selection={{ type: 'event', event }} />
@@ -119,6 +118,10 @@ function Sentences({ seen: { step } }: { readonly seen: SeenEvent }) {
       })}
     </ul>
   )
+}
+
+function ms(at: number): string {
+  return (at / 1000).toLocaleString('en', { maximumFractionDigits: 1 })
 }
 
 /** The fields of the server that the event changed, as before → after. */

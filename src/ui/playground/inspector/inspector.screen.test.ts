@@ -459,6 +459,23 @@ describe('an event', () => {
     await becomes(() => viewStore.getState().selection, sending)
   })
 
+  it('has one “Go to sending” for each sender of a batch', async () => {
+    const { cluster, world, viewStore } = await inspect(ledByS1, server('S1'))
+    const steps = await cluster.events(1, world().count)
+    const taken = steps.flatMap(({ applied }) => applied.taken).filter(({ to }) => to === 'S1')
+    const step = steps.findLast(({ applied }) => applied.taken[0]?.to === 'S1') ?? expect.fail()
+    // Only running servers take several messages in one step.
+    vi.spyOn(cluster, 'events').mockResolvedValue([
+      { ...step, applied: { ...step.applied, taken } },
+    ])
+    select(viewStore, { type: 'event', event: step.event })
+    await sees('Go to sending, S2')
+    expect(buttons().match(/Go to sending, S\d/gu)).toEqual([
+      'Go to sending, S2',
+      'Go to sending, S3',
+    ])
+  })
+
   it('says if the branch has no such event', async () => {
     await inspect(campaign, { type: 'event', event: 999 })
     await sees('This branch has no such event.')
