@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 
 import type { Request } from '../../core/world/request'
-import { addNotice, type ClusterStore } from './cluster-store'
+import { addNotice, dismissNotices, type ClusterStore } from './cluster-store'
 import { hasLesson, withPage } from './navigate'
 import { formatRoute, isRouteLike, modeOf, parseRoute, type Page } from '../../route'
 import type { DialogName, ViewState, ViewStore } from './selection-store'
@@ -179,5 +179,5 @@ export function saveInEntry(
 
 /** The page's notices are about the place that is left. The cluster's own, with positive ids, stay. */
 function clearNotices(store: ClusterStore): void {
-  store.setState(({ notices }) => ({ notices: notices.filter(({ id }) => id > 0) }))
+  dismissNotices(store, ({ id }) => id <= 0)
 }

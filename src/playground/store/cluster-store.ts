@@ -88,7 +88,10 @@ function noticeDroppedWrites(store: ClusterStore, before: World | null, after: W
   for (const { id, dropped } of Object.values(after.servers))
     if (dropped && dropped.incarnation !== before?.servers[id]?.dropped?.incarnation)
       // Damage that is found when the page opens comes as a surprise. A restart is a step that the user watches.
-      addNotice(store, `${id}: ${dropped.text}`, 'problem', id, dropped.incarnation > 1)
+      addNotice(store, `${id}: ${dropped.text}`, 'problem', {
+        server: id,
+        isInStory: dropped.incarnation > 1,
+      })
 }
 
 function reduce(state: ClusterState, event: ClusterEvent): ClusterState {
@@ -260,25 +263,28 @@ export const windowsStore = createStore<{ readonly servers: readonly ServerId[] 
   servers: [],
 }))
 
-export function dismissNotice(store: ClusterStore, id: number): void {
-  store.setState((state) => ({ notices: state.notices.filter((notice) => notice.id !== id) }))
+export function dismissNotices(store: ClusterStore, isOver: (notice: Notice) => boolean): void {
+  const { notices } = store.getState()
+  if (notices.some(isOver)) store.setState({ notices: notices.filter((notice) => !isOver(notice)) })
 }
 
-/**
- * Shows the user a message that comes from the page and not from the cluster, such as why a key had
- * no effect.
- */
+/** Says why a key or a control had no effect, in place of the last such notice. Null only removes that one. */
+export function setRefusal(store: ClusterStore, text: string | null): void {
+  dismissNotices(store, ({ isRefusal }) => isRefusal === true)
+  if (text !== null) addNotice(store, text, 'problem', { isRefusal: true })
+}
+
+/** Shows the user a message that comes from the page and not from the cluster. */
 export function addNotice(
   store: ClusterStore,
   text: string,
   kind: Notice['kind'] = 'problem',
-  server: Notice['server'] = null,
-  isInStory = false,
+  details: Partial<Pick<Notice, 'server' | 'isInStory' | 'isRefusal'>> = {},
 ): void {
   store.setState(({ notices }) => {
     // The cluster's notices have positive ids; these have negative ones.
     const id = Math.min(0, ...notices.map((notice) => notice.id)) - 1
-    const notice: Notice = { id, kind, text, server, ...(isInStory && { isInStory }) }
+    const notice: Notice = { id, kind, text, server: null, ...details }
     return { notices: keepLast(maxNotices, notices, [notice]) }
   })
 }

@@ -3,7 +3,7 @@ import { modeOf } from '../../route'
 import { isPausedRequest } from '../../runtime/cluster/paused'
 import type { Branch, Debugger } from '../debug/debugger'
 import { shownDemo } from '../demos/shown-demo'
-import { addNotice, type ClusterStore } from './cluster-store'
+import { addNotice, dismissNotices, type ClusterStore } from './cluster-store'
 import type { ViewStore } from './selection-store'
 
 export interface Stores {
@@ -42,8 +42,7 @@ function branchWords({ name }: Branch, isFromOwn: boolean): string {
 }
 
 function showWhileLive(cluster: Debugger, store: ClusterStore, { id }: Branch, text: string): void {
-  const remove = () =>
-    store.setState(({ notices }) => ({ notices: notices.filter((one) => one.text !== text) }))
+  const remove = () => dismissNotices(store, (notice) => notice.text === text)
   // Several requests may have begun the same branch.
   remove()
   addNotice(store, text, 'info')

@@ -44,6 +44,8 @@ export interface Notice {
   readonly server: ServerId | null
   /** The story tells it in plainer words, so only scripts get the notice. */
   readonly isInStory?: boolean
+  /** It says why the user's last attempt had no effect, so the next attempt ends it. */
+  readonly isRefusal?: boolean
 }
 
 /**

@@ -1,6 +1,11 @@
 import { hasWindows } from '../../runtime/cluster/windows/switchboard'
 import type { ServerId } from '../../core/raft/index'
-import { addNotice, windowsStore, type ClusterStore } from '../../playground/store/cluster-store'
+import {
+  addNotice,
+  dismissNotices,
+  windowsStore,
+  type ClusterStore,
+} from '../../playground/store/cluster-store'
 
 /** How long new windows may take until the page says that there are none. */
 const patienceMs = 15_000
@@ -34,7 +39,7 @@ function warnUntilOpened(servers: readonly ServerId[], store: ClusterStore): voi
   let missing = servers.filter((server) => !isOut(server))
   let warning: string | null = null
   const update = () => {
-    store.setState(({ notices }) => ({ notices: notices.filter(({ text }) => text !== warning) }))
+    dismissNotices(store, ({ text }) => text === warning)
     if (missing.length === 0) return
     const way = 'If your browser has blocked it, allow pop-ups for this page, and try again.'
     warning = `No window has opened for ${missing.join(', ')}. ${way}`

@@ -1,7 +1,7 @@
 import { useEffectEvent, useLayoutEffect } from 'react'
 
 import type { Move } from '../../playground/debug/debugger'
-import { addNotice, type ClusterStore } from '../../playground/store/cluster-store'
+import { setRefusal } from '../../playground/store/cluster-store'
 import { useStores } from '../parts/stores'
 import { bindingOf, listenForKeys, pressOf, targetOf } from './shortcuts'
 import { keyStateOf } from './subjects'
@@ -26,7 +26,7 @@ export function useShortcuts(steps?: StepKeys): void {
   const stepKeys = useEffectEvent(() => steps)
   // Before the browser paints, so that no key is lost on a page that is already visible.
   useLayoutEffect(() => {
-    const explain = replacingNotice(stores.clusterStore)
+    const explain = (text: string | null) => setRefusal(stores.clusterStore, text)
     const onKeyDown = (event: KeyboardEvent, isPointerFocus: boolean) => {
       if (event.defaultPrevented) return
       if (event.key === 'Escape') leaveField(targetOf(event))
@@ -58,17 +58,6 @@ export function useShortcuts(steps?: StepKeys): void {
     }
     return listenForKeys(onKeyDown)
   }, [stores, perform])
-}
-
-/** Returns a function that shows a notice in place of its last one. Null only takes the last one away. */
-function replacingNotice(store: ClusterStore): (text: string | null) => void {
-  let shown: string | null = null
-  return (text) => {
-    if (shown !== null)
-      store.setState(({ notices }) => ({ notices: notices.filter((one) => one.text !== shown) }))
-    shown = text
-    if (text !== null) addNotice(store, text)
-  }
 }
 
 /** Esc leaves a text field, so that single keys act on the page again. */

@@ -1,6 +1,6 @@
 import { shownName } from '../../core/invariants/shown-name'
 import { withoutRunIds } from '../../core/explain/phrase'
-import { dismissNotice } from '../../playground/store/cluster-store'
+import { dismissNotices } from '../../playground/store/cluster-store'
 import { asInLiveBranch, type FoundViolation } from '../../playground/store/debug-store'
 import { modeOf } from '../../route'
 import type { Notice } from '../../runtime/cluster/cluster'
@@ -60,7 +60,7 @@ export function Notices() {
           <button
             type="button"
             aria-label={`Dismiss: ${text}`}
-            onClick={() => dismissNotice(clusterStore, id)}
+            onClick={() => dismissNotices(clusterStore, (notice) => notice.id === id)}
           >
             <Icon name="close" />
           </button>

@@ -40,7 +40,7 @@ describe('notices', () => {
   it('about a server are left out while the past is shown', async () => {
     const { clusterStore } = await open('#/sandbox')
     addNotice(clusterStore, 'Of the page.')
-    addNotice(clusterStore, 'S1 dropped a write.', 'problem', s1)
+    addNotice(clusterStore, 'S1 dropped a write.', 'problem', { server: s1 })
     await seesTexts('p', ['Of the page.', 'S1 dropped a write.'])
     clusterStore.setState((state) => ({ present: state }))
     await seesTexts('p', ['Of the page.'])

@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { expect, it } from 'vitest'
 
 import { RequestError } from '../../core/lib/request-error'
-import { addNotice } from '../../playground/store/cluster-store'
+import { addNotice, setRefusal } from '../../playground/store/cluster-store'
 import { openApp } from '../app/testing/open-app'
 import { becomes } from '../app/testing/read-page'
 import { useRequest } from './use-request'
@@ -24,4 +24,13 @@ it('the notice of a refusal ends with the next attempt, and other notices stay',
   await becomes(notices, ['The disk is full.', 'Not yet.'])
   await press('Try')
   expect(notices()).toEqual(['The disk is full.'])
+})
+
+it('Play ends the notice of a refusal', async () => {
+  const { press, clusterStore } = await openApp('#/sandbox')
+  setRefusal(clusterStore, 'Not yet.')
+  const notices = () => clusterStore.getState().notices.map(({ text }) => text)
+  expect(notices()).toContain('Not yet.')
+  await press(/^Play/u)
+  expect(notices()).not.toContain('Not yet.')
 })

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 
 import { RequestError } from '../../core/lib/request-error'
 import { reasonOf } from '../../core/lib/reason-of'
-import { addNotice, dismissNotice, type ClusterStore } from '../../playground/store/cluster-store'
+import { addNotice, setRefusal } from '../../playground/store/cluster-store'
 import { followNewBranch } from '../../playground/store/new-branch'
 import type { Request } from '../../core/world/request'
 import { useStores } from './stores'
@@ -17,14 +17,6 @@ interface Requester {
   readonly problem: string | null
 }
 
-let lastRefusal: string | null = null
-
-/** The notice of a refused request is outdated once the user goes on. */
-export function dismissRefusal(store: ClusterStore): void {
-  const outdated = store.getState().notices.filter(({ text }) => text === lastRefusal)
-  for (const { id } of outdated) dismissNotice(store, id)
-}
-
 /**
  * Does what a control asks for, and reports a failure. With `notice`, the failure becomes a notice of the page, and
  * `isBusy` and `problem` never change.
@@ -35,11 +27,11 @@ export function useRequest(report: 'inline' | 'notice' = 'inline'): Requester {
   const [problem, setProblem] = useState<string | null>(null)
   const actions = useMemo(() => {
     const run: Requester['run'] = (task) => {
-      dismissRefusal(clusterStore)
+      setRefusal(clusterStore, null)
       if (report === 'notice') {
         task().catch((error: unknown) => {
-          if (error instanceof RequestError) lastRefusal = error.message
-          addNotice(clusterStore, problemText(error))
+          if (error instanceof RequestError) setRefusal(clusterStore, error.message)
+          else addNotice(clusterStore, problemText(error))
         })
         return
       }

@@ -3,11 +3,11 @@ import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { canResume, isInPast } from '../../../playground/debug/debugger'
-import { addNotice, type ClusterState } from '../../../playground/store/cluster-store'
+import { addNotice, setRefusal, type ClusterState } from '../../../playground/store/cluster-store'
 import { moveScenario } from '../../../playground/store/scenario-run-store'
 import { inPerMille, type Request } from '../../../core/world/request'
 import { useStores, type Stores } from '../../parts/stores'
-import { dismissRefusal, problemText } from '../../parts/use-request'
+import { problemText } from '../../parts/use-request'
 import { playbackMachine } from './playback.machine'
 import { playbacks, type Playback } from './playbacks'
 
@@ -47,10 +47,9 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
   })
 
   let heard: number | null = null
-  const hear = ({ present, world }: ClusterState) => {
-    // The speed of the running servers, even if the past is shown.
-    const perMille = (present === null ? world : present.world)?.perMille
-    if (perMille === undefined || perMille === heard) return
+  const hear = (state: ClusterState) => {
+    const perMille = presentSpeed(state)
+    if (perMille === null || perMille === heard) return
     heard = perMille
     actor.send({ type: 'world', perMille })
   }
@@ -64,7 +63,7 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
     isReplaying: false,
     stopReplay: () => set({ isReplaying: false }),
     send(event) {
-      dismissRefusal(clusterStore)
+      setRefusal(clusterStore, null)
       const { moment, live, work, playingTo } = debugStore.getState()
       const isToggle = event.type === 'toggle'
       if (isToggle && work !== null) cluster.stopRunning()
@@ -81,4 +80,9 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
     if (isReplaying && !isInPast(state)) stopReplay()
   })
   return playback
+}
+
+/** The speed of the running servers, even if the past is shown. */
+function presentSpeed({ present, world }: ClusterState): number | null {
+  return (present === null ? world : present.world)?.perMille ?? null
 }
