@@ -66,23 +66,6 @@ test('a demo keeps its step through a reload and the browser’s Back', async ({
   await expect(view.button('Present')).toBeVisible()
 })
 
-test('after a reload in a demo, the sandbox continues the user’s own run', async ({
-  raft,
-  view,
-}) => {
-  await raft.openWithLeader()
-  await raft.pause()
-  await raft.crash('S5')
-  await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
-  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
-  await raft.page.reload()
-  await view.button('All demos').click()
-  await view.pageLink('Sandbox').press('Enter')
-  await view.button('Continue where I was').click()
-  await expect(view.button('Continue where I was')).toBeHidden()
-  await expect(view.sentence).toHaveText(/S5 crashes/u)
-})
-
 test('the way back from a “what if” survives reloads', async ({ raft, view }) => {
   await raft.visit('./#/demo/split-vote')
   await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)

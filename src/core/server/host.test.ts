@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import { encodeCommand } from '../kv/command'
 import { digest } from '../lib/digest'
 import { allRules, defaultRaftOptions, fromMs, micros, term } from '../raft/index'
 import { bootServer } from './boot'
@@ -284,6 +285,27 @@ describe('messages', () => {
     news()
     pass(15)
     expect(inputsOf(news())).toEqual([['receive']])
+  })
+
+  it('that only repeat entries of the log are spared by a waiting drop', () => {
+    const { host, bring, pass, land, deeds } = follower()
+    const operation = { type: 'put', key: 'x', value: '1' } as const
+    const command = encodeCommand({
+      type: 'operation',
+      client: 'c',
+      serial: 1,
+      lowest: 0,
+      operation,
+    })
+    const entry = { type: 'command', term: term(1), command } as const
+    const first = { ...appended(1, [0, 0], []), entries: [entry] }
+    bring(first)
+    land()
+    host.setLinks({ ...defaultLinks, version: 1, dropsNext: [s1] })
+    bring(first, 1)
+    const second = bring({ ...first, entries: [entry, entry] }, 2)
+    pass(2)
+    expect(deeds.filter(({ type }) => type === 'discard')).toMatchObject([{ message: second }])
   })
 
   it('can be lost by hand, once', () => {

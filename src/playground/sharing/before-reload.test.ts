@@ -11,12 +11,21 @@ import { decodeRunFile } from '../../runtime/recording/testing/decode-run-file'
 import { recordForReload, type LeftRun } from './before-reload'
 import { continueRun } from './continue-run'
 
+const never = () => false
+
 const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 const breakpoints = [{ id: 1, breakpoint: { type: 'violation' }, isOn: false }] as const
 
-function openPage(run: string, isScripted = false) {
+function openPage(run: string, { isScripted = false, isRunRemade = false } = {}) {
   const cluster = openDebugger(openSimulatedCluster({ ...plainHeader, run }))
-  return { cluster, leave: recordForReload(cluster, () => isScripted) }
+  return {
+    cluster,
+    leave: recordForReload(
+      cluster,
+      () => isScripted,
+      () => isRunRemade,
+    ),
+  }
 }
 
 /** A page reads the events before its start with a module that is loaded on demand. This waits for the same module. */
@@ -156,7 +165,7 @@ it('does not take elections for idle time', async () => {
       }))
       listener({ ...event, steps })
     })
-  const leave = recordForReload({ ...cluster, subscribe }, () => false)
+  const leave = recordForReload({ ...cluster, subscribe }, never, never)
   await untilPastIsRead(cluster)
   for (const server of [s2, s3]) await cluster.request({ type: 'crash', server, fault: null })
   const length = () => cluster.state().branches[0]?.length ?? 0
@@ -185,7 +194,7 @@ it('keeps a fork that runs, with the run that it left', async () => {
 it('keeps what happened before it was started', async () => {
   const cluster = openDebugger(openSimulatedCluster(plainHeader))
   await makeScene(cluster)
-  const leave = recordForReload(cluster, () => false)
+  const leave = recordForReload(cluster, never, never)
   await expect.poll(leave).toHaveLength(1)
   await expect
     .poll(() => decodeRunFile(last(leave()).text))
@@ -194,7 +203,23 @@ it('keeps what happened before it was started', async () => {
 
 it('leaves nothing of a run in which the user did nothing', async () => {
   expect(openPage('first').leave()).toEqual([])
-  const { cluster, leave } = openPage('second', true)
+  const { cluster, leave } = openPage('second', { isScripted: true })
   await cluster.request({ type: 'crash', server: s3, fault: null })
   expect(leave()).toEqual([])
+})
+
+it('after a reload in a demo, the own run continues at its own present', async () => {
+  const other = openPage('demo').cluster
+  await makeScene(other)
+  const demo = keptRun(await other.recording(5), { id: 'demo', name: 'demo', length: 5 })
+  const first = openPage('first', { isRunRemade: true })
+  await makeScene(first.cluster)
+  await first.cluster.open(demo)
+
+  const { cluster } = openPage('second')
+  await cluster.open(demo)
+  await cluster.backToOwn()
+  await continueRun(cluster, last(first.leave()))
+  expect(cluster.state()).toMatchObject({ shown: cluster.state().own, moment: null })
+  expect((await liveWorld(cluster)).links.cuts).toEqual(['S1>S2'])
 })

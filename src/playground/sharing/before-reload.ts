@@ -65,13 +65,13 @@ interface Tape {
 /**
  * Holds the latest events of the own and the live branch in memory, because a page that ends can't wait for the recorder
  * or a database. Returns a function that writes them at once: the one that is shown last, and the own one only if the user has
- * done something in it. What happens while `isScripted` is true is not the user's doing. While `isRemade` is true, the
+ * done something in it. What happens while `isScripted` is true is not the user's doing. While `isRunRemade` is true, the
  * page's address brings back what is shown, so only the own run is written.
  */
 export function recordForReload(
   cluster: Debugger,
   isScripted: () => boolean,
-  isRemade: () => boolean = () => false,
+  isRunRemade: () => boolean,
 ): () => readonly LeftRun[] {
   const tapes = new Map<string, Tape>()
   const touched = new Set<string>()
@@ -124,7 +124,7 @@ export function recordForReload(
     if (begun !== null) start(live, begun, 0)
     begun = null
   })
-  return () => leftRuns(cluster, tapes, touched, isRemade())
+  return () => leftRuns(cluster, tapes, touched, isRunRemade())
 }
 
 /** At most so many events of a branch, up to the world at which its tape begins. */
@@ -232,7 +232,7 @@ function leftRuns(
   cluster: Debugger,
   tapes: ReadonlyMap<string, Tape>,
   touched: ReadonlySet<string>,
-  isOwnOnly: boolean,
+  isRunRemade: boolean,
 ): readonly LeftRun[] {
   const { own, live, shown, moment, branches, breakpoints } = cluster.state()
   const world = tapes.get(own)?.last
@@ -244,9 +244,9 @@ function leftRuns(
       (isPaused ||
         moment !== null ||
         breakpoints.some(({ breakpoint }) => breakpoint.type !== 'violation')))
-  const ids = [...(isOwnKept ? [own] : []), ...(isOwnOnly || live === own ? [] : [live])]
+  const ids = [...(isOwnKept ? [own] : []), ...(isRunRemade || live === own ? [] : [live])]
   if (shown === own) ids.reverse()
-  const isElsewhere = !isOwnOnly && moment !== null && !ids.includes(moment.branch)
+  const isElsewhere = !isRunRemade && moment !== null && !ids.includes(moment.branch)
   const elsewhere = isElsewhere ? { shown: moment.event, shownIn: moment.branch } : {}
   return ids.flatMap((id) => {
     const [tape, branch] = [tapes.get(id), branches.find((each) => each.id === id)]

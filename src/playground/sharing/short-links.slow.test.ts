@@ -24,6 +24,8 @@ import { lessonOf, storyOfRun } from './lesson/run-lesson'
 import { shareAsLink, shareWithoutQuiet } from './share-run'
 import { rangeOf, recordingOfRange } from './step-range'
 
+const never = () => false
+
 function tell(run: Recorded) {
   let world = newWorld(run.header)
   let timeline = newTimeline(world)
@@ -174,7 +176,7 @@ describe('a run without its quiet stretches', () => {
   it('keeps its whole story across a reload of a fork', async () => {
     const run = lecture(30)
     const first = openDebugger(openSimulatedCluster(plainHeader))
-    const leave = recordForReload(first, () => false)
+    const leave = recordForReload(first, never, never)
     await first.open(run)
     await first.fork()
     const sentences = () => {
@@ -189,7 +191,7 @@ describe('a run without its quiet stretches', () => {
   async function play({ header, records }: Recorded) {
     const played = playedCluster(header, records)
     const first = openDebugger(played)
-    const leave = recordForReload(first, () => false)
+    const leave = recordForReload(first, never, never)
     while (played.world().count < records.length) {
       await first.recording(0)
       played.tell(500)

@@ -26,11 +26,14 @@ it('the notice of a refusal ends with the next attempt, and other notices stay',
   expect(notices()).toEqual(['The disk is full.'])
 })
 
-it('Play ends the notice of a refusal', async () => {
+it.each([
+  ['Play', [/^Play/u]],
+  ['a new speed', [/^Speed/u, /real time/u]],
+])('%s ends the notice of a refusal', async (_, controls) => {
   const { press, clusterStore } = await openApp('#/sandbox')
   setRefusal(clusterStore, 'Not yet.')
   const notices = () => clusterStore.getState().notices.map(({ text }) => text)
   expect(notices()).toContain('Not yet.')
-  await press(/^Play/u)
+  for (const control of controls) await press(control)
   expect(notices()).not.toContain('Not yet.')
 })
