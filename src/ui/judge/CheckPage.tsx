@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 
 import { readText } from '../../runtime/adapters/decode-text'
 import { inSlices } from '../../runtime/recording/in-slices'
@@ -15,6 +15,7 @@ import { PresentButton } from '../controls/header/Header'
 import { PageBar } from '../controls/header/PageBar'
 import { FilePicker } from '../parts/files/FilePicker'
 import { useStores, type Stores } from '../parts/stores'
+import { useLastLoaded } from '../parts/use-async'
 import { useRequest } from '../parts/use-request'
 import { CheckStart } from './CheckStart'
 import { HistoryScreen } from './HistoryScreen'
@@ -118,29 +119,20 @@ type Loaded =
     }
 
 function useLoaded({ id, file: address }: TracePage, mapping: string): Loaded {
-  const [loaded, setLoaded] = useState<Loaded>({ type: 'reading', done: 0 })
-  useEffect(() => {
-    const controller = new AbortController()
-    function onProgress(done: number): void {
-      controller.signal.throwIfAborted()
-      setLoaded({ type: 'reading', done })
-    }
-    async function load(): Promise<Loaded> {
-      const file = await loadFile({ id, file: address })
-      if (file === null) return { type: 'none', problem: null }
-      if (await isHistory(file)) return { type: 'history', file }
-      checkTraceSize(file.size)
-      const text = await readText(file, pageLimits.megabytes)
-      const run = await inSlices(readTrace(text, readMapping(mapping)), onProgress)
-      const [first] = run.steps
-      if (first === undefined)
-        throw new Error(`Cannot be judged. ${run.verdict.problems.join(' ')}`)
-      return { type: 'trace', file, run, first, mapping }
-    }
-    void load()
-      .catch((error: unknown): Loaded => ({ type: 'none', problem: reasonOf(error) }))
-      .then((result) => controller.signal.aborted || setLoaded(result))
-    return () => controller.abort()
-  }, [id, address, mapping])
-  return loaded
+  async function load(onProgress: (done: number) => void): Promise<Loaded> {
+    const file = await loadFile({ id, file: address })
+    if (file === null) return { type: 'none', problem: null }
+    if (await isHistory(file)) return { type: 'history', file }
+    checkTraceSize(file.size)
+    const text = await readText(file, pageLimits.megabytes)
+    const run = await inSlices(readTrace(text, readMapping(mapping)), onProgress)
+    const [first] = run.steps
+    if (first === undefined) throw new Error(`Cannot be judged. ${run.verdict.problems.join(' ')}`)
+    return { type: 'trace', file, run, first, mapping }
+  }
+  const fail = (error: unknown): Loaded => ({ type: 'none', problem: reasonOf(error) })
+  const loaded = useLastLoaded<Loaded>([id, address, mapping], (_, report) =>
+    load((done) => report({ type: 'reading', done })).catch(fail),
+  )
+  return loaded?.value ?? { type: 'reading', done: 0 }
 }

@@ -1,4 +1,4 @@
-import { useId, useState, useEffect } from 'react'
+import { useId } from 'react'
 
 import { maxLinkLength } from '../../../runtime/recording/run-link'
 import { sizeText } from '../../../runtime/recording/size-text'
@@ -11,6 +11,7 @@ import { CopyLink } from '../../parts/CopyLink'
 import styles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
+import { useAsync } from '../../parts/use-async'
 import { problemText, useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import own from './ShareDialog.module.css'
@@ -120,26 +121,17 @@ const maxEvents = 500_000
 /** Creates the link again whenever what is shared changes. */
 function useShareLink(shown: Shown, extent: Extent): ShareLink {
   const stores = useStores()
-  const [made, setMade] = useState<{ readonly of: Extent; readonly link: ShareLink } | null>(null)
-  useEffect(() => {
-    const abort = new AbortController()
-    const say = (link: ShareLink) => {
-      if (!abort.signal.aborted) setMade({ of: extent, link })
-    }
-    const onProgress = (done: number) => {
-      abort.signal.throwIfAborted()
-      say({ type: 'making', done })
-    }
-    const make = async () => {
-      const most = extent === 'both' ? maxLinkEvents : maxEvents
-      if (eventsIn(shown, extent) > most) return say({ type: 'made', link: null })
-      const run = await sharedFrom(stores, shown, extent, onProgress)
-      const fragment = await shareWithoutQuiet(run, onProgress)
-      const view = stores.viewStore.getState()
-      say({ type: 'made', link: fragment === null ? null : addressOf(fragment, view) })
-    }
-    make().catch((error: unknown) => say({ type: 'failed', problem: problemText(error) }))
-    return () => abort.abort()
-  }, [stores, shown, extent])
-  return made?.of === extent ? made.link : { type: 'making', done: 0 }
+  async function make(onProgress: (done: number) => void): Promise<ShareLink> {
+    const most = extent === 'both' ? maxLinkEvents : maxEvents
+    if (eventsIn(shown, extent) > most) return { type: 'made', link: null }
+    const run = await sharedFrom(stores, shown, extent, onProgress)
+    const fragment = await shareWithoutQuiet(run, onProgress)
+    const view = stores.viewStore.getState()
+    return { type: 'made', link: fragment === null ? null : addressOf(fragment, view) }
+  }
+  const fail = (error: unknown): ShareLink => ({ type: 'failed', problem: problemText(error) })
+  const made = useAsync<ShareLink>([stores, shown, extent], (_, report) =>
+    make((done) => report({ type: 'making', done })).catch(fail),
+  )
+  return made ?? { type: 'making', done: 0 }
 }

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 
 import { lessonLink } from '../../../route'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
@@ -7,8 +7,8 @@ import { judgeSolution, type SolutionVerdict } from '../../../course/lesson/puzz
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import type { World } from '../../../core/world/world'
 import { Icon } from '../../parts/Icon'
-import { StoresContext, openStores, type Stores } from '../../parts/stores'
-import { useAsync } from '../../parts/use-async'
+import { StoresContext, openStores } from '../../parts/stores'
+import { useAsync, useLastLoaded } from '../../parts/use-async'
 import { SlidePicture } from '../../picture/slide/SlidePicture'
 import type { PictureSpec } from '../../parts/picture-context'
 import { overwritesIn } from '../../picture/logs/world/log-changes'
@@ -72,16 +72,12 @@ function Replayed({
 }
 
 function Picture({ world, spec }: { readonly world: World; readonly spec: PictureSpec }) {
-  const [still, setStill] = useState<Stores | null>(null)
-  useEffect(() => {
-    let isStale = false
+  const still = useLastLoaded([world], async () => {
     const stores = openStores(openSimulatedCluster(emptyHeader), {})
-    void stores.cluster.load(world).then(() => isStale || setStill(stillOf(stores, null)))
-    return () => {
-      isStale = true
-    }
-  }, [world])
-  if (still === null) return null
+    await stores.cluster.load(world)
+    return stillOf(stores, null)
+  })?.value
+  if (still === undefined) return null
   // A picture's animation is bound to the stores that it began with.
   return (
     <StoresContext key={still.clusterStore.getState().world?.count} value={still}>
