@@ -1,12 +1,13 @@
 import type { VirtualTime } from '../adapters/clock-virtual'
+import { createMemoryStorage } from '../adapters/disk/storage-memory'
 import type { SimulatedHub } from '../adapters/network-simulated'
 import { fromMs, micros } from '../../core/raft/index'
 import { startHost, type Host } from '../../core/server/host'
 import type { DoneStep, HostOptions } from '../../core/server/host-options'
-import type { Network, OnEnvelopes } from '../../core/server/ports'
+import type { Network, OnEnvelopes, Storage } from '../../core/server/ports'
 import type { ServerReport } from '../../core/server/report'
 import type { CrashPoint } from './crash-point'
-import { openDisk, type SimulatedDisk } from './simulated-disk'
+import { tear, type SimulatedDisk } from './simulated-disk'
 
 /** The environment of a server's process, which outlives it. */
 export interface ProcessEnvironment {
@@ -71,7 +72,6 @@ export function startProcess(options: HostOptions, world: ProcessEnvironment): S
     isBuried = true
     crashState.crashedAt = at
     host.close()
-    storage.onDeath(at)
     world.onDeath({ lastN, at, failure })
   }
 
@@ -90,14 +90,9 @@ export function startProcess(options: HostOptions, world: ProcessEnvironment): S
     if (isStep && isUrgent) crashesAt(crashState, 'afterReport')
   }
 
-  const storage = openDisk(world.disk, {
-    isDead: () => crashState.crashedAt !== null,
-    dies: () => crashesAt(crashState, 'beforeWrite'),
-    inTime: (land) => world.onWrite(() => enter(() => endWrite(crashState, land))),
-  })
   const { now, alarm } = world.time.clock()
   const host = startHost(options, {
-    storage,
+    storage: storageUntilCrash(world.disk, crashState, (end) => world.onWrite(() => enter(end))),
     servers: join(world.servers),
     clients: join(world.clients),
     clock: { now, alarm: (at, wake) => alarm(at, () => enter(wake)) },
@@ -131,10 +126,28 @@ function crashesAt(crashState: CrashState, point: CrashPoint): boolean {
   return crashState.crashedAt === point
 }
 
-/** Completes a write, unless the process crashes at that moment. */
-function endWrite(crashState: CrashState, land: () => void): void {
-  const points = ['writeLost', 'writeTorn', 'writeLanded'] as const
-  if (!points.some((point) => crashesAt(crashState, point))) land()
+/** A disk that a process can write to until it dies. A write changes nothing until `whenDue` ends it. */
+function storageUntilCrash(
+  disk: SimulatedDisk,
+  crashState: CrashState,
+  whenDue: ProcessEnvironment['onWrite'],
+): Storage {
+  const storage = createMemoryStorage(disk.records, (land) => land())
+  const endings = ['writeLost', 'writeTorn', 'writeLanded'] as const
+  return {
+    ...storage,
+    write(persist, onDone) {
+      if (crashState.crashedAt !== null || crashesAt(crashState, 'beforeWrite')) return
+      const { refusal } = disk
+      whenDue(() => {
+        const crash = endings.find((point) => crashesAt(crashState, point))
+        const answer = crash === undefined ? onDone : () => {}
+        if (refusal !== null) answer(refusal)
+        else if (crash === 'writeTorn') tear(disk.records, persist)
+        else if (crash !== 'writeLost') storage.write(persist, answer)
+      })
+    },
+  }
 }
 
 /** A network that a process can post to until it dies, which may happen halfway through a post. */
