@@ -56,7 +56,7 @@ export function createLoad(cluster: Cluster, seed: number, now: () => number): L
     if (result === null || result.type === 'accepted') return
     slowest = Math.max(slowest, now() - call.at)
     if (result.type === 'done') acknowledged++
-    workload.onSettled({ type: 'submit', operation, ...route }, result)
+    workload.onSettled(operation, result)
   }
 
   return {

@@ -1,4 +1,5 @@
 import type { ClientResult } from '../../core/client/client'
+import type { Operation } from '../../core/kv/operation'
 import { unreachable } from '../../core/lib/assert'
 import {
   currentConfiguration,
@@ -23,10 +24,8 @@ export interface ActionContext {
    * cluster.
    */
   readonly isOver: () => boolean
-  readonly onSettled: (action: Submit, result: ClientResult) => void
+  readonly onSettled: (operation: Operation, result: ClientResult) => void
 }
-
-export type Submit = Extract<Action, { readonly type: 'submit' }>
 
 /** Applies an action to a running simulation. Does nothing if the target doesn't exist at the moment. */
 export function perform(context: ActionContext, action: Action): void {
@@ -34,7 +33,7 @@ export function perform(context: ActionContext, action: Action): void {
   switch (action.type) {
     case 'submit': {
       const { client, operation, server, mode } = action
-      const onSettled = (result: ClientResult) => context.onSettled(action, result)
+      const onSettled = (result: ClientResult) => context.onSettled(operation, result)
       return simulation.submit(client, operation, server, onSettled, mode)
     }
     case 'partition': {

@@ -118,26 +118,24 @@ function awaitAgreement(simulation: Simulation, plan: Plan, workload: Workload):
   const committed = () => maxOverServers(simulation, ({ raft }) => raft.commitIndex)
   const committedBefore = committed()
   const isAnswered = () => workload.written() > before
-  let hasEnded = false
+  let isAgreed = false
   let isAsking = false
   /** Repeated, so that a leader elected late also has an entry of its own term to commit. */
   const ask = () => {
-    if (client === undefined || hasEnded || isAsking) return
+    if (client === undefined || isAgreed || isAsking) return
     isAsking = true
     const operation = { type: 'put', key: 'end', value: 'end' } as const
     simulation.submit(client, operation, null, (result) => {
       isAsking = false
-      if (result.type === 'done') workload.onWritten()
-      else simulation.later(timeoutMs, ask)
+      workload.onSettled(operation, result)
+      if (result.type !== 'done') simulation.later(timeoutMs, ask)
     })
   }
-  let isAgreed = false
   for (let asks = 0, waited = 0; asks < maxAsks && waited < timeoutsToSettle && !isAgreed; asks++) {
     const worldBefore = simulation.world()
     ask()
     const isReached = () => isAnswered() && hasAgreed(simulation.world())
     isAgreed = simulation.runUntil(isReached, askEvery * timeoutMs)
-    hasEnded = isAgreed
     if (!isCatchingUp(worldBefore, simulation.world())) waited += askEvery
     const isTooLate = committed() === committedBefore && waited >= timeoutsToCommit
     if (simulation.finding() !== null) return null

@@ -148,18 +148,13 @@ function watchPieces(count: Count): (server: ServerId, decision: Decided) => voi
 /** Counts what restarts found of the write that was in progress at the crash. */
 function watchDisks(count: Count): (folded: FoldedRecord) => void {
   const out = new Map<ServerId, number | null>()
-  const outAtCrash = new Map<ServerId, number>()
   return ({ record, applied }) => {
     if (record.type === 'step') {
       out.set(record.server, applied.world.servers[record.server]?.server?.writing?.serial ?? null)
-    } else if (record.type === 'crash') {
-      const serial = out.get(record.server) ?? null
-      outAtCrash.delete(record.server)
-      if (serial !== null) outAtCrash.set(record.server, serial)
     } else if (record.type === 'boot') {
-      const serial = outAtCrash.get(record.server)
-      if (serial !== undefined) count(record.serial < serial ? 'writeLost' : 'writeLandedUnseen')
-      outAtCrash.delete(record.server)
+      const serial = out.get(record.server) ?? null
+      if (serial !== null) count(record.serial < serial ? 'writeLost' : 'writeLandedUnseen')
+      out.delete(record.server)
     }
   }
 }

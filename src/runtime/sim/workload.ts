@@ -1,13 +1,11 @@
 import type { ClientResult } from '../../core/client/client'
+import type { Operation } from '../../core/kv/operation'
 import { get } from '../../core/lib/persistent-map'
 import type { Server } from '../../core/server/server'
-import type { Submit } from './perform'
 
 /** What the clients of one run appended, and the answers they got. */
 export interface Workload {
-  onSettled(submit: Submit, result: ClientResult): void
-  /** Counts a write that is not checked. */
-  onWritten(): void
+  onSettled(operation: Operation, result: ClientResult): void
   /** How many commands were acknowledged that went through the log. */
   written(): number
   /** Compares the workload with the state of a server. Returns a sentence if they differ. */
@@ -24,8 +22,7 @@ export function watchWorkload(): Workload {
   let written = 0
   return {
     written: () => written,
-    onWritten: () => written++,
-    onSettled({ operation }, result) {
+    onSettled(operation, result) {
       if (result.type === 'done' && result.mode === 'log') written++
       if (operation.type !== 'append') return
       const isAcknowledged = result.type === 'done' && result.reply.type === 'ok'
