@@ -6,10 +6,7 @@ it.each([
   [true, 'abort'],
   [false, 'complete'],
 ])('pagehide with persisted=%s ends a transaction with %s', async (persisted, outcome) => {
-  const database = await new Promise<IDBDatabase | string>((resolve) =>
-    open(`test-${crypto.randomUUID()}`, resolve),
-  )
-  if (typeof database === 'string') throw new Error(database)
+  const database = await open(`test-${crypto.randomUUID()}`)
   const transaction = begin(database, 'readwrite')
   if (typeof transaction === 'string') throw new Error(transaction)
   transaction.objectStore('segments').put('x', 1)

@@ -22,17 +22,14 @@ export function noteName(cluster: string): string {
 export function createIndexedDbNote(cluster: string): NoteStore {
   let database: IDBDatabase | null = null
 
-  function withDatabase(then: (opened: IDBDatabase | string) => void): void {
-    if (database !== null) return then(database)
-    open(noteName(cluster), (opened) => {
-      if (typeof opened === 'string') return then(opened)
-      // Two calls may have opened the database at the same time.
-      database?.close()
-      database = opened
-      opened.onversionchange = close
-      opened.onclose = close
-      then(opened)
-    })
+  async function connect(): Promise<IDBDatabase> {
+    const opened = await open(noteName(cluster))
+    // Two calls may have opened the database at the same time.
+    database?.close()
+    database = opened
+    opened.onversionchange = close
+    opened.onclose = close
+    return opened
   }
 
   function close(): void {
@@ -40,7 +37,7 @@ export function createIndexedDbNote(cluster: string): NoteStore {
     database = null
   }
 
-  function request<T>(
+  async function request<T>(
     mode: IDBTransactionMode,
     ask: (store: IDBObjectStore) => IDBRequest<T>,
   ): Promise<IDBRequest<T>> {
@@ -49,7 +46,7 @@ export function createIndexedDbNote(cluster: string): NoteStore {
       transaction.commit()
       return asked
     }
-    return new Promise((resolve) => withDatabase((opened) => resolve(transact(opened, mode, work))))
+    return transact(database ?? (await connect()), mode, work)
   }
 
   return {

@@ -14,8 +14,8 @@ const siteKey = 'site'
  * Private modes and blocked storage fail at different points, so the test is a complete write.
  */
 export async function nameSite(path: string): Promise<string | null> {
-  const opened = await new Promise<IDBDatabase | string>((resolve) => open('raft-probe', resolve))
-  if (typeof opened === 'string') return null
+  const opened = await open('raft-probe').catch(() => null)
+  if (opened === null) return null
   const first = await transact(opened, 'readwrite', (transaction) => {
     const store = transaction.objectStore('hardState')
     const found = store.get(siteKey)

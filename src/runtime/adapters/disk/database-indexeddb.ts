@@ -38,50 +38,39 @@ export async function databaseNames(): Promise<readonly string[] | null> {
 export async function databaseExists(name: string): Promise<boolean> {
   const names = await databaseNames().catch(() => null)
   if (names !== null) return names.includes(name)
-  const opened = await openExisting(name)
-  if (typeof opened !== 'string') opened?.close()
+  // One that can't be opened counts as existing.
+  const opened = await open(name, 'ifExists').catch(() => undefined)
+  opened?.close()
   return opened !== null
 }
 
 /** The version of the object stores. Records carry a version of their own. */
 const databaseVersion = 2
 
-/** Calls back once, with the open database or with a sentence that says why it can't be opened. */
-export function open(name: string, onOpened: (opened: IDBDatabase | string) => void): void {
-  openIf(name, true, (opened) => onOpened(opened ?? 'The database was not created.'))
-}
-
-/** Like `open`, but doesn't create the database: resolves with null if it doesn't exist. */
-export function openExisting(name: string): Promise<IDBDatabase | string | null> {
-  return new Promise((resolve) => openIf(name, false, resolve))
-}
-
-function openIf(
-  name: string,
-  mayCreate: boolean,
-  onOpened: (opened: IDBDatabase | string | null) => void,
-): void {
-  let isAnswered = false
-  const answer = (opened: IDBDatabase | string | null) => {
-    if (!isAnswered) onOpened(opened)
-    else if (opened !== null && typeof opened !== 'string') opened.close()
-    isAnswered = true
-  }
-  try {
-    const request = indexedDB.open(name, databaseVersion)
-    request.onupgradeneeded = ({ oldVersion }) => {
-      if (request.transaction !== null) abortIfCached(request.transaction)
-      if (mayCreate || oldVersion > 0) return upgrade(request.result)
-      answer(null)
-      request.transaction?.abort()
+/** Rejects with one sentence. With `ifExists`, a missing database is not created, and the result is null. */
+export function open(name: string): Promise<IDBDatabase>
+export function open(name: string, when: 'ifExists'): Promise<IDBDatabase | null>
+export function open(name: string, when?: 'ifExists'): Promise<IDBDatabase | null> {
+  return new Promise((resolve, reject) => {
+    try {
+      const request = indexedDB.open(name, databaseVersion)
+      request.onupgradeneeded = ({ oldVersion }) => {
+        if (request.transaction !== null) abortIfCached(request.transaction)
+        if (when !== 'ifExists' || oldVersion > 0) return upgrade(request.result)
+        resolve(null)
+        request.transaction?.abort()
+      }
+      request.onsuccess = () => resolve(request.result)
+      request.onerror = () => reject(new Error(sentenceFor(request.error)))
+      request.onblocked = () => {
+        request.onsuccess = () => request.result.close()
+        reject(new Error('Another tab holds an older version of the database open.'))
+      }
+    } catch (error) {
+      // If storage is blocked, `open` throws at once or `indexedDB` doesn't exist.
+      reject(new Error(sentenceFor(error)))
     }
-    request.onblocked = () => answer('Another tab holds an older version of the database open.')
-    request.onerror = () => answer(sentenceFor(request.error))
-    request.onsuccess = () => answer(request.result)
-  } catch (error) {
-    // If storage is blocked, `open` throws at once or `indexedDB` doesn't exist.
-    answer(sentenceFor(error))
-  }
+  })
 }
 
 /** Version 1 had no snapshots. Its records are read unchanged. */
@@ -105,15 +94,15 @@ export function begin(
 
 /**
  * Runs `work` in a transaction at once, and resolves with its result when the transaction is complete. Rejects with one
- * sentence, also if `opened` is the sentence of a database that could not be opened.
+ * sentence.
  */
 export function transact<T>(
-  opened: IDBDatabase | string,
+  database: IDBDatabase,
   mode: IDBTransactionMode,
   work: (transaction: IDBTransaction) => T,
 ): Promise<T> {
   return new Promise((resolve, reject) => {
-    const transaction = typeof opened === 'string' ? opened : begin(opened, mode)
+    const transaction = begin(database, mode)
     if (typeof transaction === 'string') return reject(new Error(transaction))
     const result = work(transaction)
     transaction.oncomplete = () => resolve(result)

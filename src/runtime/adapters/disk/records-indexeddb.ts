@@ -1,41 +1,29 @@
-import { begin, hardStateKey, openExisting, sentenceFor, transact } from './database-indexeddb'
+import { hardStateKey, open, transact } from './database-indexeddb'
 import type { StoredRecord, StoredRecords } from './recover'
 
 const noRecords: StoredRecords = { hardState: null, snapshots: [], segments: [] }
 
-/**
- * The records of a database, which is not created if it is missing. Rejects with one sentence. `rewrite` may change the
- * database in the same transaction.
- */
-export async function readExisting(
-  name: string,
-  rewrite?: (transaction: IDBTransaction, found: StoredRecords) => void,
-): Promise<StoredRecords> {
-  const database = await openExisting(name)
+/** Changes a database in the transaction that has read it. */
+type Rewrite = (transaction: IDBTransaction, found: StoredRecords) => void
+
+/** The records of a database, which is not created if it is missing. Rejects with one sentence. */
+export async function readExisting(name: string, rewrite?: Rewrite): Promise<StoredRecords> {
+  const database = await open(name, 'ifExists')
   if (database === null) return noRecords
-  if (typeof database === 'string') throw new Error(database)
   database.onversionchange = () => database.close()
+  return readRecords(database, rewrite).finally(() => database.close())
+}
+
+/** Reads all records in one transaction. Rejects with one sentence. */
+export async function readRecords(opened: IDBDatabase, rewrite?: Rewrite): Promise<StoredRecords> {
   let found = noRecords
-  await transact(database, rewrite ? 'readwrite' : 'readonly', (transaction) =>
+  await transact(opened, rewrite ? 'readwrite' : 'readonly', (transaction) =>
     collect(transaction, (records) => {
       found = records
       rewrite?.(transaction, records)
     }),
-  ).finally(() => database.close())
+  )
   return found
-}
-
-/** Reads all records in one transaction. Calls back with a sentence if they can't be read. */
-export function readRecords(
-  database: IDBDatabase,
-  onRead: (found: StoredRecords | string) => void,
-): void {
-  const transaction = begin(database, 'readonly')
-  if (typeof transaction === 'string') return onRead(transaction)
-  let found = noRecords
-  collect(transaction, (records) => (found = records))
-  transaction.onabort = () => onRead(sentenceFor(transaction.error))
-  transaction.oncomplete = () => onRead(found)
 }
 
 /** Calls back within the transaction, once everything is read. */

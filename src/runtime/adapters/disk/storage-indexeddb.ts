@@ -1,3 +1,4 @@
+import { reasonOf } from '../../../core/lib/reason-of'
 import type { Persist } from '../../../core/server/disk'
 import type { Loaded, Storage } from '../../../core/server/ports'
 import { begin, hardStateKey, open, sentenceFor, storeNames } from './database-indexeddb'
@@ -10,8 +11,8 @@ import { encodeWrite, recover, replacingSerial, type StoredRecords } from './rec
  *
  * Transactions are `strict`. They are answered on `complete`, never on `success`, since they may still abort
  * after that. After `commit()`, a transaction completes even if the worker dies, so a crash before a write
- * has to hold the write back. All databases of an origin share one disk and one queue. There is no `await`
- * here: a promise would let other tasks run in between.
+ * has to hold the write back. All databases of an origin share one disk and one queue. A write has no
+ * `await`: a promise would let other tasks run in between.
  */
 export function createIndexedDbStorage(name: string): Storage {
   let database: IDBDatabase | null = null
@@ -21,18 +22,14 @@ export function createIndexedDbStorage(name: string): Storage {
   /** The last completed write; null before the first, which may find a torn write in its place. */
   let previous: Persist | null = null
 
-  function load(onLoaded: (found: Loaded) => void): void {
-    open(name, (opened) => {
-      if (typeof opened === 'string') return onLoaded({ type: 'refused', reason: opened })
-      database = opened
-      opened.onversionchange = () => close('Another tab deletes or upgrades the database.')
-      opened.onclose = () => close('The browser closed the database.')
-      readRecords(opened, (found) => onLoaded(take(found)))
-    })
+  async function read(): Promise<StoredRecords> {
+    database = await open(name)
+    database.onversionchange = () => close('Another tab deletes or upgrades the database.')
+    database.onclose = () => close('The browser closed the database.')
+    return readRecords(database)
   }
 
-  function take(found: StoredRecords | string): Loaded {
-    if (typeof found === 'string') return { type: 'refused', reason: found }
+  function take(found: StoredRecords): Loaded {
     const recovered = recover(found)
     if (recovered.type === 'loaded') {
       const serials = found.snapshots.map(({ serial }) => serial)
@@ -48,7 +45,12 @@ export function createIndexedDbStorage(name: string): Storage {
   }
 
   return {
-    load,
+    load(onLoaded) {
+      const refuse = (error: unknown): Loaded => ({ type: 'refused', reason: reasonOf(error) })
+      const loaded = read().then(take, refuse)
+      // Without `reportError`, the page would not hear of an exception in a worker's promise.
+      loaded.then(onLoaded).catch(reportError)
+    },
     write: (write, onDone) => {
       const { serial, hardState, snapshot, segment } = encodeWrite(write, previous)
       const stores = hardState === null && replacing === 0 ? (['segments'] as const) : storeNames
