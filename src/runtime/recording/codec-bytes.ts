@@ -19,20 +19,13 @@ export interface Coder {
   changes<T extends object>(value: T | null, expected: T): T
 }
 
-/** This value cannot be written in the short form. The record is written as JSON instead. */
-export class EncodeError extends Error {
-  override readonly name = 'Unwritable'
+/** A value cannot be written in the short form, or the bytes contain an impossible one. */
+export class CodecError extends Error {
+  override readonly name = 'CodecError'
 }
 
 /** The bytes end in the middle of a value. */
-export class EndOfBytes extends Error {
-  override readonly name = 'EndOfBytes'
-}
-
-/** The bytes contain an impossible value. */
-export class DecodeError extends Error {
-  override readonly name = 'DecodeError'
-}
+export class EndOfBytes extends CodecError {}
 
 export interface Writer extends Coder {
   /** Returns the bytes written since the last call. */
@@ -43,20 +36,20 @@ export function createWriter(): Writer {
   let bytes: number[] = []
   const count = (value: number | null): number => {
     if (value === null || !Number.isSafeInteger(value) || value < 0)
-      throw new EncodeError('not a whole number')
+      throw new CodecError('not a whole number')
     let rest = value
     for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes.push(0x80 | (rest % 0x80))
     bytes.push(rest)
     return value
   }
   const near = (value: number | null, expected: number): number => {
-    if (value === null) throw new EncodeError('missing value')
+    if (value === null) throw new CodecError('missing value')
     const away = value - expected
     count(away < 0 ? -2 * away - 1 : 2 * away)
     return value
   }
   const text = (value: string | null): string => {
-    if (value === null || /\p{Surrogate}/u.test(value)) throw new EncodeError('invalid text')
+    if (value === null || /\p{Surrogate}/u.test(value)) throw new CodecError('invalid text')
     const written = encoder.encode(value)
     count(written.length)
     for (const byte of written) bytes.push(byte)
@@ -70,12 +63,12 @@ export function createWriter(): Writer {
     oneOf(value, all) {
       const place = all.findIndex((each) => each === value)
       const found = all[place]
-      if (found === undefined) throw new EncodeError('value is not in the list')
+      if (found === undefined) throw new CodecError('value is not in the list')
       count(place)
       return found
     },
     changes(value, expected) {
-      if (value === null) throw new EncodeError('missing value')
+      if (value === null) throw new CodecError('missing value')
       const known = new Map<string, unknown>(Object.entries(expected))
       const changed = Object.entries(value).filter(([name, each]) => !isSame(each, known.get(name)))
       text(changed.length === 0 ? '' : JSON.stringify(Object.fromEntries(changed)))
@@ -102,7 +95,7 @@ export function createReader(bytes: Uint8Array): Reader {
       const byte = bytes[next++]
       if (byte === undefined) throw new EndOfBytes('it ends too early')
       value += (byte & 0x7f) * scale
-      if (!Number.isSafeInteger(value)) throw new DecodeError('invalid number')
+      if (!Number.isSafeInteger(value)) throw new CodecError('invalid number')
       if (byte < 0x80) return value
     }
   }
@@ -114,7 +107,7 @@ export function createReader(bytes: Uint8Array): Reader {
     try {
       return decoder.decode(bytes.subarray(from, next))
     } catch {
-      throw new DecodeError('invalid text')
+      throw new CodecError('invalid text')
     }
   }
   return {
@@ -123,13 +116,13 @@ export function createReader(bytes: Uint8Array): Reader {
     near(_, expected) {
       const away = count()
       const value = expected + (away % 2 === 1 ? -(away + 1) / 2 : away / 2)
-      if (!Number.isSafeInteger(value)) throw new DecodeError('invalid number')
+      if (!Number.isSafeInteger(value)) throw new CodecError('invalid number')
       return value
     },
     text,
     oneOf(_, all) {
       const found = all[count()]
-      if (found === undefined) throw new DecodeError('index is outside the list')
+      if (found === undefined) throw new CodecError('index is outside the list')
       return found
     },
     changes(_, expected) {
@@ -147,7 +140,7 @@ export const asExpected: Coder = {
   near: (_, expected) => expected,
   text: () => '',
   oneOf(_, [first]) {
-    if (first === undefined) throw new DecodeError('no value is expected here')
+    if (first === undefined) throw new CodecError('no value is expected here')
     return first
   },
   changes: (_, expected) => expected,
@@ -160,7 +153,7 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 export function parsedObject(text: string): object {
   const value = parseJson(text)
   if (typeof value === 'object' && value !== null) return value
-  throw new DecodeError('invalid JSON')
+  throw new CodecError('invalid JSON')
 }
 
 /** Whether two values of plain data are equal, whatever the order of their fields. */

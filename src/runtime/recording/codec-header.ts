@@ -2,7 +2,7 @@ import { serverId, type Rules, type ServerId } from '../../core/raft/index'
 import { maxServers } from '../../core/world/bounds'
 import { formatDefaults } from '../../core/world/format-defaults'
 import type { RunHeader } from '../../core/world/record'
-import { DecodeError, isSame, parsedObject, type Coder } from './codec-bytes'
+import { CodecError, isSame, parsedObject, type Coder } from './codec-bytes'
 import { briefImage, wholeImage, type BriefImage } from './codec-image'
 import { readName, type BesideBranch, type SharedRun } from './shared-run'
 
@@ -61,7 +61,7 @@ function codeNames(
   const isUsual = names === null ? null : isSame(names, usual(names.length)) ? 1 : 0
   if (coder.count(isUsual) === 1) {
     const length = coder.count(names?.length ?? null)
-    if (length > maxServers) throw new DecodeError('too many servers')
+    if (length > maxServers) throw new CodecError('too many servers')
     return usual(length)
   }
   const text = coder.text(names?.join(',') ?? null)
@@ -106,7 +106,7 @@ function codePauses(
   given: readonly number[] | null,
 ): readonly number[] {
   const length = coder.count(given?.length ?? null)
-  if (length > maxPauses) throw new DecodeError('too many forks')
+  if (length > maxPauses) throw new CodecError('too many forks')
   let last = first
   return Array.from({ length }, (_, i) => {
     last += coder.count(given === null ? null : (given[i] ?? 0) - last)

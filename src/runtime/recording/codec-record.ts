@@ -9,14 +9,7 @@ import { formatDefaults } from '../../core/world/format-defaults'
 import { emptyDisk } from '../../core/world/new-world'
 import type { WorldRecord } from '../../core/world/record'
 import type { ServerSlot, World } from '../../core/world/world'
-import {
-  asExpected,
-  DecodeError,
-  isSame,
-  parsedObject,
-  EncodeError,
-  type Coder,
-} from './codec-bytes'
+import { asExpected, CodecError, isSame, parsedObject, type Coder } from './codec-bytes'
 import { nextDue, waitingFor, type CodecState } from './codec-scene'
 import { codeSkip } from './codec-skip'
 import { codeClientStep, codeHash, codeStep, shapeOf, shapes } from './codec-steps'
@@ -39,13 +32,13 @@ export function codeRecord(
   if (head < steps) return codeOther(coder, world, head, record)
   const shape = shapes[(head - steps) % shapes.length]
   const who = peersOf(world)[Math.floor((head - steps) / shapes.length)]
-  if (who === undefined || shape === undefined) throw new DecodeError('unknown server or client')
+  if (who === undefined || shape === undefined) throw new CodecError('unknown server or client')
   const slot = slotOf(world, who)
   if (slot !== undefined && shape === 'hash') return codeHash(slot)
   if (slot !== undefined)
     return codeStep(coder, scene, slot, shape, record?.type === 'step' ? record : null)
   const client = world.clients[who]
-  if (client === undefined || shape === 'hash') throw new DecodeError('unknown server or client')
+  if (client === undefined || shape === 'hash') throw new CodecError('unknown server or client')
   return codeClientStep(coder, scene, client, shape, record?.type === 'clientStep' ? record : null)
 }
 
@@ -62,7 +55,7 @@ export function writeByItself(coder: Coder, scene: CodecState, record: WorldReco
 function happeningNext(scene: CodecState): WorldRecord {
   const { who, isTimer } = nextDue(scene.world)
   const slot = who === null ? undefined : slotOf(scene.world, who)
-  if (slot === undefined) throw new DecodeError('no event is due')
+  if (slot === undefined) throw new CodecError('no event is due')
   return codeStep(asExpected, scene, slot, isTimer ? 'wake' : 'first', null)
 }
 
@@ -74,7 +67,7 @@ export function writeAsJson(coder: Coder, record: WorldRecord): void {
 
 function readJson(text: string): WorldRecord {
   const read = readRecord(parsedObject(text))
-  if (read === null) throw new DecodeError('invalid record')
+  if (read === null) throw new CodecError('invalid record')
   return read
 }
 
@@ -132,7 +125,7 @@ function codeOther(
 ): WorldRecord {
   if (head === json) return readJson(coder.text(null))
   const type = others[head - 1]
-  if (type === undefined) throw new DecodeError('unknown record type')
+  if (type === undefined) throw new CodecError('unknown record type')
   const same = <T extends WorldRecord['type']>(wanted: T) =>
     record?.type === wanted ? (record as Extract<WorldRecord, { readonly type: T }>) : null
   const given = record !== null && 'at' in record ? record.at : null
@@ -254,7 +247,7 @@ function codeMessage(coder: Coder, world: World, id: MessageId | null): MessageI
 
 function knownSlot(world: World, id: ServerId): ServerSlot {
   const slot = world.servers[id]
-  if (slot === undefined) throw new EncodeError(`${id} is not in the world`)
+  if (slot === undefined) throw new CodecError(`${id} is not in the world`)
   return slot
 }
 

@@ -8,7 +8,7 @@ import { ownTime } from '../../core/server/own-clock'
 import type { HashReport, StepReport, RecordedInput } from '../../core/server/report'
 import type { ManualRequest } from '../../core/server/server'
 import type { ServerSlot, InFlight, World } from '../../core/world/world'
-import { DecodeError, EncodeError, type Coder } from './codec-bytes'
+import { CodecError, type Coder } from './codec-bytes'
 import { expectedAt, waitingFor, type CodecState } from './codec-scene'
 
 /** The usual combinations of a step's inputs. The record's first byte contains the combination. */
@@ -52,7 +52,7 @@ export function codeStep(
   record: StepReport | null,
 ): StepReport {
   const { id, incarnation, clock, server } = slot
-  if (server === null) throw new EncodeError('the server is not running')
+  if (server === null) throw new CodecError('the server is not running')
   const given = givenTo(scene, id, serialOf(slot))
   const inputs = serverInputs(codeInputs(coder, given, shape, record?.inputs ?? null))
   const at = micros(coder.near(record?.at ?? null, expectedAt(scene, id, inputs)))
@@ -75,7 +75,7 @@ export function codeClientStep(
 
 /** A digest is not written if it equals the fold's, since the reader's fold has the same one. */
 export function codeHash({ id, incarnation, server }: ServerSlot): HashReport {
-  if (server === null) throw new EncodeError('the server is not running')
+  if (server === null) throw new CodecError('the server is not running')
   return { type: 'hash', server: id, incarnation, n: server.n, hash: digest(server) }
 }
 
@@ -87,7 +87,7 @@ function codeInputs(
 ): readonly AnyInput[] {
   const next = (): AnyInput => {
     const flying = given.waiting.shift()
-    if (flying === undefined) throw new DecodeError('the received message was not sent')
+    if (flying === undefined) throw new CodecError('the received message was not sent')
     return { type: 'receive', message: flying.id }
   }
   switch (shape) {
@@ -105,11 +105,11 @@ function codeInputs(
       return [{ type: 'timeout', timer: 'election' }]
     case 'any': {
       const length = coder.count(inputs?.length ?? null)
-      if (length > maxInputs) throw new DecodeError('too many inputs')
+      if (length > maxInputs) throw new CodecError('too many inputs')
       return Array.from({ length }, (_, i) => codeInput(coder, given, inputs?.[i] ?? null))
     }
     case 'hash':
-      throw new DecodeError('a hash record has no inputs')
+      throw new CodecError('a hash record has no inputs')
   }
 }
 
@@ -240,7 +240,7 @@ function codeField(coder: Coder, kind: FieldKind, value: unknown): string | numb
 function serverInputs(inputs: readonly AnyInput[]): readonly RecordedInput[] {
   return inputs.map((input) => {
     if (input.type === 'submit' || input.type === 'servers')
-      throw new EncodeError('not an input of a server')
+      throw new CodecError('not an input of a server')
     return input
   })
 }
@@ -255,7 +255,7 @@ function clientInputs(inputs: readonly AnyInput[]): readonly RecordedClientInput
       case 'servers':
         return input
       default:
-        throw new EncodeError('not an input of a client')
+        throw new CodecError('not an input of a client')
     }
   })
 }

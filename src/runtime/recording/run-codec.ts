@@ -6,12 +6,11 @@ import type { RunHeader, WorldRecord } from '../../core/world/record'
 import { pausedIfForked } from '../../core/world/recorded-step'
 import type { World } from '../../core/world/world'
 import {
-  DecodeError,
+  CodecError,
   createReader,
   createWriter,
   EndOfBytes,
   isSame,
-  EncodeError,
   type Reader,
   type Writer,
 } from './codec-bytes'
@@ -275,15 +274,11 @@ function recordBytes(
     const back = codeRecord(createReader(Uint8Array.from(brief)), scene, null)
     if (isSame(back, record)) return brief
   } catch (error) {
-    if (!isExpected(error)) throw error
+    if (!(error instanceof CodecError)) throw error
   }
   writer.take()
   writeAsJson(writer, record)
   return writer.take()
-}
-
-function isExpected(error: unknown): boolean {
-  return error instanceof EncodeError || error instanceof DecodeError || error instanceof EndOfBytes
 }
 
 type Beginning =
