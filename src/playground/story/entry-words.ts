@@ -88,7 +88,8 @@ function writesText({ count: n, first }: Writes): string {
 }
 
 function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
-  const { servers, sender, isByHand, isNeeded, index, kept, discarded } = episode
+  const { servers, sender, isNeeded, index, kept, discarded } = episode
+  const isByHand = episode.act !== null
   const kind = 'snapshot'
   const isOne = servers.length === 1
   if (sender !== null) {

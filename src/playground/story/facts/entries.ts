@@ -91,13 +91,7 @@ export function afterCompaction(
   { lastIncludedIndex: index, baseIndex }: DecisionOf<'compacted'>,
   isByHand: boolean,
 ): void {
-  const snapshot = {
-    type: 'snapshot',
-    servers: [observer.raft.id],
-    sender: null,
-    isByHand,
-    index,
-  } as const
+  const snapshot = { type: 'snapshot', servers: [observer.raft.id], sender: null, index } as const
   const taken = { ...snapshot, isNeeded: true, kept: index - baseIndex, discarded: null }
   if (isByHand) noteAct(observer, taken)
   else note(observer, taken)
@@ -110,7 +104,7 @@ function afterInstall(observer: StepObserver, decision: DecisionOf<'snapshotInst
   const old = observer.world.servers[id]?.disk.log ?? emptyLog
   const isNeeded = index > old.baseIndex && termAt(old, index) !== lastIncludedTerm
   const discarded = isNeeded && rules.dropConflictingLog ? uncommittedIn(observer.known, old) : null
-  const snapshot = { type: 'snapshot', servers: [id], sender, isByHand: false, index } as const
+  const snapshot = { type: 'snapshot', servers: [id], sender, index } as const
   note(observer, { ...snapshot, isNeeded, kept: 0, discarded })
 }
 

@@ -176,7 +176,6 @@ export type Incident =
       readonly servers: readonly ServerId[]
       /** The leader that sent it; null if the servers took it themselves. */
       readonly sender: ServerId | null
-      readonly isByHand: boolean
       /** Whether a snapshot that was sent has entries that its receivers lacked. */
       readonly isNeeded: boolean
       /** Null if the servers' snapshots differ in their index or in what they keep. */

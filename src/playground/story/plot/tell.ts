@@ -89,7 +89,7 @@ function tellReplacement(episodes: Episodes, fact: FactOf<'replacement'>): Episo
 }
 
 /** An episode and a fact as one, if they are the same thing on several servers, links or messages. */
-function together(last: Episode, fact: Incident): Incident | null {
+function together(last: Episode, fact: Fact & Incident): Incident | null {
   if (last.type === 'crash' && fact.type === 'crash') {
     const arePlain = [last, fact].every(({ fault, failure }) => fault === null && failure === null)
     const leader = fact.leader ?? last.leader
@@ -121,13 +121,12 @@ function together(last: Episode, fact: Incident): Incident | null {
     return isSame ? { ...most, servers: serversOf(last, fact) } : null
   }
   if (last.type === 'snapshot' && fact.type === 'snapshot') {
-    const [a, b] = [last, fact].map(({ sender, isByHand, isNeeded, kept, discarded, index }) =>
-      digest([sender, isByHand, isNeeded, Math.min(kept, 2), discarded, sender && index]),
+    const [a, b] = [last, fact].map(({ sender, isNeeded, kept, discarded, index }) =>
+      digest([sender, isNeeded, Math.min(kept, 2), discarded, sender && index]),
     )
     const index = last.index === fact.index && last.kept === fact.kept ? last.index : null
-    return a === b && isOther(last, fact)
-      ? { ...last, index, servers: serversOf(last, fact) }
-      : null
+    const isAlike = a === b && isOther(last, fact) && fact.isAct === (last.act !== null)
+    return isAlike ? { ...last, index, servers: serversOf(last, fact) } : null
   }
   return null
 }
