@@ -12,10 +12,10 @@ import type {
   ServerId,
   VoteRefusal,
 } from '../../../core/raft/index'
-import type { DiskSetting, DiskFault } from '../../../core/server/disk-fault'
+import type { DiskFault } from '../../../core/server/disk-fault'
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
-import type { WorldRecord } from '../../../core/world/record'
+import type { DiskRecord, WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 
 /** Something that happened at one event, without words. It describes the world at that event, and is never revised. */
@@ -124,11 +124,7 @@ export type Incident =
       readonly isTimeout: boolean
       readonly acceptsWrites: boolean
     }
-  | ({
-      readonly type: 'disk'
-      readonly server: ServerId
-      readonly isFrozen: boolean
-    } & DiskSetting)
+  | (DiskRecord & { readonly isFrozen: boolean })
   | { readonly type: 'diskMode'; readonly mode: World['disk'] }
   /** A record that says all that there is to tell. */
   | {

@@ -119,11 +119,12 @@ export function afterOptions(observer: Observer): void {
 }
 
 /** The user has made a disk slow, full or normal. */
-export function afterDiskChange(observer: Observer, { server, delayMs, isFull }: DiskRecord): void {
+export function afterDiskChange(observer: Observer, record: DiskRecord): void {
+  const { server } = record
   const slot = observer.world.servers[server]
   if (slot?.diskSetting === undefined && !observer.known.faultyDisks.includes(server)) return
   rememberFaultyDisks(observer)
-  noteAct(observer, { type: 'disk', server, delayMs, isFull, isFrozen: slot?.status === 'frozen' })
+  noteAct(observer, { ...record, isFrozen: slot?.status === 'frozen' })
 }
 
 export function rememberFaultyDisks(observer: Observer): void {
