@@ -1,7 +1,7 @@
 import type { Micros, ServerId } from '../raft/index'
 import { createDrainLoop } from '../server/drain-loop'
 import { Inbox } from '../server/inbox'
-import { lossOnDelivery, post, type LinkRules, type Posted } from '../server/links'
+import { isCut, post, type LinkRules, type Posted } from '../server/links'
 import type { ClientResponse, Message, MessageId, Peer } from '../server/messages'
 import { earlier } from '../server/own-clock'
 import type { Clock, Envelope, Network } from '../server/ports'
@@ -180,11 +180,9 @@ export class ClientHost {
     const batch = this.#orders.splice(0)
     if (!this.#isRunning) return batch
     const at = this.#ports.clock.now()
-    for (const envelope of this.#inbox.take(at)) {
-      const { id, message } = envelope
-      const loss = lossOnDelivery(this.#links, envelope)
+    for (const { id, message } of this.#inbox.take(at)) {
       if (message.type !== 'ClientResponse') this.#inbox.onDiscarded(id, 'malformed')
-      else if (loss !== null) this.#inbox.onDiscarded(id, loss)
+      else if (isCut(this.#links, message.from, message.to)) this.#inbox.onDiscarded(id, 'cut')
       else batch.push(received(id, message))
     }
     const deadline = clientDeadline(this.#client)

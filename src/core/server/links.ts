@@ -91,23 +91,24 @@ export function isCut({ cuts }: LinkRules, from: Peer, to: Peer): boolean {
   return cuts.length > 0 && cuts.includes(linkKey(from, to))
 }
 
-/** Why a link drops a message that is due, or null. Every receiver asks this, and a server gives its log. */
+/** Why a link drops a message that is due at the server with this log, or null. */
 export function lossOnDelivery(
   links: LinkRules,
   { message }: Pick<Envelope, 'id' | 'message'>,
-  log?: Log,
+  log: Log,
 ): 'cut' | 'byHand' | null {
   if (isCut(links, message.from, message.to)) return 'cut'
-  if (log === undefined || !dropsNext(links, message.to)) return null
-  return isBookkeeping(withoutHeldEntries(message, log)) ? null : 'byHand'
+  if (!dropsNext(links, message.to)) return null
+  return isBookkeeping(withoutKnownEntries(message, log)) ? null : 'byHand'
 }
 
 /** A leader sends entries again until they are confirmed, so a message may repeat what its receiver has. */
-function withoutHeldEntries(message: Message, log: Log): Message {
+function withoutKnownEntries(message: Message, log: Log): Message {
   if (message.type !== 'AppendEntries') return message
-  const entries = message.entries.filter(
-    ({ term }, i) => termAt(log, logIndex(message.prevLogIndex + 1 + i)) !== term,
-  )
+  const entries = message.entries.filter(({ term }, i) => {
+    const index = logIndex(message.prevLogIndex + 1 + i)
+    return index > log.baseIndex && termAt(log, index) !== term
+  })
   return { ...message, entries }
 }
 

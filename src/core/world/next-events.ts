@@ -83,10 +83,10 @@ export function lossIn(
   flying: InFlight,
 ): 'cut' | 'byHand' | 'down' | null {
   const { from, to } = flying
-  if (!isServer(to)) return lossOnDelivery(links, flying)
+  if (isCut(links, from, to)) return 'cut'
+  if (!isServer(to)) return null
   const log = servers[to]?.server?.raft.log
-  if (log === undefined) return isCut(links, from, to) ? 'cut' : 'down'
-  return lossOnDelivery(links, flying, log)
+  return log === undefined ? 'down' : lossOnDelivery(links, flying, log)
 }
 
 /** The same as a sentence. */

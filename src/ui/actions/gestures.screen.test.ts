@@ -237,8 +237,10 @@ describe('Drop the next message', () => {
     expect(story()).toContain(`${leader}’s copy of x=1 for ${follower} is dropped.`)
   })
 
-  it('spares a second copy of what the server has', async () => {
-    const { act, send, run, world, leader, follower, story } = await openClass()
+  it.each(['log', 'snapshot'])('spares a copy of what the server’s %s has', async (place) => {
+    const { act, send, run, world, leader, follower, story } = await openClass(5, 1, {
+      snapshotTail: 0,
+    })
     const copy = () =>
       [...entries(world().inFlight)]
         .map(([, flying]) => flying)
@@ -246,11 +248,15 @@ describe('Drop the next message', () => {
     await act('put', leader)
     while (copy() === undefined) await send({ type: 'step' })
     const { id } = copy() ?? expect.unreachable()
-    await send({ type: 'duplicate', message: id }, { type: 'deliver', message: id })
-    await act('dropNext', follower)
+    await send({ type: 'duplicate', message: id }, { type: 'hold', message: id })
     await act('put', leader)
     await run()
-    expect(story()).toContain(`${leader}’s copy of x=3 for ${follower} is dropped.`)
+    if (place === 'snapshot') await send({ type: 'snapshot', server: follower })
+    await act('dropNext', follower)
+    await send({ type: 'release', message: id })
+    await act('put', leader)
+    await run()
+    expect(story()).toContain(`${leader}’s copy of x=4 for ${follower} is dropped.`)
   })
 
   it('can be cancelled', async () => {
