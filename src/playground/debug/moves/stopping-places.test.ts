@@ -2,7 +2,8 @@ import { expect, it } from 'vitest'
 
 import { describeStep } from '../../../core/explain/sentences'
 import { linkedRun } from '../../testing/linked-run'
-import { mainOf } from './stopping-places'
+import type { BranchTree } from '../branches/branch-tree'
+import { mainOf, stoppingPlaceAfter, stoppingPlaceBefore } from './stopping-places'
 
 it('passes over plain disk writes and new link rules in a run of real servers', async () => {
   const { steps } = await linkedRun('partition-demo')
@@ -13,4 +14,18 @@ it('passes over plain disk writes and new link rules in a run of real servers', 
   // A write that ends in one batch with a message is part of that event.
   const alone = told.filter(({ applied }) => applied.taken.length === 0)
   expect(alone.map(describeStep).filter(isBookkeeping)).toEqual([])
+})
+
+it('passes over pauses and changes of speed, in both directions', async () => {
+  const { steps } = await linkedRun('mixed-faults')
+  const tree = {
+    branch: () => ({ earliest: 0, length: steps.length }),
+    events: async (_: string, first: number, last: number) => steps.slice(first - 1, last),
+  } as unknown as BranchTree
+  const changes = steps.slice(0, -1).filter(({ record }) => record.type === 'speed')
+  expect(changes.length).toBeGreaterThan(2)
+  for (const { event } of changes) {
+    expect(await stoppingPlaceAfter(tree, 'main', event - 1)).toBeGreaterThan(event)
+    expect(await stoppingPlaceBefore(tree, 'main', event + 1)).toBeLessThan(event)
+  }
 })

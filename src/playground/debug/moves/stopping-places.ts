@@ -81,13 +81,14 @@ function stopsAt({ record, applied }: RecordedStep, next: RecordedStep | undefin
   return !isPassing(record, applied.world, next) && isStoppingPlace(applied.world, next)
 }
 
-/** Time that passes only to make the next event possible, or a message that reaches a crashed server. */
+/** A pause or a new speed, time that passes only to make the next event possible, or a message that reaches a crashed server. */
 function isPassing(
   record: RecordedStep['record'],
   { at }: World,
   next: RecordedStep | undefined,
 ): boolean {
   if (next === undefined) return false
+  if (record.type === 'speed') return true
   if (record.type === 'discard') return record.reason === 'down'
   return record.type === 'advance' && next.applied.world.at === at
 }
