@@ -83,7 +83,7 @@ function StepLink({ link, text }: { readonly link: string; readonly text: string
   async function copy(): Promise<void> {
     try {
       await navigator.clipboard.writeText(location.origin + location.pathname + link)
-      addNotice(clusterStore, 'The link to this step is copied.', 'info')
+      addNotice(clusterStore, `The link to “${text}” is copied.`, 'info')
     } catch {
       addNotice(clusterStore, 'The browser blocked copying. The link is in the address bar.')
     }

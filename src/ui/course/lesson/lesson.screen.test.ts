@@ -361,7 +361,7 @@ describe('the course', () => {
   it('copies the link of the step whose number is pressed', async () => {
     const app = await openSlides('#/learn/figure-8/7')
     await app.press('12 of 17')
-    await sees('The link to this step is copied.')
+    await sees('The link to “12 of 17” is copied.')
     expect(await navigator.clipboard.readText()).toBe(
       `${location.origin}/#/learn/figure-8/write-lost`,
     )
