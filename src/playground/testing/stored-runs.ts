@@ -8,6 +8,7 @@ export const liveRuns = [
   'batches',
   'command-with-heartbeat',
   'commit-before-promotion',
+  'copy-with-commit',
   'cut-after-heal',
   'forgotten-client',
   'heal-and-violation',

@@ -285,6 +285,7 @@ it.each([
   ['mixed-faults', 'S1 catches up', 'is dropped by hand'],
   ['mixed-faults', 'get x goes to S1, and waits', 'The network is partitioned'],
   ['mixed-faults', 'S1 refuses get x', 'The network is partitioned'],
+  ['copy-with-commit', '“increment n by 1” goes to S4', 'asks the cluster: increment n'],
   ['returning-leader', 'S3 catches up', 'S3 restarts'],
 ])('in %s, the chain of “%s” ends at its own cause', async (name, title, cause) => {
   expect((await chainIn(name, title)).at(-1)).toContain(cause)

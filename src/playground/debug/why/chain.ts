@@ -70,16 +70,17 @@ function causesFrom({ plot }: Timeline, event: number): readonly number[] {
     // The causes of a sending explain only why its command waits.
     if (effect !== event && facts.some(({ isAct, type }) => isAct && type === 'command')) break
     const caused = facts.filter(({ causes }) => causes.some((cause) => cause < effect))
-    const main = caused.findLast((fact) => !isSideEffect(fact)) ?? caused.at(-1)
+    const main = caused.toSorted((a, b) => weightOf(a) - weightOf(b)).at(-1)
     at = main?.causes.findLast((cause) => cause < effect)
   }
   return events
 }
 
-/** A message that repairs a log also brings other entries and their commits, which have not caused the repair. */
-function isSideEffect(fact: Fact): boolean {
-  if ('stage' in fact) return ['copied', 'confirmed', 'learned'].includes(fact.stage)
-  return fact.type === 'detail'
+/** One message may repair a log, bring a new entry, and tell of an older commit. They matter in that order. */
+function weightOf(fact: Fact): number {
+  const stage = 'stage' in fact ? fact.stage : null
+  if (stage === 'learned') return 0
+  return stage === 'copied' || stage === 'confirmed' || fact.type === 'detail' ? 1 : 2
 }
 
 /** Of an event's sentences, the mistake has those that its rule would change. If there are none, it is something left undone. */
