@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { describeStep } from '../../../core/explain/sentences'
+import { serverId } from '../../../core/raft/index'
 import { linkedRun } from '../../testing/linked-run'
 import type { BranchTree } from '../branches/branch-tree'
 import { mainOf, stoppingPlaceAfter, stoppingPlaceBefore } from './stopping-places'
@@ -16,16 +17,20 @@ it('passes over plain disk writes and new link rules in a run of real servers', 
   expect(alone.map(describeStep).filter(isBookkeeping)).toEqual([])
 })
 
-it('passes over pauses and changes of speed, in both directions', async () => {
-  const { steps } = await linkedRun('mixed-faults')
+it('passes over pauses and changes of speed with their hashes, in both directions', async () => {
+  const recorded = (await linkedRun('mixed-faults')).steps
+  const hash = { type: 'hash', server: serverId('S1'), incarnation: 1, n: 1, hash: 0 } as const
+  const steps = recorded
+    .flatMap((step) => (step.record.type === 'speed' ? [step, { ...step, record: hash }] : [step]))
+    .map((step, i) => ({ ...step, event: i + 1 }))
   const tree = {
     branch: () => ({ earliest: 0, length: steps.length }),
     events: async (_: string, first: number, last: number) => steps.slice(first - 1, last),
   } as unknown as BranchTree
-  const changes = steps.slice(0, -1).filter(({ record }) => record.type === 'speed')
+  const changes = steps.slice(0, -2).filter(({ record }) => record.type === 'speed')
   expect(changes.length).toBeGreaterThan(2)
   for (const { event } of changes) {
-    expect(await stoppingPlaceAfter(tree, 'main', event - 1)).toBeGreaterThan(event)
-    expect(await stoppingPlaceBefore(tree, 'main', event + 1)).toBeLessThan(event)
+    expect(await stoppingPlaceAfter(tree, 'main', event - 1)).toBeGreaterThan(event + 1)
+    expect(await stoppingPlaceBefore(tree, 'main', event + 2)).toBeLessThan(event)
   }
 })

@@ -42,7 +42,7 @@ export function mainOf(recent: readonly RecordedStep[]): RecordedStep | undefine
 /** The number of events that a search for a stopping place reads first. */
 const lookAhead = 64
 
-/** The stopping place at or after an event of a branch; null if there is none. */
+/** The first stopping place after an event of a branch; null if there is none. */
 export async function stoppingPlaceAfter(
   tree: BranchTree,
   branch: string,
@@ -53,9 +53,7 @@ export async function stoppingPlaceAfter(
     const isAll = event + reach >= length
     const steps = await tree.events(branch, event + 1, event + reach)
     // Whether the last one is a place depends on the event after it.
-    const place = (isAll ? steps : steps.slice(0, -1)).find((step, i) =>
-      stopsAt(step, steps[i + 1]),
-    )
+    const place = (isAll ? steps : steps.slice(0, -1)).find((step, i) => stopsAt(step, i, steps))
     if (place !== undefined || isAll) return place?.event ?? null
   }
   return null
@@ -70,25 +68,31 @@ export async function stoppingPlaceBefore(
   const { earliest } = tree.branch(branch)
   for (let reach = lookAhead; event > earliest; reach *= 4) {
     const steps = await tree.events(branch, Math.max(earliest + 1, event - reach), event)
-    const place = steps.slice(0, -1).findLast((step, i) => stopsAt(step, steps[i + 1]))
+    const place = steps.slice(0, -1).findLast((step, i) => stopsAt(step, i, steps))
     if (place !== undefined) return place.event
     if (event - reach <= earliest) return earliest
   }
   return null
 }
 
-function stopsAt({ record, applied }: RecordedStep, next: RecordedStep | undefined): boolean {
-  return !isPassing(record, applied.world, next) && isStoppingPlace(applied.world, next)
+function stopsAt(
+  { record, applied }: RecordedStep,
+  i: number,
+  steps: readonly RecordedStep[],
+): boolean {
+  const next = steps[i + 1]
+  if (isPassing(record, applied.world, next) || !isStoppingPlace(applied.world, next)) return false
+  // A pause or a new speed changes no server, but the end of the run must stay in reach.
+  return next === undefined || mainOf(steps.slice(0, i + 1))?.record.type !== 'speed'
 }
 
-/** A pause or a new speed, time that passes only to make the next event possible, or a message that reaches a crashed server. */
+/** Time that passes only to make the next event possible, or a message that reaches a crashed server. */
 function isPassing(
   record: RecordedStep['record'],
   { at }: World,
   next: RecordedStep | undefined,
 ): boolean {
   if (next === undefined) return false
-  if (record.type === 'speed') return true
   if (record.type === 'discard') return record.reason === 'down'
   return record.type === 'advance' && next.applied.world.at === at
 }
