@@ -42,7 +42,7 @@ export type Request =
    * away: one link is then like the others, and these are as in a new cluster.
    */
   | { readonly type: 'link'; readonly which: LinkChoice; readonly rule: LinkRule | null }
-  /** Drops the next message to a server, except heartbeats, no-ops, new sessions, entries that it already has and replies to AppendEntries. `isOn: false` cancels that, and so does a drop by hand. */
+  /** Drops the next message to a server, except heartbeats, no-ops, new sessions, replies to AppendEntries and entries that it already has. `isOn: false` cancels that, and so does a drop by hand. */
   | { readonly type: 'dropNext'; readonly server: ServerId; readonly isOn: boolean }
   /** Drops one message that is in flight. */
   | { readonly type: 'drop'; readonly message: MessageId }

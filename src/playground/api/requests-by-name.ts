@@ -105,7 +105,7 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
   setOptions(options: Field<'setOptions', 'options'>): Promise<Answer>
   /** Turns one of Raft's safety rules on or off. `state().rules` has their names. */
   setRule(rule: keyof Rules, isOn: boolean): Promise<Answer>
-  /** Drops the next message to a server, except heartbeats, no-ops, new sessions, entries that it already has and replies to AppendEntries. `false` cancels that, and so does a drop by hand. */
+  /** Drops the next message to a server, except heartbeats, no-ops, new sessions, replies to AppendEntries and entries that it already has. `false` cancels that, and so does a drop by hand. */
   dropNext(server: string, isOn?: boolean): Promise<Answer>
   /** Drops a message. `state().messages` has the ids. */
   drop(message: string): Promise<Answer>

@@ -88,7 +88,7 @@ export const serverActions = {
     label: 'Drop the next message',
     searchLabel: ({ world, slot }) =>
       `${dropsNext(world.links, slot.id) ? 'Don’t drop' : 'Drop'} the next message to ${slot.id}`,
-    hint: 'Heartbeats, no-ops, new sessions, entries that the server has and replies to AppendEntries still arrive',
+    hint: 'Heartbeats, no-ops, new sessions, replies to AppendEntries and entries that the server has still arrive',
     requests: ({ world, slot }) => [
       { type: 'dropNext', server: slot.id, isOn: !dropsNext(world.links, slot.id) },
     ],
