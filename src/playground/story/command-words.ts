@@ -18,8 +18,8 @@ export function commandWords(episode: EpisodeOf<'command'>): StepWords {
   const { operation, committedAt, copies, result } = command
   if (result?.type === 'done' && operation.type === 'get')
     return { kind, ...readWords(command, result) }
-  if (stage === 'repeated' || (command.repeat === 'only' && stage !== 'ended'))
-    return { kind, ...retryWords(command) }
+  if (stage === 'repeated') return { kind, ...retryWords(command), whyEvent: episode.from }
+  if (command.repeat === 'only' && stage !== 'ended') return { kind, ...retryWords(command) }
   if (stage === 'ended' && committedAt !== null && result !== null)
     return { kind, ...(result.type === 'done' ? endWords(command, result) : giveUpWords(command)) }
   if (committedAt !== null && copies !== null)

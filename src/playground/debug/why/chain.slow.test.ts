@@ -314,8 +314,19 @@ it('a link says once that a server refuses several tries of a read', async () =>
   expect(stepDown.match(/S1 refuses/gu)).toHaveLength(1)
 })
 
-/** Sends a write, and does something to its first reply. Returns the chain of the step whose title has these words. */
-async function chainAfterReply(words: string, how: object, acts: (reply: InFlight) => Request[]) {
+const isReply = ({ message }: InFlight) => message.type === 'ClientResponse' && message.serial === 1
+const isRequest = ({ message }: InFlight) =>
+  message.type === 'ClientRequest' && message.serial === 1
+const isCopy = ({ message }: InFlight) =>
+  message.type === 'AppendEntries' && JSON.stringify(message.entries).includes('put')
+
+/** Sends a write, and acts when a matching message is in flight. Returns the chain of the step whose title has these words. */
+async function chainAfter(
+  matches: (flying: InFlight) => boolean,
+  words: string,
+  how: object,
+  acts: (flying: InFlight) => Request[],
+) {
   const cluster = openDebugger(openSimulatedCluster(plainHeader))
   const branch = () => shownBranch(cluster.state())
   const outcome = () => storyOf(branch().timeline).find(({ title }) => title.includes(words))
@@ -324,12 +335,10 @@ async function chainAfterReply(words: string, how: object, acts: (reply: InFligh
   let hasActed = false
   while (outcome() === undefined && branch().length < 5000) {
     const { inFlight } = await cluster.worldAt(branch().length, branch().id)
-    const reply = [...entries(inFlight)]
-      .map(([, flying]) => flying)
-      .find(({ message }) => message.type === 'ClientResponse' && message.serial === 1)
-    if (reply === undefined || hasActed) await cluster.request({ type: 'step' })
-    else for (const request of acts(reply)) await cluster.request(request)
-    hasActed ||= reply !== undefined
+    const found = [...entries(inFlight)].map(([, flying]) => flying).find(matches)
+    if (found === undefined || hasActed) await cluster.request({ type: 'step' })
+    else for (const request of acts(found)) await cluster.request(request)
+    hasActed ||= found !== undefined
   }
   const links = await chainOf(cluster, branch(), outcome()?.event ?? 0, null)
   return links.map(({ sentence }) => sentence)
@@ -341,15 +350,40 @@ it.each([
   ['is a retry', {}],
   ['gives up', sentOnce],
 ])('the chain of “%s” ends at the dropped reply', async (words, how) => {
-  const chain = await chainAfterReply(words, how, ({ id }) => [{ type: 'drop', message: id }])
+  const chain = await chainAfter(isReply, words, how, ({ id }) => [{ type: 'drop', message: id }])
   expect(chain.at(-1)).toContain('is dropped by hand')
 })
 
 it('a leader’s crash after its reply is not why the client gives up', async () => {
-  const chain = await chainAfterReply('gives up', sentOnce, ({ id }) => [
+  const chain = await chainAfter(isReply, 'gives up', sentOnce, ({ id }) => [
     { type: 'hold', message: id },
     { type: 'crash', server: sentOnce.server, fault: null },
   ])
   expect(chain[1]).toContain('S2 commits')
   expect(chain.join(' ')).not.toContain('crashes')
+})
+
+const crash = (): Request[] => [{ type: 'crash', server: serverId('S2'), fault: null }]
+
+it.each([
+  ['before the append', isRequest, 'is committed'],
+  ['before the commit', isCopy, 'is a retry'],
+])('a retry goes back to the leader’s crash %s', async (_, matches, words) => {
+  const chain = await chainAfter(matches, words, {}, crash)
+  expect(chain.slice(-2)).toEqual([
+    expect.stringMatching(/^C1 /u),
+    expect.stringContaining('S2 crashes'),
+  ])
+})
+
+it('a retry goes back to its dropped request', async () => {
+  const chain = await chainAfter(isRequest, 'is committed', {}, ({ id }) => [
+    { type: 'drop', message: id },
+  ])
+  expect(chain.at(-1)).toContain('is dropped by hand')
+})
+
+it('a retry is not why the first entry is committed', async () => {
+  const chain = await chainIn('replies-out-of-order', '“increment x by 1” is committed')
+  expect(chain[1]).toContain('S3 adds index 4')
 })

@@ -1,4 +1,4 @@
-import { textsWithoutSections } from '../../../core/explain/sentences'
+import { allSentencesOf, sentenceText, textsWithoutSections } from '../../../core/explain/sentences'
 import { ruleWords } from '../../../core/raft/rule-table'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
@@ -55,9 +55,14 @@ export async function chainOf(
     const step = await stepAt(at)
     if (step === undefined) break
     if (at === mistake?.event) links.push(linkOf(mistake, await cluster.worldAt(at - 1, id), step))
-    else links.push({ event: at, sentence: [...new Set(textsWithoutSections(step))].join(' ') })
+    else links.push({ event: at, sentence: textOf(step) })
   }
   return links
+}
+
+function textOf(step: RecordedStep): string {
+  const texts = allSentencesOf(step).map((each) => sentenceText({ ...each, section: null }))
+  return [...new Set(texts)].join(' ')
 }
 
 /** An event, the latest cause of its main fact, and so on. */
@@ -79,7 +84,8 @@ function causesFrom({ plot }: Timeline, event: number): readonly number[] {
 /** One message may repair a log, bring a new entry, and tell of an older commit. They matter in that order. */
 function weightOf(fact: Fact): number {
   const stage = 'stage' in fact ? fact.stage : null
-  if (stage === 'learned') return 0
+  // Which server a client tries next matters less than why it tries again.
+  if (stage === 'learned' || stage === 'asked') return 0
   return stage === 'copied' || stage === 'confirmed' || fact.type === 'detail' ? 1 : 2
 }
 

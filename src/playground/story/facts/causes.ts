@@ -1,5 +1,6 @@
 import { hasQuorum, votersOf, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, isCut, ruleOf } from '../../../core/server/links'
+import { commandId } from '../../../core/server/sent-command'
 import { configurationIn, currentLeaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import type { Campaign, Command, ElectionNews, Fact, Happening, Resignation } from './fact'
@@ -57,8 +58,12 @@ function topicsOf(fact: Fact): readonly string[] {
       )
       return changed.length === 0 ? ['link rules'] : changed.map((link) => `link ${link}`)
     }
-    case 'byHand':
-      return fact.action === 'discard' ? [`drop ${fact.message.to}`] : []
+    case 'byHand': {
+      const { action, message } = fact
+      const isRequest = message.type === 'ClientRequest' || message.type === 'ClientRead'
+      const subject = isRequest ? commandId(message.from, message.serial) : message.to
+      return action === 'discard' ? [`drop ${subject}`] : []
+    }
     case 'stepDown':
       return [`deposed ${fact.server}`]
     case 'stuck':
@@ -108,8 +113,12 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
       return causesOfStepDown(happening, past)
     case 'handOverGivenUp':
       return [`handover ${happening.server}`, ...faultsOn(world, happening.server, happening.to)]
-    case 'command':
-      return causesOfStage(happening.command, past)
+    case 'command': {
+      const { stage, command } = happening
+      // Both entries may be executed in one event, whose commit does not depend on the retry.
+      const isRetry = stage === 'repeated' && command.committedAt !== world.count
+      return isRetry ? [command.timedOutAt ?? command.from] : causesOfStage(command, past)
+    }
     case 'detail':
       return causesOfDetail(happening, past)
     case 'members':
@@ -171,27 +180,28 @@ function causesOfStage(command: Command, past: Past): readonly Cause[] {
   if (hindrances.length > 0) return hindrances
   const { from, appendedAt, committedAt, answer, readBy } = command
   const read = answer && readBy[answer.server]
-  const stages = [from, appendedAt, committedAt, read?.basis === 'readIndex' ? read.event : null]
+  const sentAt = command.isFromRetry ? (command.timedOutAt ?? from) : from
+  const stages = [sentAt, appendedAt, committedAt, read?.basis === 'readIndex' ? read.event : null]
   return [stages.filter((at) => at !== null).findLast((at) => at < past.world.count)]
 }
 
 /** Why a command has missed its reply, has got a stale answer or a refusal, or waits. */
 function hindrancesOf(command: Command, past: Past): readonly Cause[] {
-  const setback = causeOfMissedReply(command, past) ?? causeOfRefusal(command)
+  const isUnanswered = command.result?.type === 'unknown' && !command.isResent
+  const setback = isUnanswered ? causeOfMissedReply(command, past) : causeOfRefusal(command)
   if (setback !== undefined) return [setback]
   const isDone = command.answer?.result.type === 'done'
   return isDone ? faultsOfStaleRead(command, past) : causesOfWait(command, past)
 }
 
-/** Why a client has repeated a command that was executed, or has given up after its only try. */
-function causeOfMissedReply(command: Command, { latest }: Past): Cause {
-  const { asked, result, repeat, isResent, appendedAt, committedAt, replyLostAt } = command
-  const isUnanswered = result?.type === 'unknown' && !isResent
-  if (replyLostAt !== null && (repeat !== null || isUnanswered)) return replyLostAt
-  // A leader that steps down before the commit forgets its client.
+/** Why a client has no reply when it tries again, or when it gives up after its only try. A wait has its own causes. */
+function causeOfMissedReply(command: Command, { world, latest }: Past): Cause {
+  const { id, from, asked, obstacle, appendedAt, committedAt, replyLostAt } = command
+  if (obstacle !== null) return undefined
+  // A leader that crashes or steps down before the commit forgets its client.
   const deposedAt = latest[`deposed ${asked}`] ?? 0
-  const isForgotten = (appendedAt ?? 0) < deposedAt && deposedAt < (committedAt ?? 0)
-  return isUnanswered && isForgotten ? deposedAt : undefined
+  const isForgotten = (appendedAt ?? from) < deposedAt && deposedAt < (committedAt ?? world.count)
+  return replyLostAt ?? latest[`drop ${id}`] ?? (isForgotten ? deposedAt : undefined)
 }
 
 function causeOfRefusal({ answer, refusedBy }: Command): Cause {
@@ -226,10 +236,14 @@ export function isStale({ result, latest, answer, readBy }: Command): boolean {
 
 function causesOfDetail(
   { subject, server, detail }: Extract<Happening, { readonly type: 'detail' }>,
-  { world, commands }: Past,
+  past: Past,
 ): readonly Cause[] {
+  const { world, commands } = past
   const command = commands.find(({ id }) => id === subject)
-  if (command !== undefined) return [command.appendedAt ?? command.from]
+  if (command !== undefined) {
+    const setback = detail.type === 'resent' ? causeOfMissedReply(command, past) : undefined
+    return [setback ?? command.appendedAt ?? command.from]
+  }
   if (detail.type === 'changeCopied') return ['members']
   if (detail.type === 'answerSent') return [`answer ${server}`]
   if (detail.type === 'requestsSent')

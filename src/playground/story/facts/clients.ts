@@ -69,15 +69,17 @@ function afterAttempt(observer: Observer, message: Message): void {
   if (command === undefined || command.from === observer.world.count) return
   const pending = observer.world.clients[from]?.pending.find((each) => each.serial === serial)
   const isResent = (pending?.attempts ?? 0) > 1
-  if (isResent && !command.isResent) noteDetail(observer, command.id, asked, { type: 'resent' })
+  const timedOutAt = command.timedOutAt ?? (pending?.isInDoubt ? observer.world.count : null)
+  const isNews = (isResent && !command.isResent) || timedOutAt !== command.timedOutAt
+  if (isNews) noteDetail(observer, command.id, asked, { type: 'resent' })
   const isFirst = command.asked === null && command.entry === null
   if ((command.server === null || isFirst) && asked !== command.asked) {
-    const next = { ...command, asked, isResent }
+    const next = { ...command, asked, isResent, timedOutAt }
     const obstacle = obstacleFor(observer.world, next)
     // Without a leader, it is no news which server the client tries.
     if (obstacle !== 'noLeader') return noteCommand(observer, 'asked', { ...next, obstacle })
   }
-  if (isResent && !command.isResent) rememberCommand(observer, { ...command, isResent })
+  if (isNews) rememberCommand(observer, { ...command, isResent, timedOutAt })
 }
 
 /** A command that the user hands to a server, without a client. It may be a retry of an earlier one. */
@@ -147,6 +149,7 @@ const unsent = {
   reply: null,
   repeat: null,
   replyLostAt: null,
+  timedOutAt: null,
   isReplaced: false,
   isFromRetry: false,
   isCommitWeak: false,

@@ -338,6 +338,8 @@ export interface Command {
   /** Whether the client has sent it more than once, and the event at which a reply was lost before that. */
   readonly isResent: boolean
   readonly replyLostAt: number | null
+  /** The event at which the client first sent it again because a try had no answer. */
+  readonly timedOutAt: number | null
   readonly isReplaced: boolean
   /** Whether the entry is from a retry, after an earlier leader's entry or a fault. */
   readonly isFromRetry: boolean
