@@ -21,6 +21,8 @@ import { runScenario } from '../../../runtime/scenario/run/run'
 import { inDetail, storyOf } from '../../story/story'
 import { shownBranch } from '../../store/debug-store'
 import { linkedRun } from '../../testing/linked-run'
+import type { Fact } from '../../story/facts/fact'
+import { lastFact } from '../../story/timeline/read-plot'
 import { extendTimeline, newTimeline } from '../../story/timeline/timeline'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
@@ -314,73 +316,77 @@ it('a link says once that a server refuses several tries of a read', async () =>
   expect(stepDown.match(/S1 refuses/gu)).toHaveLength(1)
 })
 
-const isReply = ({ message }: InFlight) => message.type === 'ClientResponse' && message.serial === 1
+const isReply = ({ message }: InFlight) =>
+  message.type === 'ClientResponse' && message.serial === 1 && message.outcome.type === 'done'
 const isRequest = ({ message }: InFlight) =>
   message.type === 'ClientRequest' && message.serial === 1
 const isCopy = ({ message }: InFlight) =>
   message.type === 'AppendEntries' && JSON.stringify(message.entries).includes('put')
 
-/** Sends a write, and acts when a matching message is in flight. Returns the chain of the step whose title has these words. */
-async function chainAfter(
-  matches: (flying: InFlight) => boolean,
-  words: string,
-  how: object,
-  acts: (flying: InFlight) => Request[],
-) {
+type Fault = readonly [(flying: InFlight) => boolean, (flying: InFlight) => Request[]]
+
+const drop = ({ id }: InFlight): Request[] => [{ type: 'drop', message: id }]
+const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
+const crash = (): Request[] => [{ type: 'crash', server: s2, fault: null }]
+const isolate = (): Request[] => [{ type: 'partition', groups: [[s2], [s1, s3]] }]
+
+/**
+ * Sends a write, and causes each fault when its message is in flight. Returns the chains of the step whose title has these
+ * words, and of the write's end.
+ */
+async function chainsAfter(faults: Fault[], words: string, how = {}) {
   const cluster = openDebugger(openSimulatedCluster(plainHeader))
   const branch = () => shownBranch(cluster.state())
-  const outcome = () => storyOf(branch().timeline).find(({ title }) => title.includes(words))
+  const outcome = () => storyOf(branch().timeline).findLast(({ title }) => title.includes(words))
+  const isEnd = (fact: Fact) => fact.type === 'command' && fact.stage === 'ended'
+  const end = () => lastFact(branch().timeline.plot, branch().length, isEnd)
   const put = { type: 'put', key: 'x', value: '1', server: null, mode: null, as: null } as const
   cluster.request({ ...put, ...how }).catch(() => {})
-  let hasActed = false
-  while (outcome() === undefined && branch().length < 5000) {
+  const waiting = [...faults]
+  while ((end() === undefined || outcome() === undefined) && branch().length < 5000) {
     const { inFlight } = await cluster.worldAt(branch().length, branch().id)
-    const found = [...entries(inFlight)].map(([, flying]) => flying).find(matches)
-    if (found === undefined || hasActed) await cluster.request({ type: 'step' })
-    else for (const request of acts(found)) await cluster.request(request)
-    hasActed ||= found !== undefined
+    const found = [...entries(inFlight)].find(([, flying]) => waiting[0]?.[0](flying))
+    const acts = found && waiting.shift()?.[1](found[1])
+    for (const request of acts ?? [{ type: 'step' }]) await cluster.request(request)
   }
-  const links = await chainOf(cluster, branch(), outcome()?.event ?? 0, null)
-  return links.map(({ sentence }) => sentence)
+  const chainAt = async (event = 0) =>
+    (await chainOf(cluster, branch(), event, null)).map(({ sentence }) => sentence)
+  return {
+    chain: await chainAt(outcome()?.whyEvent ?? outcome()?.event),
+    endChain: await chainAt(end()?.event),
+  }
 }
 
-const sentOnce = { isOnce: true, server: serverId('S2') }
+const sentOnce = { isOnce: true, server: s2 }
 
 it.each([
   ['is a retry', {}],
   ['gives up', sentOnce],
 ])('the chain of “%s” ends at the dropped reply', async (words, how) => {
-  const chain = await chainAfter(isReply, words, how, ({ id }) => [{ type: 'drop', message: id }])
+  const { chain, endChain } = await chainsAfter([[isReply, drop]], words, how)
   expect(chain.at(-1)).toContain('is dropped by hand')
+  expect(endChain.at(-1)).toContain('is dropped by hand')
 })
 
 it('a leader’s crash after its reply is not why the client gives up', async () => {
-  const chain = await chainAfter(isReply, 'gives up', sentOnce, ({ id }) => [
-    { type: 'hold', message: id },
-    { type: 'crash', server: sentOnce.server, fault: null },
-  ])
+  const fault: Fault = [isReply, ({ id }) => [{ type: 'hold', message: id }, ...crash()]]
+  const { chain } = await chainsAfter([fault], 'gives up', sentOnce)
   expect(chain[1]).toContain('S2 commits')
   expect(chain.join(' ')).not.toContain('crashes')
 })
 
-const crash = (): Request[] => [{ type: 'crash', server: serverId('S2'), fault: null }]
+const droppedRequest: Fault = [isRequest, drop]
 
-it.each([
-  ['before the append', isRequest, 'is committed'],
-  ['before the commit', isCopy, 'is a retry'],
-])('a retry goes back to the leader’s crash %s', async (_, matches, words) => {
-  const chain = await chainAfter(matches, words, {}, crash)
-  expect(chain.slice(-2)).toEqual([
-    expect.stringMatching(/^C1 /u),
-    expect.stringContaining('S2 crashes'),
-  ])
-})
-
-it('a retry goes back to its dropped request', async () => {
-  const chain = await chainAfter(isRequest, 'is committed', {}, ({ id }) => [
-    { type: 'drop', message: id },
-  ])
-  expect(chain.at(-1)).toContain('is dropped by hand')
+it.each<[string, Fault[], string, RegExp]>([
+  ['a crash before the append', [[isRequest, crash]], 'is committed', /S2 crashes/u],
+  ['a crash before the commit', [[isCopy, crash]], 'is a retry', /S2 crashes/u],
+  ['a partition before the commit', [[isCopy, isolate]], 'is committed', /is partitioned/u],
+  ['its dropped request', [droppedRequest], 'is committed', /^Request.*is dropped/u],
+  ['the second of two drops', [droppedRequest, [isReply, drop]], 'is a retry', /^Answer.*dropped/u],
+  ['a crash after a drop', [droppedRequest, [isCopy, crash]], 'is a retry', /S2 crashes/u],
+])('a retry goes back to %s', async (_, faults, words, cause) => {
+  const { chain } = await chainsAfter(faults, words)
+  expect(chain.slice(-2)).toEqual([expect.stringMatching(/^C1 /u), expect.stringMatching(cause)])
 })
 
 it('a retry is not why the first entry is committed', async () => {

@@ -1,3 +1,4 @@
+import { isInContact } from '../../../core/explain/contact'
 import { hasQuorum, votersOf, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, isCut, ruleOf } from '../../../core/server/links'
 import { commandId } from '../../../core/server/sent-command'
@@ -26,8 +27,12 @@ const keptTerms = 4
 
 /** The events that have caused a fact, except those from before the story. */
 export function causesOf(happening: Happening, past: Past): readonly number[] {
-  const events = directCauses(happening, past).flatMap(
-    (cause) => (typeof cause === 'string' ? past.latest[cause] : cause) ?? [],
+  return eventsOf(past.latest, directCauses(happening, past))
+}
+
+function eventsOf(latest: Latest, causes: readonly Cause[]): readonly number[] {
+  const events = causes.flatMap(
+    (cause) => (typeof cause === 'string' ? latest[cause] : cause) ?? [],
   )
   return [...new Set(events)].toSorted((a, b) => a - b)
 }
@@ -60,8 +65,8 @@ function topicsOf(fact: Fact): readonly string[] {
     }
     case 'byHand': {
       const { action, message } = fact
-      const isRequest = message.type === 'ClientRequest' || message.type === 'ClientRead'
-      const subject = isRequest ? commandId(message.from, message.serial) : message.to
+      const client = message.type === 'ClientResponse' ? message.to : message.from
+      const subject = 'serial' in message ? commandId(client, message.serial) : message.to
       return action === 'discard' ? [`drop ${subject}`] : []
     }
     case 'stepDown':
@@ -187,21 +192,31 @@ function causesOfStage(command: Command, past: Past): readonly Cause[] {
 
 /** Why a command has missed its reply, has got a stale answer or a refusal, or waits. */
 function hindrancesOf(command: Command, past: Past): readonly Cause[] {
-  const isUnanswered = command.result?.type === 'unknown' && !command.isResent
+  const { result, repeat, isResent, replyLostAt } = command
+  if (repeat !== null && replyLostAt !== null) return [replyLostAt]
+  const isUnanswered = result?.type === 'unknown' && !isResent
   const setback = isUnanswered ? causeOfMissedReply(command, past) : causeOfRefusal(command)
   if (setback !== undefined) return [setback]
   const isDone = command.answer?.result.type === 'done'
   return isDone ? faultsOfStaleRead(command, past) : causesOfWait(command, past)
 }
 
-/** Why a client has no reply when it tries again, or when it gives up after its only try. A wait has its own causes. */
-function causeOfMissedReply(command: Command, { world, latest }: Past): Cause {
-  const { id, from, asked, obstacle, appendedAt, committedAt, replyLostAt } = command
-  if (obstacle !== null) return undefined
+/** Why a client has no reply when it tries again, or when it gives up after its only try. */
+function causeOfMissedReply(command: Command, past: Past): Cause {
+  const { world, latest } = past
+  const { id, from, obstacle, appendedAt, committedAt, replyLostAt } = command
+  const server = committedAt === null ? (command.server ?? command.asked) : command.asked
+  const since = appendedAt ?? from
+  const lostAt = replyLostAt ?? latest[`drop ${id}`] ?? 0
+  if (lostAt >= since) return lostAt
+  if (obstacle !== null || server === null) return latestOf(latest, causesOfWait(command, past))
+  const hasMajority = hasQuorum(configurationIn(world), (voter) =>
+    isInContact(world, server, voter),
+  )
+  if (committedAt === null && !hasMajority) return latestOf(latest, faultsAround(past, server))
   // A leader that crashes or steps down before the commit forgets its client.
-  const deposedAt = latest[`deposed ${asked}`] ?? 0
-  const isForgotten = (appendedAt ?? from) < deposedAt && deposedAt < (committedAt ?? world.count)
-  return replyLostAt ?? latest[`drop ${id}`] ?? (isForgotten ? deposedAt : undefined)
+  const deposedAt = latest[`deposed ${server}`] ?? 0
+  return since < deposedAt && deposedAt < (committedAt ?? world.count) ? deposedAt : undefined
 }
 
 function causeOfRefusal({ answer, refusedBy }: Command): Cause {
@@ -251,8 +266,8 @@ function causesOfDetail(
   return ['follower' in detail ? `win ${server}` : winKnownTo(world, server)]
 }
 
-function latestOf(latest: Latest, topics: readonly string[]): Cause {
-  return Math.max(0, ...topics.map((topic) => latest[topic] ?? 0)) || undefined
+function latestOf(latest: Latest, causes: readonly Cause[]): Cause {
+  return eventsOf(latest, causes).at(-1)
 }
 
 /** The win of the leader that a server follows. */
@@ -268,11 +283,11 @@ function faultsAround({ world, latest }: Past, server: ServerId): readonly Cause
     ...faultsOn(world, server, voter),
     ...faultsOn(world, voter, server),
   ]
-  const eventsOf = (topics: readonly string[]) => topics.map((topic) => latest[topic] ?? 0)
+  const startsOf = (topics: readonly string[]) => topics.map((topic) => latest[topic] ?? 0)
   // A lossy or slow link still lets some messages through.
   const lostAt = (voter: ServerId) =>
-    Math.min(...eventsOf(faultsWith(voter).filter((topic) => topic !== 'link rules')))
-  const all = eventsOf(votersOf(configuration).flatMap(faultsWith))
+    Math.min(...startsOf(faultsWith(voter).filter((topic) => topic !== 'link rules')))
+  const all = startsOf(votersOf(configuration).flatMap(faultsWith))
   const decisive = Math.min(
     ...all.filter((event) => !hasQuorum(configuration, (voter) => lostAt(voter) > event)),
   )

@@ -69,7 +69,8 @@ function afterAttempt(observer: Observer, message: Message): void {
   if (command === undefined || command.from === observer.world.count) return
   const pending = observer.world.clients[from]?.pending.find((each) => each.serial === serial)
   const isResent = (pending?.attempts ?? 0) > 1
-  const timedOutAt = command.timedOutAt ?? (pending?.isInDoubt ? observer.world.count : null)
+  const isNoted = (command.timedOutAt ?? 0) > (command.appendedAt ?? 0)
+  const timedOutAt = pending?.isInDoubt && !isNoted ? observer.world.count : command.timedOutAt
   const isNews = (isResent && !command.isResent) || timedOutAt !== command.timedOutAt
   if (isNews) noteDetail(observer, command.id, asked, { type: 'resent' })
   const isFirst = command.asked === null && command.entry === null

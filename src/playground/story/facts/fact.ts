@@ -338,7 +338,7 @@ export interface Command {
   /** Whether the client has sent it more than once, and the event at which a reply was lost before that. */
   readonly isResent: boolean
   readonly replyLostAt: number | null
-  /** The event at which the client first sent it again because a try had no answer. */
+  /** The event at which the client sent it again for lack of an answer. Only the first such try after each entry counts. */
   readonly timedOutAt: number | null
   readonly isReplaced: boolean
   /** Whether the entry is from a retry, after an earlier leader's entry or a fault. */
