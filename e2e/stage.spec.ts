@@ -53,13 +53,20 @@ test('the stage zooms at the pointer, and fits again', async ({ raft, view, stag
   await expect.poll(() => stage.widthOf('S3')).toBe(width)
 })
 
-test('eight commands keep their texts at 1280×720', async ({ raft, stage }) => {
+test('eight commands keep their texts at 1280×720, also beside Why', async ({
+  raft,
+  stage,
+  view,
+}) => {
   await raft.page.setViewportSize({ width: 1280, height: 720 })
   await raft.openWithLeader()
   const commands = Array.from({ length: 8 }, (_, i) => `${'xyz'[i % 3]}=${i}`)
   for (const command of commands) await raft.put(command.slice(0, 1), command.slice(2))
   const texts = stage.commandsInLogOf('S1')
-  await expect(texts).toHaveText(commands.map((command) => new RegExp(`^${command}$`, 'u')))
+  await expect(texts).toHaveText(commands)
+  await view.button('Why').first().click()
+  await expect(stage.termsInLogOf('S1')).toHaveText(commands.map(() => /^t\d$/u))
+  await expect(texts).toHaveText(commands)
 })
 
 test('the lowest servers are wholly on the stage', async ({ raft, view }) => {

@@ -8,7 +8,7 @@ import { isQuiet as isQuietText } from './log-texts'
  * stacked: "term 2" above the text. flat: "t2" beside it, for low rows. inline: the text only, for
  * a message or a sentence. narrow: the term only, as "t2", for a long log. blank: no writing, for a thumbnail.
  */
-export type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow' | 'blank'
+type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow' | 'blank'
 
 /**
  * new: it has just come, or was just committed. gone: it was just replaced or lost. torn: half of it is on disk.
@@ -26,6 +26,8 @@ export interface EntryCellProps {
   /** Whether it is no command of a user, and so recedes. By default, no-ops and sessions do. */
   readonly isQuiet?: boolean | undefined
   readonly form?: CellForm | undefined
+  /** Whether a stacked cell says "t2". */
+  readonly isCompact?: boolean | undefined
   readonly mark?: CellMark | undefined
   /** Small print after the text: how many attempts the cell stands for. */
   readonly tries?: string | undefined
@@ -42,6 +44,7 @@ export function EntryCell(props: EntryCellProps) {
   const { term, text, isCommitted, form = 'stacked', mark, tries } = props
   const isNumber = term !== null && form !== 'blank' && (form === 'narrow' || text === '')
   const isQuiet = props.isQuiet ?? isQuietText(text)
+  const termText = form === 'flat' || props.isCompact ? `t${term}` : `term ${term}`
   return (
     <span
       className={styles.cell}
@@ -50,8 +53,8 @@ export function EntryCell(props: EntryCellProps) {
       data-committed={isCommitted}
       data-mark={mark}
     >
-      {form === 'stacked' && term !== null && <small>{isNumber ? 'term' : `term ${term}`}</small>}
-      {form === 'flat' && term !== null && !isNumber && <small>{`t${term}`}</small>}
+      {form === 'stacked' && term !== null && <small>{isNumber ? 'term' : termText}</small>}
+      {form === 'flat' && term !== null && !isNumber && <small>{termText}</small>}
       {isNumber && (
         <b>
           {form === 'narrow' && <small>t</small>}

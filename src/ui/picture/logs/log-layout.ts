@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react'
 
 import type { Size } from '../../parts/use-size'
-import type { CellForm } from './EntryCell'
+import type { EntryCellProps } from './EntryCell'
 import { isQuiet as isQuietText, lengthOf } from './log-texts'
 
 /** What the logs have to show. Lengths are in characters, and 0 if there is no such text. */
@@ -25,6 +25,8 @@ export interface LogContent {
 export interface LogLayout {
   /** stacked: the term above the command, as in Figure 6. flat: beside it, where rows are low. */
   readonly form: 'stacked' | 'flat'
+  /** Whether cells are only as wide as their commands, and so say `t2` for `term 2`. */
+  readonly isCompact?: boolean
   readonly font: number
   /** The widths of the column of names, and of the columns after the entries. */
   readonly head: number
@@ -51,8 +53,8 @@ const footHeight = 30
 const rowHeights = { flat: 19, stacked: 33, withSerials: 50, usual: 3.6 }
 
 /**
- * The logs as large as their box allows. The font gets smaller if that lets `columnsWidth` fit. If it can't fit,
- * the font stays large, and older cells shrink.
+ * The logs as large as their box allows. The font gets smaller, and at last the cells compact, if that lets `columnsWidth`
+ * fit. If it can't fit, the font stays large, and older cells shrink.
  */
 export function fitLogs(
   content: LogContent,
@@ -64,11 +66,15 @@ export function fitLogs(
   const most = Math.min(perRow / lines, 28, Math.max(18, width / 30))
   const largest = Math.max(minFont, Math.floor(most))
   const steady = Math.min(largest, Math.max(minFont, Math.round(width / 40)))
-  for (let font = largest; font >= minFont; font--) {
-    const layout = logLayout(content, font, Math.min(perRow, lines * font))
-    if (widthBeside(layout) + columnsWidth(layout) <= width) return layout
-  }
-  return logLayout(content, steady, Math.min(perRow, lines * steady))
+  const inFont = (font: number) => logLayout(content, font, Math.min(perRow, lines * font))
+  const usual = Array.from({ length: largest - minFont + 1 }, (_, i) => inFont(largest - i))
+  const fits = (layout: LogLayout) => widthBeside(layout) + columnsWidth(layout) <= width
+  return [...usual, compact(inFont(minFont))].find(fits) ?? inFont(steady)
+}
+
+function compact(layout: LogLayout): LogLayout {
+  const { narrow, gap, margin } = layout
+  return { ...layout, isCompact: true, wide: narrow + 2 * gap, margin: margin - 2 }
 }
 
 /** The logs in this font, with rows that are at most `room` pixels high if they can be. */
@@ -134,12 +140,18 @@ export function fitCell(
   piece: CellText,
   width: number,
   layout: LogLayout,
-): CellText & { readonly form: CellForm } {
+): CellText & Pick<EntryCellProps, 'form' | 'isCompact'> {
   if (width < layout.narrow && isQuietText(piece.text))
     return { text: '', isQuiet: true, form: 'blank' }
   const fitting = [piece.whole ?? piece, piece].find((each) => widthOfCell(each, layout) <= width)
   const { text, isQuiet, tries } = fitting ?? piece
-  return { text, isQuiet, tries, form: fitting ? layout.form : 'narrow' }
+  return {
+    text,
+    isQuiet,
+    tries,
+    form: fitting ? layout.form : 'narrow',
+    isCompact: layout.isCompact,
+  }
 }
 
 /** The width of small print, such as an index. */

@@ -27,8 +27,8 @@ export interface LogsModel {
   readonly folds?: Folds
   /** A slide's logs are centred, and show every entry if they can. */
   readonly isSlide?: boolean
-  /** Whether the font gets smaller before a cell loses its command. */
-  readonly keepsCommands?: boolean
+  /** Whether the font gets smaller before a no-op or a session loses its text. */
+  readonly keepsQuietTexts?: boolean
   /** Whether a click on a name selects its server. */
   readonly hasNameButtons?: boolean
   /** The leader whose matchIndex and nextIndex are marked. */

@@ -44,11 +44,6 @@ export interface Grid {
 
 /** More columns than this never show all their commands. */
 const maxWhole = 24
-/** The columns that shrink to their term before the font gets smaller. A lesson may speak of any entry. */
-const givesWay = {
-  story: { always: ['quiet'], forGhosts: ['quiet', 'command'] },
-  lesson: { always: [], forGhosts: ['quiet'] },
-} as const
 /** The size before the first layout, and the space beside the table. */
 const firstSize = { width: 360, height: 220 }
 const sideMargins = 16
@@ -133,11 +128,12 @@ function planGrid(model: LogsModel, room: Size) {
     whole?.wishesIn(layout).reduce((total, wish) => total + widthOf(wish), 0) ?? Infinity
   const widthWithout = (layout: LogLayout, shrunk: readonly Wish['rank'][]) =>
     sum(layout, ({ rank, width }) => (shrunk.includes(rank) ? layout.narrow : width))
-  const { always, forGhosts } = model.keepsCommands ? givesWay.lesson : givesWay.story
+  // No-ops and sessions shrink before the font does. A lesson may speak of them, so there only a ghost makes them.
+  const givesWay: Wish['rank'][] = model.keepsQuietTexts ? [] : ['quiet']
   const neededWidth = (each: LogLayout) =>
     Math.max(
-      widthWithout(each, always),
-      widthWithout(each, forGhosts) + asideWidth(logs, each, false),
+      widthWithout(each, givesWay),
+      widthWithout(each, ['quiet']) + asideWidth(logs, each, false),
     )
   const layout = fitLogs(content, room, neededWidth)
   const forNotes = room.width - widthBeside(layout) - sum(layout, (wish) => wish.whole)
@@ -147,7 +143,7 @@ function planGrid(model: LogsModel, room: Size) {
   // A slide has no strip to scroll with, so it gives up commands to show every entry.
   const least = isSlide
     ? sum(layout, ({ width }) => Math.min(width, layout.narrow))
-    : widthWithout(layout, always)
+    : widthWithout(layout, givesWay)
   const isAllSeen = least <= forColumns
   const span = { start, end, seen: isAllSeen ? count : columnsSeen(forColumns, layout) }
   const sizes = { layout, span, aside, hasNotes, forColumns }

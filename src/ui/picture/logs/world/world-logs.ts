@@ -78,8 +78,7 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
     thinBefore: spec.kind === 'writtenLesson' ? 0 : (first ?? Infinity),
     folds,
     isSlide: view.isLocal,
-    // A frame is narrower than the sandbox, in which its author could read the commands.
-    keepsCommands: spec.kind !== 'run',
+    keepsQuietTexts: spec.kind !== 'run',
     // A row is too low for a finger. So on a touch screen the disc selects the server.
     hasNameButtons: !isTouch || !spec.parts.has('ring'),
     leader: view.marked,
