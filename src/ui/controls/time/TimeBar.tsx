@@ -125,16 +125,24 @@ export function MoveButton({ player, to }: MoveButtonProps) {
 /** In pixels. A sentence that is too long even at this size scrolls. */
 const leastFontSize = 13
 
+interface SentenceProps {
+  readonly text: string
+  /** Small print after the text. */
+  readonly note?: string
+  readonly role?: 'status'
+}
+
 /** The large sentence. Its box has a fixed height, so a long sentence is set smaller. */
-export function Sentence({ text, role }: { readonly text: string; readonly role?: 'status' }) {
+export function Sentence({ text, note, role }: SentenceProps) {
   const [box, size] = useSize<HTMLDivElement>()
   useLayoutEffect(() => {
     if (box.current !== null) shrinkToFit(box.current)
-  }, [box, size, text])
+  }, [box, size, text, note])
   return (
     <div ref={box} className={styles.sentence}>
       <p role={role} data-testid="sentence">
         {text}
+        {note && <small> {note}</small>}
       </p>
     </div>
   )

@@ -14,7 +14,7 @@ import { headlineOf } from '../../picture/stage/world/stage-words'
 import { termAt } from './story-axis'
 
 /** How often the sentence may change while time runs, in milliseconds. */
-const readMs = 250
+export const readMs = 250
 
 /** How long a sentence stays while the run plays, in milliseconds. */
 export function readingMs(sentence: string): number {
@@ -29,15 +29,16 @@ export interface ShownSentence {
   readonly topic?: string
 }
 
+export function isRunningLive({ world, present }: ClusterState): boolean {
+  return present === null && world !== null && world.perMille !== 0
+}
+
 /** The one sentence about the shown moment. It does not render for heartbeats. */
 export function useShownSentence(): ShownSentence {
   const { clusterStore, debugStore, viewStore } = useStores()
   const { isReplaying } = usePlayback()
   const grain = useFrameStore(viewStore, (state) => state.grain)
-  const isRunning = useFrameStore(
-    clusterStore,
-    ({ world, present }) => present === null && world?.perMille !== 0,
-  )
+  const isRunning = useFrameStore(clusterStore, isRunningLive)
   // The debugger's state changes with every change of the cluster's.
   const latest = useFrameStore(
     debugStore,

@@ -1,4 +1,6 @@
+import { count } from '../../../core/explain/words'
 import { shownDemo } from '../../../playground/demos/shown-demo'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { timeActions } from '../../actions/time-actions'
 import {
@@ -9,10 +11,11 @@ import {
   WayButton,
 } from '../../controls/time/TimeButtons'
 import { Sentence, TimeBar, useHasTimeDetails } from '../../controls/time/TimeBar'
-import { useShownSentence } from '../../controls/time/shown-sentence'
+import { isRunningLive, readMs, useShownSentence } from '../../controls/time/shown-sentence'
 import { StoryLine } from '../../controls/time/StoryLine'
 import { useFollowTime } from '../../controls/time/use-follow-time'
 import { useReplay } from '../../controls/time/use-replay'
+import { recentSteps, useUnreadStep } from '../../controls/time/use-unread-step'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -65,7 +68,16 @@ function Ways({ isPresenting }: { readonly isPresenting: boolean }) {
 }
 
 function ShownSentence() {
-  return <Sentence text={useShownSentence().text} />
+  const { clusterStore, debugStore } = useStores()
+  const { text } = useShownSentence()
+  const steps = useFrameStore(
+    debugStore,
+    (state) => recentSteps(shownBranch(state).timeline),
+    readMs,
+  )
+  const unread = useUnreadStep(steps, useFrameStore(clusterStore, isRunningLive))
+  if (unread === null) return <Sentence text={text} />
+  return <Sentence text={unread.sentence} note={`(${count(unread.stepsAgo, 'step')} ago)`} />
 }
 
 /** What follows the shown moment. It draws nothing, so the bar doesn't render with it. */

@@ -1,0 +1,85 @@
+import { act, createElement } from 'react'
+import { createRoot } from 'react-dom/client'
+import { expect, it, onTestFinished, vi } from 'vitest'
+
+import type { StoryStep } from '../../../playground/story/story-step'
+import { extendTimeline, newTimeline } from '../../../playground/story/timeline/timeline'
+import { linkedRun } from '../../../playground/testing/linked-run'
+import { readingMs } from './shown-sentence'
+import { recentSteps, useUnreadStep } from './use-unread-step'
+
+function step(event: number, isUnderWay = false): StoryStep {
+  const title = `Step ${event}`
+  return { key: title, kind: 'outcome', from: event, event, title, sentence: title, isUnderWay }
+}
+
+const stepsAt = (...events: number[]) => events.map((event) => step(event))
+
+function Turn({ steps, isRunning }: { steps: StoryStep[]; isRunning: boolean }) {
+  const unread = useUnreadStep(steps, isRunning)
+  return unread === null ? 'latest' : `${unread.sentence}, ${unread.stepsAgo} ago`
+}
+
+/** Both functions return whose turn it is afterwards. */
+function openReader() {
+  vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true)
+  const box = document.createElement('div')
+  const root = createRoot(box)
+  onTestFinished(() => {
+    act(() => root.unmount())
+    vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', false)
+  })
+  function show(steps: StoryStep[], isRunning = true) {
+    act(() => root.render(createElement(Turn, { steps, isRunning })))
+    return box.textContent
+  }
+  function read(share = 1) {
+    act(() => void vi.advanceTimersByTime(share * readingMs('Step 1')))
+    return box.textContent
+  }
+  show([])
+  return { show, read }
+}
+
+it('gives each of several quick steps its time, in order', () => {
+  const { show, read } = openReader()
+  expect(show(stepsAt(1))).toBe('latest')
+  expect(show(stepsAt(1, 2, 3))).toBe('Step 1, 2 ago')
+  expect([read(0.5), read(0.5), read()]).toEqual(['Step 1, 2 ago', 'Step 2, 1 ago', 'latest'])
+})
+
+it('does not hold a step that was read, or one that is under way', () => {
+  const { show, read } = openReader()
+  show(stepsAt(1))
+  read()
+  expect(show([step(1), step(2, true), step(3)])).toBe('latest')
+})
+
+it('skips to the last three steps', () => {
+  const { show, read } = openReader()
+  show(stepsAt(1, 2, 3, 4, 5, 6))
+  expect(read()).toBe('Step 4, 2 ago')
+})
+
+it('tells the latest step in a pause, and after it', () => {
+  const { show } = openReader()
+  show(stepsAt(1, 2))
+  expect([show(stepsAt(1, 2), false), show(stepsAt(1, 2))]).toEqual(['latest', 'latest'])
+})
+
+it('begins anew with a new cluster', () => {
+  const { show } = openReader()
+  show(stepsAt(9), false)
+  show([])
+  expect(show(stepsAt(1, 2))).toBe('Step 1, 1 ago')
+})
+
+it('lets no step wait from before the latest act or violation', async () => {
+  const { first, steps } = await linkedRun('heal-and-violation')
+  const timeline = steps
+    .filter(({ event }) => event <= 760)
+    .reduce(extendTimeline, newTimeline(first))
+  expect(recentSteps(timeline).map(({ kind }) => kind)).toEqual(['repair', 'replacement'])
+  const violations = [{ type: 'violation', event: 760, invariant: 'Log Matching' }] as const
+  expect(recentSteps({ ...timeline, violations }).map(({ kind }) => kind)).toEqual(['violation'])
+})

@@ -1,0 +1,46 @@
+import { useEffect, useEffectEvent, useState } from 'react'
+
+import { storyOf } from '../../../playground/story/story'
+import type { StoryStep } from '../../../playground/story/story-step'
+import { lastPlot } from '../../../playground/story/timeline/read-plot'
+import type { Timeline } from '../../../playground/story/timeline/timeline-data'
+import { readingMs } from './shown-sentence'
+
+/** If more steps than this wait to be read, the older ones are skipped. */
+const maxWaiting = 3
+
+interface UnreadStep {
+  readonly sentence: string
+  readonly stepsAgo: number
+}
+
+/** The steps from the latest act or violation on. Those two are told at once, whatever is still unread. */
+export function recentSteps(timeline: Timeline): readonly StoryStep[] {
+  const acts = lastPlot(timeline.plot).episodes.map(({ act }) => act ?? 0)
+  const start = Math.max(timeline.violations.at(-1)?.event ?? 0, ...acts)
+  return storyOf(timeline).filter(({ event }) => event >= start)
+}
+
+/**
+ * Running servers don't wait for a reader, so their steps take turns as the sentence. Returns the step whose turn it is,
+ * or null if that is the latest.
+ */
+export function useUnreadStep(steps: readonly StoryStep[], isRunning: boolean): UnreadStep | null {
+  const end = steps.at(-1)?.event ?? 0
+  const [readUpTo, setReadUpTo] = useState(end)
+  if (isRunning ? readUpTo > end : readUpTo !== end) setReadUpTo(end)
+  // A step that is under way is told again with its outcome.
+  const unread = steps.find(({ event, isUnderWay }) => event > readUpTo && !isUnderWay)
+  const markAsRead = useEffectEvent(() => {
+    const skipped = steps.at(-maxWaiting - 1)
+    setReadUpTo(Math.max(unread?.event ?? 0, skipped?.event ?? 0))
+  })
+  const { key, sentence } = unread ?? {}
+  useEffect(() => {
+    if (sentence === undefined) return undefined
+    const timer = setTimeout(markAsRead, readingMs(sentence))
+    return () => clearTimeout(timer)
+  }, [key, sentence])
+  if (unread === undefined || unread.event === end) return null
+  return { sentence: unread.sentence, stepsAgo: steps.length - 1 - steps.indexOf(unread) }
+}
