@@ -386,7 +386,10 @@ it.each<[string, Fault[], string, RegExp]>([
   ['a crash after a drop', [droppedRequest, [isCopy, crash]], 'is a retry', /S2 crashes/u],
 ])('a retry goes back to %s', async (_, faults, words, cause) => {
   const { chain } = await chainsAfter(faults, words)
-  expect(chain.slice(-2)).toEqual([expect.stringMatching(/^C1 /u), expect.stringMatching(cause)])
+  expect(chain.slice(-2)).toEqual([
+    expect.stringMatching(/^C1 .* This is a retry\.$/u),
+    expect.stringMatching(cause),
+  ])
 })
 
 it('a retry is not why the first entry is committed', async () => {

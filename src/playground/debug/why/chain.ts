@@ -55,13 +55,15 @@ export async function chainOf(
     const step = await stepAt(at)
     if (step === undefined) break
     if (at === mistake?.event) links.push(linkOf(mistake, await cluster.worldAt(at - 1, id), step))
-    else links.push({ event: at, sentence: textOf(step) })
+    else links.push({ event: at, sentence: textOf(step, factsAt(timeline.plot, at)) })
   }
   return links
 }
 
-function textOf(step: RecordedStep): string {
+function textOf(step: RecordedStep, facts: readonly Fact[]): string {
   const texts = allSentencesOf(step).map((each) => sentenceText({ ...each, section: null }))
+  if (facts.some((fact) => fact.type === 'detail' && fact.detail.type === 'resent'))
+    texts.push('This is a retry.')
   return [...new Set(texts)].join(' ')
 }
 
