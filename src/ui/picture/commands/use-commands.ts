@@ -1,7 +1,6 @@
-import { useEffect, useState } from 'react'
-
 import type { World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
+import { useLastLoaded } from '../../parts/use-async'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { logRestMs } from '../logs/log-view'
 
@@ -10,22 +9,14 @@ import { logRestMs } from '../logs/log-view'
  * and the last result stays meanwhile. Null until the first one has come.
  */
 export function useCommands<T>(read: () => Promise<readonly T[]>): readonly T[] | null {
-  const [found, setFound] = useState<readonly T[] | null>(null)
   const causes = useFrameStore(useStores().clusterStore, ({ world }) => causesIn(world), logRestMs)
-  // The commands of a former cluster must not come back with the first new one.
-  if (causes.length === 0 && found !== null) setFound(null)
-  useEffect(() => {
-    if (causes.length === 0) return
-    let isCurrent = true
+  const found = useLastLoaded([read, causes], async () => {
+    // The commands of a former cluster must not come back with the first new one.
+    if (causes.length === 0) return null
     // Without a network the code that reads may be missing. The next change tries again.
-    void read()
-      .catch(() => [])
-      .then((next) => isCurrent && setFound(next))
-    return () => {
-      isCurrent = false
-    }
-  }, [read, causes])
-  return causes.length === 0 ? [] : found
+    return read().catch(() => [])
+  })
+  return causes.length === 0 ? [] : (found?.value ?? null)
 }
 
 /** Everything that can change a command, and that a heartbeat doesn't change. Empty before the page's first command. */

@@ -5,6 +5,7 @@ import { acrossQuiet, nearestShownEvent } from '../../../playground/story/timeli
 import { shownBranch } from '../../../playground/store/debug-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { useStores } from '../../parts/stores'
+import { useLastLoaded } from '../../parts/use-async'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { usePolled } from '../../parts/use-polled'
 import type { Diagram } from './space-time'
@@ -50,6 +51,7 @@ export function usePlace(): BranchPosition {
 }
 
 const restMs = 350
+const noSteps: readonly RecordedStep[] = []
 
 /**
  * Reads `span` events of a branch around `centre`, as far as they exist. Returns the old ones until the new
@@ -61,35 +63,23 @@ export function useSpaceWindow(
   span: number,
 ): readonly RecordedStep[] {
   const { cluster } = useStores()
-  const [steps, setSteps] = useState<readonly RecordedStep[]>([])
-  const held = useRef<{ readonly branch: string; readonly steps: readonly RecordedStep[] } | null>(
-    null,
-  )
+  const held = useRef({ branch, steps: noSteps })
   // The range moves by a quarter at a time, so that small moves read nothing.
   const quarter = Math.floor(span / 4)
   const middle = Math.ceil(centre / quarter) * quarter
   const to = Math.min(last, middle + quarter)
   const from = Math.max(first, to - span + 1)
-  useEffect(() => {
-    let isWanted = true
-    const old = held.current?.branch === branch ? held.current.steps : []
+  const loaded = useLastLoaded([cluster, branch, from, to], async (signal) => {
+    const old = held.current.branch === branch ? held.current.steps : []
     const [begin, end] = [old[0]?.event ?? Infinity, old.at(-1)?.event ?? -1]
     const goesOn = begin <= from && end >= from && end <= to
-    const show = (read: readonly RecordedStep[]) => {
-      if (!isWanted) return
-      const kept = goesOn ? old.filter(({ event }) => event >= from) : []
-      const all = [...kept, ...read]
-      held.current = { branch, steps: all }
-      setSteps(all)
-    }
+    const kept = goesOn ? old.filter(({ event }) => event >= from) : []
     const wanted = goesOn ? end + 1 : from
-    if (wanted > to) show([])
-    else cluster.events(wanted, to, branch).then(show, () => undefined)
-    return () => {
-      isWanted = false
-    }
-  }, [cluster, branch, from, to])
-  return steps
+    const read = wanted > to ? [] : await cluster.events(wanted, to, branch).catch(() => null)
+    if (read !== null && !signal.aborted) held.current = { branch, steps: [...kept, ...read] }
+    return held.current.steps
+  })
+  return loaded?.value ?? noSteps
 }
 
 /** How many pixels of scrolling move the diagram by one event. */

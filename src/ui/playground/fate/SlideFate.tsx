@@ -1,10 +1,9 @@
-import { useEffect, useState } from 'react'
-
 import type { Debugger } from '../../../playground/debug/debugger'
 import { termAt } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
+import { useLastLoaded } from '../../parts/use-async'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
 import { useSize } from '../../parts/use-size'
@@ -23,14 +22,10 @@ export function SlideFate({ server, index }: EntryPlace) {
   const { cluster, debugStore } = useStores()
   const root = useFrameStore(debugStore, (state) => shownBranch(state).header.run)
   const { event, earliest } = useShown(100)
-  const [tracked, setTracked] = useState<TrackedEntry | null>(null)
-  const [problem, setProblem] = useState<string | null>(null)
-  useEffect(() => {
-    trackInitialEntry(cluster, root, earliest, { server, index }).then(
-      setTracked,
-      (error: unknown) => setProblem(problemText(error)),
-    )
-  }, [cluster, root, earliest, server, index])
+  const found = useLastLoaded([cluster, root, earliest, server, index], () =>
+    trackInitialEntry(cluster, root, earliest, { server, index }).catch(problemText),
+  )?.value
+  const [tracked = null, problem] = typeof found === 'string' ? [null, found] : [found, null]
   const [box, size] = useSize<HTMLDivElement>()
   const scale = (at: number) =>
     at > event ? 1 : (pastShare * (at + 0.5 - earliest)) / Math.max(1, event - earliest)
