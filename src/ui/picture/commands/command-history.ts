@@ -9,6 +9,7 @@ import type { LogIndex, ReadMode, ServerId } from '../../../core/raft/index'
 import { commandId } from '../../../core/server/sent-command'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import { bisectAsync } from '../../parts/bisect-async'
 import { commandsIn, committedIndexOf, isInSomeLog } from './command-entries'
 
 /** A command of one of the run's clients, and what had happened to it at some moment. */
@@ -181,14 +182,11 @@ async function endsAt({ run, branch }: Source, event: number): Promise<readonly 
 
 /** The timeline lacks the events that a page skipped while it was behind, so this bisects the worlds. */
 async function findEnd(source: Source, start: Start, last: number): Promise<Found | undefined> {
-  let [waiting, ended] = [start.event, last]
   try {
-    while (ended - waiting > 1) {
-      const middle = Math.floor((waiting + ended) / 2)
-      const client = (await source.run.worldAt(middle, source.branch)).clients[start.client]
-      if (client?.pending.some(({ serial }) => serial === start.serial)) waiting = middle
-      else ended = middle
-    }
+    const ended = await bisectAsync(start.event + 1, last, async (event) => {
+      const client = (await source.run.worldAt(event, source.branch)).clients[start.client]
+      return !client?.pending.some(({ serial }) => serial === start.serial)
+    })
     return (await endsAt(source, ended)).find(({ id }) => id === start.id)
   } catch {
     // Its events are no longer stored.

@@ -4,6 +4,7 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { partingOf } from '../../../playground/debug/branches/branch-relations'
 import type { Branch, Debugger } from '../../../playground/debug/debugger'
+import { bisectAsync } from '../../parts/bisect-async'
 import { compare, type Both, type Comparison, type Side } from './differences'
 import { stateDifferences, type ServerDifference } from './differences-state'
 import { outcomeOf, type Outcome } from './outcome'
@@ -177,15 +178,13 @@ async function findParting(
   b: Branch,
 ): Promise<{ readonly branch: string; readonly event: number } | null> {
   const first = Math.max(a.earliest, b.earliest)
-  let same = first
-  let differing = Math.min(a.length, b.length) + 1
-  while (differing - same > 1) {
-    const event = Math.floor((same + differing) / 2)
+  const end = Math.min(a.length, b.length) + 1
+  const differing = await bisectAsync(first + 1, end, async (event) => {
     const hashOf = async ({ id }: Branch) => worldHash(await cluster.worldAt(event, id))
-    if ((await hashOf(a)) === (await hashOf(b))) same = event
-    else differing = event
-  }
-  if (same === first) return null
+    return (await hashOf(a)) !== (await hashOf(b))
+  })
+  const same = differing - 1
+  if (same <= first) return null
   // All runs look alike until their servers have read their disks.
   const { servers } = await cluster.worldAt(same, a.id)
   const isStarting = Object.values(servers).some(({ status }) => status === 'starting')

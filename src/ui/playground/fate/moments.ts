@@ -3,6 +3,7 @@ import { committedLog } from '../../../core/world/committed'
 import { worldHash } from '../../../core/world/hash'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import { bisectAsync } from '../../parts/bisect-async'
 
 /** Reads the world after an event of one branch. */
 type WorldAt = (event: number) => Promise<World>
@@ -23,9 +24,9 @@ export async function trackEntry(
   earliest: number,
   heldAt: number,
 ): Promise<TrackedEntry> {
-  const createdAt = await bisect(worldAt, earliest, heldAt, ({ servers }) =>
-    Object.values(servers).some((slot) => entryAt(logOf(slot), entry.index)?.term === entry.term),
-  )
+  const isHeld = ({ servers }: World) =>
+    Object.values(servers).some((slot) => entryAt(logOf(slot), entry.index)?.term === entry.term)
+  const createdAt = await bisectAsync(earliest, heldAt, (event) => worldAt(event).then(isHeld))
   return { entry, createdAt, hash: worldHash(await worldAt(createdAt)) }
 }
 
@@ -37,7 +38,8 @@ export async function findDecision(
 ): Promise<number | null> {
   const isDecided = ({ committed }: World) =>
     committed.index >= entry.index || committed.term > entry.term
-  return isDecided(await worldAt(last)) ? bisect(worldAt, createdAt, last, isDecided) : null
+  if (!isDecided(await worldAt(last))) return null
+  return bisectAsync(createdAt, last, (event) => worldAt(event).then(isDecided))
 }
 
 /**
@@ -59,20 +61,4 @@ export function chooseMoments(createdAt: number, decidedAt: number | null, last:
 /** Whether only snapshots cover the entry's index. They don't say which entry was there. */
 export function isCompacted(world: World, { index }: Position): boolean {
   return committedLog(world).baseIndex > index
-}
-
-/** The first event for which `holds` is true. It must be true from there through `last`. */
-async function bisect(
-  worldAt: WorldAt,
-  first: number,
-  last: number,
-  holds: (world: World) => boolean,
-): Promise<number> {
-  let [low, high] = [first, last]
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2)
-    if (holds(await worldAt(middle))) high = middle
-    else low = middle + 1
-  }
-  return low
 }
