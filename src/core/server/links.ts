@@ -58,6 +58,12 @@ export function linkKey(from: Peer, to: Peer): string {
   return `${from}>${to}`
 }
 
+/** The two ends in a `linkKey`. */
+export function endsOf(key: string): { readonly from: Peer; readonly to: Peer } {
+  const at = key.indexOf('>')
+  return { from: key.slice(0, at) as Peer, to: key.slice(at + 1) as Peer }
+}
+
 /** The network of the paper: 10 to 20 ms one way, without losses (§5.6). */
 export const defaultLinkRule: LinkRule = {
   lossPercent: 0,

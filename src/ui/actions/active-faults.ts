@@ -3,10 +3,16 @@ import { count, peerName } from '../../core/explain/words'
 import { entries } from '../../core/lib/persistent-map'
 import type { ServerId } from '../../core/raft/index'
 import { normalDisk, type DiskSetting } from '../../core/server/disk-fault'
-import { defaultLinkRule, faultsOf, type LinkRule, type LinkRules } from '../../core/server/links'
+import {
+  defaultLinkRule,
+  faultsOf,
+  endsOf,
+  type LinkRule,
+  type LinkRules,
+} from '../../core/server/links'
 import type { Peer } from '../../core/server/messages'
 import { partitionOf } from '../../core/world/partition'
-import type { LinkChoice, Request } from '../../core/world/request'
+import type { Request } from '../../core/world/request'
 import type { ServerSlot, World } from '../../core/world/world'
 
 /** Something that is wrong with the cluster until the user ends it. */
@@ -179,11 +185,6 @@ function byLink(
       return [{ name: `${peerName(from)} → ${peerName(to)}`, keys: [key] }]
     return from < to ? [{ name: `${peerName(from)}–${peerName(to)}`, keys: [key, back] }] : []
   })
-}
-
-function endsOf(key: string): Omit<Extract<LinkChoice, { readonly type: 'one' }>, 'type'> {
-  const [from, to] = key.split('>') as [Peer, Peer]
-  return { from, to }
 }
 
 function linkPlace(key: string): FaultPlace {

@@ -5,15 +5,10 @@ import { decodeCommand } from '../../../core/kv/command'
 import { unreachable } from '../../../core/lib/assert'
 import { digest } from '../../../core/lib/digest'
 import { get } from '../../../core/lib/persistent-map'
-import { micros, serverId, type Micros, type ServerId, type Timer } from '../../../core/raft/index'
+import { micros, type Micros, type ServerId, type Timer } from '../../../core/raft/index'
 import { startsServer } from '../../cluster/ask'
-import { dropsNext, isServer, linkKey, type LinkRules } from '../../../core/server/links'
-import {
-  clientId,
-  type ClientRead,
-  type ClientRequest,
-  type Peer,
-} from '../../../core/server/messages'
+import { dropsNext, isServer, linkKey, endsOf, type LinkRules } from '../../../core/server/links'
+import type { ClientRead, ClientRequest, Peer } from '../../../core/server/messages'
 import type { RecordedInput, StepReport } from '../../../core/server/report'
 import type { ManualRequest } from '../../../core/server/server'
 import type { Applied } from '../../../core/world/apply'
@@ -282,7 +277,6 @@ type RuleRequest = Extract<Request, { readonly type: 'link' }>
 
 /** The requests that change the loss, the copies and the delay of links. */
 function ruleChoices(before: LinkRules, after: LinkRules): readonly RuleRequest[] {
-  const isSame = (a: unknown, b: unknown) => digest(a) === digest(b)
   const requests: RuleRequest[] = []
   if (!isSame(before.servers, after.servers))
     requests.push({ type: 'link', which: { type: 'servers' }, rule: after.servers })
@@ -299,7 +293,7 @@ function ruleChoices(before: LinkRules, after: LinkRules): readonly RuleRequest[
 function cutChoices(before: readonly string[], after: readonly string[]): readonly Request[] {
   const cut = after.filter((key) => !before.includes(key))
   const healed = before.filter((key) => !after.includes(key))
-  const isOrdered = isSameList([...before.filter((key) => after.includes(key)), ...cut], after)
+  const isOrdered = isSame([...before.filter((key) => after.includes(key)), ...cut], after)
   if (cut.length + healed.length === 0 && isOrdered) return []
   if (after.length === 0) return [{ type: 'heal', from: null, to: null }]
   const isOne = isOrdered && cut.length + healed.length === 1
@@ -322,22 +316,10 @@ function groupsOf(cuts: readonly string[]): readonly (readonly Peer[])[] | null 
     if (own === undefined) groups.push([peer])
     else own.push(peer)
   }
-  return isSameList(cutsBetween(groups), cuts) ? groups : null
+  return isSame(cutsBetween(groups), cuts) ? groups : null
 }
 
-/** The two ends in a `linkKey`. */
-function endsOf(key: string): { readonly from: Peer; readonly to: Peer } {
-  const at = key.indexOf('>')
-  return { from: peerOf(key.slice(0, at)), to: peerOf(key.slice(at + 1)) }
-}
-
-function peerOf(name: string): Peer {
-  return name.startsWith('S') ? serverId(name) : clientId(name)
-}
-
-function isSameList(a: readonly string[], b: readonly string[]): boolean {
-  return a.length === b.length && a.every((each, i) => each === b[i])
-}
+const isSame = (a: unknown, b: unknown) => digest(a) === digest(b)
 
 /** A command that the user gave to the page's own client, as a request. */
 function submitted({ operation, server, mode, isOnce }: Submission): Request {
