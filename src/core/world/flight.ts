@@ -6,6 +6,11 @@ import type { Peer } from '../server/messages'
 import type { Envelope } from '../server/ports'
 import type { DraftWorld, InFlight, World } from './world'
 
+/** The messages in flight, in the order of their places. */
+export function flightsOf({ inFlight }: World): readonly InFlight[] {
+  return Array.from(entries(inFlight), ([, flying]) => flying).sort((a, b) => a.place - b.place)
+}
+
 /** Adds the messages that were sent at a time to those in flight. */
 export function sendAll(
   world: DraftWorld,

@@ -1,9 +1,9 @@
 import { clientDeadline, type Client } from '../client/client'
-import { entries } from '../lib/persistent-map'
 import { runningTimers, type Micros, type Timer } from '../raft/index'
 import { isCut, isServer, lossOnDelivery } from '../server/links'
 import type { Peer } from '../server/messages'
 import { worldTime } from '../server/own-clock'
+import { flightsOf } from './flight'
 import type { Request } from './request'
 import type { InFlight, ServerSlot, World } from './world'
 
@@ -64,10 +64,9 @@ function writeOf({ id, writing, server, status }: ServerSlot, { at }: World): re
 }
 
 function messagesOf(world: World): readonly NextEvent[] {
-  return [...entries(world.inFlight)]
-    .map(([, flying]) => flying)
+  return flightsOf(world)
     .filter(({ isStray }) => !isStray)
-    .sort((a, b) => a.place - b.place)
+
     .map((flying): NextEvent => {
       const { id, to: peer, due: at } = flying
       const request: Request = { type: 'deliver', message: id }

@@ -1,7 +1,7 @@
 import type { ClientOrder } from '../../core/client/host-order'
 import { encodeCommand } from '../../core/kv/command'
 import type { Operation } from '../../core/kv/operation'
-import { entries, get } from '../../core/lib/persistent-map'
+import { get } from '../../core/lib/persistent-map'
 import { fromMs, micros, type ServerId } from '../../core/raft/index'
 import type { HostOrder } from '../../core/server/host-order'
 import { dropsNext, isServer } from '../../core/server/links'
@@ -16,6 +16,7 @@ import {
   type MessageId,
 } from '../../core/server/messages'
 import type { DiscardReason } from '../../core/server/report'
+import { flightsOf } from '../../core/world/flight'
 import { lossIn, nextEvent, whyNotDelivered } from '../../core/world/next-events'
 import type { PageRecord } from '../../core/world/record'
 import type { Asking, Request } from '../../core/world/request'
@@ -218,9 +219,6 @@ export function heldIn(world: World): readonly InFlight[] {
   return betweenServers(world).filter(({ isHeld }) => isHeld)
 }
 
-function betweenServers({ inFlight }: World): readonly InFlight[] {
-  return [...entries(inFlight)]
-    .map(([, flying]) => flying)
-    .filter(({ from, to }) => isServer(from) && isServer(to))
-    .sort((a, b) => a.place - b.place)
+function betweenServers(world: World): readonly InFlight[] {
+  return flightsOf(world).filter(({ from, to }) => isServer(from) && isServer(to))
 }

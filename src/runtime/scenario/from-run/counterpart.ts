@@ -1,15 +1,13 @@
 import { digest } from '../../../core/lib/digest'
-import { entries } from '../../../core/lib/persistent-map'
+import { flightsOf } from '../../../core/world/flight'
 import type { InFlight, World } from '../../../core/world/world'
 
 /** The message of another world that says the same on the same link. Of several, the closest, and then the oldest. */
-export function counterpartOf(meant: InFlight, { inFlight }: World): InFlight | undefined {
+export function counterpartOf(meant: InFlight, world: World): InFlight | undefined {
   const gist = gistOf(meant)
-  const alike = [...entries(inFlight)]
-    .map(([, flying]) => flying)
+  const alike = flightsOf(world)
     .filter(({ from, to }) => from === meant.from && to === meant.to)
     .filter((flying) => flying.isHeld === meant.isHeld && gistOf(flying) === gist)
-    .toSorted((a, b) => a.place - b.place)
   const equal = alike.filter(({ message }) => digest(message) === digest(meant.message))
   return (
     equal.find(({ id }) => id === meant.id) ??

@@ -1,7 +1,7 @@
 import type { FoldedRecord } from '../../../core/invariants/checker'
 import { encodeCommand } from '../../../core/kv/command'
 import { unreachable } from '../../../core/lib/assert'
-import { emptyMap, entries } from '../../../core/lib/persistent-map'
+import { emptyMap } from '../../../core/lib/persistent-map'
 import { seedOf } from '../../../core/lib/seed-of'
 import { micros, runningTimers, type Micros, type ServerId } from '../../../core/raft/index'
 import { missedBy } from '../../../core/server/catch-up'
@@ -13,6 +13,7 @@ import { step, type Input } from '../../../core/server/step'
 import { apply } from '../../../core/world/apply'
 import { storeStep } from '../../../core/world/apply-server'
 import { diskOf } from '../../../core/world/disk-of'
+import { flightsOf } from '../../../core/world/flight'
 import type { WorldRecord } from '../../../core/world/record'
 import { draftOf, type InFlight, type ServerSlot, type World } from '../../../core/world/world'
 import type { FuzzMove, MoveInput, Receive, Write } from './moves'
@@ -48,8 +49,7 @@ export function newExecution(first: World, watch: Execution['watch']): Execution
     steps: 0,
     watch,
   }
-  const inFlight = Array.from(entries(first.inFlight), ([, flying]) => flying)
-  for (const flying of inFlight.sort((a, b) => a.place - b.place)) send(execution, flying)
+  for (const flying of flightsOf(first)) send(execution, flying)
   return execution
 }
 

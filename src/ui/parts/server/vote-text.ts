@@ -1,5 +1,5 @@
-import { entries } from '../../../core/lib/persistent-map'
 import type { ServerId } from '../../../core/raft/index'
+import { flightsOf } from '../../../core/world/flight'
 import { isLinked } from '../../../core/world/partition'
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -37,9 +37,8 @@ function hasTwoLeaders(world: World, term: number): boolean {
 
 /** Whether a request for a server's vote in this term is on its way, so that the vote still matters. */
 function isStillAsked(world: World, id: ServerId, term: number): boolean {
-  return [...entries(world.inFlight)].some(
-    ([, { message }]) =>
-      message.type === 'RequestVote' && message.to === id && message.term === term,
+  return flightsOf(world).some(
+    ({ message }) => message.type === 'RequestVote' && message.to === id && message.term === term,
   )
 }
 

@@ -1,7 +1,7 @@
 import { count, peerName } from '../../../core/explain/words'
-import { entries } from '../../../core/lib/persistent-map'
 import { isCut, linkKey, ruleOf } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
+import { flightsOf } from '../../../core/world/flight'
 import type { InFlight, World } from '../../../core/world/world'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
@@ -70,7 +70,6 @@ const stateByCuts = ['link', 'cut one way', 'cut']
 
 function inFlight(world: World, a: Peer, b: Peer): string {
   const isOn = ({ from, to }: InFlight) => (from === a && to === b) || (from === b && to === a)
-  let n = 0
-  for (const [, flight] of entries(world.inFlight)) if (isOn(flight)) n++
+  const n = flightsOf(world).filter(isOn).length
   return n === 0 ? 'No messages in flight.' : `${count(n, 'message')} in flight.`
 }
