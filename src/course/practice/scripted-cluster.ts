@@ -13,6 +13,7 @@ import {
 import { serverNames } from '../../core/world/bounds'
 import { defaultScenarioOptions } from '../../runtime/scenario/language/options'
 import { parseScenario } from '../../runtime/scenario/language/parse'
+import { codeOf, type MessageCode } from '../../runtime/scenario/language/pattern'
 import { firstWorld } from '../../runtime/scenario/run/first-world'
 import type { Random } from './exercise'
 
@@ -28,13 +29,6 @@ export interface ScriptedCluster {
   readonly reads: ReadResult[]
   readonly lines: string[]
 }
-
-const messageTypes = {
-  RV: 'RequestVote',
-  RVR: 'RequestVoteResponse',
-  AE: 'AppendEntries',
-  AER: 'AppendEntriesResponse',
-} as const
 
 /** Starts the servers S1, S2, … with the settings of one `node` line each, and an empty spare after them if asked. */
 export function declareCluster(settings: readonly string[], hasSpare = false): ScriptedCluster {
@@ -107,11 +101,11 @@ export function changeVoters(
 export function route(
   cluster: ScriptedCluster,
   action: 'deliver' | 'drop',
-  code: keyof typeof messageTypes,
+  code: MessageCode,
   receivers?: readonly ServerId[],
 ): void {
   const chosen = cluster.queue.filter(
-    ({ type, to }) => type === messageTypes[code] && (receivers?.includes(to) ?? true),
+    ({ type, to }) => codeOf(type) === code && (receivers?.includes(to) ?? true),
   )
   if (chosen.length === 0) return
   cluster.lines.push(

@@ -58,10 +58,6 @@ export function answerInTime(
   isPatient: boolean,
 ): Promise<ClientResult> {
   return new Promise((resolve, reject) => {
-    const end = (finish: () => void) => {
-      unsubscribe()
-      finish()
-    }
     const look = () => {
       const { present, world } = store.getState()
       const now = present === null ? world : present.world
@@ -69,18 +65,16 @@ export function answerInTime(
       // Before the first event it is not known whether time is running.
       if (now === null || now.count === 0 || now.perMille > 0) return
       if (stop === null && isPatient) return
-      end(() => reject(pausedError(asked, stop?.sentence ?? null)))
+      unsubscribe()
+      reject(pausedError(asked, stop?.sentence ?? null))
     }
     const unsubscribe = store.subscribe(look)
-    answer.then(
-      (outcome) =>
-        end(() => {
-          // The command was sent to a past moment, so it is in a new branch, whose time is paused.
-          if (outcome.type === 'accepted') reject(pausedError(asked, null))
-          else resolve(outcome)
-        }),
-      (error: Error) => end(() => reject(error)),
-    )
+    const settle = (outcome: RequestResult) => {
+      // The command was sent to a past moment, so it is in a new branch, whose time is paused.
+      if (outcome.type === 'accepted') reject(pausedError(asked, null))
+      else resolve(outcome)
+    }
+    void answer.then(settle, reject).finally(unsubscribe)
     look()
   })
 }

@@ -275,9 +275,7 @@ function expectations({ keys, pending }: DraftTest, world: World): readonly stri
 
 /** The leader of the newest term, if a majority follows it. */
 function leaderOf({ servers }: World): string | null {
-  const all = Object.values(servers).flatMap(({ id, server }) =>
-    server === null ? [] : [{ id, raft: server.raft }],
-  )
+  const all = Object.values(servers).flatMap(({ server }) => server ?? [])
   const newest = Math.max(...all.map(({ raft }) => raft.currentTerm))
   const leader = all.find(({ raft }) => raft.role.type === 'leader' && raft.currentTerm === newest)
   const following = all.filter(

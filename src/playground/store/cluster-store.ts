@@ -234,9 +234,7 @@ function isTurningPoint({ record, applied }: RecordedStep): boolean {
 }
 
 function keepLast<T>(most: number, old: readonly T[], added: readonly T[]): readonly T[] {
-  if (added.length === 0) return old
-  const all = added.length >= most ? added : [...old, ...added]
-  return all.length <= most ? all : all.slice(all.length - most)
+  return added.length === 0 ? old : [...old, ...added].slice(-most)
 }
 
 /**

@@ -14,6 +14,7 @@ import {
 } from '../../core/raft/index'
 import type { Server } from '../../core/server/server'
 import type { ServerSlot, World } from '../../core/world/world'
+import { isMoreUpToDate } from '../../judge/traces/trace'
 import { leaderOf, runningServers } from './target'
 
 /**
@@ -61,7 +62,8 @@ export function isCatchingUp(before: World, after: World): boolean {
 export function disruptiveServers(before: World, after: World): readonly ServerId[] {
   const running = runningServers(after).map(({ raft }) => raft)
   const newest = running.find(
-    ({ log }) => !running.some((other) => isAhead(lastPosition(other.log), lastPosition(log))),
+    ({ log }) =>
+      !running.some((other) => isMoreUpToDate(lastPosition(other.log), lastPosition(log))),
   )
   if (newest === undefined) return []
   // A leader stops its heartbeats to a server as soon as the removal is in its log, even before it is committed.
@@ -94,9 +96,9 @@ function whyNotWinning(world: World, slot: ServerSlot): string {
   if (!isVoter(configuration, raft.id)) return 'is not a voter'
   const mine = lastPosition(raft.log)
   const voters = runningServers(world).filter(({ id }) => isVoter(configuration, id))
-  const ahead = voters.find((other) => isAhead(lastPosition(other.raft.log), mine))
+  const ahead = voters.find((other) => isMoreUpToDate(lastPosition(other.raft.log), mine))
   const isBehind = (id: ServerId) =>
-    voters.some((each) => each.id === id && !isAhead(lastPosition(each.raft.log), mine))
+    voters.some((each) => each.id === id && !isMoreUpToDate(lastPosition(each.raft.log), mine))
   const of = `a quorum of ${asText(configuration)}`
   if (!hasQuorum(configuration, (id) => voters.some((each) => each.id === id)))
     return `cannot win: ${of} does not run`
@@ -133,10 +135,6 @@ function whyDifferent(leader: Server, server: Server): string | null {
   return digest(server.store) === digest(leader.store)
     ? null
     : `${server.id} and ${leader.id} have applied the same and hold different values.`
-}
-
-function isAhead(theirs: Position, mine: Position): boolean {
-  return theirs.term === mine.term ? theirs.index > mine.index : theirs.term > mine.term
 }
 
 /** An index and its term: `3@t2`. */

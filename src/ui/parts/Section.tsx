@@ -36,8 +36,8 @@ interface FieldsProps {
 export function Fields({ of, className = styles.fields }: FieldsProps) {
   return (
     <dl className={className}>
-      {of.map(([name, value]) => (
-        <div key={name}>
+      {of.map(([name, value], i) => (
+        <div key={`${i} ${name}`}>
           <dt>{name}</dt>
           <dd>{value}</dd>
         </div>

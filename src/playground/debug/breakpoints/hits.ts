@@ -122,13 +122,11 @@ function overwriteHit(
   { record, applied }: RecordedStep,
 ): string | null {
   if (record.type !== 'step' || (server !== null && server !== record.server)) return null
-  for (const decision of applied.decisions) {
-    if (decision.type !== 'truncated') continue
-    const { fromIndex, toIndex } = decision
-    const what = fromIndex === toIndex ? `index ${fromIndex}` : `indexes ${fromIndex} to ${toIndex}`
-    return `${record.server} overwrites ${what}`
-  }
-  return null
+  const truncation = applied.decisions.find((decision) => decision.type === 'truncated')
+  if (truncation === undefined) return null
+  const { fromIndex, toIndex } = truncation
+  const what = fromIndex === toIndex ? `index ${fromIndex}` : `indexes ${fromIndex} to ${toIndex}`
+  return `${record.server} overwrites ${what}`
 }
 
 function commitHit(

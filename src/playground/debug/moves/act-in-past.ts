@@ -1,8 +1,8 @@
 import type { Cluster, RequestResult } from '../../../runtime/cluster/cluster'
+import { validRequest } from '../../../runtime/cluster/dispatch'
 import { RequestError } from '../../../core/lib/request-error'
 import { nextEvent } from '../../../core/world/next-events'
 import { isSubmitted, type Request } from '../../../core/world/request'
-import { checkRequest } from '../../../core/world/validate'
 import type { World } from '../../../core/world/world'
 import type { BranchTree } from '../branches/branch-tree'
 import type { EventMove, Moment } from '../debugger'
@@ -32,10 +32,8 @@ export async function actInPast(
 ): Promise<Done> {
   const { cluster } = context
   await goToStarted(context, travel)
-  const checked = checkRequest(asked, context.shownWorld())
-  if (checked.type === 'bad') throw new RequestError(checked.sentence)
+  const request = validRequest(asked, context.shownWorld())
   const { moment } = context.state()
-  const { request } = checked
   if (moment === null) return done(cluster, request)
   const already = await branchesWithRequest(context.tree, moment, request)
   if (already === null) {

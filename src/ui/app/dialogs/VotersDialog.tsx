@@ -2,24 +2,20 @@ import { useState, type SubmitEvent } from 'react'
 
 import { count } from '../../../core/explain/words'
 import { isJoint, majority, type Configuration, type ServerId } from '../../../core/raft/index'
-import { configurationIn, serversOf, standingOf, type Standing } from '../../../core/world/queries'
+import { configurationIn, serversOf, standingOf } from '../../../core/world/queries'
 import { Choices } from '../../parts/Choices'
 import { dialogOf, type FormProps } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
+import { roleWords } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 
-const words: Readonly<Record<Standing, string>> = {
-  voter: 'voter',
-  learner: 'learner',
-  outside: 'not a member',
-}
-
 function standingText(configuration: Configuration, id: ServerId): string {
   const isLeaving = isJoint(configuration) && !configuration.voters.includes(id)
   const standing = standingOf(configuration, id)
-  return isLeaving && standing === 'voter' ? 'voter until the change is complete' : words[standing]
+  if (standing !== 'voter') return roleWords[standing]
+  return isLeaving ? 'voter until the change is complete' : 'voter'
 }
 
 /** Lets the user choose the voters, and how the cluster changes to them. */

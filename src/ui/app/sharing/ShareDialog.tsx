@@ -85,21 +85,17 @@ function ShareForm({ onClose }: FormProps) {
 /** Opens the run as a lesson in the editor. That takes a while if the run is long. */
 function MakeLesson({ words }: { readonly words: TypedWords }) {
   const stores = useStores()
-  const { run, problem } = useRequest()
-  const [done, setDone] = useState<number | null>(null)
+  const { run, isBusy, problem } = useRequest()
+  const [done, setDone] = useState(0)
   async function make(): Promise<void> {
     setDone(0)
     const typed = { title: words.title.trim() || null, note: words.note.trim() || null }
-    try {
-      await (await import('../../actions/make-lesson')).makeLesson(stores, setDone, typed)
-    } finally {
-      setDone(null)
-    }
+    await (await import('../../actions/make-lesson')).makeLesson(stores, setDone, typed)
   }
   return (
     <div className={own.exports}>
-      <button type="button" className="btn" disabled={done !== null} onClick={() => run(make)}>
-        {done === null ? 'Make it a lesson' : `Writing ${Math.round(done * 100)} %`}
+      <button type="button" className="btn" disabled={isBusy} onClick={() => run(make)}>
+        {isBusy ? `Writing ${Math.round(done * 100)} %` : 'Make it a lesson'}
       </button>
       <span className="kicker">The whole story as slides that you can edit.</span>
       <Problem text={problem} />

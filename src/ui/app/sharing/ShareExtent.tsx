@@ -53,35 +53,26 @@ interface RangeFieldsProps extends Pick<ShareExtentProps, 'steps' | 'onChange'> 
 
 /** Choosing one end beyond the other moves the other one too. */
 function RangeFields({ steps, range: { first, last }, onChange }: RangeFieldsProps) {
-  const options = steps.map(({ key, title }, i) => (
-    <option key={key} value={i}>
-      {i + 1}. {title}
-    </option>
-  ))
-  const setFirst = (step: number) => onChange(rangeOf(steps, step, Math.max(step, last)))
-  const setLast = (step: number) => onChange(rangeOf(steps, Math.min(first, step), step))
+  const field = (label: string, chosen: number, rangeWith: (step: number) => StepRange) => (
+    <label>
+      {label}
+      <select
+        className="field"
+        value={chosen}
+        onChange={({ target }) => onChange(rangeWith(target.selectedIndex))}
+      >
+        {steps.map(({ key, title }, i) => (
+          <option key={key} value={i}>
+            {i + 1}. {title}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
   return (
     <div className={own.range}>
-      <label>
-        From
-        <select
-          className="field"
-          value={first}
-          onChange={({ target }) => setFirst(target.selectedIndex)}
-        >
-          {options}
-        </select>
-      </label>
-      <label>
-        To
-        <select
-          className="field"
-          value={last}
-          onChange={({ target }) => setLast(target.selectedIndex)}
-        >
-          {options}
-        </select>
-      </label>
+      {field('From', first, (step) => rangeOf(steps, step, Math.max(step, last)))}
+      {field('To', last, (step) => rangeOf(steps, Math.min(first, step), step))}
     </div>
   )
 }

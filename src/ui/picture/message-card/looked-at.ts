@@ -3,6 +3,7 @@ import { chosenBy } from '../../../runtime/scenario/language/pattern'
 import type { Target } from '../../../runtime/scenario/language/syntax'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import type { InFlight, World } from '../../../core/world/world'
+import { isArrivalOf } from '../../../playground/debug/moves/find-message'
 import { receiverOf, type Receiver } from './comparison'
 
 /** The message that a lesson speaks of. */
@@ -28,10 +29,7 @@ export function lookedAt(
     if (flight === undefined) continue
     const isDelivered = newestFirst
       .slice(0, i)
-      .some(
-        (later) =>
-          later.record.type === 'step' && later.applied.taken.some(({ id }) => id === flight.id),
-      )
+      .some((later) => later.record.type === 'step' && isArrivalOf(later, flight.id))
     const state = isDelivered ? 'delivered' : 'no longer in flight'
     return { flight, receiver: isDelivered ? receiverOf(flight, applied.world) : null, state }
   }

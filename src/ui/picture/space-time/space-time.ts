@@ -1,7 +1,8 @@
-import type { Role } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
+import { isRoutine, type ServerDecision } from '../../../core/server/server'
 import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { Stretch } from '../../../playground/story/timeline/mark'
 import { currentTermOf } from '../../../core/world/queries'
 import { processOf } from './causality'
 import { messageLines, pageLane, type MessageLine } from './space-time-fates'
@@ -45,11 +46,7 @@ export interface Lane {
 }
 
 /** A server's role and term from an event on. */
-export interface LaneStretch {
-  readonly event: number
-  readonly role: Role['type'] | 'down'
-  readonly term: number
-}
+export type LaneStretch = Omit<Stretch, 'from'>
 
 export interface Point {
   /** The first of its events, which identifies the point. */
@@ -104,19 +101,11 @@ function endsOf(lines: readonly MessageLine[]): ReadonlySet<number | null> {
 function isWorthAPoint({ record, applied }: RecordedStep): boolean {
   if (record.type === 'clientStep')
     return applied.settled.length > 0 || record.inputs.some(({ type }) => type === 'submit')
-  return record.type === 'step'
-    ? applied.decisions.some(({ type }) => !quiet.has(type))
-    : !passing.has(record.type)
+  return record.type === 'step' ? !applied.decisions.every(isQuiet) : !passing.has(record.type)
 }
 
 /** The decisions of a heartbeat that changes nothing. */
-const quiet: ReadonlySet<string> = new Set([
-  'heartbeatAccepted',
-  'stored',
-  'answerIgnored',
-  'quorumChecked',
-  'readConfirmed',
-])
+const isQuiet = (each: ServerDecision) => isRoutine(each) || each.type === 'readConfirmed'
 
 /** Records about passing time, which change nothing else. */
 const passing: ReadonlySet<string> = new Set(['clientBoot', 'speed', 'advance'])

@@ -1,5 +1,6 @@
 import { count } from '../../../core/explain/words'
 import { allRules, defaultRaftOptions, fromMs } from '../../../core/raft/index'
+import { ruleNames } from '../../../core/raft/rule-table'
 import { offerOf } from '../../actions/action'
 import { clusterActions, isProduction } from '../../actions/cluster-actions'
 import { pageActions } from '../../actions/page-actions'
@@ -17,11 +18,8 @@ import { ClusterButton } from './ClusterButton'
 export function SettingsSection() {
   const { clusterStore } = useStores()
   const { perform, problem } = usePerform()
-  const off = useFrameStore(
-    clusterStore,
-    ({ world }) =>
-      Object.keys(allRules).length - Object.values(world?.rules ?? allRules).filter(Boolean).length,
-  )
+  const rules = useFrameStore(clusterStore, ({ world }) => world?.rules ?? allRules)
+  const off = ruleNames.filter((name) => !rules[name]).length
   const isOn = useFrameStore(clusterStore, ({ world }) => world !== null && isProduction(world))
   const toggle = useWorldOffer((subject) => offerOf(clusterActions.production, subject))
   if (toggle === null) return null

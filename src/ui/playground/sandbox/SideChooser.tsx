@@ -2,6 +2,7 @@ import { useState } from 'react'
 
 import type { ServerId } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
+import { isLinked } from '../../../core/world/partition'
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import styles from '../../parts/Controls.module.css'
@@ -107,8 +108,7 @@ export function sidesNow(world: World): Sides {
   const servers = serversOf(world)
   const isCutOff = (a: ServerId, b: ServerId) =>
     isCut(world.links, a, b) && isCut(world.links, b, a)
-  const hasCuts = (id: ServerId) =>
-    servers.some((other) => isCut(world.links, id, other) || isCut(world.links, other, id))
+  const hasCuts = (id: ServerId) => servers.some((other) => !isLinked(world, id, other))
   const [first] = servers.filter(hasCuts)
   const [second] = first === undefined ? [] : servers.filter((id) => isCutOff(first, id))
   const sideOf = (id: ServerId): Side | undefined => {

@@ -1,4 +1,5 @@
 import { language, type LanguageSection } from '../../../runtime/scenario/language/language'
+import { Fields } from '../../parts/Section'
 
 /** Shows the description of the scenario language. */
 export function ScenarioLanguage() {
@@ -14,14 +15,7 @@ function Part({ title, says, lines, words }: LanguageSection) {
         <p key={text}>{withCode(text)}</p>
       ))}
       {entries.length > 0 && (
-        <dl>
-          {entries.map(({ line, does }, i) => (
-            <div key={i}>
-              <dt>{line}</dt>
-              <dd>{withCode(does)}</dd>
-            </div>
-          ))}
-        </dl>
+        <Fields className="" of={entries.map(({ line, does }) => [line, withCode(does)])} />
       )}
     </section>
   )
