@@ -51,9 +51,7 @@ export interface Point {
 }
 
 /** A past moment that is shown. */
-export interface Moment {
-  readonly branch: string
-  readonly event: number
+export interface Moment extends Point {
   readonly world: World
   /** The steps before it, newest last. The number is bounded. */
   readonly recent: readonly RecordedStep[]

@@ -1,6 +1,7 @@
 import { formatLink, linkQuery } from '../../route'
 import { parseJson } from '../../core/lib/json'
 import { hashText, worldHash } from '../../core/world/hash'
+import type { Recorded } from '../../core/world/replay'
 import type { World } from '../../core/world/world'
 import type { SetBreakpoint } from './breakpoint'
 import { breakpointCode, decoded, parseBreakpointCode } from './breakpoint-code'
@@ -11,7 +12,6 @@ import {
   firstEventOf,
   refused,
   type SharedRun,
-  type StageView,
   type Opened,
   type Selection,
 } from './shared-run'
@@ -24,17 +24,12 @@ export const maxLinkLength = 2000
 export const maxLinkBytes = 1_000_000
 
 /** The parts of a link in the fragment of an address. */
-interface RunLink extends Pick<SharedRun, 'testSteps'> {
+interface RunLink extends Omit<SharedRun, keyof Recorded | 'beside' | 'failure'> {
   readonly version: number
   /** The run's bytes (see `readRun`), compressed (see `runtime/adapters/compress.ts`). */
   readonly data: string
   /** NaN if the link has none. */
   readonly moment: number
-  readonly hash: number
-  readonly name: string | null
-  readonly selection: Selection | null
-  readonly stage: StageView
-  readonly breakpoints: readonly SetBreakpoint[]
   readonly complaints: readonly string[]
 }
 

@@ -2,11 +2,11 @@ import { createContext, useContext } from 'react'
 
 import type { World } from '../../core/world/world'
 import type { Cluster } from '../../runtime/cluster/cluster'
-import type { Debugger } from '../../playground/debug/debugger'
 import { openDebugger } from '../../playground/debug/open-debugger'
-import { createClusterStore, type ClusterStore } from '../../playground/store/cluster-store'
+import { createClusterStore } from '../../playground/store/cluster-store'
 import { createDebugStore, type DebugStore } from '../../playground/store/debug-store'
 import { navigate } from '../../playground/store/navigate'
+import type { Stores as RunStores } from '../../playground/store/new-branch'
 import { lessonPage, modeOf } from '../../route'
 import { dropForeignSelection } from '../../playground/store/selection-of-branch'
 import {
@@ -16,11 +16,8 @@ import {
 } from '../../playground/store/selection-store'
 
 /** The stores that components read, and the cluster that takes their requests. */
-export interface Stores {
-  readonly cluster: Debugger
-  readonly clusterStore: ClusterStore
+export interface Stores extends RunStores {
   readonly debugStore: DebugStore
-  readonly viewStore: ViewStore
   /** For a still of a lesson's step: the world that its changes are marked against. */
   readonly before?: World | null
 }

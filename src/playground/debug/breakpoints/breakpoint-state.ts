@@ -2,6 +2,7 @@ import { shownName } from '../../../core/invariants/shown-name'
 import type { Audit, RecordedStep } from '../../../runtime/cluster/cluster'
 import type { World } from '../../../core/world/world'
 import type { Breakpoint, SetBreakpoint } from '../../../runtime/recording/breakpoint'
+import type { Stop } from '../debugger'
 import { hitBy } from './hits'
 
 export const firstBreakpoints: readonly SetBreakpoint[] = [
@@ -74,10 +75,7 @@ export class BreakpointState {
   }
 }
 
-export interface Hit {
-  readonly sentence: string
-  readonly breakpoint: Breakpoint
-}
+export type Hit = Pick<Stop, 'sentence' | 'breakpoint'>
 
 /** A breakpoint that is on, and the event after which it looks. */
 interface Looked {

@@ -1,4 +1,5 @@
 import { navigate } from '../../../playground/store/navigate'
+import type { ActionKey } from '../../actions/action'
 import { keyBindings } from '../../actions/key-bindings'
 import { pageActions } from '../../actions/page-actions'
 import { Dialog, type DialogState } from '../../parts/Dialog'
@@ -7,10 +8,7 @@ import { Fields } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { ShapeKey } from './ShapeKey'
 
-interface KeyLine {
-  readonly shown: string
-  readonly help: string
-}
+type KeyLine = Pick<ActionKey, 'shown' | 'help'>
 
 const allKeys: readonly KeyLine[] = [
   { shown: 'Ctrl K', help: 'search for any action or page' },

@@ -1,4 +1,5 @@
 import type { MessageId } from '../../../core/server/messages'
+import type { Selection } from '../../../playground/store/selection-store'
 import { causesOf, effectsOf, type Causality } from './causality'
 import type { Point, SpaceTime, Standing } from './space-time'
 
@@ -17,9 +18,7 @@ export interface Lit {
   readonly future: ReadonlySet<number>
 }
 
-export type Picked =
-  | { readonly type: 'event'; readonly event: number }
-  | { readonly type: 'message'; readonly id: MessageId }
+export type Picked = Extract<Selection, { readonly type: 'event' | 'message' }>
 
 /** Null if the selection is not in the visible part. */
 export function litBy(model: SpaceTime, causality: Causality, picked: Picked): Lit | null {

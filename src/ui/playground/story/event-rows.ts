@@ -4,7 +4,6 @@ import { weakMemoize } from '../../../core/lib/memoize'
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import { describeLosses } from '../../../core/explain/network-words'
 import { sentencesOf } from '../../../core/explain/sentences'
-import type { Peer } from '../../../core/server/messages'
 import type { Selection } from '../../../playground/store/selection-store'
 import type { About, Sentence } from '../../../core/world/recorded-step'
 
@@ -63,10 +62,7 @@ export function isSelected(about: About | null, selection: Selection | null): bo
   return about !== null && shallow<Selection | null>(about, selection)
 }
 
-interface Ends {
-  readonly a: Peer
-  readonly b: Peer
-}
+type Ends = Extract<Selection, { readonly type: 'link' }>
 
 /** Whether both are the same link, in either direction. */
 function isOn(one: Ends, other: Ends): boolean {
