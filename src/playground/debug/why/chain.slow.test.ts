@@ -376,18 +376,22 @@ it('a leader’s crash after its reply is not why the client gives up', async ()
 })
 
 const droppedRequest: Fault = [isRequest, drop]
+const freeze = (): Request[] => [{ type: 'freeze', server: s2 }]
+const restartAlone = (): Request[] => [...crash(), { type: 'restart', server: s2 }, ...isolate()]
 
 it.each<[string, Fault[], string, RegExp]>([
   ['a crash before the append', [[isRequest, crash]], 'is committed', /S2 crashes/u],
   ['a crash before the commit', [[isCopy, crash]], 'is a retry', /S2 crashes/u],
   ['a partition before the commit', [[isCopy, isolate]], 'is committed', /is partitioned/u],
+  ['a frozen leader', [[isCopy, freeze]], 'is a retry', /S2 (is frozen|freezes)/u],
+  ['a crash, and not a later partition', [[isCopy, restartAlone]], 'is committed', /S2 crashes/u],
   ['its dropped request', [droppedRequest], 'is committed', /^Request.*is dropped/u],
   ['the second of two drops', [droppedRequest, [isReply, drop]], 'is a retry', /^Answer.*dropped/u],
   ['a crash after a drop', [droppedRequest, [isCopy, crash]], 'is a retry', /S2 crashes/u],
 ])('a retry goes back to %s', async (_, faults, words, cause) => {
   const { chain } = await chainsAfter(faults, words)
   expect(chain.slice(-2)).toEqual([
-    expect.stringMatching(/^C1 .* This is a retry\.$/u),
+    expect.stringMatching(/^C1 .* This is not its first try\.$/u),
     expect.stringMatching(cause),
   ])
 })

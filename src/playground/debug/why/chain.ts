@@ -63,7 +63,7 @@ export async function chainOf(
 function textOf(step: RecordedStep, facts: readonly Fact[]): string {
   const texts = allSentencesOf(step).map((each) => sentenceText({ ...each, section: null }))
   if (facts.some((fact) => fact.type === 'detail' && fact.detail.type === 'resent'))
-    texts.push('This is a retry.')
+    texts.push('This is not its first try.')
   return [...new Set(texts)].join(' ')
 }
 

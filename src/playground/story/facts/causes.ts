@@ -8,7 +8,7 @@ import type { Campaign, Command, ElectionNews, Fact, Happening, Resignation } fr
 
 /**
  * For each topic, the event of its latest fact. `status S1` is the crash, freeze or return of S1, and `link S1>S2` the
- * cut or the repair of that link. The topics of an election begin with its term.
+ * cut or the repair of that link. `drop` names a server or a command. The topics of an election begin with its term.
  */
 export type Latest = Readonly<Partial<Record<string, number>>>
 
@@ -205,18 +205,20 @@ function hindrancesOf(command: Command, past: Past): readonly Cause[] {
 function causeOfMissedReply(command: Command, past: Past): Cause {
   const { world, latest } = past
   const { id, from, obstacle, appendedAt, committedAt, replyLostAt } = command
+  // A later leader may have committed the entry, but only the server that was asked replies.
   const server = committedAt === null ? (command.server ?? command.asked) : command.asked
   const since = appendedAt ?? from
   const lostAt = replyLostAt ?? latest[`drop ${id}`] ?? 0
   if (lostAt >= since) return lostAt
   if (obstacle !== null || server === null) return latestOf(latest, causesOfWait(command, past))
-  const hasMajority = hasQuorum(configurationIn(world), (voter) =>
-    isInContact(world, server, voter),
-  )
-  if (committedAt === null && !hasMajority) return latestOf(latest, faultsAround(past, server))
   // A leader that crashes or steps down before the commit forgets its client.
   const deposedAt = latest[`deposed ${server}`] ?? 0
-  return since < deposedAt && deposedAt < (committedAt ?? world.count) ? deposedAt : undefined
+  if (since < deposedAt && deposedAt < (committedAt ?? world.count)) return deposedAt
+  const canCommit =
+    world.servers[server]?.status === 'up' &&
+    hasQuorum(configurationIn(world), (voter) => isInContact(world, server, voter))
+  if (committedAt !== null || canCommit) return undefined
+  return latestOf(latest, faultsAround(past, server))
 }
 
 function causeOfRefusal({ answer, refusedBy }: Command): Cause {
