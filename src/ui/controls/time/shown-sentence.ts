@@ -14,7 +14,7 @@ import { headlineOf } from '../../picture/stage/world/stage-words'
 import { termAt } from './story-axis'
 
 /** How often the sentence may change while time runs, in milliseconds. */
-export const readMs = 250
+export const refreshMs = 250
 
 /** How long a sentence stays while the run plays, in milliseconds. */
 export function readingMs(sentence: string): number {
@@ -43,7 +43,7 @@ export function useShownSentence(): ShownSentence {
   const latest = useFrameStore(
     debugStore,
     (state) => sentenceOf(state, clusterStore.getState(), isReplaying, isRunning ? 'step' : grain),
-    isRunning ? readMs : 0,
+    isRunning ? refreshMs : 0,
   )
   return useHeld(latest, isRunning)
 }

@@ -2,9 +2,14 @@ import { act, createElement } from 'react'
 import { createRoot } from 'react-dom/client'
 import { expect, it, onTestFinished, vi } from 'vitest'
 
+import { s1 } from '../../../core/server/testing/servers'
 import type { StoryStep } from '../../../playground/story/story-step'
 import { extendTimeline, newTimeline } from '../../../playground/story/timeline/timeline'
 import { linkedRun } from '../../../playground/testing/linked-run'
+import { openApp } from '../../app/testing/open-app'
+import { seesTexts } from '../../app/testing/read-page'
+import { threeInStep } from '../../picture/testing/pictures'
+import { Transport } from '../../playground/transport/Transport'
 import { readingMs } from './shown-sentence'
 import { recentSteps, useUnreadStep } from './use-unread-step'
 
@@ -82,4 +87,29 @@ it('lets no step wait from before the latest act or violation', async () => {
   expect(recentSteps(timeline).map(({ kind }) => kind)).toEqual(['repair', 'replacement'])
   const violations = [{ type: 'violation', event: 760, invariant: 'Log Matching' }] as const
   expect(recentSteps({ ...timeline, violations }).map(({ kind }) => kind)).toEqual(['violation'])
+})
+
+it('never returns to a step from before an act, also when an election absorbs a handover', async () => {
+  const { first, steps } = await linkedRun('late-replies')
+  let timeline = newTimeline(first)
+  const starts = steps.map((each) => {
+    timeline = extendTimeline(timeline, each)
+    return recentSteps(timeline)[0]?.event ?? 0
+  })
+  expect(starts.filter((start, i) => start < (starts[i - 1] ?? 0))).toEqual([])
+})
+
+it('marks an earlier step in the time bar, and then goes on to the latest', async () => {
+  const scenario = threeInStep.replace('\n', '\nseed 4\n')
+  const only = createElement(Transport)
+  const { cluster, clusterStore } = await openApp('#/sandbox', { scenario, only })
+  // A simulated cluster is always paused, so the page is told that it runs.
+  clusterStore.subscribe(({ world }) => {
+    if (world?.perMille === 0) clusterStore.setState({ world: { ...world, perMille: 1000 } })
+  })
+  await cluster.request({ type: 'crash', server: s1, fault: null })
+  for (let i = 0; i < 40; i++) await cluster.request({ type: 'step' })
+  const sentence = '[data-testid=sentence]'
+  await seesTexts(sentence, [expect.stringMatching(/S1 crashes.*\(1 step ago\)$/u)])
+  await seesTexts(sentence, [expect.stringMatching(/^S[23] .*\.$/u)])
 })

@@ -16,7 +16,8 @@ interface UnreadStep {
 
 /** The steps from the latest act or violation on. Those two are told at once, whatever is still unread. */
 export function recentSteps(timeline: Timeline): readonly StoryStep[] {
-  const acts = lastPlot(timeline.plot).episodes.map(({ act }) => act ?? 0)
+  const { episodes, known } = lastPlot(timeline.plot)
+  const acts = [known.lastAct, ...episodes.map(({ act }) => act ?? 0)]
   const start = Math.max(timeline.violations.at(-1)?.event ?? 0, ...acts)
   return storyOf(timeline).filter(({ event }) => event >= start)
 }
@@ -28,7 +29,8 @@ export function recentSteps(timeline: Timeline): readonly StoryStep[] {
 export function useUnreadStep(steps: readonly StoryStep[], isRunning: boolean): UnreadStep | null {
   const end = steps.at(-1)?.event ?? 0
   const [readUpTo, setReadUpTo] = useState(end)
-  if (isRunning ? readUpTo > end : readUpTo !== end) setReadUpTo(end)
+  const isNewRun = readUpTo > end
+  if (isNewRun || (!isRunning && readUpTo < end)) setReadUpTo(end)
   // A step that is under way is told again with its outcome.
   const unread = steps.find(({ event, isUnderWay }) => event > readUpTo && !isUnderWay)
   const markAsRead = useEffectEvent(() => {

@@ -11,7 +11,7 @@ import {
   WayButton,
 } from '../../controls/time/TimeButtons'
 import { Sentence, TimeBar, useHasTimeDetails } from '../../controls/time/TimeBar'
-import { isRunningLive, readMs, useShownSentence } from '../../controls/time/shown-sentence'
+import { isRunningLive, refreshMs, useShownSentence } from '../../controls/time/shown-sentence'
 import { StoryLine } from '../../controls/time/StoryLine'
 import { useFollowTime } from '../../controls/time/use-follow-time'
 import { useReplay } from '../../controls/time/use-replay'
@@ -73,7 +73,7 @@ function ShownSentence() {
   const steps = useFrameStore(
     debugStore,
     (state) => recentSteps(shownBranch(state).timeline),
-    readMs,
+    refreshMs,
   )
   const unread = useUnreadStep(steps, useFrameStore(clusterStore, isRunningLive))
   if (unread === null) return <Sentence text={text} />
