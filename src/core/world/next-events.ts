@@ -66,7 +66,6 @@ function writeOf({ id, writing, server, status }: ServerSlot, { at }: World): re
 function messagesOf(world: World): readonly NextEvent[] {
   return flightsOf(world)
     .filter(({ isStray }) => !isStray)
-
     .map((flying): NextEvent => {
       const { id, to: peer, due: at } = flying
       const request: Request = { type: 'deliver', message: id }

@@ -25,7 +25,8 @@ export function SlideFate({ server, index }: EntryPlace) {
   const found = useLastLoaded([cluster, root, earliest, server, index], () =>
     trackInitialEntry(cluster, root, earliest, { server, index }).catch(problemText),
   )?.value
-  const [tracked = null, problem] = typeof found === 'string' ? [null, found] : [found, null]
+  const problem = typeof found === 'string' ? found : null
+  const tracked = typeof found === 'object' ? found : null
   const [box, size] = useSize<HTMLDivElement>()
   const scale = (at: number) =>
     at > event ? 1 : (pastShare * (at + 0.5 - earliest)) / Math.max(1, event - earliest)
