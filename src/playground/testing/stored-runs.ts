@@ -32,6 +32,7 @@ export const liveRuns = [
   'stale-read',
   'thawed-leader',
   'two-replies',
+  'two-waiting-writes',
   'vote-across-cut',
   'waiting-read',
 ] as const

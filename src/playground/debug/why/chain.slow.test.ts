@@ -288,6 +288,7 @@ it.each([
   ['mixed-faults', 'get x goes to S1, and waits', 'The network is partitioned'],
   ['mixed-faults', 'S1 refuses get x', 'The network is partitioned'],
   ['copy-with-commit', '“increment n by 1” goes to S4', 'asks the cluster: increment n'],
+  ['two-waiting-writes', 'put x=2 is committed', 'restarts'],
   ['returning-leader', 'S3 catches up', 'S3 restarts'],
 ])('in %s, the chain of “%s” ends at its own cause', async (name, title, cause) => {
   expect((await chainIn(name, title)).at(-1)).toContain(cause)
@@ -394,6 +395,13 @@ it.each<[string, Fault[], string, RegExp]>([
     expect.stringMatching(/^C1 .* This is not its first try\.$/u),
     expect.stringMatching(cause),
   ])
+})
+
+it('a write does not still wait if it is committed in the same event', async () => {
+  const { story } = await linkedRun('two-waiting-writes')
+  expect(story.find(({ title }) => title === 'put x=2 is committed')?.sentence).toBe(
+    'S1 stores x=2 on 3 of 5 servers, so it is committed.',
+  )
 })
 
 it('a retry is not why the first entry is committed', async () => {

@@ -145,7 +145,8 @@ function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>
   const commit = decisions.find((each) => each.type === 'committed' && each.toIndex >= index)
   const configuration = configurationAt(raft, decisions, commit ?? execution)
   const entry = positionAt(world, raft, index) ?? { index, term: raft.currentTerm }
-  const waiting = known.commands.find((each) => each !== open && isStuckInLog(each))
+  const committed = [open, ...storedIn(observer, 1, raft.commitIndex)]
+  const waiting = known.commands.find((each) => !committed.includes(each) && isStuckInLog(each))
   noteCommand(observer, 'committed', {
     ...open,
     server: raft.id,
