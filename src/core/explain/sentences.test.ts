@@ -299,7 +299,7 @@ const table: readonly (readonly [string, ServerDecision])[] = [
     },
   ],
   [
-    'S2 applies index 13 as a retry: C1 gets its first answer again (§8).',
+    'S2 applies index 13 as a retry, which changes nothing (§8).',
     {
       type: 'applied',
       index: i(13),

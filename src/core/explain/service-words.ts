@@ -37,14 +37,18 @@ const refusals: Readonly<Record<ClientRefusal, { why: string; section: string | 
   lostLeadership: { why: 'it lost its leadership or its leader', section: 'thesis §6.4' },
 }
 
-function applied({ index, client, kind, isRetry, reply }: DecisionOf<'applied'>): Phrase {
+function applied(
+  { index, client, kind, isRetry, reply }: DecisionOf<'applied'>,
+  { isTranscript }: SentenceContext,
+): Phrase {
   if (!isRetry) return phrase(`applies index ${index}${failures[reply.type]}`, '§5.3')
+  // Only a leader answers. Transcripts keep their released words.
+  const effect = isTranscript
+    ? `: ${peerName(client)} gets its first answer again`
+    : ', which changes nothing'
   return kind === 'register'
     ? phrase(`applies index ${index}: ${peerName(client)} has a session already`, 'thesis §6.3')
-    : phrase(
-        `applies index ${index} as a retry: ${peerName(client)} gets its first answer again`,
-        '§8',
-      )
+    : phrase(`applies index ${index} as a retry${effect}`, '§8')
 }
 
 const failures: Readonly<Record<Reply['type'], string>> = {
