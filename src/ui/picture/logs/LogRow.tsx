@@ -104,7 +104,13 @@ function Ghosts(props: Aside & { readonly grid: Grid }) {
     <div data-fate={props.fate}>
       {ghosts.map((ghost, i) => (
         <span key={i} style={{ width: widthOfCell(ghost, layout) - layout.gap }}>
-          <EntryCell {...ghost} form={layout.form} isCommitted={false} mark="gone" />
+          <EntryCell
+            {...ghost}
+            form={layout.form}
+            isCompact={layout.isCompact}
+            isCommitted={false}
+            mark="gone"
+          />
         </span>
       ))}
       {!grid.hasNotes && props.more !== undefined && <small aria-hidden>{props.more}</small>}

@@ -60,6 +60,7 @@ it.each([
 it.each([
   [110, [20, 20, 50, 20]],
   [140, [20, 20, 80, 20]],
+  [170, [20, 50, 50, 50]],
   [200, [20, 50, 80, 50]],
   [260, [20, 80, 80, 80]],
 ])('of %i pixels, the command that the step is about gets its text first', (room, widths) => {

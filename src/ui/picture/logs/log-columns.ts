@@ -134,7 +134,11 @@ export function shareWidth(wishes: readonly Wish[], room: number, narrow: number
   const granted = new Map<Wish, number>()
   let left = room - wishes.length * narrow
   const hasShrunk = (wish: Wish) => !granted.has(wish) && !['quiet', 'none'].includes(wish.rank)
-  for (const [rank, size] of turns) {
+  // If every command fits, none of them gives way to another's whole text.
+  const needed = wishes.filter(hasShrunk).reduce((sum, { width }) => sum + width - narrow, 0)
+  const first =
+    needed <= left ? turns.filter(([rank, size]) => size === 'width' && rank !== 'quiet') : []
+  for (const [rank, size] of [...first, ...turns]) {
     // A no-op or a session never has its text while a command lacks its own.
     if (rank === 'quiet' && wishes.some(hasShrunk)) break
     for (const wish of wishes.filter((each) => each.rank === rank).toReversed()) {

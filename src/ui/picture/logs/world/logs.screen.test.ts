@@ -229,7 +229,7 @@ describe('the logs of the playground', () => {
   it('keep eight commands beside a ghost, in half of a laptop’s width', async () => {
     const usual = document.createElement('div').clientWidth
     onTestFinished(() => setWidth(usual))
-    setWidth(620)
+    setWidth(580)
     const common = '1:x~1,1:y~2,1:z~3,1:x~4,1:y~5,1:z~6,1:x~7'
     const { cluster, debugStore } = await openLogs(`cluster S1 S2 S3
 node S1 role=leader term=3 vote=S1 log=${common},3:y~8 commit=8
@@ -240,7 +240,7 @@ hb S1
 settle`)
     const story = storyOf(shownBranch(debugStore.getState()).timeline)
     await cluster.goTo(story.find(({ kind }) => kind === 'replacement')?.event ?? 0)
-    await one('[data-aside=S3] [data-mark=gone]')
+    await seesTexts('[data-aside=S3] [data-mark=gone]', ['t2 z=9'])
     expect(textsOf('td[data-server=S1] b').join(' ')).toBe('x=1 y=2 z=3 x=4 y=5 z=6 x=7 y=8')
   })
 
