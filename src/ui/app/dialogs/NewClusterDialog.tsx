@@ -1,6 +1,7 @@
 import { useState, type SubmitEvent } from 'react'
 
 import { serversOf } from '../../../core/world/queries'
+import { loadOf } from '../../../playground/store/load-store'
 import { dialogOf, type FormProps } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { useStores } from '../../parts/stores'
@@ -12,13 +13,15 @@ const presets = [3, 5, 7]
 export const NewClusterDialog = dialogOf('New cluster', NewClusterForm)
 
 function NewClusterForm({ onClose }: FormProps) {
-  const { clusterStore, viewStore } = useStores()
+  const { cluster, clusterStore, viewStore } = useStores()
   const { send: ask } = useRequest('notice')
   const [chosen, setChosen] = useState<string | null>(null)
   const now = serversOf(clusterStore.getState().world).length
   const text = chosen ?? String(now)
   const onSubmit = (event: SubmitEvent) => {
     event.preventDefault()
+    // A write that is sent while the servers start would go to the new cluster.
+    void loadOf(cluster).setRate(0)
     ask({ type: 'newCluster', servers: Number(text) })
     viewStore.setState({ moved: {} })
     onClose()

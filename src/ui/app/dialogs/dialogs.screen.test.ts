@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { paperOptions } from '../../../core/raft/index'
 import { ruleNames } from '../../../core/raft/rule-table'
 import { plainHeader } from '../../../core/world/testing/header'
+import { loadOf } from '../../../playground/store/load-store'
 import { closeDialog } from '../../../playground/store/navigate'
 import { speak } from '../../../playground/store/spoken-store'
 import type { DialogName } from '../../../playground/store/selection-store'
@@ -60,6 +61,14 @@ describe('New cluster', () => {
     await isClosed()
     expect(app.requests).toEqual([{ type: 'newCluster', servers: 7 }])
     expect(app.viewStore.getState().moved).toEqual({})
+  })
+
+  it('stops a load at once, so that no write waits for the new cluster', async () => {
+    const app = await open('newCluster')
+    const load = loadOf(app.cluster)
+    await load.setRate(10)
+    screen.getByText('Delete and start over').click()
+    expect(load.store.getState().rate).toBe(0)
   })
 
   it('asks for nothing and forgets the number when it is cancelled', async () => {
