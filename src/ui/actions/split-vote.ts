@@ -8,7 +8,7 @@ import { followNewBranch } from '../../playground/store/new-branch'
 import { queueOf } from '../../runtime/cluster/paused'
 import type { Stores } from '../parts/stores'
 import { healAll } from './active-faults'
-import { busyClusters } from './playback/use-move'
+import { busyStoreOf } from './playback/use-move'
 import { shownStoryOf } from './playback/use-story'
 import { electAsInFigure2, isLeader } from './server-actions'
 
@@ -22,14 +22,14 @@ export async function splitVote(page: Stores): Promise<void> {
   const { world, present } = clusterStore.getState()
   if (world === null) return
   const isRunning = (present?.world ?? world).perMille > 0 || (moment !== null && isPausedByMove)
-  busyClusters.add(cluster)
+  busyStoreOf(cluster).setState('Splitting the vote…')
   try {
     if (isInPast(cluster.state())) await Promise.all([cluster.fork(), followNewBranch(page, [])])
     else if (isRunning) await cluster.request({ type: 'pause' })
     await campaignTogether(page, () => clusterStore.getState().world ?? world)
   } finally {
-    busyClusters.delete(cluster)
-    if (isRunning) await cluster.request({ type: 'play' })
+    const resumed = isRunning ? cluster.request({ type: 'play' }) : Promise.resolve()
+    await resumed.finally(() => busyStoreOf(cluster).setState(null))
   }
   const { grain } = viewStore.getState()
   if (isRunning || grain === 'event') return

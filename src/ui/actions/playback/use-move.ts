@@ -1,5 +1,7 @@
 import { useCallback } from 'react'
+import { createStore } from 'zustand/vanilla'
 
+import { weakMemoize } from '../../../core/lib/memoize'
 import type { AnyMove, Debugger, Move } from '../../../playground/debug/debugger'
 import { moveScenario } from '../../../playground/store/scenario-run-store'
 import type { Grain } from '../../../playground/store/selection-store'
@@ -26,8 +28,8 @@ export function inGrain(move: Move, grain: Grain): AnyMove {
   return finerMoves[grain][move] ?? move
 }
 
-/** The clusters in which an action sends its requests one by one. A move between two of them would change its outcome. */
-export const busyClusters = new WeakSet<Debugger>()
+/** The sentence of an action while it sends its requests one by one. A move between two of them would change its outcome. */
+export const busyStoreOf = weakMemoize(() => createStore<string | null>(() => null))
 
 /**
  * A move as a button or a key makes it. `nextStep` plays the events that lead to the step, unless motion is reduced.
@@ -38,7 +40,7 @@ export async function moveThroughRun(
   move: Move,
   grain: Grain = 'step',
 ): Promise<void> {
-  if (busyClusters.has(cluster)) return
+  if (busyStoreOf(cluster).getState() !== null) return
   const to = inGrain(move, grain)
   const { moment, live, shown, pausedAt, work } = cluster.state()
   const isStep = to === 'nextStep' || to === 'nextSubstep'

@@ -9,10 +9,13 @@ const said = (text: string, topic: string): ShownSentence => ({ text, topic, eve
 
 it('keeps a sentence until it is read, unless the next is about something else', async () => {
   let say: (sentence: ShownSentence) => void = () => {}
+  const outdated = new Set<string>()
   function Sentence() {
     const [latest, setLatest] = useState(said('x=1 is in one log.', 'write'))
     say = setLatest
-    return createElement('output', null, useHeld(latest, true).text)
+    const { text, isOutdated } = useHeld(latest, true)
+    if (isOutdated === true) outdated.add(text)
+    return createElement('output', null, text)
   }
   await openApp('#/sandbox', { only: createElement(Sentence) })
   async function msUntil(sentence: ShownSentence): Promise<number> {
@@ -23,4 +26,5 @@ it('keeps a sentence until it is read, unless the next is about something else',
   }
   expect(await msUntil(said('S1 crashes.', 'crash'))).toBeLessThan(300)
   expect(await msUntil(said('S1 and S2 crash.', 'crash'))).toBeGreaterThan(600)
+  expect([...outdated]).toEqual(['S1 crashes.'])
 })

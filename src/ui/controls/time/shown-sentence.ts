@@ -27,6 +27,8 @@ export interface ShownSentence {
   readonly event: number | null
   /** The key and the title of its step. They stay the same while the step only gains details. */
   readonly topic?: string
+  /** Whether it stays to be read, although its step has gone on. */
+  readonly isOutdated?: boolean
 }
 
 export function isRunningLive({ world, present }: ClusterState): boolean {
@@ -59,7 +61,7 @@ export function useHeld(latest: ShownSentence, isRunning: boolean): ShownSentenc
     const timer = setTimeout(() => setHeld({ sentence, isRead: true }), readingMs(sentence.text))
     return () => clearTimeout(timer)
   }, [sentence])
-  return isKept ? sentence : latest
+  return isKept ? { ...sentence, isOutdated: sentence.text !== latest.text } : latest
 }
 
 /**

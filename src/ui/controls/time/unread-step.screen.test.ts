@@ -6,6 +6,7 @@ import { s1 } from '../../../core/server/testing/servers'
 import type { StoryStep } from '../../../playground/story/story-step'
 import { extendTimeline, newTimeline } from '../../../playground/story/timeline/timeline'
 import { linkedRun } from '../../../playground/testing/linked-run'
+import { splitVote } from '../../actions/split-vote'
 import { openApp } from '../../app/testing/open-app'
 import { seesTexts } from '../../app/testing/read-page'
 import { threeInStep } from '../../picture/testing/pictures'
@@ -112,4 +113,11 @@ it('marks an earlier step in the time bar, and then goes on to the latest', asyn
   const sentence = '[data-testid=sentence]'
   await seesTexts(sentence, [expect.stringMatching(/S1 crashes.*\(1 step ago\)$/u)])
   await seesTexts(sentence, [expect.stringMatching(/^S[23] .*\.$/u)])
+})
+
+it('says one sentence while the vote is being split', async () => {
+  const app = await openApp('#/sandbox', { scenario: threeInStep, only: createElement(Transport) })
+  vi.spyOn(app.cluster, 'request').mockReturnValue(new Promise(() => {}))
+  void splitVote(app)
+  await seesTexts('[data-testid=sentence]', ['Splitting the vote…'])
 })

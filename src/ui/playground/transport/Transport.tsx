@@ -1,6 +1,7 @@
 import { count } from '../../../core/explain/words'
 import { shownDemo } from '../../../playground/demos/shown-demo'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { busyStoreOf } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { timeActions } from '../../actions/time-actions'
 import {
@@ -68,15 +69,17 @@ function Ways({ isPresenting }: { readonly isPresenting: boolean }) {
 }
 
 function ShownSentence() {
-  const { clusterStore, debugStore } = useStores()
-  const { text } = useShownSentence()
+  const { cluster, clusterStore, debugStore } = useStores()
+  const busyText = useFrameStore(busyStoreOf(cluster), (state) => state)
+  const { text, isOutdated } = useShownSentence()
   const steps = useFrameStore(
     debugStore,
     (state) => recentSteps(shownBranch(state).timeline),
     refreshMs,
   )
   const unread = useUnreadStep(steps, useFrameStore(clusterStore, isRunningLive))
-  if (unread === null) return <Sentence text={text} />
+  if (busyText !== null) return <Sentence text={busyText} />
+  if (unread === null) return <Sentence text={text} note={isOutdated ? '(a moment ago)' : ''} />
   return <Sentence text={unread.sentence} note={`(${count(unread.stepsAgo, 'step')} ago)`} />
 }
 
