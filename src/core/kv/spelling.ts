@@ -1,5 +1,4 @@
-import { unreachable } from '../lib/assert'
-import type { Command, Operation, OperationOf, OperationType } from './operation'
+import type { Operation, OperationOf, OperationType } from './operation'
 
 /** The screen writes `x=3`. Transcripts write `x = 3`, and programs read them. */
 export type Equals = '=' | ' = '
@@ -95,16 +94,4 @@ function currentValueText({ key }: Operation, value: string | null, equals: Equa
 /** An operation as a short formula. */
 export function describeOperation(operation: Operation): string {
   return spellingOf(operation).notate(operation)
-}
-
-/** A command as a short formula. Omits the random part of the client's name. */
-export function describeCommand(command: Command): string {
-  switch (command.type) {
-    case 'operation':
-      return describeOperation(command.operation)
-    case 'register':
-      return `register ${command.client.replace(/\..*/s, '')}`
-    default:
-      return unreachable(command)
-  }
 }
