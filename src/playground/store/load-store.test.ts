@@ -58,6 +58,13 @@ it('sends the rest of a burst to the live run while the past is shown', async ()
   expect(debug.state().moment?.event).toBe(20)
 })
 
+it('drops the rest of a burst when it is turned off', async () => {
+  await loadOf(debug).burst(40)
+  await loadOf(debug).setRate(0)
+  while (loadOf(debug).store.getState().counts.done === 0) await debug.request({ type: 'step' })
+  expect(sent()).toBe(32)
+})
+
 it('ends when another run becomes the live one, and tells so', async () => {
   const onLeft = vi.fn<() => void>()
   await loadOf(debug).setRate(10, onLeft)

@@ -55,12 +55,13 @@ class Load {
     })
   }
 
-  /** Sends puts at a steady rate while time runs. 0 turns it off. `onLeft` is called if another run ends it. */
+  /** Sends puts at a steady rate while time runs, in place of a burst. 0 turns it off. `onLeft` is called if another run ends it. */
   async setRate(perSecond: number, onLeft?: () => void): Promise<void> {
     if (perSecond > 0 && isInPast(this.#cluster.state())) await this.#cluster.fork()
     clearInterval(this.#timer)
     this.#onLeft = onLeft
     this.store.setState({ rate: perSecond })
+    this.#batch.left = 0
     if (perSecond === 0) return
     this.#timer = setInterval(() => {
       if (this.#isRunning && this.#hasRoom()) this.#put()
