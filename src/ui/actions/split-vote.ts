@@ -45,6 +45,7 @@ async function campaignTogether({ cluster }: Stores, world: () => World): Promis
   const split = planSplit(world())
   if (typeof split === 'string') throw new RequestError(split)
   const { crashed, candidates, voters } = split
+  if (crashed !== null) busyStoreOf(cluster).setState(`Crashing ${crashed} to split the vote…`)
   for (const request of electAsInFigure2(world())) await cluster.request(request)
   if (crashed !== null) await cluster.request({ type: 'crash', server: crashed, fault: null })
   for (const server of candidates)

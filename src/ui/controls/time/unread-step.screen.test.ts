@@ -119,5 +119,5 @@ it('says one sentence while the vote is being split', async () => {
   const app = await openApp('#/sandbox', { scenario: threeInStep, only: createElement(Transport) })
   vi.spyOn(app.cluster, 'request').mockReturnValue(new Promise(() => {}))
   void splitVote(app)
-  await seesTexts('[data-testid=sentence]', ['Splitting the vote…'])
+  await seesTexts('[data-testid=sentence]', ['Crashing S1 to split the vote…'])
 })
