@@ -272,7 +272,7 @@ describe('the story marks a mistake', () => {
 async function chainIn(name: string, title: string) {
   const { first, steps, story } = await linkedRun(name)
   const { event, whyEvent = event } =
-    story.findLast((step) => step.title === title) ?? expect.unreachable()
+    story.findLast((step) => step.title.split('; ').includes(title)) ?? expect.unreachable()
   const source = {
     events: async (at: number) => steps.filter((step) => step.event === at),
     worldAt: async () => first,
@@ -288,7 +288,10 @@ it.each([
   ['mixed-faults', 'get x goes to S1, and waits', 'The network is partitioned'],
   ['mixed-faults', 'S1 refuses get x', 'The network is partitioned'],
   ['copy-with-commit', '“increment n by 1” goes to S4', 'asks the cluster: increment n'],
-  ['two-waiting-writes', 'put x=2 is committed', 'restarts'],
+  ['two-waiting-writes', 'put x=2 is committed', 'S2 restarts'],
+  ['restart-all', 'put x=1 is committed', 'S1 restarts'],
+  ['retry-while-waiting', 'put x=1 is committed', 'S1 restarts'],
+  ['commit-after-heal', 'put x=1 is committed', 'S1 adds index 3'],
   ['returning-leader', 'S3 catches up', 'S3 restarts'],
 ])('in %s, the chain of “%s” ends at its own cause', async (name, title, cause) => {
   expect((await chainIn(name, title)).at(-1)).toContain(cause)
@@ -406,5 +409,5 @@ it('a write does not still wait if it is committed in the same event', async () 
 
 it('a retry is not why the first entry is committed', async () => {
   const chain = await chainIn('replies-out-of-order', '“increment x by 1” is committed')
-  expect(chain[1]).toContain('S3 adds index 4')
+  expect(chain.slice(1)).toEqual([expect.stringContaining('S2 restarts')])
 })

@@ -70,12 +70,16 @@ function textOf(step: RecordedStep, facts: readonly Fact[]): string {
 /** An event, the latest cause of its main fact, and so on. */
 function causesFrom({ plot }: Timeline, event: number): readonly number[] {
   const events: number[] = []
+  let explainsCommit = false
   for (let at: number | undefined = event; at !== undefined;) {
     const effect: number = at
     events.push(effect)
     const facts = factsAt(plot, effect)
-    // The causes of a sending explain only why its command waits.
-    if (effect !== event && facts.some(({ isAct, type }) => isAct && type === 'command')) break
+    const commands = facts.filter((fact) => fact.type === 'command')
+    // The causes of a sending explain only why its command waits, and those of a wait don't explain a commit.
+    if (effect !== event && commands.some(({ isAct }) => isAct)) break
+    if (explainsCommit && commands.some(({ command }) => command.obstacle !== null)) break
+    explainsCommit = commands.some(({ stage }) => stage === 'committed')
     const caused = facts.filter(({ causes }) => causes.some((cause) => cause < effect))
     const main = caused.toSorted((a, b) => weightOf(a) - weightOf(b)).at(-1)
     at = main?.causes.findLast((cause) => cause < effect)

@@ -120,7 +120,8 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
       return [`handover ${happening.server}`, ...faultsOn(world, happening.server, happening.to)]
     case 'command': {
       const { stage, command } = happening
-      const repair = stage === 'committed' ? repairBeforeCommit(command, past) : undefined
+      const isOwnCommit = command.committedAt === world.count && command.inherited === null
+      const repair = isOwnCommit ? repairBeforeCommit(command, past) : undefined
       if (repair !== undefined) return [repair]
       // Both entries may be executed in one event, whose commit does not depend on the retry.
       const isRetry = stage === 'repeated' && command.committedAt !== world.count
@@ -181,18 +182,21 @@ function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[
   return [latest[`${term} begun`] ?? (stuck > (latest[`win ${server}`] ?? 0) ? stuck : undefined)]
 }
 
-/** The latest restart, thaw or heal since an entry was appended, if its copies would be no majority without those. */
-function repairBeforeCommit(command: Command, { world, latest }: Past): Cause {
-  const { server, copies, appendedAt, inherited } = command
-  if (server === null || copies === null || appendedAt === null || inherited !== null)
-    return undefined
+/** The latest restart, thaw or heal since an entry was appended, if no majority has confirmed it without those. */
+function repairBeforeCommit({ server, entry, appendedAt }: Command, past: Past): Cause {
+  const { world, latest } = past
+  const role = server && world.servers[server]?.server?.raft.role
+  if (server === null || entry === null || role?.type !== 'leader') return undefined
+  const confirmed = votersOf(configurationIn(world)).filter(
+    (id) => id === server || (role.progress[id]?.matchIndex ?? 0) >= entry.index,
+  )
   const repairsOf = (id: ServerId) =>
     eventsOf(latest, [`status ${id}`, `link ${server}>${id}`, `link ${id}>${server}`]).filter(
-      (event) => event > appendedAt && isInContact(world, server, id),
+      (event) => event > (appendedAt ?? Infinity) && isInContact(world, server, id),
     )
-  const steady = copies.voters.filter((id) => repairsOf(id).length === 0)
-  if (hasQuorum(copies.configuration, (id) => steady.includes(id))) return undefined
-  return latestOf(latest, copies.voters.flatMap(repairsOf))
+  const steady = confirmed.filter((id) => repairsOf(id).length === 0)
+  if (hasQuorum(configurationIn(world), (id) => steady.includes(id))) return undefined
+  return latestOf(latest, confirmed.flatMap(repairsOf))
 }
 
 /** What has gone wrong for a command. If nothing has, the cause is its previous stage. */
