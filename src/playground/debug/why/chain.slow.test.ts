@@ -290,6 +290,7 @@ it.each([
   ['copy-with-commit', '“increment n by 1” goes to S4', 'asks the cluster: increment n'],
   ['two-waiting-writes', 'put x=2 is committed', 'S2 restarts'],
   ['restart-all', 'put x=1 is committed', 'S1 restarts'],
+  ['needless-restart', 'put x=1 is committed', 'S1 restarts'],
   ['retry-while-waiting', 'put x=1 is committed', 'S1 restarts'],
   ['commit-after-heal', 'put x=1 is committed', 'S1 adds index 3'],
   ['returning-leader', 'S3 catches up', 'S3 restarts'],

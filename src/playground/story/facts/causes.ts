@@ -182,21 +182,12 @@ function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[
   return [latest[`${term} begun`] ?? (stuck > (latest[`win ${server}`] ?? 0) ? stuck : undefined)]
 }
 
-/** The latest restart, thaw or heal since an entry was appended, if no majority has confirmed it without those. */
-function repairBeforeCommit({ server, entry, appendedAt }: Command, past: Past): Cause {
-  const { world, latest } = past
-  const role = server && world.servers[server]?.server?.raft.role
-  if (server === null || entry === null || role?.type !== 'leader') return undefined
-  const confirmed = votersOf(configurationIn(world)).filter(
-    (id) => id === server || (role.progress[id]?.matchIndex ?? 0) >= entry.index,
-  )
-  const repairsOf = (id: ServerId) =>
-    eventsOf(latest, [`status ${id}`, `link ${server}>${id}`, `link ${id}>${server}`]).filter(
-      (event) => event > (appendedAt ?? Infinity) && isInContact(world, server, id),
-    )
-  const steady = confirmed.filter((id) => repairsOf(id).length === 0)
-  if (hasQuorum(configurationIn(world), (id) => steady.includes(id))) return undefined
-  return latestOf(latest, confirmed.flatMap(repairsOf))
+/** The restart, thaw or heal, since an entry was appended, of the follower that has completed its majority. */
+function repairBeforeCommit(command: Command, { world, latest }: Past): Cause {
+  const { server, lastToConfirm: id, appendedAt } = command
+  if (server === null || id === null || !isInContact(world, server, id)) return undefined
+  const topics = [`status ${id}`, `link ${server}>${id}`, `link ${id}>${server}`]
+  return eventsOf(latest, topics).findLast((event) => event > (appendedAt ?? Infinity))
 }
 
 /** What has gone wrong for a command. If nothing has, the cause is its previous stage. */

@@ -149,6 +149,7 @@ const unsent = {
   committedAt: null,
   reply: null,
   repeat: null,
+  lastToConfirm: null,
   replyLostAt: null,
   timedOutAt: null,
   isReplaced: false,

@@ -143,6 +143,7 @@ function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>
     return
   }
   const commit = decisions.find((each) => each.type === 'committed' && each.toIndex >= index)
+  const trigger = commit && decisions[decisions.indexOf(commit) - 1]
   const configuration = configurationAt(raft, decisions, commit ?? execution)
   const entry = positionAt(world, raft, index) ?? { index, term: raft.currentTerm }
   const committed = [open, ...storedIn(observer, 1, raft.commitIndex)]
@@ -155,6 +156,7 @@ function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>
     tooFew: tooFewCopiesOf(world, raft, configuration, entry),
     obstacle: null,
     committedAt: world.count,
+    lastToConfirm: trigger?.type === 'matchAdvanced' ? trigger.follower : null,
     reply,
     repeat: isRetry ? 'only' : null,
     inherited: entry.term < raft.currentTerm ? howInherited(raft) : null,

@@ -337,6 +337,8 @@ export interface Command {
   readonly repeat: 'remembered' | 'executed' | 'only' | null
   /** Whether the client has sent it more than once, and the event at which a reply was lost before that. */
   readonly isResent: boolean
+  /** The follower whose reply has made the leader commit it. */
+  readonly lastToConfirm: ServerId | null
   readonly replyLostAt: number | null
   /** The event at which the client sent it again for lack of an answer. Only the first such try after each entry counts. */
   readonly timedOutAt: number | null
