@@ -182,7 +182,7 @@ function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[
   return [latest[`${term} begun`] ?? (stuck > (latest[`win ${server}`] ?? 0) ? stuck : undefined)]
 }
 
-/** The restart, thaw or heal, since an entry was appended, of the follower that has completed its majority. */
+/** If the last follower to confirm an entry came back after the append: its restart, thaw or heal. */
 function repairBeforeCommit(command: Command, { world, latest }: Past): Cause {
   const { server, lastToConfirm: id, appendedAt } = command
   if (server === null || id === null || !isInContact(world, server, id)) return undefined

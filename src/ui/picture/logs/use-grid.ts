@@ -128,7 +128,7 @@ function planGrid(model: LogsModel, room: Size) {
     whole?.wishesIn(layout).reduce((total, wish) => total + widthOf(wish), 0) ?? Infinity
   const widthWithout = (layout: LogLayout, shrunk: readonly Wish['rank'][]) =>
     sum(layout, ({ rank, width }) => (shrunk.includes(rank) ? layout.narrow : width))
-  // No-ops and sessions shrink before the font does. A lesson may speak of them, so there only a ghost makes them.
+  // No-ops and sessions shrink before the font does. In a lesson, they do so only to make room for a ghost.
   const givesWay: Wish['rank'][] = model.keepsQuietTexts ? [] : ['quiet']
   const neededWidth = (each: LogLayout) =>
     Math.max(
