@@ -3,6 +3,8 @@ import { createRoot } from 'react-dom/client'
 import { expect, it, onTestFinished, vi } from 'vitest'
 
 import { s1 } from '../../../core/server/testing/servers'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { storyOf } from '../../../playground/story/story'
 import type { StoryStep } from '../../../playground/story/story-step'
 import { extendTimeline, newTimeline } from '../../../playground/story/timeline/timeline'
 import { linkedRun } from '../../../playground/testing/linked-run'
@@ -100,17 +102,40 @@ it('never returns to a step from before an act, also when an election absorbs a 
   expect(starts.filter((start, i) => start < (starts[i - 1] ?? 0))).toEqual([])
 })
 
-it('marks an earlier step in the time bar, and then goes on to the latest', async () => {
+async function openRunningBar() {
   const scenario = threeInStep.replace('\n', '\nseed 4\n')
   const only = createElement(Transport)
   const { cluster, clusterStore } = await openApp('#/sandbox', { scenario, only })
-  // A simulated cluster is always paused, so the page is told that it runs.
+  // A simulated cluster is always paused, so the page is told that it runs, and of no single event.
   clusterStore.subscribe(({ world }) => {
-    if (world?.perMille === 0) clusterStore.setState({ world: { ...world, perMille: 1000 } })
+    if (world?.perMille === 0)
+      clusterStore.setState({ world: { ...world, perMille: 1000 }, lately: [] })
   })
+  return cluster
+}
+
+const sentence = '[data-testid=sentence]'
+
+it('marks a sentence whose step has gone on, and then brings it up to date', async () => {
+  const cluster = await openRunningBar()
+  const append = { type: 'append', key: 'x', value: '1', server: s1, mode: null, as: null } as const
+  cluster.request(append).catch(() => {})
+  const latest = () => storyOf(shownBranch(cluster.state()).timeline).at(-1)?.sentence ?? ''
+  async function stepUntil(words: string) {
+    while (!latest().includes(words)) await cluster.request({ type: 'step' })
+    return latest()
+  }
+  const committed = await stepUntil('so it is committed')
+  await seesTexts(sentence, [committed])
+  const answered = await stepUntil('The reply')
+  await seesTexts(sentence, [`${committed} (a moment ago)`])
+  await seesTexts(sentence, [answered])
+})
+
+it('marks an earlier step in the time bar, and then goes on to the latest', async () => {
+  const cluster = await openRunningBar()
   await cluster.request({ type: 'crash', server: s1, fault: null })
   for (let i = 0; i < 40; i++) await cluster.request({ type: 'step' })
-  const sentence = '[data-testid=sentence]'
   await seesTexts(sentence, [expect.stringMatching(/S1 crashes.*\(1 step ago\)$/u)])
   await seesTexts(sentence, [expect.stringMatching(/^S[23] .*\.$/u)])
 })
