@@ -180,9 +180,13 @@ function violationSteps(
 function joined(steps: readonly StoryStep[]): StoryStep {
   return steps.reduce((before, step, i) => {
     const both = [`${before.sentence} ${step.sentence}`]
+    const shortened = `${before.title}. ${step.sentence}`
     // If both sentences are too long, a step-down or a restart from a damaged disk is shortened to its title.
     if (before.kind === 'stepDown' || (before.kind === 'repair' && step.kind === 'violation'))
-      both.push(`${before.title}. ${step.sentence}`)
+      both.push(shortened)
+    // One outcome never hides another.
+    const shortest =
+      before.kind === 'outcome' && step.kind === 'outcome' ? shortened : step.sentence
     return {
       ...before,
       ...step,
@@ -199,7 +203,7 @@ function joined(steps: readonly StoryStep[]): StoryStep {
         i < 3
           ? `${before.title}; ${step.title}`
           : `${steps[0]?.title}; ${step.title}, and ${count(i - 1, 'other step')}`,
-      sentence: both.find(({ length }) => length <= longestJoined) ?? step.sentence,
+      sentence: both.find(({ length }) => length <= longestJoined) ?? shortest,
     }
   })
 }
