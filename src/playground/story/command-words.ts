@@ -109,8 +109,7 @@ function openWords(command: Command): Words {
 
 /** A second entry with the same command is executed, or is not. */
 function retryWords(command: Command): Words {
-  const { operation, server, repeat, isResent } = command
-  const isReplyLost = command.replyLostAt !== null
+  const { operation, server, repeat, isResent, isReplyLost } = command
   const [full, name] = [fullName(command), commandName(operation)]
   const again = isReplyLost
     ? `The reply was lost, so the client has sent ${name} again.`

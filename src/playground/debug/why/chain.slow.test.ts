@@ -292,7 +292,6 @@ it.each([
   ['restart-all', 'put x=1 is committed', 'S1 restarts'],
   ['needless-restart', 'put x=1 is committed', 'S1 restarts'],
   ['retry-while-waiting', 'put x=1 is committed', 'S1 restarts'],
-  ['commit-after-heal', 'put x=1 is committed', 'S1 adds index 3'],
   ['returning-leader', 'S3 catches up', 'S3 restarts'],
 ])('in %s, the chain of “%s” ends at its own cause', async (name, title, cause) => {
   expect((await chainIn(name, title)).at(-1)).toContain(cause)
@@ -345,8 +344,9 @@ async function chainsAfter(faults: Fault[], words: string, how = {}) {
   const outcome = () => storyOf(branch().timeline).findLast(({ title }) => title.includes(words))
   const isEnd = (fact: Fact) => fact.type === 'command' && fact.stage === 'ended'
   const end = () => lastFact(branch().timeline.plot, branch().length, isEnd)
-  const put = { type: 'put', key: 'x', value: '1', server: null, mode: null, as: null } as const
-  cluster.request({ ...put, ...how }).catch(() => {})
+  const operation = 'type' in how ? {} : { type: 'put', value: '1' }
+  const command = { key: 'x', server: null, mode: null, as: null, ...operation, ...how }
+  cluster.request(command as Request).catch(() => {})
   const waiting = [...faults]
   while ((end() === undefined || outcome() === undefined) && branch().length < 5000) {
     const { inFlight } = await cluster.worldAt(branch().length, branch().id)
@@ -383,8 +383,35 @@ it('a leader’s crash after its reply is not why the client gives up', async ()
 const droppedRequest: Fault = [isRequest, drop]
 const freeze = (): Request[] => [{ type: 'freeze', server: s2 }]
 const restartAlone = (): Request[] => [...crash(), { type: 'restart', server: s2 }, ...isolate()]
+const cutLink = ({ from, to }: InFlight): Request[] => [{ type: 'cut', from, to }]
+const heal = (): Request[] => [{ type: 'heal', from: null, to: null }]
+const dropOneOfTwo = (flying: InFlight): Request[] => [
+  { type: 'duplicate', message: flying.id },
+  ...drop(flying),
+]
 
 it.each<[string, Fault[], string, RegExp]>([
+  [
+    'the last dropped request',
+    [droppedRequest, droppedRequest],
+    'is committed',
+    /to S1 is dropped/u,
+  ],
+  [
+    'a crash, and not the drop of a duplicate',
+    [
+      [isRequest, dropOneOfTwo],
+      [isRequest, crash],
+    ],
+    'is committed',
+    /S2 crashes/u,
+  ],
+  [
+    'a reply that a cut loses after a drop',
+    [droppedRequest, [isReply, cutLink], [isRequest, heal]],
+    'is a retry',
+    /^Answer.*the link is cut/u,
+  ],
   ['a crash before the append', [[isRequest, crash]], 'is committed', /S2 crashes/u],
   ['a crash before the commit', [[isCopy, crash]], 'is a retry', /S2 crashes/u],
   ['a partition before the commit', [[isCopy, isolate]], 'is committed', /is partitioned/u],
@@ -401,6 +428,85 @@ it.each<[string, Fault[], string, RegExp]>([
   ])
 })
 
+const isRound = ({ message }: InFlight) => message.type === 'AppendEntries' && message.round > 0
+const isConfirmation = ({ message }: InFlight) =>
+  message.type === 'AppendEntriesResponse' && message.success && message.matchIndex === 3
+const reboot = ({ from }: Pick<InFlight, 'from'>): Request[] => [
+  { type: 'crash', server: serverId(from), fault: null },
+  { type: 'restart', server: serverId(from) },
+]
+
+it.each<[Fault, string]>([
+  [[isReply, drop], 'is dropped by hand'],
+  [[isRound, crash], 'S2 crashes'],
+])('a retried read goes back to its fault (%#)', async (fault, cause) => {
+  const { chain } = await chainsAfter([fault], 'returns', { type: 'get' })
+  expect(chain.at(-1)).toContain(cause)
+})
+
+it('the commit of an inherited entry goes back through the election to the crash', async () => {
+  const { chain } = await chainsAfter([[isCopy, crash]], 'is committed')
+  expect(chain[1]).toContain('S3 leads term 2')
+  expect(chain.at(-1)).toContain('S2 crashes')
+})
+
+it('a commit goes back to a restart between the sending and the append', async () => {
+  const faults = (): Request[] => [
+    { type: 'crash', server: s3, fault: null },
+    ...reboot({ from: s1 }),
+  ]
+  const { chain } = await chainsAfter([[isRequest, faults]], 'is committed')
+  expect(chain.at(-1)).toContain('S1 restarts')
+})
+
+it('a restart after the follower’s reply is not why an entry is committed', async () => {
+  const { chain } = await chainsAfter(
+    [
+      [isCopy, drop],
+      [isConfirmation, reboot],
+    ],
+    'is committed',
+  )
+  expect(chain.at(-1)).toContain('C1 asks the cluster')
+})
+
+it('a partition explains a commit only by way of the election that it has caused', async () => {
+  const chain = await chainIn('commit-after-heal', 'put x=1 is committed')
+  expect(chain[1]).toContain('S1 leads term 5')
+  expect(chain.at(-1)).toContain('The network is partitioned')
+})
+
+it('the crash that has made a write wait is not why it is committed', async () => {
+  const crashOf = (server: typeof s1): Request => ({ type: 'crash', server, fault: null })
+  const faults: Fault[] = [
+    [isRequest, () => [s1, s3].map(crashOf)],
+    [(flying) => isRequest(flying) && flying.to !== s2, () => [{ type: 'restart', server: s1 }]],
+    [
+      ({ message }) => 'matchIndex' in message && (message.matchIndex ?? 0) >= 3,
+      () => [crashOf(s1)],
+    ],
+  ]
+  const { chain } = await chainsAfter(faults, 'is committed')
+  expect(chain.at(-1)).toContain('S2 adds index 3')
+})
+
+it('a retry is not why the first entry is committed, if one event executes both', async () => {
+  const lostConfirmations = Array.from({ length: 40 }, (): Fault => [isConfirmation, drop])
+  const { chain } = await chainsAfter(lostConfirmations, 'is committed')
+  expect(chain).toEqual([
+    expect.stringMatching(/S2 commits .*3.* 4/u),
+    expect.stringContaining('S2 adds index 3'),
+    expect.stringContaining('C1 asks the cluster'),
+  ])
+})
+
+it('a commit is told, although a retry shares its event', async () => {
+  const { story } = await linkedRun('retry-while-waiting')
+  expect(story.find(({ event }) => event === 299)?.sentence).toMatch(
+    /^put x=1 is committed; put x=2 is committed\. The client has sent x=1 again/u,
+  )
+})
+
 it('a write does not still wait if it is committed in the same event', async () => {
   const { story } = await linkedRun('two-waiting-writes')
   expect(story.find(({ title }) => title === 'put x=2 is committed')?.sentence).toBe(
@@ -408,7 +514,7 @@ it('a write does not still wait if it is committed in the same event', async () 
   )
 })
 
-it('a retry is not why the first entry is committed', async () => {
+it('a restart, and not a retry, is why a waiting entry is committed', async () => {
   const chain = await chainIn('replies-out-of-order', '“increment x by 1” is committed')
   expect(chain.slice(1)).toEqual([expect.stringContaining('S2 restarts')])
 })

@@ -1,14 +1,13 @@
 import { isInContact } from '../../../core/explain/contact'
 import { hasQuorum, votersOf, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, isCut, ruleOf } from '../../../core/server/links'
-import { commandId } from '../../../core/server/sent-command'
 import { configurationIn, currentLeaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import type { Campaign, Command, ElectionNews, Fact, Happening, Resignation } from './fact'
 
 /**
  * For each topic, the event of its latest fact. `status S1` is the crash, freeze or return of S1, and `link S1>S2` the
- * cut or the repair of that link. `drop` names a server or a command. The topics of an election begin with its term.
+ * cut or the repair of that link. The topics of an election begin with its term.
  */
 export type Latest = Readonly<Partial<Record<string, number>>>
 
@@ -63,12 +62,10 @@ function topicsOf(fact: Fact): readonly string[] {
       )
       return changed.length === 0 ? ['link rules'] : changed.map((link) => `link ${link}`)
     }
-    case 'byHand': {
-      const { action, message } = fact
-      const client = message.type === 'ClientResponse' ? message.to : message.from
-      const subject = 'serial' in message ? commandId(client, message.serial) : message.to
-      return action === 'discard' ? [`drop ${subject}`] : []
-    }
+    case 'byHand':
+      return fact.action === 'discard' && 'term' in fact.message ? [`drop ${fact.message.to}`] : []
+    case 'detail':
+      return fact.detail.type === 'copyStored' ? [`stored ${fact.server}`] : []
     case 'stepDown':
       return [`deposed ${fact.server}`]
     case 'stuck':
@@ -120,12 +117,9 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
       return [`handover ${happening.server}`, ...faultsOn(world, happening.server, happening.to)]
     case 'command': {
       const { stage, command } = happening
-      const isOwnCommit = command.committedAt === world.count && command.inherited === null
-      const repair = isOwnCommit ? repairBeforeCommit(command, past) : undefined
-      if (repair !== undefined) return [repair]
-      // Both entries may be executed in one event, whose commit does not depend on the retry.
-      const isRetry = stage === 'repeated' && command.committedAt !== world.count
-      return isRetry ? [command.timedOutAt ?? command.from] : causesOfStage(command, past)
+      // A retry's entry may be executed in the same event, but the commit does not depend on it.
+      if (command.committedAt === world.count) return causesOfCommit(command, past)
+      return stage === 'repeated' ? [lastTryOf(command)] : causesOfStage(command, past)
     }
     case 'detail':
       return causesOfDetail(happening, past)
@@ -182,12 +176,26 @@ function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[
   return [latest[`${term} begun`] ?? (stuck > (latest[`win ${server}`] ?? 0) ? stuck : undefined)]
 }
 
-/** If the last follower to confirm an entry came back after the append: its restart, thaw or heal. */
+/** What an entry has had to wait for: a new leader, or the return of a follower. Otherwise its append. */
+function causesOfCommit(command: Command, past: Past): readonly Cause[] {
+  const { server, inherited } = command
+  const awaited = inherited === null ? repairBeforeCommit(command, past) : `win ${server}`
+  return awaited === undefined ? causesOfStage(command, past) : [awaited]
+}
+
+/** The restart, thaw or heal of the last follower to confirm an entry, between the request and that follower's reply. */
 function repairBeforeCommit(command: Command, { world, latest }: Past): Cause {
-  const { server, lastToConfirm: id, appendedAt } = command
+  const { server, lastToConfirm: id, isFromRetry, from } = command
   if (server === null || id === null || !isInContact(world, server, id)) return undefined
   const topics = [`status ${id}`, `link ${server}>${id}`, `link ${id}>${server}`]
-  return eventsOf(latest, topics).findLast((event) => event > (appendedAt ?? Infinity))
+  const since = isFromRetry ? (command.appendedAt ?? from) : from
+  const storedAt = latest[`stored ${id}`] ?? 0
+  const until = storedAt > (command.appendedAt ?? since) ? storedAt : world.count
+  return eventsOf(latest, topics).findLast((event) => since < event && event < until)
+}
+
+function lastTryOf({ timeout, from }: Command): number {
+  return timeout?.event ?? from
 }
 
 /** What has gone wrong for a command. If nothing has, the cause is its previous stage. */
@@ -196,15 +204,15 @@ function causesOfStage(command: Command, past: Past): readonly Cause[] {
   if (hindrances.length > 0) return hindrances
   const { from, appendedAt, committedAt, answer, readBy } = command
   const read = answer && readBy[answer.server]
-  const sentAt = command.isFromRetry ? (command.timedOutAt ?? from) : from
+  const sentAt = command.isFromRetry ? lastTryOf(command) : from
   const stages = [sentAt, appendedAt, committedAt, read?.basis === 'readIndex' ? read.event : null]
   return [stages.filter((at) => at !== null).findLast((at) => at < past.world.count)]
 }
 
 /** Why a command has missed its reply, has got a stale answer or a refusal, or waits. */
 function hindrancesOf(command: Command, past: Past): readonly Cause[] {
-  const { result, repeat, isResent, replyLostAt } = command
-  if (repeat !== null && replyLostAt !== null) return [replyLostAt]
+  const { result, repeat, isResent, isReplyLost, lostAt } = command
+  if (repeat !== null && isReplyLost && lostAt !== null) return [lostAt]
   const isUnanswered = result?.type === 'unknown' && !isResent
   const setback = isUnanswered ? causeOfMissedReply(command, past) : causeOfRefusal(command)
   if (setback !== undefined) return [setback]
@@ -215,12 +223,11 @@ function hindrancesOf(command: Command, past: Past): readonly Cause[] {
 /** Why a client has no reply when it tries again, or when it gives up after its only try. */
 function causeOfMissedReply(command: Command, past: Past): Cause {
   const { world, latest } = past
-  const { id, from, obstacle, appendedAt, committedAt, replyLostAt } = command
+  const { from, obstacle, appendedAt, committedAt, lostAt } = command
   // A later leader may have committed the entry, but only the server that was asked replies.
   const server = committedAt === null ? (command.server ?? command.asked) : command.asked
   const since = appendedAt ?? from
-  const lostAt = replyLostAt ?? latest[`drop ${id}`] ?? 0
-  if (lostAt >= since) return lostAt
+  if (lostAt !== null && lostAt >= since) return lostAt
   if (obstacle !== null || server === null) return latestOf(latest, causesOfWait(command, past))
   // A leader that crashes or steps down before the commit forgets its client.
   const deposedAt = latest[`deposed ${server}`] ?? 0
@@ -262,6 +269,9 @@ export function isStale({ result, latest, answer, readBy }: Command): boolean {
   return (readBy[answer.server]?.applied ?? Infinity) < latest.index
 }
 
+/** What a server does with the request that has just reached it. */
+const arrivals = ['redirected', 'appendedAgain', 'appendedWhileWaiting']
+
 function causesOfDetail(
   { subject, server, detail }: Extract<Happening, { readonly type: 'detail' }>,
   past: Past,
@@ -269,8 +279,10 @@ function causesOfDetail(
   const { world, commands } = past
   const command = commands.find(({ id }) => id === subject)
   if (command !== undefined) {
+    if (arrivals.includes(detail.type)) return [lastTryOf(command)]
     const setback = detail.type === 'resent' ? causeOfMissedReply(command, past) : undefined
-    return [setback ?? command.appendedAt ?? command.from]
+    const sentAt = command.isFromRetry ? lastTryOf(command) : command.from
+    return [setback ?? command.appendedAt ?? sentAt]
   }
   if (detail.type === 'changeCopied') return ['members']
   if (detail.type === 'answerSent') return [`answer ${server}`]

@@ -15,7 +15,7 @@ import { commandId, operationOf } from '../../../core/server/sent-command'
 import type { Applied } from '../../../core/world/applied'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { findCommand, isOver, noteCommand, rememberCommand } from './commands'
+import { findCommand, isInFlight, isOver, noteCommand, rememberCommand } from './commands'
 import { recounted } from './copies'
 import { noteDetail } from './details'
 import type { Command, Counts, Obstacle } from './fact'
@@ -66,21 +66,23 @@ function afterAttempt(observer: Observer, message: Message): void {
   if (message.type !== 'ClientRequest' && message.type !== 'ClientRead') return
   const { from, to: asked, serial } = message
   const command = findCommand(observer, from, serial)
-  if (command === undefined || command.from === observer.world.count) return
-  const pending = observer.world.clients[from]?.pending.find((each) => each.serial === serial)
+  const { count: event, clients } = observer.world
+  if (command === undefined || command.from === event) return
+  const pending = clients[from]?.pending.find((each) => each.serial === serial)
   const isResent = (pending?.attempts ?? 0) > 1
-  const isNoted = (command.timedOutAt ?? 0) > (command.appendedAt ?? 0)
-  const timedOutAt = pending?.isInDoubt && !isNoted ? observer.world.count : command.timedOutAt
-  const isNews = (isResent && !command.isResent) || timedOutAt !== command.timedOutAt
+  const since = Math.max(command.appendedAt ?? 0, command.lostAt ?? 0)
+  const isTimeout = pending?.isInDoubt === true && (command.timeout?.event ?? 0) <= since
+  const timeout = isTimeout ? { event, server: command.asked } : command.timeout
+  const isNews = isTimeout || (isResent && !command.isResent)
   if (isNews) noteDetail(observer, command.id, asked, { type: 'resent' })
   const isFirst = command.asked === null && command.entry === null
   if ((command.server === null || isFirst) && asked !== command.asked) {
-    const next = { ...command, asked, isResent, timedOutAt }
+    const next = { ...command, asked, isResent, timeout }
     const obstacle = obstacleFor(observer.world, next)
     // Without a leader, it is no news which server the client tries.
     if (obstacle !== 'noLeader') return noteCommand(observer, 'asked', { ...next, obstacle })
   }
-  if (isNews) rememberCommand(observer, { ...command, isResent, timedOutAt })
+  if (isNews) rememberCommand(observer, { ...command, isResent, timeout })
 }
 
 /** A command that the user hands to a server, without a client. It may be a retry of an earlier one. */
@@ -107,14 +109,20 @@ export function afterReplies(observer: StepObserver): void {
   }
 }
 
-export function afterLostReply(observer: Observer, message: Message): void {
-  if (message.type !== 'ClientResponse') return
-  const command = findCommand(observer, message.to, message.serial)
-  if (command?.result !== null) return
-  if (message.outcome.type === 'failed' && command.refusedBy === message.from)
-    rememberCommand(observer, { ...command, refusedBy: null })
-  if (message.outcome.type === 'done' && command.replyLostAt === null && !command.isResent)
-    rememberCommand(observer, { ...command, replyLostAt: observer.world.count })
+/** Remembers a lost reply, or a lost request that has no duplicate in flight. */
+export function afterClientLoss(observer: Observer, message: Message): void {
+  if (!('serial' in message)) return
+  const outcome = message.type === 'ClientResponse' ? message.outcome.type : null
+  const client = outcome === null ? message.from : message.to
+  const command = findCommand(observer, client, message.serial)
+  if (command?.result !== null || (outcome === null && isInFlight(observer, command))) return
+  const isRefusal = outcome === 'failed' && command.refusedBy === message.from
+  rememberCommand(observer, {
+    ...command,
+    lostAt: observer.world.count,
+    isReplyLost: command.isReplyLost || (outcome === 'done' && !command.isResent),
+    refusedBy: isRefusal ? null : command.refusedBy,
+  })
 }
 
 function send(observer: Observer, sent: Sent): void {
@@ -150,8 +158,9 @@ const unsent = {
   reply: null,
   repeat: null,
   lastToConfirm: null,
-  replyLostAt: null,
-  timedOutAt: null,
+  isReplyLost: false,
+  lostAt: null,
+  timeout: null,
   isReplaced: false,
   isFromRetry: false,
   isCommitWeak: false,

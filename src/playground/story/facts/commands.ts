@@ -123,7 +123,7 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
       noteDetail(observer, command.id, message.to, { type: 'copyLost' })
 }
 
-function isInFlight({ world }: Observer, { id }: Command): boolean {
+export function isInFlight({ world }: Observer, { id }: Command): boolean {
   return [...entries(world.inFlight)].some(
     ([, { message }]) => message.type === 'ClientRequest' && sentIn(message.command)?.id === id,
   )
@@ -217,7 +217,10 @@ function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>)
   const applied = world.servers[raft.id]?.server?.lastApplied ?? 0
   const read = { basis: isSame ? basis : null, applied, event: world.count }
   const readBy = { ...command.readBy, [raft.id]: read }
-  rememberCommand(observer, { ...command, server: raft.id, readBy })
+  const { timeout, lostAt } = command
+  // A server that has only been slow answers the first try.
+  const isFromRetry = timeout !== null && (lostAt !== null || timeout.server !== raft.id)
+  rememberCommand(observer, { ...command, server: raft.id, readBy, isFromRetry })
   if (basis === 'readIndex' && raft.rules.readWhenApplied)
     noteDetail(observer, command.id, raft.id, { type: 'readConfirmed' })
 }

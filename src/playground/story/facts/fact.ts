@@ -335,15 +335,17 @@ export interface Command {
    * the `only` one that was followed if the first is from before this command was sent.
    */
   readonly repeat: 'remembered' | 'executed' | 'only' | null
-  /** Whether the client has sent it more than once, and the event at which a reply was lost before that. */
+  /** Whether the client has sent it more than once, and whether a reply was lost before that. */
   readonly isResent: boolean
+  readonly isReplyLost: boolean
   /** The follower whose reply has made the leader commit it. */
   readonly lastToConfirm: ServerId | null
-  readonly replyLostAt: number | null
-  /** The event at which the client sent it again for lack of an answer. Only the first such try after each entry counts. */
-  readonly timedOutAt: number | null
+  /** The latest event at which its request or a reply was lost. */
+  readonly lostAt: number | null
+  /** When the client sent it again, and which server had not answered. Only the first such try after each entry or loss counts. */
+  readonly timeout: { readonly event: number; readonly server: ServerId | null } | null
   readonly isReplaced: boolean
-  /** Whether the entry is from a retry, after an earlier leader's entry or a fault. */
+  /** Whether the entry or a read's answer is from a retry, after an earlier leader's entry or a fault. */
   readonly isFromRetry: boolean
   /** Whether a rule is off, so that the commit does not wait for the disks of a majority. */
   readonly isCommitWeak: boolean

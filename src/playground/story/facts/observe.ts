@@ -7,7 +7,7 @@ import type { Applied } from '../../../core/world/applied'
 import { committedLog } from '../../../core/world/committed'
 import { currentLeaderOf } from '../../../core/world/queries'
 import type { AppliedRecord } from '../../../core/world/recorded-step'
-import { afterClientStep, afterReplies, afterRequest, afterLostReply } from './clients'
+import { afterClientLoss, afterClientStep, afterReplies, afterRequest } from './clients'
 import { followCommands } from './commands'
 import { afterSending, followRepairs } from './details'
 import { afterLoss, afterUnseenElection, followElections, rememberUnseenTerms } from './elections'
@@ -70,12 +70,12 @@ export function observe(observer: Observer, { record, applied }: AppliedRecord):
     case 'setDisk':
       return afterDiskMode(observer)
     case 'discard':
-      for (const { message, to } of taken) {
+      for (const { message, to, isStray } of taken) {
         afterLoss(observer, message)
-        afterLostReply(observer, message)
         // A message to a crashed server would have been lost anyway.
-        const isDoomed = isServer(to) && world.servers[to]?.server === null
-        if (record.reason !== 'byHand' || isDoomed) continue
+        if (isServer(to) && world.servers[to]?.server === null) continue
+        if (!isStray) afterClientLoss(observer, message)
+        if (record.reason !== 'byHand') continue
         // The second sending of dropped entries is told.
         if (message.type === 'AppendEntries' && message.entries.length > 0)
           rememberBehind(observer, message.to, message.prevLogIndex + message.entries.length)
@@ -154,7 +154,7 @@ function afterStep(base: Observer, { server, inputs }: StepReport, applied: Appl
   afterSending(observer)
   for (const { message } of lost) {
     afterLoss(observer, message)
-    afterLostReply(observer, message)
+    afterClientLoss(observer, message)
   }
   afterReplies(observer)
 }
