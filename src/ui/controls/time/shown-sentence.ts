@@ -1,5 +1,3 @@
-import { useEffect, useState } from 'react'
-
 import { describeStep } from '../../../core/explain/sentences'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { eventBetweenSteps } from '../../../playground/debug/moves/between-steps'
@@ -22,13 +20,9 @@ export function readingMs(sentence: string): number {
 }
 
 /** A sentence and its event. `event` is null if it is about none. */
-export interface ShownSentence {
+interface ShownSentence {
   readonly text: string
   readonly event: number | null
-  /** The key and the title of its step. They stay the same while the step only gains details. */
-  readonly topic?: string
-  /** Whether it stays to be read, although its step has gone on. */
-  readonly isOutdated?: boolean
 }
 
 export function isRunningLive({ world, present }: ClusterState): boolean {
@@ -42,26 +36,11 @@ export function useShownSentence(): ShownSentence {
   const grain = useFrameStore(viewStore, (state) => state.grain)
   const isRunning = useFrameStore(clusterStore, isRunningLive)
   // The debugger's state changes with every change of the cluster's.
-  const latest = useFrameStore(
+  return useFrameStore(
     debugStore,
     (state) => sentenceOf(state, clusterStore.getState(), isReplaying, isRunning ? 'step' : grain),
     isRunning ? refreshMs : 0,
   )
-  return useHeld(latest, isRunning)
-}
-
-/** While time runs, a sentence is not replaced by another of the same topic before it could be read. */
-export function useHeld(latest: ShownSentence, isRunning: boolean): ShownSentence {
-  const [held, setHeld] = useState({ sentence: latest, isRead: false })
-  const { sentence, isRead } = held
-  const isKept =
-    isRunning && !isRead && latest.topic !== undefined && latest.topic === sentence.topic
-  if (!isKept && latest.text !== sentence.text) setHeld({ sentence: latest, isRead: false })
-  useEffect(() => {
-    const timer = setTimeout(() => setHeld({ sentence, isRead: true }), readingMs(sentence.text))
-    return () => clearTimeout(timer)
-  }, [sentence])
-  return isKept ? { ...sentence, isOutdated: sentence.text !== latest.text } : latest
 }
 
 /**
@@ -100,6 +79,5 @@ export function sentenceOf(
   // While time runs, the number of a write's copies changes faster than it can be read.
   const isRunning = moment === null && world?.perMille !== 0
   const isCopying = isRunning && step.isUnderWay === true && step.subject?.type === 'entry'
-  const text = isCopying ? `${step.title}.` : step.sentence
-  return { text, event: step.event, topic: `${step.key} ${step.title}` }
+  return { text: isCopying ? `${step.title}.` : step.sentence, event: step.event }
 }

@@ -63,6 +63,19 @@ it('does not hold a step that was read, or one that is under way', () => {
   expect(show([step(1), step(2, true), step(3)])).toBe('latest')
 })
 
+it('keeps a sentence until it is read, unless the next is about something else', () => {
+  const { show, read } = openReader()
+  const grown = (event: number) => ({ ...step(1), event, sentence: `More ${event}` })
+  show(stepsAt(1))
+  expect([show([grown(2)]), read(0.5), read(0.5)]).toEqual([
+    'Step 1, 0 ago',
+    'Step 1, 0 ago',
+    'latest',
+  ])
+  expect(show([grown(3)])).toBe('More 2, 0 ago')
+  expect(show([{ ...grown(4), title: 'Its outcome' }])).toBe('latest')
+})
+
 it('skips to the last three steps', () => {
   const { show, read } = openReader()
   show(stepsAt(1, 2, 3, 4, 5, 6))

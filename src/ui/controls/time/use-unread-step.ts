@@ -24,7 +24,7 @@ export function recentSteps(timeline: Timeline): readonly StoryStep[] {
 
 /**
  * Running servers don't wait for a reader, so their steps take turns as the sentence. Returns the step whose turn it is,
- * or null if that is the latest.
+ * or null if that is the latest and its sentence has not changed.
  */
 export function useUnreadStep(steps: readonly StoryStep[], isRunning: boolean): UnreadStep | null {
   const end = steps.at(-1)?.event ?? 0
@@ -33,16 +33,22 @@ export function useUnreadStep(steps: readonly StoryStep[], isRunning: boolean): 
   if (isNewRun || (!isRunning && readUpTo < end)) setReadUpTo(end)
   // A step that is under way is told again with its outcome.
   const unread = steps.find(({ event, isUnderWay }) => event > readUpTo && !isUnderWay)
-  const markAsRead = useEffectEvent(() => {
+  // The step as it was when its turn began. With a new title, it has a new turn.
+  const [held, setHeld] = useState(unread)
+  if (held?.key !== unread?.key || held?.title !== unread?.title) setHeld(unread)
+  const isOutdated = held?.sentence !== unread?.sentence
+  const endTurn = useEffectEvent(() => {
     const skipped = steps.at(-maxWaiting - 1)
+    setHeld(undefined)
+    // The latest step has another turn if its sentence has changed.
+    if (isOutdated && unread?.event === end) return
     setReadUpTo(Math.max(unread?.event ?? 0, skipped?.event ?? 0))
   })
-  const { key, sentence } = unread ?? {}
   useEffect(() => {
-    if (sentence === undefined) return undefined
-    const timer = setTimeout(markAsRead, readingMs(sentence))
+    if (held === undefined) return undefined
+    const timer = setTimeout(endTurn, readingMs(held.sentence))
     return () => clearTimeout(timer)
-  }, [key, sentence])
-  if (unread === undefined || unread.event === end) return null
-  return { sentence: unread.sentence, stepsAgo: steps.length - 1 - steps.indexOf(unread) }
+  }, [held])
+  if (!held || !unread || (unread.event === end && !isOutdated)) return null
+  return { sentence: held.sentence, stepsAgo: steps.length - 1 - steps.indexOf(unread) }
 }

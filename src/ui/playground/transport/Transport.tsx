@@ -71,7 +71,7 @@ function Ways({ isPresenting }: { readonly isPresenting: boolean }) {
 function ShownSentence() {
   const { cluster, clusterStore, debugStore } = useStores()
   const busyText = useFrameStore(busyStoreOf(cluster), (state) => state)
-  const { text, isOutdated } = useShownSentence()
+  const { text } = useShownSentence()
   const steps = useFrameStore(
     debugStore,
     (state) => recentSteps(shownBranch(state).timeline),
@@ -79,8 +79,9 @@ function ShownSentence() {
   )
   const unread = useUnreadStep(steps, useFrameStore(clusterStore, isRunningLive))
   if (busyText !== null) return <Sentence text={busyText} />
-  if (unread === null) return <Sentence text={text} note={isOutdated ? '(a moment ago)' : ''} />
-  return <Sentence text={unread.sentence} note={`(${count(unread.stepsAgo, 'step')} ago)`} />
+  if (unread === null) return <Sentence text={text} />
+  const age = unread.stepsAgo === 0 ? 'a moment' : count(unread.stepsAgo, 'step')
+  return <Sentence text={unread.sentence} note={`(${age} ago)`} />
 }
 
 /** What follows the shown moment. It draws nothing, so the bar doesn't render with it. */
