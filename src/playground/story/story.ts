@@ -180,13 +180,11 @@ function violationSteps(
 function joined(steps: readonly StoryStep[]): StoryStep {
   return steps.reduce((before, step, i) => {
     const both = [`${before.sentence} ${step.sentence}`]
-    const shortened = `${before.title}. ${step.sentence}`
-    // If both sentences are too long, a step-down or a restart from a damaged disk is shortened to its title.
+    // If both sentences are too long, a step-down, a restart from a damaged disk or the first outcome is shortened to its title.
     if (before.kind === 'stepDown' || (before.kind === 'repair' && step.kind === 'violation'))
-      both.push(shortened)
-    // One outcome never hides another.
-    const shortest =
-      before.kind === 'outcome' && step.kind === 'outcome' ? shortened : step.sentence
+      both.push(`${before.title}. ${step.sentence}`)
+    if (before.kind === 'outcome' && step.kind === 'outcome')
+      both.push(`${steps[0]?.title}. ${step.sentence}`)
     return {
       ...before,
       ...step,
@@ -203,7 +201,7 @@ function joined(steps: readonly StoryStep[]): StoryStep {
         i < 3
           ? `${before.title}; ${step.title}`
           : `${steps[0]?.title}; ${step.title}, and ${count(i - 1, 'other step')}`,
-      sentence: both.find(({ length }) => length <= longestJoined) ?? shortest,
+      sentence: both.find(({ length }) => length <= longestJoined) ?? step.sentence,
     }
   })
 }

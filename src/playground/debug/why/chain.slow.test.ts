@@ -415,6 +415,12 @@ it.each<[string, Fault[], string, RegExp]>([
   ['a crash before the append', [[isRequest, crash]], 'is committed', /S2 crashes/u],
   ['a crash before the commit', [[isCopy, crash]], 'is a retry', /S2 crashes/u],
   ['a partition before the commit', [[isCopy, isolate]], 'is committed', /is partitioned/u],
+  [
+    'the lost reply, and not a dropped retry',
+    [[isReply, drop], droppedRequest],
+    'is a retry',
+    /^Answer.*dropped/u,
+  ],
   ['a frozen leader', [[isCopy, freeze]], 'is a retry', /S2 (is frozen|freezes)/u],
   ['a crash, and not a later partition', [[isCopy, restartAlone]], 'is committed', /S2 crashes/u],
   ['its dropped request', [droppedRequest], 'is committed', /^Request.*is dropped/u],
@@ -457,6 +463,24 @@ it('a commit goes back to a restart between the sending and the append', async (
   ]
   const { chain } = await chainsAfter([[isRequest, faults]], 'is committed')
   expect(chain.at(-1)).toContain('S1 restarts')
+})
+
+it('an early restart is not why an entry is committed, if the others are a majority', async () => {
+  const isCopyToS3 = (flying: InFlight) => isCopy(flying) && flying.to === s3
+  const faults: Fault[] = [
+    [isRequest, () => reboot({ from: s1 })],
+    [isCopyToS3, drop],
+  ]
+  const { chain } = await chainsAfter(faults, 'is committed')
+  expect(chain.at(-1)).toContain('C1 asks the cluster')
+})
+
+it('the drop of a duplicate is not why a read is retried', async () => {
+  const isRead = ({ message }: InFlight) => message.type === 'ClientRead' && message.to === s2
+  const fault: Fault = [isRead, (flying) => [...dropOneOfTwo(flying), ...crash()]]
+  const awaitLeader: Fault = [({ message }) => message.type === 'AppendEntries', () => []]
+  const { chain } = await chainsAfter([awaitLeader, fault], 'returns', { type: 'get' })
+  expect(chain.at(-1)).toContain('S2 crashes')
 })
 
 it('a restart after the follower’s reply is not why an entry is committed', async () => {
@@ -503,7 +527,7 @@ it('a retry is not why the first entry is committed, if one event executes both'
 it('a commit is told, although a retry shares its event', async () => {
   const { story } = await linkedRun('retry-while-waiting')
   expect(story.find(({ event }) => event === 299)?.sentence).toMatch(
-    /^put x=1 is committed; put x=2 is committed\. The client has sent x=1 again/u,
+    /^put x=1 is committed\. The client has sent x=1 again/u,
   )
 })
 

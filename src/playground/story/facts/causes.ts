@@ -3,11 +3,11 @@ import { hasQuorum, votersOf, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, isCut, ruleOf } from '../../../core/server/links'
 import { configurationIn, currentLeaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import type { Campaign, Command, ElectionNews, Fact, Happening, Resignation } from './fact'
+import type { Campaign, Command, Detail, ElectionNews, Fact, Happening, Resignation } from './fact'
 
 /**
  * For each topic, the event of its latest fact. `status S1` is the crash, freeze or return of S1, and `link S1>S2` the
- * cut or the repair of that link. The topics of an election begin with its term.
+ * cut or the repair of that link. `drop S1` is of another server's message to S1. The topics of an election begin with its term.
  */
 export type Latest = Readonly<Partial<Record<string, number>>>
 
@@ -119,7 +119,8 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
       const { stage, command } = happening
       // A retry's entry may be executed in the same event, but the commit does not depend on it.
       if (command.committedAt === world.count) return causesOfCommit(command, past)
-      return stage === 'repeated' ? [lastTryOf(command)] : causesOfStage(command, past)
+      if (stage === 'repeated') return [command.timeout?.event ?? command.from]
+      return causesOfStage(command, past)
     }
     case 'detail':
       return causesOfDetail(happening, past)
@@ -178,34 +179,42 @@ function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[
 
 /** What an entry has had to wait for: a new leader, or the return of a follower. Otherwise its append. */
 function causesOfCommit(command: Command, past: Past): readonly Cause[] {
-  const { server, inherited } = command
-  const awaited = inherited === null ? repairBeforeCommit(command, past) : `win ${server}`
-  return awaited === undefined ? causesOfStage(command, past) : [awaited]
+  const repair = repairBeforeCommit(command, past)
+  if (command.inherited !== null) return [`win ${command.server}`, repair]
+  return repair === undefined ? causesOfStage(command, past) : [repair]
 }
 
-/** The restart, thaw or heal of the last follower to confirm an entry, between the request and that follower's reply. */
+/** The restart, thaw or heal of the last follower to confirm an entry, unless that is known to have replied before. */
 function repairBeforeCommit(command: Command, { world, latest }: Past): Cause {
   const { server, lastToConfirm: id, isFromRetry, from } = command
   if (server === null || id === null || !isInContact(world, server, id)) return undefined
-  const topics = [`status ${id}`, `link ${server}>${id}`, `link ${id}>${server}`]
-  const since = isFromRetry ? (command.appendedAt ?? from) : from
+  const appendedAt = command.appendedAt ?? from
+  // A repair before the append matters only if there is no majority without this follower.
+  const isOther = (voter: ServerId) => voter !== id && isInContact(world, server, voter)
+  const since = isFromRetry || hasQuorum(configurationIn(world), isOther) ? appendedAt : from
   const storedAt = latest[`stored ${id}`] ?? 0
-  const until = storedAt > (command.appendedAt ?? since) ? storedAt : world.count
+  const until = storedAt > appendedAt ? storedAt : world.count
+  const topics = [`status ${id}`, `link ${server}>${id}`, `link ${id}>${server}`]
   return eventsOf(latest, topics).findLast((event) => since < event && event < until)
 }
 
-function lastTryOf({ timeout, from }: Command): number {
-  return timeout?.event ?? from
+/** The event of the try that has led to a command's entry or answer. */
+function sentAt({ isFromRetry, timeout, from }: Command): number {
+  return isFromRetry && timeout !== null ? timeout.event : from
 }
 
 /** What has gone wrong for a command. If nothing has, the cause is its previous stage. */
 function causesOfStage(command: Command, past: Past): readonly Cause[] {
   const hindrances = hindrancesOf(command, past)
   if (hindrances.length > 0) return hindrances
-  const { from, appendedAt, committedAt, answer, readBy } = command
+  const { appendedAt, committedAt, answer, readBy } = command
   const read = answer && readBy[answer.server]
-  const sentAt = command.isFromRetry ? lastTryOf(command) : from
-  const stages = [sentAt, appendedAt, committedAt, read?.basis === 'readIndex' ? read.event : null]
+  const stages = [
+    sentAt(command),
+    appendedAt,
+    committedAt,
+    read?.basis === 'readIndex' ? read.event : null,
+  ]
   return [stages.filter((at) => at !== null).findLast((at) => at < past.world.count)]
 }
 
@@ -270,7 +279,7 @@ export function isStale({ result, latest, answer, readBy }: Command): boolean {
 }
 
 /** What a server does with the request that has just reached it. */
-const arrivals = ['redirected', 'appendedAgain', 'appendedWhileWaiting']
+const arrivals: readonly Detail['type'][] = ['redirected', 'appendedAgain', 'appendedWhileWaiting']
 
 function causesOfDetail(
   { subject, server, detail }: Extract<Happening, { readonly type: 'detail' }>,
@@ -279,10 +288,9 @@ function causesOfDetail(
   const { world, commands } = past
   const command = commands.find(({ id }) => id === subject)
   if (command !== undefined) {
-    if (arrivals.includes(detail.type)) return [lastTryOf(command)]
+    if (arrivals.includes(detail.type)) return [command.timeout?.event ?? command.from]
     const setback = detail.type === 'resent' ? causeOfMissedReply(command, past) : undefined
-    const sentAt = command.isFromRetry ? lastTryOf(command) : command.from
-    return [setback ?? command.appendedAt ?? sentAt]
+    return [setback ?? command.appendedAt ?? sentAt(command)]
   }
   if (detail.type === 'changeCopied') return ['members']
   if (detail.type === 'answerSent') return [`answer ${server}`]

@@ -10,7 +10,7 @@ import {
   type ReadMode,
 } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
-import { commandAt, commandId, sentIn } from '../../../core/server/sent-command'
+import { commandAt, commandId } from '../../../core/server/sent-command'
 import {
   copiesAmong,
   copiesOf,
@@ -105,6 +105,7 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
   const copies = copiesOf(world, raft, entry)
   const overtaken = known.commands
     .filter(({ from, asked, isResent }) => from < command.from && asked === raft.id && !isResent)
+    .filter(({ mode }) => mode === null || mode === 'log')
     .find((each) => each.entry === null && !command.isResent && isInFlight(observer, each))
   noteCommand(observer, 'appended', {
     ...command,
@@ -125,7 +126,7 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
 
 export function isInFlight({ world }: Observer, { id }: Command): boolean {
   return [...entries(world.inFlight)].some(
-    ([, { message }]) => message.type === 'ClientRequest' && sentIn(message.command)?.id === id,
+    ([, { message }]) => 'serial' in message && commandId(message.from, message.serial) === id,
   )
 }
 

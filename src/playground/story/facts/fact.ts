@@ -328,6 +328,8 @@ export interface Command {
   /** The events at which a leader appended the entry, and committed it. */
   readonly appendedAt: number | null
   readonly committedAt: number | null
+  /** The follower whose reply has made the leader commit it. */
+  readonly lastToConfirm: ServerId | null
   /** What came of executing the entry, whether or not the client knows. */
   readonly reply: Reply | null
   /**
@@ -338,9 +340,7 @@ export interface Command {
   /** Whether the client has sent it more than once, and whether a reply was lost before that. */
   readonly isResent: boolean
   readonly isReplyLost: boolean
-  /** The follower whose reply has made the leader commit it. */
-  readonly lastToConfirm: ServerId | null
-  /** The latest event at which its request or a reply was lost. */
+  /** The event at which its request or a reply was lost, so that the client has to try again. */
   readonly lostAt: number | null
   /** When the client sent it again, and which server had not answered. Only the first such try after each entry or loss counts. */
   readonly timeout: { readonly event: number; readonly server: ServerId | null } | null
