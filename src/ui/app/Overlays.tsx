@@ -1,8 +1,9 @@
 import { useEffect } from 'react'
 
 import { closeDialog } from '../../playground/store/navigate'
-import type { DialogName, ViewStore } from '../../playground/store/selection-store'
+import type { DialogName } from '../../playground/store/selection-store'
 import { useStores } from '../parts/stores'
+import { useDocumentEvent } from '../parts/use-document-event'
 import { useFullScreen } from '../playground/present/use-full-screen'
 import { Dialogs } from './dialogs/Dialogs'
 import { guardDoubleClicks, keepFocus } from './used-controls'
@@ -18,17 +19,10 @@ export function Overlays({ dialog, isPresenting }: OverlaysProps) {
   useFullScreen(isPresenting)
   useEffect(() => guardDoubleClicks(document), [])
   useEffect(() => keepFocus(document), [])
-  useEffect(() => searchOnCtrlK(viewStore), [viewStore])
-  return <Dialogs open={dialog} onClose={(name) => closeDialog(viewStore, name)} />
-}
-
-/** Returns a function that stops listening. */
-function searchOnCtrlK(view: ViewStore): () => void {
-  function onKeyDown(event: KeyboardEvent): void {
+  useDocumentEvent('keydown', (event) => {
     if (event.key !== 'k' || !(event.ctrlKey || event.metaKey) || event.defaultPrevented) return
     event.preventDefault()
-    view.setState({ dialog: 'commands' })
-  }
-  document.addEventListener('keydown', onKeyDown)
-  return () => document.removeEventListener('keydown', onKeyDown)
+    viewStore.setState({ dialog: 'commands' })
+  })
+  return <Dialogs open={dialog} onClose={(name) => closeDialog(viewStore, name)} />
 }

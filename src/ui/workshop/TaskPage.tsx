@@ -10,6 +10,7 @@ import paneStyles from '../parts/Panes.module.css'
 import { Icon } from '../parts/Icon'
 import { Tabs } from '../parts/Tabs'
 import { useStores } from '../parts/stores'
+import { useDocumentEvent } from '../parts/use-document-event'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useMedia } from '../parts/use-media'
 import { Api, TaskRules } from './Reference'
@@ -169,20 +170,15 @@ function useRun(code: TaskCode, onRun: () => void) {
   const onOpen = useEffectEvent(() => {
     if (isUneditedExercise(code) && result === null) start()
   })
-  const onKey = useEffectEvent((event: KeyboardEvent) => {
+  useDocumentEvent('keydown', (event) => {
     const isRunKey = event.key === 'Enter' && (event.ctrlKey || event.metaKey)
     if (!isRunKey || event.repeat) return
     event.preventDefault()
     run()
   })
   useEffect(() => {
-    const listener = (event: KeyboardEvent) => onKey(event)
-    document.addEventListener('keydown', listener)
     onOpen()
-    return () => {
-      document.removeEventListener('keydown', listener)
-      stopRun()
-    }
+    return () => stopRun()
   }, [])
   return { progress, result, cursor, run }
 }

@@ -1,6 +1,7 @@
-import { useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } from 'react'
+import { useEffect, useEffectEvent, useRef, useState } from 'react'
 
 import type { AnyMove } from '../../../playground/debug/debugger'
+import { useDocumentEvent } from '../../parts/use-document-event'
 import {
   readCommand,
   type FrameMessage,
@@ -133,25 +134,23 @@ export function useRest({ isPlaying, play, pause }: FramePlayer): () => void {
 function useIsSeen(): boolean {
   const [isInView, setInView] = useState(true)
   const [isVisible, setVisible] = useState(document.visibilityState === 'visible')
+  useDocumentEvent('visibilitychange', () => setVisible(document.visibilityState === 'visible'))
   useEffect(() => {
-    const look = () => setVisible(document.visibilityState === 'visible')
     // Inside a frame, this also notices what the page around it scrolls away.
     const observer = new IntersectionObserver((entries) =>
       setInView(entries.at(-1)?.isIntersecting ?? true),
     )
     observer.observe(document.documentElement)
-    document.addEventListener('visibilitychange', look)
-    return () => {
-      observer.disconnect()
-      document.removeEventListener('visibilitychange', look)
-    }
+    return () => observer.disconnect()
   }, [])
   return isInView && isVisible
 }
 
 /** A frame presents exactly while it fills the screen: inside its page, it has no more room to take. */
 export function useIsFullScreen(): boolean {
-  return useSyncExternalStore(subscribe, isFullScreen)
+  const [isFull, setFull] = useState(isFullScreen)
+  useDocumentEvent('fullscreenchange', () => setFull(isFullScreen()))
+  return isFull
 }
 
 function isFullScreen(): boolean {
@@ -162,9 +161,4 @@ function isFullScreen(): boolean {
 export function toggleFullScreen(): void {
   if (isFullScreen()) void document.exitFullscreen()
   else if (document.fullscreenEnabled) void document.documentElement.requestFullscreen()
-}
-
-function subscribe(onChange: () => void): () => void {
-  document.addEventListener('fullscreenchange', onChange)
-  return () => document.removeEventListener('fullscreenchange', onChange)
 }

@@ -4,6 +4,7 @@ import type { ClusterState } from '../../../../playground/store/cluster-store'
 import type { ViewStore } from '../../../../playground/store/selection-store'
 import { rove } from '../../../parts/roving'
 import { useStores } from '../../../parts/stores'
+import { useDocumentEvent } from '../../../parts/use-document-event'
 
 /** Closes the menu on the stage. Its server or link stays selected. */
 export function closeMenu(view: ViewStore): void {
@@ -15,26 +16,19 @@ export function useServerMenu(menu: RefObject<HTMLElement | null>, server: strin
   const { clusterStore, viewStore } = useStores()
   useEffect(() => {
     if (server === null) return
-    const unsubscribe = clusterStore.subscribe((now, before) => {
+    return clusterStore.subscribe((now, before) => {
       if (isMoveInTime(before, now)) closeMenu(viewStore)
     })
-    const onPointerDown = ({ target }: PointerEvent) => {
-      if (!(target instanceof Element) || menu.current?.contains(target)) return
-      if (target.closest('[data-server]') === null) closeMenu(viewStore)
-    }
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (menu.current === null) return
-      if (event.key === 'Tab') tabThrough(menu.current, server, event)
-      else rove(event, menu.current)
-    }
-    document.addEventListener('pointerdown', onPointerDown)
-    document.addEventListener('keydown', onKeyDown)
-    return () => {
-      unsubscribe()
-      document.removeEventListener('pointerdown', onPointerDown)
-      document.removeEventListener('keydown', onKeyDown)
-    }
-  }, [menu, server, clusterStore, viewStore])
+  }, [server, clusterStore, viewStore])
+  useDocumentEvent('pointerdown', ({ target }) => {
+    if (server === null || !(target instanceof Element) || menu.current?.contains(target)) return
+    if (target.closest('[data-server]') === null) closeMenu(viewStore)
+  })
+  useDocumentEvent('keydown', (event) => {
+    if (server === null || menu.current === null) return
+    if (event.key === 'Tab') tabThrough(menu.current, server, event)
+    else rove(event, menu.current)
+  })
 }
 
 /** Time that was running and runs on is no move, and neither is a pause. */
