@@ -7,15 +7,12 @@ import type { Violation } from '../../src/core/invariants/checker'
 import { openSimulatedCluster } from '../../src/runtime/cluster/simulated/simulated-cluster'
 import { parseScenario } from '../../src/runtime/scenario/language/parse'
 import { wordsOf } from '../../src/runtime/scenario/language/print'
+import type { ScenarioError } from '../../src/runtime/scenario/language/reading'
 import type { Scenario, ScenarioLine } from '../../src/runtime/scenario/language/syntax'
 import { goalOf } from '../../src/course/lesson/lesson'
 import { progressIn } from '../../src/course/lesson/puzzle'
 import { scenarioHeader } from '../../src/runtime/scenario/run/first-world'
-import {
-  runScenario,
-  type ScenarioFailure,
-  type ScenarioRun,
-} from '../../src/runtime/scenario/run/run'
+import { runScenario, type ScenarioRun } from '../../src/runtime/scenario/run/run'
 import {
   transcriptOf,
   transcriptText,
@@ -65,7 +62,7 @@ interface ScenarioReport extends Report {
 
 async function scenarioReport(input: Input, isVerbose: boolean): Promise<ScenarioReport> {
   const parsed = parseScenario(input.text)
-  const located = ({ line, column, sentence }: ScenarioFailure) =>
+  const located = ({ line, column, sentence }: ScenarioError) =>
     `${input.name}:${line}:${column}: ${sentence}`
   if (parsed.type === 'bad') {
     const json = { transcript: [], failures: parsed.errors, violations: [] }
@@ -109,7 +106,7 @@ function verdictOf(scenario: Scenario, { failures, violations }: Outcome): strin
 }
 
 /** A sentence that names the expectation of a failure, with a space after it. Empty for any other failure. */
-function unmetExpectation({ lines }: Scenario, { line, column }: ScenarioFailure): string {
+function unmetExpectation({ lines }: Scenario, { line, column }: ScenarioError): string {
   const { statement, columns = [] } = lines.find(({ number }) => number === line) ?? {}
   const at = columns.indexOf(column)
   return statement?.type === 'expect' && at > 0 ? `${wordsOf(statement)[at]} is not met. ` : ''
@@ -179,7 +176,7 @@ interface Solution {
 }
 
 /** Judges a puzzle's solution as the page judges a learner's moves. */
-function missedGoal(scenario: Scenario, solution: Solution | null): readonly ScenarioFailure[] {
+function missedGoal(scenario: Scenario, solution: Solution | null): readonly ScenarioError[] {
   const goal = goalOf(scenario)
   const line = scenario.lines.findLast(({ statement }) => statement?.type === 'goal')?.number
   if (goal === null || line === undefined) return []

@@ -17,7 +17,9 @@ export function digest(value: unknown): number {
       return 0x1f83d9ab
     case 'object':
       if (value === null) return 0x5be0cd19
-      return Array.isArray(value) ? digestArray(value) : digestObject(value)
+      return Array.isArray(value)
+        ? digestItems(combine(0x3af5a4b1, value.length), value)
+        : digestObject(value)
     default:
       throw new AssertionError(`no digest of a ${typeof value}: it is not plain data`)
   }
@@ -41,9 +43,10 @@ function digestNumber(value: number): number {
   return combine(combine(0x510e527f, bits.getInt32(0)), bits.getInt32(4))
 }
 
-function digestArray(items: readonly unknown[]): number {
-  let hash = combine(0x3af5a4b1, items.length)
-  for (const item of items) hash = combine(hash, digest(item))
+/** Combines digests from left to right, so that adding an item costs only that item. */
+export function digestItems(before: number, added: readonly unknown[]): number {
+  let hash = before
+  for (const item of added) hash = combine(hash, digest(item))
   return hash
 }
 

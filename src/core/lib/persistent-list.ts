@@ -1,4 +1,4 @@
-import { combine, digest } from './digest'
+import { combine, digestItems } from './digest'
 
 /**
  * An immutable list: a change returns a new list that shares the unchanged parts. It is a 32-way tree of
@@ -143,13 +143,6 @@ function cut<T>(node: ListNode<T>, depth: number, size: number): ListNode<T> {
 }
 
 const emptyLeaf: ListLeaf<never> = { digest: 0x2f0b4c47, items: [] }
-
-/** Combines digests from left to right, so that adding an item to a leaf costs only that item. */
-function digestItems(before: number, added: readonly unknown[]): number {
-  let hash = before
-  for (const item of added) hash = combine(hash, digest(item))
-  return hash
-}
 
 function branchOf<T>(children: readonly ListNode<T>[]): ListBranch<T> {
   let hash = 0x71374491

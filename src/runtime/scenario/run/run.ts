@@ -37,7 +37,8 @@ import { transcriptOf, type TranscriptLine } from './transcript'
 export interface ScenarioRun {
   /** Each line with its effects. */
   readonly transcript: readonly TranscriptLine[]
-  readonly failures: readonly ScenarioFailure[]
+  /** The expectations that do not hold, or a line that cannot be carried out. */
+  readonly failures: readonly ScenarioError[]
   /** Whether all lines could be carried out. */
   readonly isWhole: boolean
 }
@@ -61,7 +62,7 @@ export async function runScenario(
   gate: ScenarioGate = openGate,
   showEvent?: ShowEvent,
 ): Promise<ScenarioRun> {
-  const failures: ScenarioFailure[] = []
+  const failures: ScenarioError[] = []
   const transcript: TranscriptLine[] = []
   const running = startScenario(scenario, cluster, showEvent)
   try {
@@ -85,15 +86,12 @@ function linesToRun({ lines }: Scenario): readonly ScenarioLine[] {
   return [...lines, lineWith({ type: 'ready' }, lines.length)]
 }
 
-/** An expectation that does not hold, or a line that cannot be carried out. */
-export type ScenarioFailure = ScenarioError
-
 /** A line that was carried out, or failed. */
 interface TakenLine {
   /** The line with its effects. */
   readonly transcript: TranscriptLine
   readonly steps: readonly RecordedStep[]
-  readonly failures: readonly ScenarioFailure[]
+  readonly failures: readonly ScenarioError[]
   /** Whether the run ends here. */
   readonly isEnd: boolean
 }
@@ -191,7 +189,7 @@ function onClusterEvent(run: Run, event: ClusterEvent): void {
 
 async function take(run: Run, line: ScenarioLine): Promise<TakenLine> {
   run.steps = []
-  let failures: readonly ScenarioFailure[]
+  let failures: readonly ScenarioError[]
   let isEnd = false
   try {
     if (run.isOver) throw new RequestError(otherRun)
@@ -370,7 +368,7 @@ async function fork(run: Run, name: string): Promise<void> {
   run.options = mark.options
 }
 
-function unmetExpectations(run: Run, line: ScenarioLine): readonly ScenarioFailure[] {
+function unmetExpectations(run: Run, line: ScenarioLine): readonly ScenarioError[] {
   if (line.statement?.type !== 'expect') return []
   return line.statement.expectations.flatMap((expected, i) => {
     const sentence = complaintAbout(expected, observedIn(run))

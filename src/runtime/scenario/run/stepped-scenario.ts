@@ -1,7 +1,8 @@
 import type { Cluster } from '../../cluster/cluster'
 import { isAction } from '../language/keywords'
 import type { ScenarioLine, Scenario } from '../language/syntax'
-import { runScenario, type ScenarioFailure, type ScenarioGate, type ShowEvent } from './run'
+import type { ScenarioError } from '../language/reading'
+import { runScenario, type ScenarioGate, type ShowEvent } from './run'
 
 /** The progress of a scenario. */
 export interface SteppedState {
@@ -13,7 +14,7 @@ export interface SteppedState {
   /** The number of the line that runs now or comes next; null if there is none. */
   readonly next: number | null
   readonly lines: readonly DoneLine[]
-  readonly failures: readonly ScenarioFailure[]
+  readonly failures: readonly ScenarioError[]
   readonly hasExpectations: boolean
 }
 
