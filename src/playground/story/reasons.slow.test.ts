@@ -185,11 +185,13 @@ describe('a retry', () => {
       return { type: 'cut', from: leader(world), to: clientId(Object.keys(world.clients)[0] ?? '') }
     }
     const { story } = await runOf([put('1'), cutReplies, put('2')])
-    expect(sentences(inDetail(story)).slice(-4)).toEqual([
+    expect(sentences(inDetail(story)).slice(-5)).toEqual([
       expect.stringMatching(/^The client has no result, so it sends put x=2 again/u),
       expect.stringMatching(/^S\d does not lead, so it tells the client to send put x=2 to S\d/u),
       expect.stringMatching(/^S\d gets x=2 once more, and appends it again\./u),
       expect.stringMatching(/^The reply was lost, .* does not execute it again\.$/u),
+      // The second reply is lost too.
+      expect.stringMatching(/^The client has no result, so it sends put x=2 again/u),
     ])
   })
 })

@@ -456,6 +456,17 @@ it('the commit of an inherited entry goes back through the election to the crash
   expect(chain.at(-1)).toContain('S2 crashes')
 })
 
+it('the commit of an inherited entry goes back to a restart that the new leader has needed', async () => {
+  const isFromS3 = ({ message }: InFlight) =>
+    message.type === 'AppendEntries' && message.from === s3
+  const faults: Fault[] = [
+    [isCopy, crash],
+    [isFromS3, () => reboot({ from: s1 })],
+  ]
+  const { chain } = await chainsAfter(faults, 'is committed')
+  expect(chain.at(-1)).toContain('S1 restarts')
+})
+
 it('a commit goes back to a restart between the sending and the append', async () => {
   const faults = (): Request[] => [
     { type: 'crash', server: s3, fault: null },

@@ -184,16 +184,16 @@ function causesOfCommit(command: Command, past: Past): readonly Cause[] {
   return repair === undefined ? causesOfStage(command, past) : [repair]
 }
 
-/** The restart, thaw or heal of the last follower to confirm an entry, unless that is known to have replied before. */
+/** The restart, thaw or heal of the last follower to confirm an entry, unless that follower is known to have replied before. */
 function repairBeforeCommit(command: Command, { world, latest }: Past): Cause {
   const { server, lastToConfirm: id, isFromRetry, from } = command
   if (server === null || id === null || !isInContact(world, server, id)) return undefined
-  const appendedAt = command.appendedAt ?? from
-  // A repair before the append matters only if there is no majority without this follower.
+  const copyingFrom = Math.max(command.appendedAt ?? from, latest[`win ${server}`] ?? 0)
+  // An earlier repair matters only if there is no majority without this follower.
   const isOther = (voter: ServerId) => voter !== id && isInContact(world, server, voter)
-  const since = isFromRetry || hasQuorum(configurationIn(world), isOther) ? appendedAt : from
+  const since = isFromRetry || hasQuorum(configurationIn(world), isOther) ? copyingFrom : from
   const storedAt = latest[`stored ${id}`] ?? 0
-  const until = storedAt > appendedAt ? storedAt : world.count
+  const until = storedAt > copyingFrom ? storedAt : world.count
   const topics = [`status ${id}`, `link ${server}>${id}`, `link ${id}>${server}`]
   return eventsOf(latest, topics).findLast((event) => since < event && event < until)
 }

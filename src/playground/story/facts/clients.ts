@@ -116,8 +116,8 @@ export function afterClientLoss(observer: Observer, message: Message): void {
   const client = outcome === null ? message.from : message.to
   const command = findCommand(observer, client, message.serial)
   if (command?.result !== null || (outcome === null && isInFlight(observer, command))) return
-  // If the client already retries a command that has an entry, a further loss only delays that.
-  if ((command.timeout?.event ?? 0) > (command.appendedAt ?? Infinity)) return
+  // If the client already retries a command that has an entry, a lost request or redirect only delays that.
+  if (outcome !== 'done' && (command.timeout?.event ?? 0) > (command.appendedAt ?? Infinity)) return
   const isRefusal = outcome === 'failed' && command.refusedBy === message.from
   rememberCommand(observer, {
     ...command,

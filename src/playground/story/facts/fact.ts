@@ -342,7 +342,7 @@ export interface Command {
   readonly isReplyLost: boolean
   /** The event at which its request or a reply was lost, so that the client has to try again. */
   readonly lostAt: number | null
-  /** When the client sent it again, and which server had not answered. Only the first such try after each entry or loss counts. */
+  /** When the client sent it again, and which server had not answered. Only the first such try after each entry or `lostAt` counts. */
   readonly timeout: { readonly event: number; readonly server: ServerId | null } | null
   readonly isReplaced: boolean
   /** Whether the entry or a read's answer is from a retry, after an earlier leader's entry or a fault. */
