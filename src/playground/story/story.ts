@@ -74,7 +74,9 @@ export function isPartOf(part: StoryStep, step: StoryStep): boolean {
 /** The substeps of a step, with its own moment unless they stand in for it. */
 function partsOf(step: StoryStep): readonly StoryStep[] {
   const { key, substeps = [], isMistake = false, changesFrom } = step
-  if (substeps.length === 0) return [{ ...step, key: `${key}/${step.event}` }]
+  // Another step's substep may come between two faults that are one step.
+  const faults = step.kind === 'fault' && { changesFrom: step.from }
+  if (substeps.length === 0) return [{ ...step, ...faults, key: `${key}/${step.event}` }]
   const from = Math.min(step.from, ...substeps.map(({ event, subject }) => subject?.from ?? event))
   return (step.isUnderWay ? substeps : [step, ...substeps]).map(
     ({ kind = step.kind, subject, event, title, sentence }) => {

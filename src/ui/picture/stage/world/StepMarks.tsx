@@ -13,7 +13,7 @@ import { useWorldBefore } from '../../logs/world/use-world-before'
 /** Makes the stage in it mark what has changed in the current step of the story. */
 export function StepMarks({ children }: { readonly children: ReactNode }) {
   const { steps, current } = useStoryInGrain()
-  const from = steps[current]?.from ?? 0
+  const from = steps[current]?.changesFrom ?? steps[current]?.from ?? 0
   const before = useWorldBefore() ?? null
   const { subject, isAtMoment } = useSubject()
   const step = useMemo(

@@ -6,6 +6,7 @@ import { s1 } from '../../../../core/server/testing/servers'
 import { lessonOf } from '../../../../playground/sharing/lesson/run-lesson'
 import { scenarioLink } from '../../../../playground/sharing/scenario-link'
 import { linkedRun } from '../../../../playground/testing/linked-run'
+import threeDrops from '../../../../playground/testing/three-drops.link.txt?raw'
 import { shownStoryOf } from '../../../actions/playback/use-story'
 import { openApp } from '../../../app/testing/open-app'
 import { attributesOf, becomes, one, seesTexts, textsOf } from '../../../app/testing/read-page'
@@ -288,4 +289,13 @@ it('by event, the count of copies is that of the write that is under way', async
   viewStore.setState({ grain: 'event' })
   await goTo('The followers store x=2')
   await becomes(() => textsOf('[data-label]').join().includes('1 of 5 copies confirmed'), true)
+})
+
+it('shows all messages that a step drops, although a substep comes between them', async () => {
+  const { story } = await linkedRun('three-drops')
+  const { cluster, viewStore } = await openApp(threeDrops.trim())
+  await becomes(() => shownStoryOf(cluster.state(), false).steps.length, story.length)
+  viewStore.setState({ grain: 'substep' })
+  await cluster.goTo(story.find(({ title }) => title === '3 messages are dropped')?.event ?? 0)
+  await seesTexts('[data-lost]', ['x=2 lost', 'x=2 lost', 'x=2 lost'])
 })
