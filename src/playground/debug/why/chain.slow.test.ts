@@ -467,6 +467,31 @@ it('the commit of an inherited entry goes back to a restart that the new leader 
   expect(chain.at(-1)).toContain('S1 restarts')
 })
 
+it('a retry leads through the try that has reached the leader', async () => {
+  const { chain } = await chainsAfter([[isReply, drop]], 'is a retry')
+  expect(chain.slice(1, 3)).toEqual([
+    expect.stringContaining('to the leader S2'),
+    expect.stringContaining('C1 asks S1'),
+  ])
+})
+
+it('a follower’s read leads through the leader’s confirmation', async () => {
+  expect(await chainIn('mixed-faults', 'get x returns 3')).toEqual([
+    expect.stringContaining('C1 gets the answer'),
+    expect.stringContaining('S4 answers C1'),
+    expect.stringContaining('S3 knows from heartbeat round 34'),
+    expect.stringContaining('C1 asks S4'),
+  ])
+})
+
+it('a win leads to the vote that it has just counted', async () => {
+  const asked = 'cluster S1 S2 S3 S4 S5; ready; timeout S1; deliver RV S1>S2; deliver RV S1>S3'
+  const cluster = await ran(`${asked}; deliver RVR S3>S1; deliver RVR S2>S1`.replaceAll('; ', '\n'))
+  const branch = shownBranch(cluster.state())
+  const links = await chainOf(cluster, branch, storyOf(branch.timeline).at(-1)?.event ?? 0, null)
+  expect(links[1]?.sentence).toContain('S2 votes for S1')
+})
+
 it('a commit goes back to a restart between the sending and the append', async () => {
   const faults = (): Request[] => [
     { type: 'crash', server: s3, fault: null },

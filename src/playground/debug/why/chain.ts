@@ -3,6 +3,7 @@ import { ruleWords } from '../../../core/raft/rule-table'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { inSlices } from '../../../runtime/recording/in-slices'
+import { isYes } from '../../story/election-words'
 import type { Fact } from '../../story/facts/fact'
 import { factsAt } from '../../story/timeline/read-plot'
 import type { MistakeMark } from '../../story/timeline/mark'
@@ -92,6 +93,8 @@ function weightOf(fact: Fact): number {
   const stage = 'stage' in fact ? fact.stage : null
   // Which server a client tries next matters less than why it tries again.
   if (stage === 'learned' || stage === 'asked') return 0
+  // A win leads to the vote that was just counted, and a voter to the candidate that it has chosen.
+  if (fact.type === 'vote' && 'ballot' in fact.news && isYes(fact.news.ballot)) return 3
   return stage === 'copied' || stage === 'confirmed' || fact.type === 'detail' ? 1 : 2
 }
 

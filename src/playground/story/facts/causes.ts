@@ -19,7 +19,7 @@ interface Past {
 }
 
 /** The event of a fact, or its topic. */
-type Cause = number | string | undefined
+type Cause = number | string | null | undefined
 
 /** The topics of an election are forgotten this many terms later. */
 const keptTerms = 4
@@ -119,7 +119,7 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
       const { stage, command } = happening
       // A retry's entry may be executed in the same event, but the commit does not depend on it.
       if (command.committedAt === world.count) return causesOfCommit(command, past)
-      if (stage === 'repeated') return [command.timeout?.event ?? command.from]
+      if (stage === 'repeated') return [lastTryAt(command, command.server)]
       return causesOfStage(command, past)
     }
     case 'detail':
@@ -199,23 +199,27 @@ function repairBeforeCommit(command: Command, { world, latest }: Past): Cause {
 }
 
 /** The event of the try that has led to a command's entry or answer. */
-function sentAt({ isFromRetry, timeout, from }: Command): number {
-  return isFromRetry && timeout !== null ? timeout.event : from
+function sentAt(command: Command): number {
+  const { entry, timeout, lostAt, isFromRetry, from } = command
+  const server = command.server ?? command.asked
+  // A server that has only been slow answers a read's first try.
+  const isReadAgain = entry === null && (lostAt !== null || timeout?.server !== server)
+  return timeout !== null && (isFromRetry || isReadAgain) ? lastTryAt(command, server) : from
+}
+
+function lastTryAt({ retriedAt, from }: Command, server: ServerId | null): number {
+  return (server && retriedAt[server]) ?? from
 }
 
 /** What has gone wrong for a command. If nothing has, the cause is its previous stage. */
 function causesOfStage(command: Command, past: Past): readonly Cause[] {
   const hindrances = hindrancesOf(command, past)
   if (hindrances.length > 0) return hindrances
-  const { appendedAt, committedAt, answer, readBy } = command
+  const { appendedAt, committedAt, confirmedAt, answer, readBy } = command
   const read = answer && readBy[answer.server]
-  const stages = [
-    sentAt(command),
-    appendedAt,
-    committedAt,
-    read?.basis === 'readIndex' ? read.event : null,
-  ]
-  return [stages.filter((at) => at !== null).findLast((at) => at < past.world.count)]
+  const readAt = read?.basis === 'readIndex' ? [confirmedAt, read.event] : []
+  const stages = [sentAt(command), appendedAt, committedAt, ...readAt]
+  return [stages.findLast((at) => at !== null && at < past.world.count)]
 }
 
 /** Why a command has missed its reply, has got a stale answer or a refusal, or waits. */
@@ -288,7 +292,9 @@ function causesOfDetail(
   const { world, commands } = past
   const command = commands.find(({ id }) => id === subject)
   if (command !== undefined) {
-    if (arrivals.includes(detail.type)) return [command.timeout?.event ?? command.from]
+    if (arrivals.includes(detail.type)) return [lastTryAt(command, server)]
+    if (detail.type === 'askedNext') return [command.timeout?.event ?? command.from]
+    if (detail.type === 'readConfirmed') return [sentAt(command), command.confirmedAt]
     const setback = detail.type === 'resent' ? causeOfMissedReply(command, past) : undefined
     return [setback ?? command.appendedAt ?? sentAt(command)]
   }

@@ -73,16 +73,18 @@ function afterAttempt(observer: Observer, message: Message): void {
   const since = Math.max(command.appendedAt ?? 0, command.lostAt ?? 0)
   const isTimeout = pending?.isInDoubt === true && (command.timeout?.event ?? 0) <= since
   const timeout = isTimeout ? { event, server: command.asked } : command.timeout
-  const isNews = isTimeout || (isResent && !command.isResent)
-  if (isNews) noteDetail(observer, command.id, asked, { type: 'resent' })
+  const isNews = isTimeout || !command.isResent
+  const retriedAt = { ...command.retriedAt, [asked]: event }
+  const tried = isResent ? { ...command, isResent, timeout, retriedAt } : command
+  if (isResent) noteDetail(observer, command.id, asked, { type: isNews ? 'resent' : 'askedNext' })
   const isFirst = command.asked === null && command.entry === null
   if ((command.server === null || isFirst) && asked !== command.asked) {
-    const next = { ...command, asked, isResent, timeout }
+    const next = { ...tried, asked }
     const obstacle = obstacleFor(observer.world, next)
     // Without a leader, it is no news which server the client tries.
     if (obstacle !== 'noLeader') return noteCommand(observer, 'asked', { ...next, obstacle })
   }
-  if (isNews) rememberCommand(observer, { ...command, isResent, timeout })
+  if (isResent) rememberCommand(observer, tried)
 }
 
 /** A command that the user hands to a server, without a client. It may be a retry of an earlier one. */
@@ -163,6 +165,7 @@ const unsent = {
   isReplyLost: false,
   lostAt: null,
   timeout: null,
+  retriedAt: {},
   isReplaced: false,
   isFromRetry: false,
   isCommitWeak: false,
@@ -172,6 +175,7 @@ const unsent = {
   forwardedTo: null,
   refusedBy: null,
   round: null,
+  confirmedAt: null,
   readBy: {},
   answer: null,
   overlapping: null,

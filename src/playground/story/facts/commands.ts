@@ -50,9 +50,11 @@ export function followCommands(observer: StepObserver, decision: ServerDecision)
     case 'readNoted':
       return afterRead(observer, decision)
     case 'readConfirmed':
-      for (const read of known.commands)
-        if (isUnanswered(read) && (read.forwardedTo ?? read.asked) === raft.id)
-          rememberCommand(observer, { ...read, round: decision.round })
+      for (const read of known.commands.filter(isUnanswered)) {
+        if ((read.forwardedTo ?? read.asked) !== raft.id) continue
+        noteDetail(observer, read.id, raft.id, { type: 'roundConfirmed' })
+        rememberCommand(observer, { ...read, round: decision.round, confirmedAt: world.count })
+      }
       return
     case 'clientRefused': {
       const command = findCommand(observer, decision.client, decision.serial)
@@ -218,10 +220,7 @@ function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>)
   const applied = world.servers[raft.id]?.server?.lastApplied ?? 0
   const read = { basis: isSame ? basis : null, applied, event: world.count }
   const readBy = { ...command.readBy, [raft.id]: read }
-  const { timeout, lostAt } = command
-  // A server that has only been slow answers the first try.
-  const isFromRetry = timeout !== null && (lostAt !== null || timeout.server !== raft.id)
-  rememberCommand(observer, { ...command, server: raft.id, readBy, isFromRetry })
+  rememberCommand(observer, { ...command, server: raft.id, readBy })
   if (basis === 'readIndex' && raft.rules.readWhenApplied)
     noteDetail(observer, command.id, raft.id, { type: 'readConfirmed' })
 }

@@ -51,18 +51,20 @@ export type Happening =
   /** The commands since an event turn out to be the beginning of a load. */
   | { readonly type: 'load'; readonly from: number }
 
-/** What a server does on the way to a step. With `resent` and `copyLost`, it is the receiver. `appendedAgain` follows the commit. */
+/** What a server does on the way to a step. With `resent`, `askedNext` and `copyLost`, it is the receiver. `appendedAgain` follows the commit. */
 export type Detail =
   | { readonly type: 'requestsSent' | 'answerSent'; readonly term: number }
   | {
       readonly type:
         | 'resent'
+        | 'askedNext'
         | 'appendedAgain'
         | 'appendedWhileWaiting'
         | 'copyLost'
         | 'copyStored'
         | 'readForwarded'
         | 'readNoted'
+        | 'roundConfirmed'
         | 'readConfirmed'
         | 'refusalSent'
     }
@@ -344,8 +346,10 @@ export interface Command {
   readonly lostAt: number | null
   /** When the client sent it again, and which server had not answered. Only the first such try after each entry or `lostAt` counts. */
   readonly timeout: { readonly event: number; readonly server: ServerId | null } | null
+  /** The latest retry at each server. */
+  readonly retriedAt: Readonly<Partial<Record<ServerId, number>>>
   readonly isReplaced: boolean
-  /** Whether the entry or a read's answer is from a retry, after an earlier leader's entry or a fault. */
+  /** Whether the entry is from a retry, after an earlier leader's entry or a fault. */
   readonly isFromRetry: boolean
   /** Whether a rule is off, so that the commit does not wait for the disks of a majority. */
   readonly isCommitWeak: boolean
@@ -365,8 +369,9 @@ export interface Command {
   readonly forwardedTo: ServerId | null
   /** The leader that has refused the read because it stepped down, unless that reply is lost. It may have forwarded a retry since. */
   readonly refusedBy: ServerId | null
-  /** The leader's latest round of messages that a majority has confirmed while the read waited. */
+  /** The leader's latest round of messages that a majority has confirmed while the read waited, and when. */
   readonly round: number | null
+  readonly confirmedAt: number | null
   readonly readBy: Readonly<Partial<Record<ServerId, ReadAnswer>>>
   /** The reply that ended the command. A client that retries may get several. */
   readonly answer: Answer | null
