@@ -1,9 +1,10 @@
-import { useEffect, useState, type ReactNode } from 'react'
+import { useEffect, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 
 import { formatRoute, workshopPage, type WorkshopPage as WorkshopRoute } from '../../route'
 import { Card, ListPage, ListSection, useDone } from '../course/pages/CourseList'
 import courseStyles from '../course/pages/CourseList.module.css'
+import { useAsync } from '../parts/use-async'
 import { problemText } from '../parts/use-request'
 import { TaskPage } from './TaskPage'
 import styles from './Workshop.module.css'
@@ -48,19 +49,16 @@ function useFailureAfterReload({ task, draft, code }: WorkshopRoute): void {
 
 /** Redirects to a task. If the address carries or names code, it saves the code as a draft, and redirects to that. */
 function Forward({ task, code }: { readonly task: Task; readonly code: string | null }) {
-  const [problem, setProblem] = useState<string | null>(null)
-  useEffect(() => {
+  async function open(): Promise<undefined> {
     const { hash } = location
-    async function open(): Promise<void> {
-      const path = code !== null && isServed(code) ? code : null
-      let id: string | null = null
-      if (path !== null) id = await loadServedFailure(task.name, null, path)
-      else if (code !== null) id = drafts.add(task.name, 'link', await unpackCode(code))
-      if (location.hash === hash) location.replace(formatRoute(workshopPage(task.name, id, path)))
-    }
-    open().catch((error: unknown) => setProblem(problemText(error)))
-  }, [task, code])
-  return problem !== null && <TaskList>{problem}</TaskList>
+    const path = code !== null && isServed(code) ? code : null
+    let id: string | null = null
+    if (path !== null) id = await loadServedFailure(task.name, null, path)
+    else if (code !== null) id = drafts.add(task.name, 'link', await unpackCode(code))
+    if (location.hash === hash) location.replace(formatRoute(workshopPage(task.name, id, path)))
+  }
+  const problem = useAsync([task, code], () => open().catch(problemText))
+  return problem !== undefined && <TaskList>{problem}</TaskList>
 }
 
 /** The children say why the list is shown instead of what the address names. */

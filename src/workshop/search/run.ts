@@ -223,13 +223,8 @@ export class Run implements Host {
 
   /** How many messages of this type the current move has sent to this server. */
   private countSentInMove(to: string, type: string): number {
-    let count = 0
-    for (let at = this.sent.length - 1; at >= 0; at--) {
-      const envelope = this.sent[at]
-      if (envelope?.cause !== this.moveId) break
-      if (envelope.to === to && envelope.name === type) count++
-    }
-    return count
+    const first = this.sent.findLastIndex(({ cause }) => cause !== this.moveId) + 1
+    return this.sent.slice(first).filter((each) => each.to === to && each.name === type).length
   }
 
   /** The message that a move names. If shrinking has left out its cause, the latest of its type on that link stands in. */

@@ -32,18 +32,16 @@ export function useCommands(player: FramePlayer): void {
   const { step, steps, lessonStep, story, text, isPlaying } = player
   const height = useRef(0)
   const width = useRef(0)
-  const state = useEffectEvent((): FrameMessage => {
-    return {
-      raft: 'state',
-      step,
-      steps,
-      ...lessonStep,
-      ...story,
-      text,
-      isPlaying,
-      height: height.current,
-    }
-  })
+  const state = useEffectEvent((): FrameMessage => ({
+    raft: 'state',
+    step,
+    steps,
+    ...lessonStep,
+    ...story,
+    text,
+    isPlaying,
+    height: height.current,
+  }))
   const onMessage = useEffectEvent(({ source, data }: MessageEvent<unknown>) => {
     // Other frames and windows must not control this one.
     if (source !== parent || parent === window) return
@@ -58,8 +56,7 @@ export function useCommands(player: FramePlayer): void {
     tell(state())
   })
   useEffect(() => {
-    const listen = (event: MessageEvent<unknown>) => onMessage(event)
-    addEventListener('message', listen)
+    addEventListener('message', onMessage)
     tell({ raft: 'ready' })
     const observer = new ResizeObserver(() => {
       if (isFullScreen()) return
@@ -72,7 +69,7 @@ export function useCommands(player: FramePlayer): void {
     })
     observer.observe(document.body)
     return () => {
-      removeEventListener('message', listen)
+      removeEventListener('message', onMessage)
       observer.disconnect()
     }
   }, [])

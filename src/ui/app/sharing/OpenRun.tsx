@@ -1,7 +1,8 @@
-import { useEffect, useEffectEvent, useState } from 'react'
+import { useState } from 'react'
 
 import { addNotice } from '../../../playground/store/cluster-store'
 import { useStores } from '../../parts/stores'
+import { useDocumentEvent } from '../../parts/use-document-event'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './OpenRun.module.css'
 import { openAnyFile } from './open-any-file'
@@ -44,25 +45,17 @@ export function OpenRun() {
 /** Whether files are dragged over the page. Calls back with those that are dropped. */
 function useDroppedFiles(open: (files: readonly File[]) => void): boolean {
   const [isOver, setIsOver] = useState(false)
-  const onDrop = useEffectEvent(open)
-  useEffect(() => {
-    const listening = new AbortController()
-    const { signal } = listening
-    const onDrag = (event: DragEvent) => {
-      if (event.dataTransfer?.types.includes('Files') !== true) return
-      event.preventDefault()
-      setIsOver(event.type === 'dragover')
-      if (event.type === 'drop') onDrop(Array.from(event.dataTransfer.files))
-    }
-    // `dragleave` also fires between elements of the page. Without a related target, the pointer has left the
-    // page.
-    const onLeave = (event: DragEvent) => {
-      if (event.relatedTarget === null) setIsOver(false)
-    }
-    addEventListener('dragover', onDrag, { signal })
-    addEventListener('drop', onDrag, { signal })
-    addEventListener('dragleave', onLeave, { signal })
-    return () => listening.abort()
-  }, [])
+  const onDrag = (event: DragEvent) => {
+    if (event.dataTransfer?.types.includes('Files') !== true) return
+    event.preventDefault()
+    setIsOver(event.type === 'dragover')
+    if (event.type === 'drop') open(Array.from(event.dataTransfer.files))
+  }
+  useDocumentEvent('dragover', onDrag)
+  useDocumentEvent('drop', onDrag)
+  // `dragleave` also fires between elements of the page. Without a related target, the pointer has left the page.
+  useDocumentEvent('dragleave', ({ relatedTarget }) => {
+    if (relatedTarget === null) setIsOver(false)
+  })
   return isOver
 }

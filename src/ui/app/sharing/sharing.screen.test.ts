@@ -86,11 +86,11 @@ async function sharedRun() {
 
 function drag(type: string, ...files: File[]): Event {
   const dataTransfer = { types: files.length === 0 ? ['text/plain'] : ['Files'], files }
-  const event = Object.assign(new Event(type, { cancelable: true }), {
+  const event = Object.assign(new Event(type, { bubbles: true, cancelable: true }), {
     dataTransfer,
     relatedTarget: null,
   })
-  dispatchEvent(event)
+  document.body.dispatchEvent(event)
   return event
 }
 

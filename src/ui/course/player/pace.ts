@@ -50,16 +50,14 @@ export class MotionClock {
 
   /** Resolves when this much time has passed outside of pauses. One rest at a time. */
   async rest(ms: number): Promise<void> {
-    let left = this.isInstant ? 0 : ms
-    while (!this.isHurried && (left > 0 || this.isPaused)) {
-      const [from, wasPaused] = [performance.now(), this.isPaused]
+    const end = this.playedMs() + (this.isInstant ? 0 : ms)
+    while (!this.isHurried && (this.playedMs() < end || this.isPaused)) {
       let timer: ReturnType<typeof setTimeout> | undefined
       await new Promise<void>((resolve) => {
         this.wake = resolve
-        if (!wasPaused) timer = setTimeout(resolve, left)
+        if (!this.isPaused) timer = setTimeout(resolve, end - this.playedMs())
       })
       clearTimeout(timer)
-      if (!wasPaused) left -= performance.now() - from
     }
   }
 
