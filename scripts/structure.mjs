@@ -1,9 +1,9 @@
 // @ts-check
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 
-import { install, root } from './install.mjs'
+import { install, root, temporaryFolder } from './install.mjs'
 
 /**
  * Prints how `src` is built: files in each folder, short files, long functions, import circles, and the chunks
@@ -45,9 +45,7 @@ function print(count, what) {
 
 /** The files that the linter complains about, once for each complaint. */
 function lint() {
-  const cache = join(root, 'node_modules', '.cache')
-  mkdirSync(cache, { recursive: true })
-  const config = join(cache, 'structure.json')
+  const config = join(temporaryFolder(), 'structure.json')
   const rules = {
     'eslint/max-lines-per-function': ['error', { max: 70 }],
     'import/no-cycle': ['error', { ignoreTypes: false }],

@@ -1,6 +1,5 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 
@@ -59,18 +58,16 @@ export async function hostSite(folder: string): Promise<string> {
   return `http://127.0.0.1:${await listen(server.unref())}/`
 }
 
-/** Starts a browser that has never been anywhere. Its profile is on disk, or IndexedDB would stay in memory. */
+/** Starts a browser that has never been anywhere. Its temporary profile is on disk, or IndexedDB would stay in memory. */
 export async function withNewBrowser<T>(act: (page: Page) => Promise<T>): Promise<T> {
-  const profile = mkdtempSync(join(tmpdir(), 'raft-bench-'))
   const viewport = { width: 1440, height: 900 }
-  const context = await chromium.launchPersistentContext(profile, { ...launchOptions(), viewport })
+  const context = await chromium.launchPersistentContext('', { ...launchOptions(), viewport })
   // Only there to catch hangs.
   context.setDefaultTimeout(300_000)
   try {
     return await act(context.pages()[0] ?? (await context.newPage()))
   } finally {
     await context.close()
-    rmSync(profile, { recursive: true, force: true })
   }
 }
 

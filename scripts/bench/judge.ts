@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
 import { appendFileSync, createReadStream, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -114,13 +115,11 @@ function* speed(): Generator<Result> {
 
 async function read(what: 'judge' | 'parse', file: string): Promise<Cost> {
   const before = cpuSeconds()
-  if (what === 'parse')
-    await new Promise((resolve) =>
-      createInterface(createReadStream(file))
-        .on('line', (line) => void JSON.parse(line))
-        .on('close', resolve),
-    )
-  else {
+  if (what === 'parse') {
+    const lines = createInterface(createReadStream(file))
+    lines.on('line', (line) => void JSON.parse(line))
+    await once(lines, 'close')
+  } else {
     const judge = new TraceJudge()
     for await (const text of decodeStream(createReadStream(file))) judge.write(text)
     const verdict = judge.end()
@@ -168,13 +167,8 @@ function writeTrace(file: string, size: number, ids: string): void {
         if (node === followers[0] || round % 10 > 0)
           send(node, leader, { type: 'append_entries_res', term, success: true }, re)
       }
-    appendFileSync(
-      file,
-      lines
-        .splice(0)
-        .map((line) => `${JSON.stringify(line)}\n`)
-        .join(''),
-    )
+    const texts = lines.splice(0).map((line) => `${JSON.stringify(line)}\n`)
+    appendFileSync(file, texts.join(''))
   }
 }
 

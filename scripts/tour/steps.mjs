@@ -187,7 +187,7 @@ export function describePage(tab) {
  */
 async function openWorkshop(tab, cluster) {
   await navigate(tab, `location.assign('?speed=0&cluster=${cluster}#/learn/workshop/what-if')`)
-  await poll('the editor is shown', () => call(tab, firstLineOfCode))
+  await until(tab, 'the editor is shown', firstLineOfCode)
 }
 
 /** Runs in the page. The editor is in a shadow root. */
@@ -213,12 +213,9 @@ async function runInWorkshop(tab, text) {
   await call(tab, () =>
     /** @type {HTMLElement} */ (document.querySelector('[title="Ctrl Enter"]')).click(),
   )
-  return poll('there is a verdict', () =>
-    call(
-      tab,
-      () => document.querySelector('[data-testid=workshop-verdict]')?.closest('section')?.innerText,
-    ),
-  )
+  const verdict = () =>
+    document.querySelector('[data-testid=workshop-verdict]')?.closest('section')?.innerText
+  return until(tab, 'there is a verdict', verdict)
 }
 
 /**
@@ -305,14 +302,14 @@ function call(tab, inPage, argument) {
 }
 
 /**
- * @template A
+ * @template T, A
  * @param {Tab} tab
  * @param {string} what
- * @param {(raft: Raft, argument: A) => unknown} isReached runs in the page
+ * @param {(raft: Raft, argument: A) => T | Promise<T>} isReached runs in the page
  * @param {A} [argument]
  */
-async function until(tab, what, isReached, argument) {
-  await poll(what, () => call(tab, isReached, argument))
+function until(tab, what, isReached, argument) {
+  return poll(what, () => call(tab, isReached, argument))
 }
 
 /**
