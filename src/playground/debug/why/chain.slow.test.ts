@@ -470,7 +470,7 @@ it('the commit of an inherited entry goes back to a restart that the new leader 
 it('a retry leads through the try that has reached the leader', async () => {
   const { chain } = await chainsAfter([[isReply, drop]], 'is a retry')
   expect(chain.slice(1, 3)).toEqual([
-    expect.stringContaining('to the leader S2'),
+    expect.stringMatching(/to the leader S2.*It still has no result\.$/u),
     expect.stringContaining('C1 asks S1'),
   ])
 })
@@ -482,6 +482,25 @@ it('a follower’s read leads through the leader’s confirmation', async () => 
     expect.stringContaining('S3 knows from heartbeat round 34'),
     expect.stringContaining('C1 asks S4'),
   ])
+})
+
+it('each of two reads that one round confirms leads to its own sending', async () => {
+  const cluster = openDebugger(openSimulatedCluster(plainHeader))
+  const branch = () => shownBranch(cluster.state())
+  async function stepUntil(words: string) {
+    const find = () => storyOf(branch().timeline).find(({ title }) => title.includes(words))
+    while (find() === undefined && branch().length < 5000) await cluster.request({ type: 'step' })
+    return find() ?? expect.unreachable(words)
+  }
+  await stepUntil('S2 wins')
+  for (let i = 0; i < 100; i++) await cluster.request({ type: 'step' })
+  for (const key of ['x', 'y'])
+    cluster.request({ type: 'get', key, server: s1, mode: null, as: null }).catch(() => {})
+  for (const key of ['x', 'y']) {
+    const { event } = await stepUntil(`get ${key} returns`)
+    const links = await chainOf(cluster, branch(), event, null)
+    expect(links.at(-1)?.sentence).toBe(`C1 asks S1 only: get ${key}.`)
+  }
 })
 
 it('a win leads to the vote that it has just counted', async () => {

@@ -63,8 +63,9 @@ export async function chainOf(
 
 function textOf(step: RecordedStep, facts: readonly Fact[]): string {
   const texts = allSentencesOf(step).map((each) => sentenceText({ ...each, section: null }))
-  if (facts.some((fact) => fact.type === 'detail' && fact.detail.type === 'resent'))
-    texts.push('This is not its first try.')
+  const details = facts.flatMap((fact) => (fact.type === 'detail' ? fact.detail.type : []))
+  if (details.includes('resent')) texts.push('This is not its first try.')
+  else if (details.includes('askedNext')) texts.push('It still has no result.')
   return [...new Set(texts)].join(' ')
 }
 
@@ -72,10 +73,11 @@ function textOf(step: RecordedStep, facts: readonly Fact[]): string {
 function causesFrom({ plot }: Timeline, event: number): readonly number[] {
   const events: number[] = []
   let explainsCommit = false
+  let subject: string | undefined
   for (let at: number | undefined = event; at !== undefined;) {
     const effect: number = at
     events.push(effect)
-    const facts = factsAt(plot, effect)
+    const facts = factsAbout(subject, factsAt(plot, effect))
     const commands = facts.filter((fact) => fact.type === 'command')
     // The causes of a sending explain only why its command waits, and those of a wait don't explain a commit.
     if (effect !== event && commands.some(({ isAct }) => isAct)) break
@@ -83,9 +85,21 @@ function causesFrom({ plot }: Timeline, event: number): readonly number[] {
     explainsCommit = commands.some(({ stage }) => stage === 'committed')
     const caused = facts.filter(({ causes }) => causes.some((cause) => cause < effect))
     const main = caused.toSorted((a, b) => weightOf(a) - weightOf(b)).at(-1)
+    subject = main && subjectOf(main)
     at = main?.causes.findLast((cause) => cause < effect)
   }
   return events
+}
+
+/** One event may serve several commands. A chain stays with its own. */
+function factsAbout(subject: string | undefined, facts: readonly Fact[]): readonly Fact[] {
+  if (subject === undefined || !facts.some((fact) => subjectOf(fact) === subject)) return facts
+  return facts.filter((fact) => [subject, undefined].includes(subjectOf(fact)))
+}
+
+function subjectOf(fact: Fact): string | undefined {
+  if (fact.type === 'command') return fact.command.id
+  return fact.type === 'detail' ? fact.subject : undefined
 }
 
 /** One message may repair a log, bring a new entry, and tell of an older commit. They matter in that order. */

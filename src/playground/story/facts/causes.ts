@@ -189,7 +189,7 @@ function repairBeforeCommit(command: Command, { world, latest }: Past): Cause {
   const { server, lastToConfirm: id, isFromRetry, from } = command
   if (server === null || id === null || !isInContact(world, server, id)) return undefined
   const copyingFrom = Math.max(command.appendedAt ?? from, latest[`win ${server}`] ?? 0)
-  // An earlier repair matters only if there is no majority without this follower.
+  // A repair before this leader began to copy matters only if there is no majority without this follower.
   const isOther = (voter: ServerId) => voter !== id && isInContact(world, server, voter)
   const since = isFromRetry || hasQuorum(configurationIn(world), isOther) ? copyingFrom : from
   const storedAt = latest[`stored ${id}`] ?? 0
