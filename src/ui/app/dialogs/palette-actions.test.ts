@@ -233,6 +233,10 @@ describe('every ability and page is found', () => {
     expect(words({ ...present, world }, 'heal')[0]).toBe('Heal all links')
   })
 
+  it('also with an article that its name lacks', () => {
+    expect(words(present, 'crash the leader')[0]).toBe('Crash leader')
+  })
+
   it('also one on the cluster that doesn’t apply, with the reason', () => {
     const all = paletteActions({ ...present, world: withoutLeader() }, [])
     expect(filterActions(all, 'crash leader').at(0)).toMatchObject({

@@ -72,9 +72,10 @@ export function filterActions(all: readonly NamedOffer[], text: string): readonl
     .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== '')
+  const needed = wanted.filter((word, i) => i === 0 || word !== 'the')
   const found = all.flatMap((action) => {
     const label = ` ${action.searchLabel.toLowerCase()}`
-    const ranks = wanted.map((word) =>
+    const ranks = needed.map((word) =>
       [
         label.includes(` ${word}`),
         ` ${action.words}`.includes(` ${word}`),
