@@ -256,6 +256,18 @@ describe('the stage', () => {
     expect(pressed()).toEqual(['S2'])
   })
 
+  it('enters a server’s menu by the down key, and returns to the server on Esc', async () => {
+    const { user } = await openApp('#/sandbox', { scenario: threeInStep, only: stage })
+    const disc = await one('button[data-server=S2]')
+    click(/^S2, /u)
+    const first = await one('[aria-label="Crash: S2"]')
+    disc.focus()
+    await user.keyboard('{ArrowDown}')
+    expect(document.activeElement).toBe(first)
+    await user.keyboard('{Escape}')
+    expect(document.activeElement).toBe(disc)
+  })
+
   it('names a link in its menu, closes that after an action, and opens it again', async () => {
     await openApp('#/sandbox', { scenario: threeInStep, only: stage })
     click(/^Link S1–S2/u)

@@ -26,7 +26,10 @@ export function useServerMenu(menu: RefObject<HTMLElement | null>, server: strin
   })
   useDocumentEvent('keydown', (event) => {
     if (server === null || menu.current === null) return
-    if (event.key === 'Tab') tabThrough(menu.current, server, event)
+    const disc = discOf(menu.current, server)
+    const isEntering = event.key === 'ArrowDown' && event.target === disc
+    if (event.key === 'Tab' || isEntering) tabThrough(menu.current, disc, event)
+    else if (event.key === 'Escape' && menu.current.contains(document.activeElement)) disc?.focus()
     else rove(event, menu.current)
   })
 }
@@ -49,8 +52,7 @@ export function selectedLinkButton(menu: HTMLElement | null): HTMLElement | null
   return menu?.closest('[data-stage]')?.querySelector('[data-links] [aria-pressed=true]')
 }
 
-function tabThrough(menu: HTMLElement, server: string, event: KeyboardEvent): void {
-  const disc = discOf(menu, server)
+function tabThrough(menu: HTMLElement, disc: HTMLElement | undefined, event: KeyboardEvent): void {
   const stops = [disc, ...menu.querySelectorAll('button')]
   const place = stops.findIndex((stop) => stop === event.target)
   if (place < 0) return
