@@ -116,8 +116,8 @@ it('the chain of a win ends at the crash before it, and has no mistake', async (
   const cluster = await ran(`${elected}settle\ncrash S1\ntimeout S2\nsettle`)
   const branch = shownBranch(cluster.state())
   const world = await cluster.worldAt(branch.length, branch.id)
-  const event = effectOf({ type: 'server', server: serverId('S2') }, branch.timeline, world)
-  const links = await chainOf(cluster, branch, event ?? 0, null)
+  const effect = effectOf({ type: 'server', server: serverId('S2') }, branch.timeline, world)
+  const links = await chainOf(cluster, branch, effect?.event ?? 0, null)
   expect(links.map(({ sentence }) => sentence)).toEqual([
     expect.stringContaining('S2 leads term 2'),
     expect.stringContaining('S3 votes for S2'),

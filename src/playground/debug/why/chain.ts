@@ -28,14 +28,14 @@ export const searchedEvents = 20_000
 /**
  * Why an event of a branch has happened: itself, and then its causes, back to an act of the user or a fault. If it has a
  * symptom, the chain ends at the mistake that this depends on, if there is one. `onSlice` is called now and then, and
- * may throw to end the search.
+ * may throw to end the search. If the event serves several commands, `subject` names the one to follow.
  */
 export async function chainOf(
   cluster: Source,
   { id, timeline, earliest }: Pick<Branch, 'id' | 'timeline' | 'earliest'>,
   event: number,
   symptom: Symptom | null,
-  onSlice?: () => void,
+  { onSlice, subject }: { onSlice?: () => void; subject?: string | undefined } = {},
 ): Promise<readonly Link[]> {
   const stepAt = async (at: number) => (await cluster.events(at, at, id))[0]
   const start = Math.max(earliest, event - searchedEvents)
@@ -47,7 +47,9 @@ export async function chainOf(
     ]
     mistake = await inSlices(findMistake({ first, steps, symptom }), onSlice)
   }
-  const later = causesFrom(timeline, event).filter((at) => at > (mistake?.event ?? earliest))
+  const later = causesFrom(timeline, event, subject).filter(
+    (at) => at > (mistake?.event ?? earliest),
+  )
   // A long chain keeps its end, which is the cause.
   const all = mistake === null ? later : [...later, mistake.event]
   const events = all.length > maxLinks ? all.toSpliced(maxLinks - 1, all.length - maxLinks) : all
@@ -70,10 +72,9 @@ function textOf(step: RecordedStep, facts: readonly Fact[]): string {
 }
 
 /** An event, the latest cause of its main fact, and so on. */
-function causesFrom({ plot }: Timeline, event: number): readonly number[] {
+function causesFrom({ plot }: Timeline, event: number, subject?: string): readonly number[] {
   const events: number[] = []
   let explainsCommit = false
-  let subject: string | undefined
   for (let at: number | undefined = event; at !== undefined;) {
     const effect: number = at
     events.push(effect)
@@ -97,7 +98,7 @@ function factsAbout(subject: string | undefined, facts: readonly Fact[]): readon
   return facts.filter((fact) => [subject, undefined].includes(subjectOf(fact)))
 }
 
-function subjectOf(fact: Fact): string | undefined {
+export function subjectOf(fact: Fact): string | undefined {
   if (fact.type === 'command') return fact.command.id
   return fact.type === 'detail' ? fact.subject : undefined
 }

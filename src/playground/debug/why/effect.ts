@@ -5,22 +5,30 @@ import type { Selection } from '../../../runtime/recording/shared-run'
 import type { Fact } from '../../story/facts/fact'
 import { lastFact } from '../../story/timeline/read-plot'
 import type { Timeline } from '../../story/timeline/timeline-data'
+import { subjectOf } from './chain'
+
+export interface Effect {
+  readonly event: number
+  readonly subject?: string | undefined
+}
 
 /** The event at which something that is selected became what it is in a world. Null if the story has no fact about it. */
 export function effectOf(
   selection: Selection,
   { plot, mistakes, violations }: Timeline,
   world: World | null,
-): number | null {
+): Effect | null {
   if (selection.type === 'event') {
-    if (violations.some(({ event }) => event === selection.event)) return selection.event
+    if (violations.some(({ event }) => event === selection.event)) return selection
     // A mistake is shown in the chain of its symptom.
-    return mistakes.find(({ event }) => event === selection.event)?.symptomAt ?? selection.event
+    const mistake = mistakes.find(({ event }) => event === selection.event)
+    return { event: mistake?.symptomAt ?? selection.event }
   }
   if (world === null) return null
   const isServer = selection.type === 'server'
   if (isServer && world.servers[selection.server]?.server?.raft.role.type !== 'leader') return null
-  return lastFact(plot, world.count, (fact) => isAbout(fact, selection, world))?.event ?? null
+  const fact = lastFact(plot, world.count, (each) => isAbout(each, selection, world))
+  return fact === undefined ? null : { event: fact.event, subject: subjectOf(fact) }
 }
 
 function isAbout(fact: Fact, selection: Selection, { servers }: World): boolean {

@@ -27,7 +27,7 @@ export function markMistake(
 
   async function search(): Chain {
     try {
-      const links = await chainOf(cluster, branch, event, symptom, stopIfLeft)
+      const links = await chainOf(cluster, branch, event, symptom, { onSlice: stopIfLeft })
       const mistake = links.at(-1)?.mistake
       if (mistake !== undefined) cluster.markMistake(branch.id, { ...mistake, symptomAt: event })
       return links

@@ -4,7 +4,7 @@ import { withoutRunIds } from '../../../core/explain/phrase'
 import { capital, grouped } from '../../../core/explain/words'
 import { shownName } from '../../../core/invariants/shown-name'
 import { chainOf, type Link } from '../../../playground/debug/why/chain'
-import { effectOf } from '../../../playground/debug/why/effect'
+import { effectOf, type Effect } from '../../../playground/debug/why/effect'
 import { markMistake } from '../../../playground/debug/why/mark-mistake'
 import type { Symptom } from '../../../playground/debug/why/mistake'
 import type { Branch } from '../../../playground/debug/debugger'
@@ -29,7 +29,7 @@ const restMs = 250
 /** The chain in which the user has clicked. It stays on the screen while one of its events is shown. */
 interface Visit {
   readonly branch: Branch['id']
-  readonly effect: number | null
+  readonly effect: Effect | null
   readonly links: readonly Link[]
 }
 
@@ -37,7 +37,7 @@ interface Visit {
 export function CauseChain({ selection }: { readonly selection: Selection }) {
   const { cluster, clusterStore, debugStore } = useStores()
   const [visit, setVisit] = useState<Visit | null>(null)
-  const event = useFrameStore(
+  const effect = useFrameStore(
     debugStore,
     (state) => {
       const { id, timeline } = shownBranch(state)
@@ -48,14 +48,16 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
     },
     restMs,
   )
+  const { event = null, subject } = effect ?? {}
   const violations = useFrameStore(debugStore, (state) => shownBranch(state).violations).filter(
     (each) => each.event === event,
   )
   const wrong = useWrongAnswers().find((each) => each.event === event)
   const symptom: Symptom | null = violations[0] ?? wrong ?? null
-  const links = useReadInBranch(event === null ? null : `${event} ${symptom !== null}`, () =>
+  const key = event === null ? null : `${event} ${subject} ${symptom !== null}`
+  const links = useReadInBranch(key, () =>
     symptom === null
-      ? chainOf(cluster, shownBranch(cluster.state()), event ?? 0, null)
+      ? chainOf(cluster, shownBranch(cluster.state()), event ?? 0, null, { subject })
       : markMistake(cluster, shownBranch(cluster.state()), event ?? 0, symptom),
   )
   if (symptom === null && (links == null || links.length < 2)) return null
@@ -77,7 +79,7 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
               key={link.event}
               link={link}
               isRevealed={isRevealed && link.mistake !== undefined}
-              onVisit={() => setVisit({ branch: cluster.state().shown, effect: event, links })}
+              onVisit={() => setVisit({ branch: cluster.state().shown, effect, links })}
             />
           ))}
         </ol>

@@ -201,3 +201,17 @@ it('the arrow keys step after a click on an entry', async () => {
   await user.keyboard('{ArrowLeft}')
   await becomes(() => cluster.state().moment !== null, true)
 })
+
+it('each of two entries that one event commits has its own causes', async () => {
+  const scenario = `${elected}put A x=1 @S1\nput B y=2 @S1\ndrop *\nhb S1\nsettle`
+  const { viewStore } = await openApp('#/sandbox', { scenario })
+  for (const [i, command] of ['x=1', 'y=2'].entries()) {
+    viewStore.setState({
+      selection: { type: 'entry', server: serverId('S1'), index: logIndex(i + 1) },
+    })
+    await becomes(
+      () => textsOf(links).at(-1),
+      expect.stringContaining(`to its log in term 1: put ${command}`),
+    )
+  }
+})
