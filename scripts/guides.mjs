@@ -1,19 +1,10 @@
 // @ts-check
 import { spawnSync } from 'node:child_process'
-import {
-  existsSync,
-  mkdtempSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 import { launchOptions } from './chromium.mjs'
-import { root } from './install.mjs'
+import { root, temporaryFolder } from './install.mjs'
 
 /** A command is run unless one of these rules matches it. */
 const skipRules = [
@@ -32,12 +23,13 @@ const variesInOutput = /^npx raft-playground test /
  */
 export function checkGuides(project) {
   const guides = readdirSync(join(root, 'docs', 'guide')).map((name) => `docs/guide/${name}`)
-  const outcomes = ['README.md', ...guides].flatMap((page) =>
-    runPage(readFileSync(join(root, page), 'utf8'), project).map(({ command, outcome, detail }) => {
+  const outcomes = ['README.md', ...guides].flatMap((page) => {
+    const markdown = readFileSync(join(root, page), 'utf8')
+    return runPage(markdown, project, temporaryFolder()).map(({ command, outcome, detail }) => {
       console.log(`${outcome}: ${page}: ${command}${detail && `\n  ${detail}`}`)
       return outcome
-    }),
-  )
+    })
+  })
   if (outcomes.includes('failed')) throw new Error('A command of the guides failed (see above).')
   if (!outcomes.includes('passed')) throw new Error('No command was found in the guides.')
 }
@@ -53,29 +45,25 @@ export function checkGuides(project) {
  *
  * @param {string} markdown
  * @param {string} project
+ * @param {string} folder
  * @returns {(Result & { command: string })[]}
  */
-export function runPage(markdown, project) {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-guide-'))
+export function runPage(markdown, project, folder) {
   symlinkSync(join(project, 'node_modules'), join(folder, 'node_modules'), 'junction')
   // Playwright must use this machine's browser, which may be slow.
   const here = JSON.stringify({ timeout: 300_000, use: { launchOptions: launchOptions() } })
   writeFileSync(join(folder, 'playwright.config.mjs'), `export default ${here}\n`)
   const blocks = markdown.matchAll(/^ *```(\w*)(.*)\n([^]*?)^ *```(?:\s*```text\n([^]*?)^ *```)?/gm)
-  try {
-    return [...blocks].flatMap(([, language = '', info = '', text = '', output = '']) => {
-      const file = /title="([\w.-]+)"/.exec(info)?.[1]
-      if (file !== undefined) writeFileSync(join(folder, file), text)
-      if (!['sh', 'bash', 'shell', 'console'].includes(language)) return []
-      const commands = text.replaceAll('\\\n', '').match(/(?<=^ *)[^\s#].*/gm) ?? []
-      return commands.map((command, i) => ({
-        command,
-        ...runCommand(command, i === commands.length - 1 ? output.trim() : '', folder),
-      }))
-    })
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
+  return [...blocks].flatMap(([, language = '', info = '', text = '', output = '']) => {
+    const file = /title="([\w.-]+)"/.exec(info)?.[1]
+    if (file !== undefined) writeFileSync(join(folder, file), text)
+    if (!['sh', 'bash', 'shell', 'console'].includes(language)) return []
+    const commands = text.replaceAll('\\\n', '').match(/(?<=^ *)[^\s#].*/gm) ?? []
+    return commands.map((command, i) => ({
+      command,
+      ...runCommand(command, i === commands.length - 1 ? output.trim() : '', folder),
+    }))
+  })
 }
 
 /**

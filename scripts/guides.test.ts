@@ -1,7 +1,8 @@
-import { readFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 
 import { runPage } from './guides.mjs'
 import { root } from './install.mjs'
@@ -22,7 +23,9 @@ it.each([
   ['true output', sh('true\necho one two') + block('text', 'one'), 'passed passed'],
   ['stale output', sh('echo one') + block('text', 'two'), 'failed'],
 ])('a guide with %s', (_, page, outcomes) => {
-  expect(runPage(page, root).map(({ outcome }) => outcome)).toEqual(outcomes.split(' '))
+  const folder = mkdtempSync(join(tmpdir(), 'raft-guide-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  expect(runPage(page, root, folder).map(({ outcome }) => outcome)).toEqual(outcomes.split(' '))
 })
 
 it('the README’s kit test is a part of the example, which `npm run example` runs', () => {

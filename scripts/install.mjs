@@ -47,6 +47,8 @@ export async function run(name, file, args, stdio = 'inherit') {
 /** A new folder, which is removed when the process ends. */
 export function temporaryFolder(parent = tmpdir()) {
   const folder = mkdtempSync(join(parent, 'raft-'))
+  // Node would take more than ten folders for a leak of listeners.
+  process.setMaxListeners(process.getMaxListeners() + 1)
   process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }))
   return folder
 }

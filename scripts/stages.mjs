@@ -40,16 +40,12 @@ export async function runStages(stages) {
       console.log(await runStage(stage, 'inherit', results))
     }
   }
-  const sum = { passed: 0, failed: 0, skipped: 0 }
-  for (const count of results.values()) {
-    sum.passed += count.passed
-    sum.failed += count.failed
-    sum.skipped += count.skipped
-  }
-  if (sum.failed > 0) console.log(`\n${failureLines(results).join('\n')}`)
-  const skipped = sum.skipped > 0 ? `, ${sum.skipped} skipped` : ''
-  console.log(`${sum.passed} passed, ${sum.failed} failed${skipped}`)
-  return sum.failed === 0
+  const total = (/** @type {'passed' | 'failed' | 'skipped'} */ outcome) =>
+    [...results.values()].reduce((sum, count) => sum + count[outcome], 0)
+  if (total('failed') > 0) console.log(`\n${failureLines(results).join('\n')}`)
+  const skipped = total('skipped') > 0 ? `, ${total('skipped')} skipped` : ''
+  console.log(`${total('passed')} passed, ${total('failed')} failed${skipped}`)
+  return total('failed') === 0
 }
 
 /**

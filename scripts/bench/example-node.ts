@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { mkdtempSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { availableParallelism, loadavg } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
@@ -17,7 +17,6 @@ import { runParts } from './runner'
 const names = process.argv.slice(2)
 const seeds = [1, 2, 3, 4, 5]
 const allFaults = ['--faults', 'reorder,loss,partition,pause,duplicate,restart']
-const folder = temporaryFolder()
 
 /** The workshop's version of this mistake knows only one key, and not Maelstrom's answers. */
 const readsLocally: readonly Edit[] = [
@@ -47,7 +46,7 @@ interface Variant {
 
 /** Prints one line for the run. */
 async function runTest({ name, edits, flags }: Variant, seed: number): Promise<void> {
-  const out = mkdtempSync(join(folder, 'run-'))
+  const out = temporaryFolder()
   const source = join(out, 'raft.js')
   writeFileSync(source, edited(correctRaft, ...edits))
   const node = [process.execPath, 'examples/maelstrom-node/node.mjs', source]

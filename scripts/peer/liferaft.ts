@@ -1,4 +1,3 @@
-import { mkdtempSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join, resolve } from 'node:path'
 
@@ -12,7 +11,6 @@ import type { LifeRaft, Packet } from './peer'
 const requirePeer = createRequire(resolve('scripts/peer/package.json'))
 const Peer: typeof LifeRaft = requirePeer('@markwylde/liferaft')
 const LevelLog: object = requirePeer('@markwylde/liferaft/log.js')
-const databases = temporaryFolder()
 
 /** Timers never fire: the benchmark triggers elections and heartbeats itself. */
 const never = '1 hour'
@@ -26,7 +24,7 @@ const beatMs = 50
 export const liferaft: Contestant = {
   name: 'liferaft 1.4',
   open(names) {
-    const folder = mkdtempSync(join(databases, 'round-'))
+    const folder = temporaryFolder()
     return open(names, (name) => ({ Log: LevelLog, path: join(folder, name) }))
   },
   commandCount: 1000,
