@@ -5,7 +5,6 @@ import { readTrace } from '../judge/trace-run/read-trace'
 import type { TraceRun } from '../judge/trace-run/trace-run'
 import { headlineOfRule, rules } from '../judge/traces/rule-table'
 import type { RuleName } from '../judge/traces/verdict'
-import { finish } from '../runtime/recording/shared-run'
 import { causeInStage } from './causes'
 import type { Coverage, Explanation, Note, Outcome } from './reports'
 
@@ -66,7 +65,7 @@ function passOf({ coverage, notes }: Outcome & { type: 'passed' }): WorkshopVerd
 
 function failureOf({ explanation, trace, stage }: Outcome & { type: 'failed' }): WorkshopVerdict {
   const { rule, text, move, isLocated, codeLines, harm, details } = explanation
-  const run = finish(readTrace(trace))
+  const run = readWholeTrace(trace)
   const { statement, section, lesson } = rules[rule]
   const why = { statement, section, lesson, cause: causeInStage(rule, stage) }
   return {
@@ -84,6 +83,13 @@ function failureOf({ explanation, trace, stage }: Outcome & { type: 'failed' }):
     harm: harm && { ...harm, text: sentence(harm.text) },
     details,
   }
+}
+
+function readWholeTrace(trace: string): TraceRun {
+  const reading = readTrace(trace)
+  let slice = reading.next()
+  while (!slice.done) slice = reading.next()
+  return slice.value
 }
 
 const maxSentenceLength = 1000

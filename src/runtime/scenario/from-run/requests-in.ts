@@ -1,5 +1,3 @@
-import { shallow } from 'zustand/vanilla/shallow'
-
 import { changedFields } from '../../../core/lib/changed-fields'
 import type { Submission } from '../../../core/client/client'
 import type { ClientStepReport } from '../../../core/client/report'
@@ -296,7 +294,7 @@ function ruleChoices(before: LinkRules, after: LinkRules): readonly RuleRequest[
 function cutChoices(before: readonly string[], after: readonly string[]): readonly Request[] {
   const cut = after.filter((key) => !before.includes(key))
   const healed = before.filter((key) => !after.includes(key))
-  const isOrdered = shallow([...before.filter((key) => after.includes(key)), ...cut], after)
+  const isOrdered = isSameList([...before.filter((key) => after.includes(key)), ...cut], after)
   if (cut.length + healed.length === 0 && isOrdered) return []
   if (after.length === 0) return [{ type: 'heal', from: null, to: null }]
   const isOne = isOrdered && cut.length + healed.length === 1
@@ -319,7 +317,11 @@ function groupsOf(cuts: readonly string[]): readonly (readonly Peer[])[] | null 
     if (own === undefined) groups.push([peer])
     else own.push(peer)
   }
-  return shallow(cutsBetween(groups), cuts) ? groups : null
+  return isSameList(cutsBetween(groups), cuts) ? groups : null
+}
+
+function isSameList(a: readonly string[], b: readonly string[]): boolean {
+  return a.length === b.length && a.every((each, i) => each === b[i])
 }
 
 /** A command that the user gave to the page's own client, as a request. */
