@@ -7,7 +7,7 @@ import type { Campaign, Command, Detail, ElectionNews, Fact, Happening, Resignat
 
 /**
  * For each topic, the event of its latest fact. `status S1` is the crash, freeze or return of S1, and `link S1>S2` the
- * cut or the repair of that link. `drop S1` is of another server's message to S1. The topics of an election begin with its term.
+ * cut or the repair of that link. `drop S1` is the drop of a Raft message to S1. The topics of an election begin with its term.
  */
 export type Latest = Readonly<Partial<Record<string, number>>>
 

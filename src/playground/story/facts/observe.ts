@@ -74,7 +74,7 @@ export function observe(observer: Observer, { record, applied }: AppliedRecord):
         afterLoss(observer, message)
         // A message to a crashed server would have been lost anyway.
         if (isServer(to) && world.servers[to]?.server === null) continue
-        // So would a stray one, although its server has restarted since.
+        // A stray message was sent while its server was down, so the crash explains its loss.
         if (!isStray) afterClientLoss(observer, message)
         if (record.reason !== 'byHand') continue
         // The second sending of dropped entries is told.

@@ -34,7 +34,7 @@ export function extendPlot(plot: Plot, world: World, look: (observer: Observer) 
 function withFact(plot: Plot, fact: Fact): Plot {
   const episodes = tell(plot.episodes, fact)
   const told = episodes === plot.episodes ? plot : withLooseTaken(plot, episodes, fact)
-  // `tell` has given a follower's answer to its repair. A client's further tries are only causes.
+  // `tell` has given a follower's answer to its repair. A client's further tries appear in Why, but not as substeps.
   if (fact.type === 'detail' && ['matchSent', 'askedNext'].includes(fact.detail.type)) return told
   const owner = told.episodes.findLast((each) => haveSameSubject(each, fact))
   const isLoose = fact.type === 'detail' && isOfLog(fact.subject)
