@@ -182,10 +182,8 @@ function violationSteps(
 function joined(steps: readonly StoryStep[]): StoryStep {
   return steps.reduce((before, step, i) => {
     const both = [`${before.sentence} ${step.sentence}`]
-    // If both sentences are too long, a step-down, a restart from a damaged disk or an outcome is shortened to its title.
-    if (before.kind === 'stepDown' || (before.kind === 'repair' && step.kind === 'violation'))
-      both.push(`${before.title}. ${step.sentence}`)
-    if (before.kind === 'outcome' && step.kind === 'outcome')
+    // If both sentences are too long, a title can stand for the first.
+    if (['stepDown', 'repair', 'outcome'].includes(before.kind))
       both.push(`${before.title}. ${step.sentence}`, `${steps[0]?.title}. ${step.sentence}`)
     return {
       ...before,
