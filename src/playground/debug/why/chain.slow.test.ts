@@ -579,6 +579,22 @@ it('a retry is not why the first entry is committed, if one event executes both'
   ])
 })
 
+it.each([
+  [elected, true],
+  ['cluster S1\nready\ntimeout S1\n', false],
+])('a commit explains its count if that leaves out a server (%#)', async (start, isExplained) => {
+  const cluster = await ran(`${start}settle\nput A x=1 @S1\nsettle`)
+  const branch = shownBranch(cluster.state())
+  const [commit] = await chainOf(
+    cluster,
+    branch,
+    storyOf(branch.timeline).at(-1)?.whyEvent ?? 0,
+    null,
+  )
+  expect(commit?.sentence).toContain('S1 commits')
+  expect(commit?.sentence.includes('only the copies that it knows of')).toBe(isExplained)
+})
+
 it('a commit is told, although a retry shares its event', async () => {
   const { story } = await linkedRun('retry-while-waiting')
   expect(story.find(({ event }) => event === 299)?.sentence).toMatch(

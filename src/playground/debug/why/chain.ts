@@ -68,6 +68,8 @@ function textOf(step: RecordedStep, facts: readonly Fact[]): string {
   const details = facts.flatMap((fact) => (fact.type === 'detail' ? fact.detail.type : []))
   if (details.includes('resent')) texts.push('This is not its first try.')
   else if (details.includes('askedNext')) texts.push('It still has no result.')
+  if (step.applied.decisions.some((each) => each.type === 'committed' && each.stored < each.voters))
+    texts.push('A leader counts only the copies that it knows of so far.')
   return [...new Set(texts)].join(' ')
 }
 
