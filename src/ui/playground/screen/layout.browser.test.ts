@@ -111,6 +111,22 @@ describe('a phone', () => {
     expect(stageBox()[3]).toBeGreaterThanOrEqual(0.4 * 844)
   })
 
+  it('on its side shows all three lines of a long sentence', async () => {
+    const { cluster } = await open('sandbox', 844, 390)
+    await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+    await cluster.runUntil({ type: 'predicate', text: 'leaders == 1' })
+    const append = { type: 'append', key: 'welcome_message', value: 'good_morning' } as const
+    const onReply = vi.fn()
+    void cluster.request({ ...append, server: s1, mode: null, as: null }).then(onReply)
+    while (onReply.mock.calls.length === 0) await cluster.request({ type: 'step' })
+    await document.fonts.ready
+    const sentence = all('[data-testid=sentence]')[0] ?? expect.unreachable()
+    await patiently(() => expect(sentence.textContent).toContain('The reply'))
+    const lineHeight = Number.parseFloat(getComputedStyle(sentence).lineHeight)
+    expect(Math.round(sentence.clientHeight / lineHeight)).toBe(3)
+    expect(edgesInView(sentence)).toEqual([true, true])
+  })
+
   it('shows five rows of the story below the ring', async () => {
     await crashOften(await open('sandbox', 390, 844))
     await page.getByRole('tab', { name: 'Story' }).click()
