@@ -33,6 +33,12 @@ export type OperationReply =
   /** The new value would be longer than allowed, or the sum too large. */
   | { readonly type: 'tooLong' }
 
+/** The value that a reply carries; undefined if it has none. */
+export function valueIn(reply: OperationReply): string | null | undefined {
+  if (reply.type === 'tooLong') return undefined
+  return reply.type === 'ok' ? reply.value : reply.actual
+}
+
 /** The effect of an operation on the value of its key, and the reply. An absent key is null. */
 export interface OperationEffect {
   readonly after: string | null

@@ -1,9 +1,8 @@
-import { unreachable } from '../lib/assert'
 import { parseJson } from '../lib/json'
 import { emptyMap, entries, set, type PersistentMap } from '../lib/persistent-map'
 import { sharedText } from '../lib/shared-text'
 import { isCount, isKeyText, isList, isRecord, isValueText } from './fields'
-import type { OperationReply } from './operation'
+import { valueIn, type OperationReply } from './operation'
 import { makeSession, type Remembered, type Session } from './session'
 import type { Store } from './store'
 
@@ -104,17 +103,8 @@ function rememberedOf([serial, type, field]: readonly unknown[]): Remembered | n
 }
 
 function fieldsOf(reply: OperationReply): readonly (string | null)[] {
-  switch (reply.type) {
-    case 'ok':
-      return [reply.type, reply.value]
-    case 'mismatch':
-    case 'notANumber':
-      return [reply.type, reply.actual]
-    case 'tooLong':
-      return [reply.type]
-    default:
-      return unreachable(reply)
-  }
+  const value = valueIn(reply)
+  return value === undefined ? [reply.type] : [reply.type, value]
 }
 
 function replyOf(type: unknown, field: unknown): OperationReply | null {

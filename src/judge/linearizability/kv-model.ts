@@ -1,7 +1,6 @@
 import { bisect } from '../../core/lib/bisect'
 import { executeOn } from '../../core/kv/execute'
-import { definitionOf, type Operation, type OperationReply } from '../../core/kv/operation'
-import { unreachable } from '../../core/lib/assert'
+import { definitionOf, valueIn, type Operation, type OperationReply } from '../../core/kv/operation'
 import type { HistoryOperation, Observation } from './history'
 
 /** The value of a key, or null if it is absent. */
@@ -199,18 +198,4 @@ export function kindOf(seen: Observation): OperationReply['type'] {
 function isSeenAs(reply: OperationReply, seen: Observation): boolean {
   if (reply.type !== kindOf(seen)) return false
   return seen.type === 'kind' || valueIn(seen.outcome) === valueIn(reply)
-}
-
-function valueIn(outcome: OperationReply): KeyState | undefined {
-  switch (outcome.type) {
-    case 'ok':
-      return outcome.value
-    case 'mismatch':
-    case 'notANumber':
-      return outcome.actual
-    case 'tooLong':
-      return undefined
-    default:
-      return unreachable(outcome)
-  }
 }
