@@ -2,9 +2,8 @@ import { commonPrefix } from '../lib/common-prefix'
 import { combine } from '../lib/digest'
 import {
   emptyLog,
-  entriesBetween,
+  entriesOf,
   firstIndex,
-  lastIndex,
   logIndex,
   termAt,
   type Log,
@@ -34,7 +33,7 @@ export function logMatching(first: World): Checker {
     const same = isSameBase ? commonPrefix(before.entries, log.entries) : 0
     let index = firstIndex(log) + same
     let termBefore = termAt(log, logIndex(index - 1)) ?? 0
-    for (const entry of entriesBetween(log, logIndex(index), lastIndex(log))) {
+    for (const entry of entriesOf(log, logIndex(index))) {
       const { term } = entry
       const position = index * manyTerms + term
       const mine = combine(entryDigest(entry), termBefore)

@@ -21,6 +21,7 @@ export type * from './log'
 export {
   emptyLog,
   entriesBetween,
+  entriesOf,
   entryAt,
   entryBytes,
   firstIndex,

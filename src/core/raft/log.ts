@@ -53,6 +53,11 @@ export function entriesBetween(log: Log, from: LogIndex, to: LogIndex): Entry[] 
   return slice(log.entries, from - log.baseIndex - 1, to - log.baseIndex)
 }
 
+/** All entries that the log holds, or those from an index on. */
+export function entriesOf(log: Log, from = firstIndex(log)): Entry[] {
+  return entriesBetween(log, from, lastIndex(log))
+}
+
 export function appendEntries(log: Log, entries: readonly Entry[]): Log {
   if (entries.length === 0) return log
   const { baseIndex, baseTerm } = log
@@ -66,7 +71,7 @@ export function cutFrom(log: Log, index: LogIndex): Log {
 
 /** Removes all entries through an index that the log holds. Costs O(entries kept). */
 export function cutThrough(log: Log, index: LogIndex): Log {
-  const kept = entriesBetween(log, logIndex(index + 1), lastIndex(log))
+  const kept = entriesOf(log, logIndex(index + 1))
   return logAfter(index, termAt(log, index) ?? log.baseTerm, kept)
 }
 

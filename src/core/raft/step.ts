@@ -23,7 +23,7 @@ import {
   onAppendEntriesResponse,
   onInstallSnapshotResponse,
 } from './leader'
-import { entriesBetween, lastIndex, type Log } from './log'
+import { entriesOf, lastIndex, type Log } from './log'
 import { manageMembers, onMembershipRequest } from './membership'
 import type { AdminRequest, RaftMessage, RequestVote } from './messages'
 import type { Proposal, RaftNode, ReadResult, Timer } from './node'
@@ -222,7 +222,7 @@ function lead(t: Transition): void {
 function configurationsOf({ log, snapshot, bootstrap }: BootRaft): readonly PlacedConfiguration[] {
   const index = snapshot?.lastIncludedIndex ?? logIndex(0)
   const found = [{ index, configuration: snapshot?.configuration ?? bootstrap }]
-  const entries = entriesBetween(log, logIndex(index + 1), lastIndex(log))
+  const entries = entriesOf(log, logIndex(index + 1))
   entries.forEach((entry, i) => {
     if (entry.type !== 'configuration') return
     found.push({ index: logIndex(index + 1 + i), configuration: entry.configuration })

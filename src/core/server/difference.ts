@@ -1,5 +1,5 @@
 import { commonPrefix } from '../lib/common-prefix'
-import { entriesBetween, firstIndex, lastIndex, logIndex, type RaftNode } from '../raft/index'
+import { entriesOf, firstIndex, logIndex, type RaftNode } from '../raft/index'
 import type { Persist } from './disk'
 
 /** The part of a node that must survive a crash (Figure 2, persistent state; §7). */
@@ -17,7 +17,7 @@ export function difference(
   if (snapshot !== null && snapshot !== before.snapshot) {
     const { baseIndex, baseTerm } = log
     const first = firstIndex(log)
-    const change = { firstIndex: first, entries: entriesBetween(log, first, lastIndex(log)) }
+    const change = { firstIndex: first, entries: entriesOf(log, first) }
     return { currentTerm, votedFor, compaction: { snapshot, baseIndex, baseTerm }, change }
   }
   const isSameVote = before.currentTerm === currentTerm && before.votedFor === votedFor
@@ -32,5 +32,5 @@ function changeOf(before: Persistent, after: Persistent): Persist['change'] {
   const kept = commonPrefix(before.log.entries, log.entries)
   if (kept === before.log.entries.size && kept === log.entries.size) return null
   const first = logIndex(log.baseIndex + kept + 1)
-  return { firstIndex: first, entries: entriesBetween(log, first, lastIndex(log)) }
+  return { firstIndex: first, entries: entriesOf(log, first) }
 }

@@ -1,7 +1,6 @@
 import {
-  entriesBetween,
+  entriesOf,
   firstIndex,
-  lastIndex,
   type Entry,
   type Log,
   type LogIndex,
@@ -61,6 +60,6 @@ export function persistOf({ log, snapshot, ...hardState }: Disk): Persist {
     type: 'persist',
     ...hardState,
     compaction: snapshot === null ? null : { snapshot, baseIndex, baseTerm },
-    change: { firstIndex: first, entries: entriesBetween(log, first, lastIndex(log)) },
+    change: { firstIndex: first, entries: entriesOf(log, first) },
   }
 }

@@ -1,4 +1,4 @@
-import { entriesBetween, entryBytes, firstIndex, lastIndex } from '../raft/index'
+import { entriesOf, entryBytes } from '../raft/index'
 import type { Disk } from '../server/disk'
 import type { WorldRecord } from './record'
 
@@ -36,6 +36,6 @@ function valueLength(operation: object): number {
 }
 
 function diskBytes({ log, snapshot }: Disk): number {
-  const entries = entriesBetween(log, firstIndex(log), lastIndex(log))
+  const entries = entriesOf(log)
   return entries.reduce((sum, entry) => sum + entryBytes(entry), snapshot?.data.length ?? 0)
 }

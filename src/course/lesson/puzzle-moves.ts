@@ -2,7 +2,7 @@ import { heldIn, queueOf } from '../../runtime/cluster/paused'
 import { messageName, termOf } from '../../core/explain/messages'
 import { decodeCommand } from '../../core/kv/command'
 import type { OperationCommand } from '../../core/kv/operation'
-import { entriesBetween, firstIndex, lastIndex } from '../../core/raft/index'
+import { entriesOf, lastIndex } from '../../core/raft/index'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import { whyNotDelivered } from '../../core/world/next-events'
 import type { Request } from '../../core/world/request'
@@ -116,7 +116,7 @@ function commandsIn({ start, steps }: PlayedRun): readonly OperationCommand[] {
     .flatMap(({ servers }) => Object.values(servers))
     .map(({ server, disk }) => (server?.raft ?? disk).log)
   return [...new Set(logs)]
-    .flatMap((log) => entriesBetween(log, firstIndex(log), lastIndex(log)))
+    .flatMap((log) => entriesOf(log))
     .map((entry) => (entry.type === 'command' ? decodeCommand(entry.command) : null))
     .filter((command) => command?.type === 'operation')
 }

@@ -1,6 +1,5 @@
 import {
-  entriesBetween,
-  firstIndex,
+  entriesOf,
   lastIndex,
   micros,
   stepRaft,
@@ -62,7 +61,7 @@ export function nodeOf({ nodes }: ScriptedCluster, id: ServerId): RaftNode {
 /** A server's log, as the terms of its entries. */
 export function logTerms(cluster: ScriptedCluster, id: ServerId): readonly number[] {
   const { log } = nodeOf(cluster, id)
-  return entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term }) => term)
+  return entriesOf(log).map(({ term }) => term)
 }
 
 export function timeout(cluster: ScriptedCluster, id: ServerId): void {

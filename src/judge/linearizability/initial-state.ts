@@ -6,6 +6,7 @@ import {
   allRules,
   currentConfiguration,
   entriesBetween,
+  entriesOf,
   firstIndex,
   hasQuorum,
   isUpToDate,
@@ -62,8 +63,7 @@ export function initialStateOf(first: World, booted: readonly Server[]): Initial
   const writing = slots.flatMap((slot) => slot.writing ?? [])
   for (const { log } of [...replicas, ...writing]) {
     const from = logIndex(Math.max(applied + 1, firstIndex(log)))
-    for (const entry of entriesBetween(log, from, lastIndex(log)))
-      if (entry.type === 'command') texts.add(entry.command)
+    for (const entry of entriesOf(log, from)) if (entry.type === 'command') texts.add(entry.command)
   }
   for (const [, { message }] of entries(first.inFlight)) {
     if (message.type === 'ClientRequest') texts.add(message.command)

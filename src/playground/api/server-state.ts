@@ -4,7 +4,7 @@ import { weakMemoize } from '../../core/lib/memoize'
 import { entries } from '../../core/lib/persistent-map'
 import {
   configurationOf,
-  entriesBetween,
+  entriesOf,
   firstIndex,
   isLearner,
   isVoter,
@@ -186,7 +186,7 @@ function snapshotState(snapshot: Snapshot): SnapshotState {
  */
 const logState = weakMemoize((log: Log): readonly LogEntryState[] => {
   const first = firstIndex(log)
-  return entriesBetween(log, first, lastIndex(log)).map((entry, i): LogEntryState => ({
+  return entriesOf(log, first).map((entry, i): LogEntryState => ({
     index: first + i,
     term: entry.term,
     type: entry.type,

@@ -2,7 +2,7 @@ import { findName } from '../../lib/find-name'
 import { entries, get } from '../../lib/persistent-map'
 import {
   currentConfiguration,
-  entriesBetween,
+  entriesOf,
   firstIndex,
   isJoint,
   lastIndex,
@@ -130,7 +130,7 @@ const serverTable = {
     about: 'the terms of its entries after the snapshot; `log` in `expect` and `say`',
     read: persistent(({ log, snapshot }) => {
       const from = logIndex(Math.max(firstIndex(log), (snapshot?.lastIncludedIndex ?? 0) + 1))
-      return entriesBetween(log, from, lastIndex(log))
+      return entriesOf(log, from)
         .map(({ term }) => term)
         .join(',')
     }),

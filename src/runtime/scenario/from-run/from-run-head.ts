@@ -4,13 +4,10 @@ import { definitionOf } from '../../../core/kv/operation'
 import { entries as entriesOfMap } from '../../../core/lib/persistent-map'
 import {
   currentConfiguration,
-  entriesBetween,
+  entriesOf,
   isJoint,
-  lastIndex,
-  logIndex,
   serverId,
   type Entry,
-  type Log,
   type ServerId,
 } from '../../../core/raft/index'
 import { linkKey } from '../../../core/server/links'
@@ -113,10 +110,6 @@ function nodeOf(slot: ServerSlot, voters: readonly ServerId[], texts: TextWriter
     settings.push({ key: 'conf', value: conf })
   if (server === null && status !== 'starting') settings.push({ key: 'down', value: true })
   return settings.length > 0 ? [{ type: 'node', server: id, settings }] : []
-}
-
-function entriesOf(log: Log): readonly Entry[] {
-  return entriesBetween(log, logIndex(log.baseIndex + 1), lastIndex(log))
 }
 
 function logTermOf(entry: Entry, texts: TextWriter): LogTerm {

@@ -1,12 +1,5 @@
 import { decodeCommand } from '../../../core/kv/command'
-import {
-  entriesBetween,
-  firstIndex,
-  lastIndex,
-  paperOptions,
-  type Log,
-  type Entry,
-} from '../../../core/raft/index'
+import { entriesOf, paperOptions, type Log, type Entry } from '../../../core/raft/index'
 import { defaultLinkRule } from '../../../core/server/links'
 import { newWorld } from '../../../core/world/new-world'
 import { logOf } from '../../../core/world/queries'
@@ -138,7 +131,7 @@ function isAsNew({ header, servers, links, options, rules, perMille, count }: Wo
 }
 
 function hasCommands(log: Log): boolean {
-  const entries = entriesBetween(log, firstIndex(log), lastIndex(log))
+  const entries = entriesOf(log)
   return log.baseIndex > 0 || !entries.every(isAutomatic)
 }
 

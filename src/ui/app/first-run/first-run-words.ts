@@ -1,13 +1,6 @@
 import { listed } from '../../../core/explain/words'
 import { operationIn } from '../../../core/server/execute'
-import {
-  serverId,
-  entriesBetween,
-  firstIndex,
-  lastIndex,
-  votersOf,
-  type ServerId,
-} from '../../../core/raft/index'
+import { serverId, entriesOf, firstIndex, votersOf, type ServerId } from '../../../core/raft/index'
 import { worldTime } from '../../../core/server/own-clock'
 import type { Server } from '../../../core/server/server'
 import { leaderOf, serversOf, configurationIn } from '../../../core/world/queries'
@@ -48,7 +41,7 @@ function fateOf(write: Write, id: string | null, world: World): 'missing' | 'sto
   const raft = raftOf(id, world)
   if (raft === undefined) return 'missing'
   const first = firstIndex(raft.log)
-  const place = entriesBetween(raft.log, first, lastIndex(raft.log)).findIndex((entry) => {
+  const place = entriesOf(raft.log, first).findIndex((entry) => {
     const operation = operationIn(entry)
     return operation?.type === 'put' && operation.key === 'x' && operation.value === values[write]
   })

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/index'
+import { entriesOf, lastIndex } from '../../../core/raft/index'
 import { courseLesson } from '../../../course/lesson/course-text'
 import type { Lesson, LessonStep, Question } from '../../../course/lesson/lesson'
 import { practiceName, practiceOf, practiceTitle } from '../../../course/practice/practice'
@@ -157,7 +157,7 @@ function serverTable(world: World, parts: LessonStep['parts']): ReactNode {
                   <span className={styles.snapshot}>snapshot</span>
                 </td>
               )}
-              {entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term }, i) => (
+              {entriesOf(log).map(({ term }, i) => (
                 <td key={i} className={styles.entry}>
                   <EntryCell term={term} text="" form="flat" isCommitted={false} />
                 </td>

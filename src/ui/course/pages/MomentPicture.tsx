@@ -1,7 +1,7 @@
 import type { CSSProperties, RefAttributes } from 'react'
 
 import { queueOf } from '../../../runtime/cluster/paused'
-import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/index'
+import { entriesOf, firstIndex, lastIndex } from '../../../core/raft/index'
 import { isLinked } from '../../../core/world/partition'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
@@ -130,7 +130,7 @@ interface LogRowProps {
 
 function LogRow({ slot, cell, y }: LogRowProps) {
   const log = logOf(slot)
-  return entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term }, i) => {
+  return entriesOf(log).map(({ term }, i) => {
     const index = firstIndex(log) + i
     const isCommitted = index <= (slot.server?.raft.commitIndex ?? 0)
     const style = squareAt(logsLeft + (index - 0.5) * cell, y, cell - 2)

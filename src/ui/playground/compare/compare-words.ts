@@ -2,7 +2,7 @@ import { describeEntry } from '../../../core/explain/operation-words'
 import { count } from '../../../core/explain/words'
 import { digest } from '../../../core/lib/digest'
 import {
-  entriesBetween,
+  entriesOf,
   entryAt,
   firstIndex,
   lastIndex,
@@ -81,7 +81,7 @@ function textOf(entry: Entry | null): string {
 /** The terms of the newest entries, such as `1,2,4`, for tests and tools. */
 export function termsOf(log: Log): string {
   const from = logIndex(Math.max(firstIndex(log), lastIndex(log) - 19))
-  return entriesBetween(log, from, lastIndex(log))
+  return entriesOf(log, from)
     .map((entry) => entry.term)
     .join(',')
 }
