@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 
-import { firstOwners, giveColours } from './TermColours'
+import { linkedRun } from '../../playground/testing/linked-run'
+import { firstOwners, giveColours, termsIn } from './TermColours'
 
 it('the first eight terms have their usual colours', () => {
   expect(giveColours(firstOwners, [8, 0, 3, 1])).toBe(firstOwners)
@@ -16,4 +17,11 @@ it('a term passes over the colours of those in view, and keeps its own when they
 it('of more terms than colours, the first eight get one', () => {
   const inView = [81, 73, 65, 57, 49, 41, 33, 25, 17, 9, 1]
   expect(new Set(giveColours(firstOwners, inView))).toEqual(new Set(inView.slice(0, 8)))
+})
+
+it('a term in the logs keeps its colour, however many terms have sent messages to crashed servers', async () => {
+  const { steps } = await linkedRun('many-failed-terms')
+  const owners = steps.map(({ applied }) => termsIn(applied.world)).reduce(giveColours, firstOwners)
+  expect(owners).toContain(13)
+  expect(owners[0]).toBe(1)
 })

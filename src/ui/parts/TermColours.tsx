@@ -76,11 +76,13 @@ export function giveColours(last: Owners, inView: readonly number[]): Owners {
     }, last)
 }
 
-/** The terms of the servers and the messages, and then those of the logs, the newest first. */
-function termsIn(world: World | null): readonly number[] {
+/** The terms of the servers, the logs and the messages. Those come last, because old ones pile up before a stopped server. */
+export function termsIn(world: World | null): readonly number[] {
   if (world === null) return []
   const slots = Object.values(world.servers)
-  const ofMessages = [...entries(world.inFlight)].map(([, { message }]) => termOf(message) ?? 0)
+  const ofMessages = [...entries(world.inFlight)]
+    .filter(([, { isStray }]) => !isStray)
+    .map(([, { message }]) => termOf(message) ?? 0)
   const ofLogs = slots.map(logOf).flatMap((log) => {
     const terms: number[] = []
     let at = lastIndex(log)
@@ -92,6 +94,6 @@ function termsIn(world: World | null): readonly number[] {
   })
   const newestFirst = (terms: readonly number[]) => terms.toSorted((a, b) => b - a)
   return [
-    ...new Set([...slots.map(currentTermOf), ...newestFirst(ofMessages), ...newestFirst(ofLogs)]),
+    ...new Set([...slots.map(currentTermOf), ...newestFirst(ofLogs), ...newestFirst(ofMessages)]),
   ]
 }
