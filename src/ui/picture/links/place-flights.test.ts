@@ -48,3 +48,11 @@ it('a message that has to cover words is cramped', () => {
   const words = [{ x: 150, y: 150, width: 280, height: 280 }]
   expect(placeFlights([boxAt(0.5)], { ...empty, words })).toMatchObject([{ isCramped: true }])
 })
+
+it('a message without room before the line of a partition stands on it, and not behind its sender', () => {
+  const divide = [0, 300].map((y) => ({ x: 120, y }))
+  const words = [{ x: 75, y: 100, width: 50, height: 200 }]
+  expect(placeFlights([boxAt(0.5)], { ...empty, divide, words })).toMatchObject([
+    { x: 120, y: 100 },
+  ])
+})

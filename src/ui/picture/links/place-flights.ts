@@ -34,6 +34,7 @@ const costs = {
   beyond: 4,
   words: 10_000,
   across: 2000,
+  onLine: 90,
   tipPerPx: 3,
   discPerPx: 4,
   messagePerPx: 8,
@@ -99,10 +100,9 @@ function bestPlace(
       width,
       height,
     }
-    const isAcross = reach < 1 && reachesOver(box, scene.divide, lane.from)
     const cost =
       detour.cost +
-      (isAcross ? costs.across : 0) +
+      (reach < 1 ? crossingCost(box, scene.divide, lane.from) : 0) +
       Math.abs(beyond) * length * costs.beyond +
       coveringCost(box, scene, earlier)
     if (cost < best.cost) best = { box, cost }
@@ -128,12 +128,14 @@ export function crossingOf(lane: Lane, line: readonly Point[]): number {
   return from * to < 0 ? from / (from - to) : 1
 }
 
-/** Whether a corner of a box is on the other side of a line than a point. */
-function reachesOver({ x, y, width, height }: Box, line: readonly Point[], from: Point): boolean {
+/** A box should be on the same side of a line as a point. If it has no room there, it may stand on the line. */
+function crossingCost({ x, y, width, height }: Box, line: readonly Point[], from: Point): number {
   const side = offsetFrom(line, from)
-  return [x - width / 2, x + width / 2].some((x) =>
+  if (offsetFrom(line, { x, y }) * side < 0) return costs.across
+  const isOnLine = [x - width / 2, x + width / 2].some((x) =>
     [y - height / 2, y + height / 2].some((y) => offsetFrom(line, { x, y }) * side < 0),
   )
+  return isOnLine ? costs.onLine : 0
 }
 
 /** How far one box has to move to be `gap` pixels away from the other. */
