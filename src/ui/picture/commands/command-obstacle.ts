@@ -1,6 +1,7 @@
 import { canSend } from '../../../core/explain/contact'
 import { serverObstacle } from '../../../core/explain/server-obstacle'
 import { whyNoCommit } from '../../../core/explain/why-no-commit'
+import { entries } from '../../../core/lib/persistent-map'
 import { readRules, type ReadMode, type ServerId } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
 import { commandsIn } from './command-entries'
@@ -16,6 +17,14 @@ export function whyNoAnswer(
   world: World,
   form: 'brief' | 'full',
 ): string | null {
+  const isAnswered = [...entries(world.inFlight)].some(
+    ([, { message }]) =>
+      message.type === 'ClientResponse' &&
+      message.outcome.type === 'done' &&
+      message.to === client &&
+      message.serial === serial,
+  )
+  if (isAnswered) return null
   const slot = asked === null ? undefined : world.servers[asked]
   const server = slot?.status === 'up' ? slot.server : null
   if (readMode === 'local' && (server !== null || asked === null)) return null
