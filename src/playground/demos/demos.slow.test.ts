@@ -58,7 +58,7 @@ it('answers without any vote do not suggest that some server has voted', async (
 it('a heal opens into the moments by which the logs are repaired', async () => {
   expect((await sentencesOf('partition')).slice(-5)).toEqual([
     'The network heals. No link is cut any more.',
-    'S3 sends its entries to S1 and S2, which have another one at index 2.',
+    'S3 sends its entries to S1 and S2, which have a different entry at index 2.',
     'S1 hears of term 2 from S3, and steps down.',
     expect.stringMatching(/^S1 and S2 replace x=2/u),
     'S1 and S2 tell S3 that their logs now match the leader’s up to index 2.',

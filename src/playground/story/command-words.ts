@@ -226,7 +226,7 @@ function readWords(command: Command, result: Done): Words {
       latest.value === null ? `The deletion of ${key}` : `${key}=${quoted(latest.value)}`
     const how = basis === 'local' ? ', from its own memory' : reason
     const pending = latest.isPending ? ', but had no reply yet' : ''
-    const sentence = `${server} replies ${answer}${how}. That is stale. ${truth} was committed before the read was sent${pending}.`
+    const sentence = `${server} has replied ${answer}${how}. That is stale. ${truth} was committed before the read was sent${pending}.`
     return { title: `${title}, which is stale`, sentence }
   }
   // Without this, the answer would look stale after the step of the write.
@@ -234,7 +234,7 @@ function readWords(command: Command, result: Done): Words {
     overlapping === null
       ? ''
       : ` The read was sent before ${commandName(overlapping)} was committed.`
-  return { title, sentence: `${server} replies ${answer}${reason}.${overlap}` }
+  return { title, sentence: `${server} has replied ${answer}${reason}.${overlap}` }
 }
 
 /** A command that has ended without a commit that the story has seen. */

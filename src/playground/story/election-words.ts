@@ -322,18 +322,21 @@ function troubleText(election: Election, firstTerm: number, lastTerm: number): s
 }
 
 function stuckWords(episode: EpisodeOf<'stuck'>): StepWords {
-  const { servers, isPreVote, reach, isOutdated } = episode
-  const ask = `${doing(servers, 'asks', 'ask')} for ${isPreVote ? 'pre-votes' : 'votes'}`
+  const { servers, minority, isPreVote, reach, isOutdated } = episode
+  const wanted = isPreVote ? 'pre-votes' : 'votes'
+  // The sentence stays on the screen while other servers try.
+  const asked = `${doing(servers, 'has', 'have')} asked for ${wanted}`
   const keepsTerm =
     servers.length === 1 ? 'it does not raise its term' : 'they do not raise their terms'
   const outdated = isOutdated
     ? ` ${doing(servers, 'still counts', 'still count')} ${listed(votersOf(reach.configuration), 9)} as the voters.`
     : ''
+  const byWhom = minority.length > servers.length ? ` by ${listed(minority.toSorted(), 9)}` : ''
   const reaches = servers.length === 1 ? reach.contact : `each ${reach.contact}`
   return {
     kind: 'election',
-    title: `${ask}, but cannot win`,
-    sentence: `${ask}, but ${reaches} only ${reachText(reach)}. That is ${noMajority(reach)}, so ${isPreVote ? keepsTerm : 'every try fails'}.${outdated}`,
+    title: `${doing(servers, 'asks', 'ask')} for ${wanted}, but cannot win`,
+    sentence: `${asked}, but ${reaches} only ${reachText(reach)}. That is ${noMajority(reach)}, so ${isPreVote ? keepsTerm : `every try${byWhom} fails`}.${outdated}`,
   }
 }
 

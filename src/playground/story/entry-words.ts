@@ -95,7 +95,7 @@ function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
   if (sender !== null) {
     const title = `${doing(servers, 'installs', 'install')} ${sender}’s snapshot`
     const why = isNeeded
-      ? `because ${sender} no longer has the entries that ${isOne ? 'it lacks' : 'they lack'}`
+      ? `because ${sender} no longer has the entries that ${isOne ? `${servers[0]} lacks` : 'they lack'}`
       : `although ${isOne ? 'it has' : 'they have'} those entries already`
     if (discarded === null)
       return { kind, title, sentence: `${title} up to index ${index}, ${why}.` }

@@ -263,7 +263,7 @@ describe('a read', () => {
     const behind =
       'put A x=1 @S1; settle; hb S1; settle; part S5|S1,S2,S3,S4; put B x=2 @S1; settle'
     expect((await told(`${behind}; get C x @S5 mode=local`)).at(-1)).toBe(
-      'S5 replies with x=1, from its own memory. That is stale. x=2 was committed before the read was sent.',
+      'S5 has replied with x=1, from its own memory. That is stale. x=2 was committed before the read was sent.',
     )
   })
 })
@@ -652,7 +652,7 @@ describe('in detail', () => {
   })
 
   it.each([
-    ['get A x @S1 mode=readindex; settle', /replies that x is absent/u],
+    ['get A x @S1 mode=readindex; settle', /has replied that x is absent/u],
     ['part S1|S2,S3,S4,S5; timeout S2; settle', /leads term 2\. S1 does not know/u],
     ['timeout S2; deliver RV S2>S1; wait 400; timeout S3', /S1 steps down/u],
     [
@@ -695,7 +695,7 @@ describe('in detail', () => {
       'crash S1; timeout S2; deliver RV S2>S3; deliver RV S2>S4; timeout S5; drop RV; timeout S5; deliver RVR; settle',
       /leads term 2.*for S5/u,
     ],
-    ['get A x @S2 mode=local', /sends get x \(local\)\. S2 replies/u],
+    ['get A x @S2 mode=local', /sends get x \(local\)\. S2 has replied/u],
   ])('“%s” tells what has led to its end', async (lines, words) => {
     expect(sentences(inDetail(await storyAfter(lines))).join(' ')).toMatch(words)
   })
@@ -882,4 +882,21 @@ it('the commit of a command whose request was dropped names the retry', async ()
   expect(sentences((await linkedRun('returning-leader')).story)).toContainEqual(
     expect.stringMatching(/^The client has sent “append a to x” again\. S1 stores/u),
   )
+})
+
+it('a candidate without a majority names the others whose tries are not told', async () => {
+  const { story } = await linkedRun('two-stuck-candidates')
+  expect(story.at(-1)?.sentence).toMatch(/^S4 has asked .* so every try by S4 and S5 fails\.$/u)
+})
+
+it('a refusal by a server that knows no leader is told in detail', async () => {
+  const { story } = await linkedRun('refusal-without-leader')
+  expect(sentences(inDetail(story))).toContain(
+    'S1 does not lead, and knows no leader, so it refuses put x=1.',
+  )
+})
+
+it('a reply that arrives after its server’s crash is told in the past tense', async () => {
+  const { story } = await linkedRun('reply-before-crash')
+  expect(sentences(story)).toContainEqual(expect.stringMatching(/^S1 has replied with x=1/u))
 })

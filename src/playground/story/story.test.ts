@@ -172,7 +172,7 @@ describe('the story of', () => {
         'S1 stores x=2 on 2 of 3 servers, so it is committed.',
         'S1 takes a snapshot up to index 2. It drops the entries that the snapshot holds.',
         'S3 restarts as a follower, with the term and the log from its disk.',
-        'S3 installs S1’s snapshot up to index 2, because S1 no longer has the entries that it lacks.',
+        'S3 installs S1’s snapshot up to index 2, because S1 no longer has the entries that S3 lacks.',
       ],
     },
     {
@@ -253,8 +253,8 @@ describe('the story of', () => {
       what: 'reads',
       lines: 'get A x @S1; settle; get B y @S2 mode=local; settle',
       told: [
-        'S1 replies with x=1, after the read has gone through the log.',
-        'S2 replies that y is absent, from its own memory, which may be out of date.',
+        'S1 has replied with x=1, after the read has gone through the log.',
+        'S2 has replied that y is absent, from its own memory, which may be out of date.',
       ],
     },
     {
@@ -287,7 +287,7 @@ describe('the story of', () => {
       lines: 'cut S1>S3; cut S2>S3; timeout S3',
       told: [
         'The links S1 → S3, S2 → S3 are cut. S1 still leads and reaches a majority, but not S3.',
-        'S3 asks for votes, but hears from only 1 of 3 servers. That is no majority, so every try fails.',
+        'S3 has asked for votes, but hears from only 1 of 3 servers. That is no majority, so every try fails.',
       ],
     },
     {
@@ -406,7 +406,7 @@ describe('the story of', () => {
     {
       what: 'a lease read without a lease',
       lines: 'get A x @S1 mode=lease; settle',
-      told: ['S1 replies with x=1, after a majority has confirmed the leader.'],
+      told: ['S1 has replied with x=1, after a majority has confirmed the leader.'],
     },
     {
       what: 'a leader that steps down, and then asks for votes itself',
@@ -445,7 +445,7 @@ describe('the story of', () => {
       lines: 'part S3|S1,S2; timeout S3; settle; wait 400; timeout S3; settle',
       told: [
         'A partition splits the network. S1 still leads and reaches a majority, but not S3.',
-        'S3 asks for votes, but reaches only 1 of 3 servers. That is no majority, so every try fails.',
+        'S3 has asked for votes, but reaches only 1 of 3 servers. That is no majority, so every try fails.',
       ],
     },
     {
@@ -453,8 +453,8 @@ describe('the story of', () => {
       lines: 'part S3|S1,S2; timeout S3; settle; timeout S3; settle',
       told: [
         'A partition splits the network. S1 still leads and reaches a majority, but not S3.',
-        'S3 asks for votes, but reaches only 1 of 3 servers. That is no majority, so every try fails.',
-        'S3 asks for votes, but reaches only 1 of 3 servers. That is no majority, so every try fails.',
+        'S3 has asked for votes, but reaches only 1 of 3 servers. That is no majority, so every try fails.',
+        'S3 has asked for votes, but reaches only 1 of 3 servers. That is no majority, so every try fails.',
       ],
     },
   ])('$what', async ({ lines, told }) => {
@@ -496,11 +496,11 @@ describe('the story of', () => {
     },
     {
       rule: 'confirmReads',
-      told: 'S1 replies with x=1, without checking that it still leads, because a rule is off.',
+      told: 'S1 has replied with x=1, without checking that it still leads, because a rule is off.',
     },
     {
       rule: 'confirmByNewRounds',
-      told: 'S1 replies with x=1.',
+      told: 'S1 has replied with x=1.',
     },
   ] as const)('a run without $rule does not vouch for that rule', async ({ rule, told }) => {
     const story = await storyOfScenario(ruleScenarios(rule).off)
@@ -836,7 +836,7 @@ settle`)
   it('a pre-candidate that is cut off keeps its term', async () => {
     const story = await storyAfter('opt prevote=true; part S3|S1,S2; timeout S3; settle')
     expect(sentences(story).at(-1)).toBe(
-      'S3 asks for pre-votes, but reaches only 1 of 3 servers. That is no majority, so it does not raise its term.',
+      'S3 has asked for pre-votes, but reaches only 1 of 3 servers. That is no majority, so it does not raise its term.',
     )
   })
 

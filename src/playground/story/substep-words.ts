@@ -159,14 +159,18 @@ export function addRequest({ trail, command }: EpisodeOf<'command'>, add: Add): 
     if (redirect.detail.leaderId === redirects[i - 1]?.detail.leaderId) continue
     const { server, detail } = redirect
     const told = `${server} does not lead, so it tells the client to send ${full} to ${detail.leaderId}.`
-    add(redirect, `${server} redirects ${full}`, told)
+    const refusal = `${server} does not lead, and knows no leader, so it refuses ${full}.`
+    if (detail.leaderId === null) add(redirect, `${server} refuses ${full}`, refusal)
+    else add(redirect, `${server} redirects ${full}`, told)
   }
   if (sent?.command.asked != null && sent.command.obstacle === null)
     add(sent, `The client sends ${full}`, `The client sends ${full} to ${sent.command.asked}.`)
   const [resent] = detailsIn(trail, 'resent')
   const retry = `The client has no result, so it sends ${full} again, to ${resent?.server}.`
   // A client that follows a redirect is no news.
-  const isRedirected = redirects.some(({ event }) => event < (resent?.event ?? 0))
+  const isRedirected = redirects.some(
+    ({ event, detail }) => detail.leaderId !== null && event < (resent?.event ?? 0),
+  )
   if (!isRedirected) add(resent, `The client retries ${full}`, retry)
   const session = 'A leader does not look for repeats when it appends.'
   for (const type of ['appendedWhileWaiting', 'appendedAgain'] as const) {
@@ -277,12 +281,8 @@ export function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
   const appended = own.find(({ stage }) => stage === 'appended')
   const committed = own.find(({ stage }) => stage === 'committed')
   if (appended === undefined) return
-  const appends = `${appended.server} appends ${change} to its log.`
-  add(
-    appended,
-    `${appended.server} appends the change`,
-    `${appends} It uses the new members at once.`,
-  )
+  const appends = `${appended.server} appends ${change}`
+  add(appended, appends, `${appends} to its log. It uses the new members at once.`)
   const copies = detailsIn(trail, 'changeCopied').filter(
     ({ detail, event }) => detail.index === index && event < (committed?.event ?? Infinity),
   )
@@ -352,7 +352,7 @@ function addEntriesSent(facts: readonly Fact[], add: Add): void {
   const title = `${sent.server} sends its entries`
   const has = followers.length === 1 ? 'has' : 'have'
   const sentence = isConflict
-    ? `${title} to ${listed(followers, 5)}, which ${has} another one at index ${index}.`
+    ? `${title} to ${listed(followers, 5)}, which ${has} a different entry at index ${index}.`
     : `${sent.server} has no confirmation of index ${index} from ${listed(followers, 5)}, so it sends its entries from there on.`
   add(sent, title, sentence)
 }

@@ -145,7 +145,7 @@ it('names the server whose reply the client took, if two have answered a read', 
   const { first, steps, story } = await linkedRun('two-replies')
   expect(checkStory(first, steps).falseOnes).toEqual([])
   expect(story.map((step) => step.sentence)).toContain(
-    'S5 replies with x=old, after a majority has confirmed the leader. The read was sent before x=new was committed.',
+    'S5 has replied with x=old, after a majority has confirmed the leader. The read was sent before x=new was committed.',
   )
 })
 

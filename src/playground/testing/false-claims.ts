@@ -133,7 +133,7 @@ const claims: readonly Claim[] = [
   ],
   [/the only server/u, ({ world }) => serversOf(world).length === 1],
   [
-    about('asks? for (pre-)?votes, but'),
+    about('(?:asks?|has asked|have asked) for (pre-)?votes, but'),
     (facts, ids, pre) =>
       listOf(ids).every(
         (id) =>
@@ -201,7 +201,7 @@ const claims: readonly Claim[] = [
   ],
   [
     about(
-      String.raw`(?:asks? for (?:pre-)?votes, but (?:each )?|has .* in its log\. It )${contact} only (\d+) of \d+ `,
+      String.raw`(?:(?:has|have) asked for (?:pre-)?votes, but (?:each )?|has .* in its log\. It )${contact} only (\d+) of \d+ `,
     ),
     ({ world }, ids, verb, n) =>
       listOf(ids).every((id) => contactsOf(world, id, verb).length === Number(n)),
@@ -436,7 +436,7 @@ const claims: readonly Claim[] = [
   [/“[^”]*“/u, () => false],
   [/so no promise is broken/u, ({ world }) => !Object.values(world.rules).includes(false)],
   [
-    /(S\d) replies (?:with \S+=(\w+)[,.]|that|with)/u,
+    /(S\d) has replied (?:with \S+=(\w+)[,.]|that|with)/u,
     (facts, id, value) =>
       outcomesOf(facts, id).some(
         (outcome) =>
@@ -457,7 +457,7 @@ const claims: readonly Claim[] = [
       ),
   ],
   [
-    /(S\d) replies .*because it trusts its lease/u,
+    /(S\d) has replied .*because it trusts its lease/u,
     (facts, id) => decisionsOf(facts, 'leaseRead', id).length > 0,
   ],
   [

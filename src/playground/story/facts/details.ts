@@ -139,10 +139,13 @@ function afterMatch(
 /** Once a server has the command, only another server's pointer to the latest leader is news. */
 function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>): void {
   const { from, to, serial, outcome } = message
-  if (outcome.type !== 'redirect' || outcome.leaderId === null) return
+  if (outcome.type !== 'redirect') return
   const command = observer.known.commands.find(({ id }) => id === `${to} ${serial}`)
   if (command?.result !== null || command.repeat !== null || command.server === from) return
-  if (command.server === null || outcome.leaderId === leaderOf(observer.world))
+  const namesLeader = outcome.leaderId !== null && outcome.leaderId === leaderOf(observer.world)
+  // A client that waits for a leader is refused all the time.
+  if (outcome.leaderId === null && command.obstacle !== null) return
+  if (command.server === null || namesLeader)
     noteDetail(observer, command.id, from, { type: 'redirected', leaderId: outcome.leaderId })
 }
 

@@ -147,11 +147,15 @@ function afterCandidacy(
   const isAct = timeout?.isEarly === true
   if (!reach.isQuorum && raft.role.type !== 'leader') {
     if (known.stuck.includes(server) && !isAct) return
-    remember(observer, { stuck: [...new Set([...known.stuck, server, ...reach.voters])] })
+    const minority = [...new Set([server, ...reach.voters])].filter(
+      (id) => !reachOf(world, id, electionRules(raft.rules)).isQuorum,
+    )
+    remember(observer, { stuck: [...new Set([...known.stuck, ...minority])] })
     const isOutdated =
       (raft.configurations.at(-1)?.index ?? 0) < members.index &&
       digest(votersOf(reach.configuration)) !== digest(votersOf(members.configuration))
-    return note(observer, { type: 'stuck', servers: [server], isPreVote, reach, isOutdated }, isAct)
+    const stuck = { servers: [server], minority, isPreVote, reach, isOutdated }
+    return note(observer, { type: 'stuck', ...stuck }, isAct)
   }
   const firstBallot = (id: ServerId): Ballot => ({
     type: id === server ? 'counted' : world.servers[id]?.server == null ? 'down' : 'unanswered',

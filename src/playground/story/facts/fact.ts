@@ -69,7 +69,7 @@ export type Detail =
         | 'refusalSent'
     }
   | { readonly type: 'roundAnswered'; readonly leader: ServerId }
-  | { readonly type: 'redirected'; readonly leaderId: ServerId }
+  | { readonly type: 'redirected'; readonly leaderId: ServerId | null }
   | { readonly type: 'changeCopied'; readonly index: number }
   | {
       readonly type: 'refused'
@@ -99,6 +99,8 @@ export type Incident =
       readonly servers: readonly ServerId[]
       readonly isPreVote: boolean
       readonly reach: ServerReach
+      /** They, and the voters in their reach that can't win either. No further try of these is told. */
+      readonly minority: readonly ServerId[]
       /** Whether they have missed a change of the voters. */
       readonly isOutdated: boolean
     }

@@ -113,7 +113,8 @@ function together(last: Episode, fact: Fact & Incident): Incident | null {
       digest([isPreVote, isOutdated, reach.configuration, reach.contact, reach.voters.length]),
     )
     const isAlike = a === b && isOther(last, fact) && !isJoint(fact.reach.configuration)
-    return isAlike ? { ...last, servers: serversOf(last, fact) } : null
+    const minority = [...new Set([...last.minority, ...fact.minority])]
+    return isAlike ? { ...last, minority, servers: serversOf(last, fact) } : null
   }
   if (last.type === 'catchUp' && fact.type === 'catchUp') {
     const isSame = last.leader === fact.leader && last.term === fact.term && isOther(last, fact)

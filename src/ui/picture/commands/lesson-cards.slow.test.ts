@@ -56,7 +56,7 @@ it('tells the reply on the card if a command has several', async () => {
 
 it('does not call a read of the newest value stale', async () => {
   const slides = await slidesOf(await linkedRun('replies-out-of-order'))
-  expect(slideWith(slides, 'replies with x=5').cards).toMatchObject([
+  expect(slideWith(slides, 'has replied with x=5').cards).toMatchObject([
     { outcome: 'x=5', wrongWord: 'wrong' },
   ])
 })
