@@ -331,12 +331,13 @@ function stuckWords(episode: EpisodeOf<'stuck'>): StepWords {
   const outdated = isOutdated
     ? ` ${doing(servers, 'still counts', 'still count')} ${listed(votersOf(reach.configuration), 9)} as the voters.`
     : ''
-  const byWhom = minority.length > servers.length ? ` by ${listed(minority.toSorted(), 9)}` : ''
+  const anyTry =
+    minority.length > servers.length ? `new try by ${listed(minority.toSorted(), 9)}` : 'try'
   const reaches = servers.length === 1 ? reach.contact : `each ${reach.contact}`
   return {
     kind: 'election',
     title: `${doing(servers, 'asks', 'ask')} for ${wanted}, but cannot win`,
-    sentence: `${asked}, but ${reaches} only ${reachText(reach)}. That is ${noMajority(reach)}, so ${isPreVote ? keepsTerm : `every try${byWhom} fails`}.${outdated}`,
+    sentence: `${asked}, but ${reaches} only ${reachText(reach)}. That is ${noMajority(reach)}, so ${isPreVote ? keepsTerm : `every ${anyTry} fails`}.${outdated}`,
   }
 }
 

@@ -886,7 +886,12 @@ it('the commit of a command whose request was dropped names the retry', async ()
 
 it('a candidate without a majority names the others whose tries are not told', async () => {
   const { story } = await linkedRun('two-stuck-candidates')
-  expect(story.at(-1)?.sentence).toMatch(/^S4 has asked .* so every try by S4 and S5 fails\.$/u)
+  expect(story.at(-1)?.sentence).toMatch(/^S4 has asked .* so every new try by S4 and S5 fails\.$/u)
+})
+
+it('a voter that reaches a majority is not stuck with its candidate', async () => {
+  const story = await told('cut S5>S1; cut S5>S2; cut S5>S3; timeout S5')
+  expect(story.at(-1)).toMatch(/only 2 of 5 .* so every try fails\.$/u)
 })
 
 it('a refusal by a server that knows no leader is told in detail', async () => {

@@ -120,15 +120,20 @@ it('the story of a commit beside a damaged disk says nothing false', async () =>
   expect(sentences).toContainEqual(expect.stringMatching(/^S1 commits x=2/u))
 })
 
-it.each(['overtaken-election', 'refusal-after-win', 'late-give-up', 'late-replies'])(
-  'the story of the run %s says nothing false',
-  async (name) => {
-    const { first, steps } = await linkedRun(name)
-    const { sentences, falseOnes } = checkStory(first, steps)
-    expect(sentences).not.toEqual([])
-    expect(falseOnes).toEqual([])
-  },
-)
+it.each([
+  'overtaken-election',
+  'refusal-after-win',
+  'late-give-up',
+  'late-replies',
+  'refusal-without-leader',
+  'reply-before-crash',
+  'two-stuck-candidates',
+])('the story of the run %s says nothing false', async (name) => {
+  const { first, steps } = await linkedRun(name)
+  const { sentences, falseOnes } = checkStory(first, steps)
+  expect(sentences).not.toEqual([])
+  expect(falseOnes).toEqual([])
+})
 
 it('tells a commit by the old members before the promotion that it allows', async () => {
   const { first, steps, story } = await linkedRun('commit-before-promotion')

@@ -142,9 +142,9 @@ function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>)
   if (outcome.type !== 'redirect') return
   const command = observer.known.commands.find(({ id }) => id === `${to} ${serial}`)
   if (command?.result !== null || command.repeat !== null || command.server === from) return
-  const namesLeader = outcome.leaderId !== null && outcome.leaderId === leaderOf(observer.world)
   // A client that waits for a leader is refused all the time.
   if (outcome.leaderId === null && command.obstacle !== null) return
+  const namesLeader = outcome.leaderId !== null && outcome.leaderId === leaderOf(observer.world)
   if (command.server === null || namesLeader)
     noteDetail(observer, command.id, from, { type: 'redirected', leaderId: outcome.leaderId })
 }
