@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { entries } from '../../../core/lib/persistent-map'
+import { commandId } from '../../../core/server/sent-command'
 import { s1 } from '../../../core/server/testing/servers'
 import { linkedRun } from '../../../playground/testing/linked-run'
 import type { SentCommand } from './command-history'
@@ -14,7 +15,7 @@ it('a crash is no obstacle for a command whose reply is in flight', async () => 
   const reply = messages.find((each) => each.type === 'ClientResponse') ?? expect.unreachable()
   const obstacleOf = (serial: number) =>
     whyNoAnswer(
-      { client: reply.to, serial, readMode: 'readIndex' } as unknown as SentCommand,
+      { id: commandId(reply.to, serial), readMode: 'readIndex' } as SentCommand,
       s1,
       world,
       'brief',

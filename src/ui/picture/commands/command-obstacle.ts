@@ -3,6 +3,7 @@ import { serverObstacle } from '../../../core/explain/server-obstacle'
 import { whyNoCommit } from '../../../core/explain/why-no-commit'
 import { entries } from '../../../core/lib/persistent-map'
 import { readRules, type ReadMode, type ServerId } from '../../../core/raft/index'
+import { commandId } from '../../../core/server/sent-command'
 import type { World } from '../../../core/world/world'
 import { commandsIn } from './command-entries'
 import type { SentCommand } from './command-history'
@@ -17,16 +18,9 @@ export function whyNoAnswer(
   world: World,
   form: 'brief' | 'full',
 ): string | null {
-  const isAnswered = [...entries(world.inFlight)].some(
-    ([, { message }]) =>
-      message.type === 'ClientResponse' &&
-      message.outcome.type === 'done' &&
-      message.to === client &&
-      message.serial === serial,
-  )
-  if (isAnswered) return null
   const slot = asked === null ? undefined : world.servers[asked]
   const server = slot?.status === 'up' ? slot.server : null
+  if (server === null && isReplyInFlight(world, asked, id)) return null
   if (readMode === 'local' && (server !== null || asked === null)) return null
   const leader = forwardedTo(readMode, asked, world)
   if (asked !== null && leader !== null)
@@ -41,6 +35,12 @@ export function whyNoAnswer(
   return (
     serverObstacle(world, raft.id, form, readRules(raft.rules)) ?? ownTermObstacle(world, raft.id)
   )
+}
+
+function isReplyInFlight({ inFlight }: World, server: ServerId | null, id: string): boolean {
+  for (const [, { from, to, message }] of entries(inFlight))
+    if (from === server && 'serial' in message && commandId(to, message.serial) === id) return true
+  return false
 }
 
 /** A leader holds reads until it has committed an entry of its own term (§8). Null if it holds none for that. */

@@ -67,7 +67,7 @@ it.each([
 ])('has a card for each value that a sentence tells: seed %i', async (seed, actsOf) => {
   const slides = await slidesOf(await runOf(actsOf(seed), seed, defaultRaftOptions))
   const told = slides.flatMap(({ sentence, cards }) => {
-    const value = /(?:The reply:|replies with) (x=\d+)/u.exec(sentence)?.[1]
+    const value = /(?:The reply:|has replied with) (x=\d+)/u.exec(sentence)?.[1]
     return value === undefined ? [] : [{ value, shown: cards.map(({ outcome }) => outcome) }]
   })
   expect(told).not.toEqual([])
