@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest'
 
+import { termOf } from '../../core/explain/messages'
+import { set } from '../../core/lib/persistent-map'
 import { linkedRun } from '../../playground/testing/linked-run'
 import { firstOwners, giveColours, termsIn } from './TermColours'
 
@@ -24,4 +26,16 @@ it('a term in the logs keeps its colour, however many terms have sent messages t
   const owners = steps.map(({ applied }) => termsIn(applied.world)).reduce(giveColours, firstOwners)
   expect(owners).toContain(13)
   expect(owners[0]).toBe(1)
+})
+
+it('the terms of messages come after those of logs, and stray messages have none', async () => {
+  const { steps } = await linkedRun('many-failed-terms')
+  const { world } = steps.at(-1)?.applied ?? expect.unreachable()
+  const flight =
+    steps.flatMap(({ applied }) => applied.sent).find(({ message }) => termOf(message) === 5) ??
+    expect.unreachable()
+  const termsWith = (isStray: boolean) =>
+    termsIn({ ...world, inFlight: set(world.inFlight, flight.id, { ...flight, isStray }) })
+  expect(termsWith(false)).toEqual([13, 1, 5])
+  expect(termsWith(true)).toEqual([13, 1])
 })
