@@ -234,7 +234,11 @@ function readWords(command: Command, result: Done): Words {
     overlapping === null
       ? ''
       : ` The read was sent before ${commandName(overlapping)} was committed.`
-  return { title, sentence: `${server} has replied ${answer}${reason}.${overlap}` }
+  const released =
+    command.obstacle === 'ownTerm' && basis === 'readIndex'
+      ? 'The leader has committed an entry of its term. '
+      : ''
+  return { title, sentence: `${released}${server} has replied ${answer}${reason}.${overlap}` }
 }
 
 /** A command that has ended without a commit that the story has seen. */

@@ -905,3 +905,17 @@ it('a reply that arrives after its server’s crash is told in the past tense', 
   const { story } = await linkedRun('reply-before-crash')
   expect(sentences(story)).toContainEqual(expect.stringMatching(/^S1 has replied with x=1/u))
 })
+
+it.each(['S2', 'S3'])(
+  'a read at %s that has waited for the no-op tells of its commit',
+  async (id) => {
+    const elected = 'crash S1; timeout S2; deliver RV; deliver RVR; deliver AE; drop AER'
+    const story = await storyAfter(
+      `${elected}; get A x @${id} mode=readindex; settle; hb S2; settle`,
+      'noop=true forward=true',
+    )
+    expect(sentences(inDetail(story)).join(' ')).toMatch(
+      /S2 holds get x .* The leader has committed an entry of its term\./u,
+    )
+  },
+)
