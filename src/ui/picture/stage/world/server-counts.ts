@@ -89,18 +89,20 @@ export function roundOfRead(server: ServerSlot['server']): number | undefined {
 }
 
 /** A leader counts its own copy once it is on disk, and a follower's once that has confirmed it. */
-function copiesKnownTo({ id, server }: ServerSlot, index: number): Count | null {
+export function copiesKnownTo({ id, server }: ServerSlot, index: number): Count | null {
   const raft = server?.raft
   if (raft?.role.type !== 'leader' || index > lastIndex(raft.log)) return null
   const { progress } = raft.role
   const term = termAt(raft.log, logIndex(index)) ?? raft.currentTerm
-  const mustWait =
-    index > raft.commitIndex && term < raft.currentTerm && raft.rules.commitOnlyOwnTerm
+  const isInherited = term < raft.currentTerm && raft.rules.commitOnlyOwnTerm
+  const mustWait = isInherited && index > raft.commitIndex
+  // Such an entry is committed by the copies of a later one (§5.4.2).
+  const decisive = isInherited && !mustWait ? raft.commitIndex : index
   const isOnlyOpenEntry = index === lastIndex(raft.log) && index <= raft.commitIndex + 1
-  const what = isOnlyOpenEntry ? 'copies confirmed' : `confirm index ${index}`
+  const what = isOnlyOpenEntry ? 'copies confirmed' : `confirm index ${decisive}`
   return countOf(
     currentConfiguration(raft),
-    (voter) => (voter === id ? raft.storedIndex : (progress[voter]?.matchIndex ?? 0)) >= index,
+    (voter) => (voter === id ? raft.storedIndex : (progress[voter]?.matchIndex ?? 0)) >= decisive,
     (counted) =>
       mustWait
         ? `${counted} confirmed, but it needs an entry of term ${raft.currentTerm}`

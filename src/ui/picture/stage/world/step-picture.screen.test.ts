@@ -196,7 +196,7 @@ crash S1
 restart S1
 timeout S1
 settle`)
-    await seesTexts('[data-label]', ['5 of 5 confirm index 2'])
+    await seesTexts('[data-label]', ['5 of 5 confirm index 3'])
     expect(textsOf('[data-lost]')).toEqual([])
   })
 
