@@ -88,17 +88,16 @@ export function halvesOf(configuration: Configuration): readonly Half[] {
     : [half('voters', voters)]
 }
 
+/** All servers that take themselves for the leader, the latest term first. */
+export function leadersOf({ servers }: World): readonly ServerSlot[] {
+  return Object.values(servers)
+    .filter(({ server }) => server?.raft.role.type === 'leader')
+    .toSorted((a, b) => currentTermOf(b) - currentTermOf(a))
+}
+
 /** The leader with the highest term. An older leader may not know yet that it was replaced. */
 export function leaderOf(world: World): ServerId | null {
-  let leader: ServerId | null = null
-  let highest = -1
-  for (const { id, server } of Object.values(world.servers)) {
-    const raft = server?.raft
-    if (raft?.role.type !== 'leader' || raft.currentTerm <= highest) continue
-    leader = id
-    highest = raft.currentTerm
-  }
-  return leader
+  return leadersOf(world)[0]?.id ?? null
 }
 
 /** The same, but null if a log shows that a later term had a leader. That one may have crashed since. */

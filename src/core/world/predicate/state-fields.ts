@@ -19,7 +19,7 @@ import type { Message } from '../../server/messages'
 import { ownTime } from '../../server/own-clock'
 import type { Server } from '../../server/server'
 import { diskOf, isDiskDamaged } from '../disk-of'
-import { currentTermOf, logOf } from '../queries'
+import { currentTermOf, leadersOf, logOf } from '../queries'
 import type { ServerSlot, World } from '../world'
 
 /** A value of the cluster's state that `expect` lines, conditions and `{S1.term}` can name. */
@@ -252,8 +252,7 @@ export const clusterFields = {
   leaders: {
     kind: 'number',
     about: 'the number of servers that lead, in any term',
-    read: ({ servers }) =>
-      Object.values(servers).filter(({ server }) => server?.raft.role.type === 'leader').length,
+    read: (world) => leadersOf(world).length,
   },
   term: {
     kind: 'number',

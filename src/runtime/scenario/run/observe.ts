@@ -9,6 +9,7 @@ import {
   whyMissing,
   type ServerFieldName,
 } from '../../../core/world/predicate/state-fields'
+import { leadersOf } from '../../../core/world/queries'
 import type { InFlight, ServerSlot, World } from '../../../core/world/world'
 import type { Expectation, StateKey, ValueKind } from '../language/expectation'
 import { mayBeMissing } from '../language/parse-expect'
@@ -69,14 +70,9 @@ export function fieldText(
   return roleName(String(value ?? '-'))
 }
 
-export function leadersText({ servers }: World): string {
-  const leaders = Object.values(servers).filter(({ server }) => server?.raft.role.type === 'leader')
-  return (
-    leaders
-      .map(({ id }) => id)
-      .toSorted()
-      .join(',') || 'none'
-  )
+export function leadersText(world: World): string {
+  const ids = leadersOf(world).map(({ id }) => id)
+  return ids.toSorted().join(',') || 'none'
 }
 
 /** There is nothing to look at. Every comparison fails, `!=` too, except for `=` with the word that says so. */

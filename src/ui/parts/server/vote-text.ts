@@ -1,7 +1,7 @@
 import type { ServerId } from '../../../core/raft/index'
 import { flightsOf } from '../../../core/world/flight'
 import { isLinked } from '../../../core/world/partition'
-import { serversOf } from '../../../core/world/queries'
+import { currentTermOf, leadersOf, serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { serverView } from './server-view'
 
@@ -29,10 +29,7 @@ export function isCampaign(world: World | null): boolean {
 }
 
 function hasTwoLeaders(world: World, term: number): boolean {
-  const leaders = Object.values(world.servers).filter(
-    ({ server }) => server?.raft.role.type === 'leader' && server.raft.currentTerm === term,
-  )
-  return leaders.length > 1
+  return leadersOf(world).filter((slot) => currentTermOf(slot) === term).length > 1
 }
 
 /** Whether a request for a server's vote in this term is on its way, so that the vote still matters. */

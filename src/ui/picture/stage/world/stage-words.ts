@@ -17,6 +17,7 @@ import {
   currentTermOf,
   halvesOf,
   leaderOf,
+  leadersOf,
   membersOf,
   placedOf,
   serversOf,
@@ -72,13 +73,6 @@ function leadership(world: World): string {
   if (asking.length === 0) return 'No leader. Writes have to wait.'
   const asks = `${listed(asking, 9)} ${asking.length === 1 ? 'asks' : 'ask'}`
   return `No leader. ${asks} for ${isPreVote ? 'pre-votes' : 'votes'}.`
-}
-
-/** All servers that take themselves for the leader, the latest term first. */
-function leadersOf({ servers }: World): readonly ServerSlot[] {
-  return Object.values(servers)
-    .filter(({ server }) => server?.raft.role.type === 'leader')
-    .toSorted((a, b) => currentTermOf(b) - currentTermOf(a))
 }
 
 /** The leader of an older term may not know of the newer one yet. Only one of them can commit entries. */
