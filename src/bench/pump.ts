@@ -1,16 +1,9 @@
 import { emptyStore, withSessions } from '../core/kv/store'
 import { assert } from '../core/lib/assert'
 import { digest } from '../core/lib/digest'
-import {
-  allRules,
-  emptyLog,
-  micros,
-  serverId,
-  term,
-  type RaftOptions,
-  type ServerId,
-} from '../core/raft/index'
+import { allRules, micros, serverId, type RaftOptions, type ServerId } from '../core/raft/index'
 import { bootServer } from '../core/server/boot'
+import { emptyDisk } from '../core/server/disk'
 import { clientId, type Message } from '../core/server/messages'
 import type { Server } from '../core/server/server'
 import { step, type Input } from '../core/server/step'
@@ -112,7 +105,7 @@ function boot(
     voters,
     options,
     rules: allRules,
-    disk: { serial: 0, currentTerm: term(0), votedFor: null, log: emptyLog, snapshot: null },
+    disk: emptyDisk,
     now,
     seed,
     links: 0,

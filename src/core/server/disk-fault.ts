@@ -1,13 +1,5 @@
-import {
-  emptyLog,
-  entriesBetween,
-  firstIndex,
-  lastIndex,
-  logAfter,
-  logIndex,
-  term,
-} from '../raft/index'
-import type { Disk } from './disk'
+import { entriesBetween, firstIndex, lastIndex, logAfter, logIndex } from '../raft/index'
+import { emptyDisk, type Disk } from './disk'
 
 /** How a disk behaves while its server runs. */
 export interface DiskSetting {
@@ -47,7 +39,7 @@ export function applyDiskFault(disk: Disk, fault: DiskFault): Disk | null {
     case 'loseVote':
       return { ...disk, votedFor: null }
     case 'erase':
-      return { serial: 0, currentTerm: term(0), votedFor: null, log: emptyLog, snapshot: null }
+      return emptyDisk
     case 'several':
       return fault.faults.reduce<Disk | null>(
         (after, each) => (after === null ? null : applyDiskFault(after, each)),

@@ -1,6 +1,8 @@
 import {
+  emptyLog,
   entriesOf,
   firstIndex,
+  term,
   type Entry,
   type Log,
   type LogIndex,
@@ -21,6 +23,14 @@ export interface Disk {
   readonly log: Log
   /** null before the first compaction. */
   readonly snapshot: Snapshot | null
+}
+
+export const emptyDisk: Disk = {
+  serial: 0,
+  currentTerm: term(0),
+  votedFor: null,
+  log: emptyLog,
+  snapshot: null,
 }
 
 /** One write: everything that a step changed of the persistent state, in one transaction. */

@@ -1,20 +1,12 @@
 import { emptyMap } from '../lib/persistent-map'
-import { emptyLog, micros, term, serverId, type ServerId } from '../raft/index'
-import { persistOf, type Disk } from '../server/disk'
+import { emptyLog, micros, serverId, type ServerId } from '../raft/index'
+import { emptyDisk, persistOf } from '../server/disk'
 import { noteCommitted, nothingCommitted } from './committed'
 import { maxServers } from './bounds'
 import { worldHash } from './hash'
 import { writtenBy } from './last-write'
 import type { RunHeader } from './record'
 import type { ServerSlot, World } from './world'
-
-export const emptyDisk: Disk = {
-  serial: 0,
-  currentTerm: term(0),
-  votedFor: null,
-  log: emptyLog,
-  snapshot: null,
-}
 
 /**
  * The world before the first record. All servers are about to start, or everything is as in the image, with

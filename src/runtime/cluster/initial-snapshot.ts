@@ -1,5 +1,5 @@
 import { configurationOf } from '../../core/raft/index'
-import { emptyDisk } from '../../core/world/new-world'
+import { emptyDisk } from '../../core/server/disk'
 import type { ServerSlot, World } from '../../core/world/world'
 import { leftBy, type HostStart } from './host-start'
 

@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, it } from 'vitest'
 
+import { emptyDisk } from '../../../core/server/disk'
 import { databaseName, databaseNames, spillName } from '../../adapters/disk/database-indexeddb'
 import { readDatabase, writeDisk } from '../../adapters/disk/disk-indexeddb'
 import { createIndexedDbNote, noteName } from '../../adapters/note-indexeddb'
 import { createIndexedDbSpill } from '../../adapters/spill-indexeddb'
 import { term } from '../../../core/raft/index'
-import { emptyDisk } from '../../../core/world/new-world'
 import { openLiveDisks, type LiveDisks } from './live-disks'
 import { clusterFromSettings, defaultSettings, type LiveNote } from './settings'
 
