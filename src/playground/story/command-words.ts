@@ -28,8 +28,9 @@ export function commandWords(episode: EpisodeOf<'command'>): StepWords {
 }
 
 /** A command with its verb. Those of several words are quoted, or their words would mix with the sentence's. */
-export function fullName({ operation, mode }: Pick<Command, 'operation' | 'mode'>): string {
+export function fullName({ operation, mode, ordinal }: Command): string {
   if (mode === 'local') return `${describeOperation(operation)} (local)`
+  if (ordinal > 1) return `${describeOperation(operation)} (no. ${ordinal})`
   const isShort = ['put', 'get', 'delete'].includes(operation.type)
   return isShort ? describeOperation(operation) : inQuotes(operation)
 }
@@ -216,11 +217,12 @@ function readWords(command: Command, result: Done): Words {
   if (reply.type !== 'ok') return endWords(command, result)
   const key = quoted(operation.key)
   const value = reply.value === null ? null : quoted(reply.value)
-  const answer = value === null ? `that ${key} is absent` : `with ${key}=${value}`
+  const which = command.ordinal > 1 ? `to ${fullName(command)} ` : ''
+  const answer = which + (value === null ? `that ${key} is absent` : `with ${key}=${value}`)
   const known = server && readBy[server]
   const basis = mode === 'log' ? mode : (known?.basis ?? null)
   const reason = basis === null ? '' : `, ${readReasons[basis]}`
-  const title = `${fullName({ operation, mode })} returns ${value ?? 'nothing'}`
+  const title = `${fullName({ ...command, mode })} returns ${value ?? 'nothing'}`
   if (latest !== null && isStale(command)) {
     const truth =
       latest.value === null ? `The deletion of ${key}` : `${key}=${quoted(latest.value)}`
@@ -234,11 +236,7 @@ function readWords(command: Command, result: Done): Words {
     overlapping === null
       ? ''
       : ` The read was sent before ${commandName(overlapping)} was committed.`
-  const released =
-    command.obstacle === 'ownTerm' && basis === 'readIndex'
-      ? 'The leader has committed an entry of its term. '
-      : ''
-  return { title, sentence: `${released}${server} has replied ${answer}${reason}.${overlap}` }
+  return { title, sentence: `${server} has replied ${answer}${reason}.${overlap}` }
 }
 
 /** A command that has ended without a commit that the story has seen. */
@@ -249,7 +247,9 @@ function endWords(command: Command, outcome: ClientResult): Words {
   // The step is at the reply's arrival, when the server may have another role. So its reason is in the past tense.
   function refused(why: string): Words {
     const isRetry = outcome.type === 'unknown'
-    const [who, what] = [server ?? 'The cluster', isRetry ? `the retry of ${full}` : full]
+    const isOvertaken = command.refusedBy === server && command.forwardedTo !== null
+    const which = isRetry ? 'the retry of ' : isOvertaken ? 'an earlier try of ' : ''
+    const [who, what] = [server ?? 'The cluster', `${which}${full}`]
     const doubt = isRetry ? ' The client cannot know what came of an earlier try.' : ''
     const sentence = `${who} has refused ${what}, because ${why}.${doubt}`
     return { title: `${who} refuses ${what}`, sentence }

@@ -254,9 +254,9 @@ describe('a read', () => {
 
   it('is refused for a lost leadership, although a retry is forwarded before the refusal arrives', async () => {
     const { story } = await linkedRun('retry-crosses-refusal')
-    expect(sentences(story).filter((each) => each.includes('S3 has refused get x'))).toEqual([
-      'S3 has refused get x, because it had lost its leadership.',
-    ])
+    expect(
+      sentences(story).filter((each) => each.includes('S3 has refused an earlier try of get x')),
+    ).toEqual(['S3 has refused an earlier try of get x, because it had lost its leadership.'])
   })
 
   it('is called stale if a newer value was committed before it', async () => {
@@ -915,7 +915,33 @@ it.each(['S2', 'S3'])(
       'noop=true forward=true',
     )
     expect(sentences(inDetail(story)).join(' ')).toMatch(
-      /S2 holds get x .* The leader has committed an entry of its term\./u,
+      /S2 holds get x .* S2 has committed an entry of its term\. It now notes .* answers? that S2 still leads/u,
     )
   },
 )
+
+it('a second read does not hide what has released the first, and each has its own round', async () => {
+  const story = await storyAfter(
+    'crash S1; timeout S2; deliver RV; deliver RVR; deliver AE; drop AER; get A x @S2 mode=readindex; hb S2; deliver AE; deliver AER; get B x @S2 mode=readindex; settle',
+    'noop=true',
+  )
+  expect(sentences(inDetail(story)).filter((text) => text.includes('notes its'))).toEqual([
+    expect.stringMatching(/^S2 has committed an entry of its term\. .* for get x, and/u),
+    expect.stringMatching(/^S2 notes its commit index for get x \(no\. 2\), and/u),
+  ])
+})
+
+it('the replies to two overlapping reads of one key can be told apart', async () => {
+  const { story } = await linkedRun('two-reads')
+  expect(sentences(story).filter((text) => text.includes('has replied'))).toEqual([
+    expect.stringMatching(/^S4 has replied to get x \(no\. 2\) with x=1/u),
+    expect.stringMatching(/^S3 has replied with x=1/u),
+  ])
+})
+
+it('stickiness is named as the reason why a restarted server keeps its term', async () => {
+  const { story } = await linkedRun('sticky-after-restart')
+  expect(sentences(inDetail(story))).toContainEqual(
+    expect.stringMatching(/S2 had restarted .* stickiness, .* ignores the request and its term/u),
+  )
+})

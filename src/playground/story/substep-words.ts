@@ -128,6 +128,11 @@ function answersText(
     .filter(({ ballot }) => isRefusal(ballot))
     .map(({ voter, ballot }): [string, Ballot] => [voter, ballot])
   if (candidates > 1 || refused.length === 0) return yes.join(' ')
+  if (refused.every(([, { type }]) => type === 'leaderHeard'))
+    return [
+      ...yes,
+      `${refusalsText(refused)}. Under leader stickiness, such a server ignores the request and its term.`,
+    ].join(' ')
   const no =
     yes.length === 0 && isComplete
       ? 'No other server has given its vote so far'
@@ -265,12 +270,13 @@ export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
   addLatest(
     'readForwarded',
     'asks the leader',
-    'does not lead, so it asks the leader what is committed.',
+    `has ${read}, but does not lead, so it asks the leader what is committed.`,
   )
+  const release = noted?.detail.wasHeld ? 'has committed an entry of its term. It now ' : ''
   addLatest(
     'readNoted',
     'checks that it leads',
-    `notes its commit index for ${read}, and asks the followers whether it still leads.`,
+    `${release}notes its commit index for ${read}, and asks the followers whether it still leads.`,
   )
 }
 

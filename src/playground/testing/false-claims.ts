@@ -436,7 +436,7 @@ const claims: readonly Claim[] = [
   [/“[^”]*“/u, () => false],
   [/so no promise is broken/u, ({ world }) => !Object.values(world.rules).includes(false)],
   [
-    /(S\d) has replied (?:with \S+=(\w+)[,.]|that|with)/u,
+    /(S\d) has replied (?:to .*?\(no\. \d+\) )?(?:with \S+=(\w+)[,.]|that|with)/u,
     (facts, id, value) =>
       outcomesOf(facts, id).some(
         (outcome) =>

@@ -139,6 +139,7 @@ function send(observer: Observer, sent: Sent): void {
     ...unsent,
     ...sent,
     from: world.count,
+    ordinal: first?.ordinal ?? ordinalOf(sent, known.commands),
     obstacle: obstacleFor(world, sent),
     entry: first?.committedAt === null ? first.entry : null,
     isResent: first !== undefined && (sent.mode === null || first.result === null),
@@ -152,6 +153,16 @@ function send(observer: Observer, sent: Sent): void {
     isCounting: known.isCounting || open.length >= maxOpenCommands,
   })
   note(observer, { type: 'command', stage: 'sent', command }, true)
+}
+
+function ordinalOf({ operation, mode }: Sent, commands: readonly Command[]): number {
+  const open = commands.filter(
+    (each) => each.result === null && each.operation.key === operation.key,
+  )
+  const equal = open.filter(
+    (each) => each.mode === mode && (mode === 'readIndex' || mode === 'lease'),
+  )
+  return (equal.at(-1)?.ordinal ?? 0) + 1
 }
 
 const unsent = {

@@ -1,14 +1,7 @@
-import { isInContact } from '../../../core/explain/contact'
 import type { DecisionOf } from '../../../core/explain/phrase'
 import { configurationAt } from '../../../core/explain/sentences'
 import { entries } from '../../../core/lib/persistent-map'
-import {
-  commitRules,
-  readRules,
-  termAt,
-  type RaftNode,
-  type ReadMode,
-} from '../../../core/raft/index'
+import { commitRules, termAt, type RaftNode } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
 import { commandAt, commandId } from '../../../core/server/sent-command'
 import {
@@ -20,7 +13,7 @@ import {
   tooFewCopiesOf,
 } from './copies'
 import { noteDetail } from './details'
-import type { Command, CommandStage, ReadBasis } from './fact'
+import type { Command, CommandStage } from './fact'
 import { note, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
 
@@ -46,24 +39,12 @@ export function followCommands(observer: StepObserver, decision: ServerDecision)
     case 'applied':
       if (raft.role.type === 'leader') afterExecution(observer, decision)
       return
-    case 'readForwarded':
-    case 'readNoted':
-      return afterRead(observer, decision)
-    case 'readConfirmed':
-      for (const read of known.commands.filter(isUnanswered)) {
-        if ((read.forwardedTo ?? read.asked) !== raft.id) continue
-        noteDetail(observer, read.id, raft.id, { type: 'roundConfirmed' })
-        rememberCommand(observer, { ...read, round: decision.round, confirmedAt: world.count })
-      }
-      return
     case 'clientRefused': {
       const command = findCommand(observer, decision.client, decision.serial)
       if (decision.because === 'lostLeadership' && command?.forwardedTo === null)
         rememberCommand(observer, { ...command, refusedBy: raft.id })
       return
     }
-    case 'readAnswered':
-      return afterAnswer(observer, decision)
     case 'truncated':
       for (const command of known.commands)
         if (command.entry?.term === decision.oldTerm && command.entry.index >= decision.fromIndex)
@@ -174,72 +155,6 @@ function howInherited({ rules, log, commitIndex, currentTerm }: RaftNode): Comma
 
 export function isStuckInLog({ entry, obstacle, result, isReplaced }: Command): boolean {
   return entry !== null && obstacle !== null && result === null && !isReplaced
-}
-
-/** A server has a read that it can't answer at once. Its decision doesn't say which, so it counts for all that it has. */
-function afterRead(
-  observer: StepObserver,
-  decision: DecisionOf<'readForwarded' | 'readNoted'>,
-): void {
-  const { world, known } = observer
-  const { id, rules } = observer.raft
-  const isForward = decision.type === 'readForwarded'
-  const asked = isForward ? id : (decision.from ?? id)
-  const forwardedTo = isForward ? decision.to : asked === id ? null : id
-  function obstacleOf(): Command['obstacle'] {
-    if (isForward) return isInContact(world, id, decision.to) ? null : 'noContact'
-    if (decision.readIndex === null) return 'ownTerm'
-    const isConfirmed = !rules.confirmReads || reachOf(world, id, readRules(rules)).isQuorum
-    return isConfirmed ? null : 'noMajority'
-  }
-  for (const read of known.commands) {
-    if (read.asked !== asked || !isUnanswered(read)) continue
-    const obstacle = obstacleOf()
-    if (isForward || (decision.readIndex !== null && rules.confirmReads))
-      noteDetail(observer, read.id, id, { type: decision.type })
-    // A retry that is forwarded again meets the same obstacle.
-    const isKnown = obstacle === read.obstacle || (isForward && obstacle === null)
-    if (forwardedTo !== read.forwardedTo || !isKnown)
-      noteCommand(observer, 'noted', { ...read, forwardedTo, obstacle })
-  }
-}
-
-/** Whether a read may need a round of messages, and the server that is asked has not answered it. */
-function isUnanswered({ mode, result, asked, readBy }: Command): boolean {
-  const isOpen = result === null && asked !== null && !(asked in readBy)
-  return isOpen && (mode === 'readIndex' || mode === 'lease')
-}
-
-function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>): void {
-  const { world, raft } = observer
-  const command = findCommand(observer, answer.client, answer.serial)
-  if (command?.result !== null) return
-  const basis = basisOfRead(observer, answer.mode)
-  // If a server answers twice in different ways, either reply may be the one that arrives.
-  const isSame = (command.readBy[raft.id] ?? { basis }).basis === basis
-  const applied = world.servers[raft.id]?.server?.lastApplied ?? 0
-  const read = { basis: isSame ? basis : null, applied, event: world.count }
-  const readBy = { ...command.readBy, [raft.id]: read }
-  rememberCommand(observer, { ...command, server: raft.id, readBy })
-  if (basis === 'readIndex' && raft.rules.readWhenApplied)
-    noteDetail(observer, command.id, raft.id, { type: 'readConfirmed' })
-}
-
-/**
- * What the reply to a read relied on. Null if this step doesn't show it, or if a rule is off that a confirmation by a
- * majority needs.
- */
-function basisOfRead({ raft, decisions }: StepObserver, mode: ReadMode): ReadBasis | null {
-  if (mode === 'local' || mode === 'log') return mode
-  const isLeased = decisions.some(({ type }) => type === 'leaseRead')
-  const isConfirmed = decisions.some(({ type }) => type === 'readConfirmed')
-  // With both decisions or neither, it is not known which of them this read has used.
-  if (mode === 'lease' && isLeased === isConfirmed) return null
-  if (mode === 'lease' && isLeased) return 'lease'
-  const { confirmReads, confirmByNewRounds, echoOnlyWithinTerm, bothHalvesDecide } = raft.rules
-  if (!confirmReads && isConfirmed) return 'unconfirmed'
-  const isSound = confirmReads && confirmByNewRounds && echoOnlyWithinTerm && bothHalvesDecide
-  return isSound === true ? 'readIndex' : null
 }
 
 /** Whether a command has ended, and has no entry that may still be committed. */

@@ -3,16 +3,18 @@ import {
   lastIndex,
   logIndex,
   termAt,
+  type PendingRead,
   type RaftMessage,
   type RaftNode,
   type ServerId,
 } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
+import { commandId } from '../../../core/server/sent-command'
 import type { ServerDecision } from '../../../core/server/step'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { holds } from './copies'
-import type { Detail } from './fact'
+import type { Command, Detail } from './fact'
 import { note, remember, type Observer, type StepObserver } from './observer'
 
 /** Notes something that only a substep tells. */
@@ -140,7 +142,7 @@ function afterMatch(
 function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>): void {
   const { from, to, serial, outcome } = message
   if (outcome.type !== 'redirect') return
-  const command = observer.known.commands.find(({ id }) => id === `${to} ${serial}`)
+  const command = observer.known.commands.find(({ id }) => id === commandId(to, serial))
   if (command?.result !== null || command.repeat !== null || command.server === from) return
   // A client that waits for a leader is refused all the time.
   if (outcome.leaderId === null && command.obstacle !== null) return
@@ -155,14 +157,24 @@ function afterAnswer(
   answer: MessageOf<'AppendEntriesResponse'> & { success: true },
 ): void {
   const { from, to, term, matchIndex, round } = answer
-  for (const { id, entry, mode, committedAt, obstacle, result } of observer.known.commands) {
+  for (const command of observer.known.commands) {
+    const { id, entry, committedAt, obstacle, result } = command
     if (committedAt !== null || obstacle !== null || result !== null) continue
     const role = observer.world.servers[to]?.server?.raft.role
     const confirmed = role?.type === 'leader' ? (role.progress[from]?.matchIndex ?? 0) : 0
     if (entry?.term === term && confirmed < entry.index && entry.index <= matchIndex)
       noteDetail(observer, id, from, { type: 'copyStored' })
-    const isAwaited = role?.type === 'leader' && role.reads.some((read) => read.round === round)
-    if (isAwaited && (mode === 'readIndex' || mode === 'lease'))
+    if (pendingTries(observer.world, to, command).some((read) => read.round === round))
       noteDetail(observer, id, from, { type: 'roundAnswered', leader: to })
   }
+}
+
+/** The tries of a read that wait in a leader's queue. The server that was asked knows whose they are. */
+export function pendingTries({ servers }: World, leader: ServerId, read: Command): PendingRead[] {
+  const role = servers[leader]?.server?.raft.role
+  if (role?.type !== 'leader' || read.asked === null) return []
+  const ids = servers[read.asked]?.server?.reads
+    .filter(({ client, serial }) => commandId(client, serial) === read.id)
+    .map(({ id }) => id)
+  return role.reads.filter(({ id, from }) => (from ?? leader) === read.asked && ids?.includes(id))
 }

@@ -63,11 +63,11 @@ export type Detail =
         | 'copyLost'
         | 'copyStored'
         | 'readForwarded'
-        | 'readNoted'
         | 'roundConfirmed'
         | 'readConfirmed'
         | 'refusalSent'
     }
+  | { readonly type: 'readNoted'; readonly wasHeld: boolean }
   | { readonly type: 'roundAnswered'; readonly leader: ServerId }
   | { readonly type: 'redirected'; readonly leaderId: ServerId | null }
   | { readonly type: 'changeCopied'; readonly index: number }
@@ -317,6 +317,8 @@ export interface Command {
   /** The event at which it was sent. */
   readonly from: number
   readonly operation: Operation
+  /** The number of a read among equal ones that overlap, from 1. */
+  readonly ordinal: number
   /** How a get is to be answered; null for other commands. */
   readonly mode: ReadMode | null
   /** The server that handles it, or the only one that the client asks; null while there is none. */

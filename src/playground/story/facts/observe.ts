@@ -26,6 +26,7 @@ import { countWrite } from './load'
 import { followMembers } from './members'
 import { noteAct, noteCounts, nothingKnown, remember, type Observer } from './observer'
 import { latestLeader } from './reach'
+import { followReads } from './reads'
 
 /** Takes in the world that a run begins with. */
 export function observeStart(observer: Observer): void {
@@ -148,6 +149,7 @@ function afterStep(base: Observer, { server, inputs }: StepReport, applied: Appl
     followElections(observer, decision)
     if (decision.type === 'applied') countWrite(observer, decision)
     if (observer.known.commands.length > 0) followCommands(observer, decision)
+    if (observer.known.commands.length > 0) followReads(observer, decision)
     followEntries(observer, decision)
     followMembers(observer, decision)
     followRepairs(observer, decision)

@@ -42,7 +42,7 @@ function slideWith(slides: readonly Slide[], words: string): Slide {
 
 it('keeps a refusal that a retry has crossed', async () => {
   const slides = await slidesOf(await linkedRun('retry-crosses-refusal'))
-  expect(slideWith(slides, 'S3 has refused get x').cards.at(-1)).toMatchObject({
+  expect(slideWith(slides, 'S3 has refused an earlier try of get x').cards.at(-1)).toMatchObject({
     request: 'get x',
     outcome: 'failed',
   })

@@ -1,0 +1,93 @@
+import { isInContact } from '../../../core/explain/contact'
+import { readRules, type ReadMode, type ServerId } from '../../../core/raft/index'
+import type { DecisionOf } from '../../../core/explain/phrase'
+import { commandId } from '../../../core/server/sent-command'
+import type { ServerDecision } from '../../../core/server/step'
+import { findCommand, noteCommand, rememberCommand } from './commands'
+import { noteDetail, pendingTries } from './details'
+import type { Command, ReadBasis } from './fact'
+import type { StepObserver } from './observer'
+import { reachOf } from './reach'
+
+/** Follows the reads that have no entry. Most decisions don't name their read, so it is found in the server's queue. */
+export function followReads(observer: StepObserver, decision: ServerDecision): void {
+  const { world, known, raft } = observer
+  if (decision.type === 'readAnswered') return afterAnswer(observer, decision)
+  for (const read of known.commands.filter(isUnanswered)) {
+    if (decision.type === 'readForwarded') afterForward(observer, read, decision.to)
+    if (decision.type === 'readNoted') afterNoting(observer, read, decision.round)
+    if ((read.forwardedTo ?? read.asked) !== raft.id) continue
+    if (decision.type === 'committed' && read.obstacle === 'ownTerm') afterNoting(observer, read)
+    if (decision.type === 'readConfirmed') {
+      noteDetail(observer, read.id, raft.id, { type: 'roundConfirmed' })
+      rememberCommand(observer, { ...read, round: decision.round, confirmedAt: world.count })
+    }
+  }
+}
+
+function afterForward(observer: StepObserver, read: Command, forwardedTo: ServerId): void {
+  const { world, raft, decisions } = observer
+  const forwards = decisions.filter(({ type }) => type === 'readForwarded')
+  const newest = world.servers[raft.id]?.server?.reads.slice(-forwards.length) ?? []
+  const isForwarded = newest.some(({ client, serial }) => commandId(client, serial) === read.id)
+  if (read.asked !== raft.id || !isForwarded) return
+  noteDetail(observer, read.id, raft.id, { type: 'readForwarded' })
+  const obstacle = isInContact(world, raft.id, forwardedTo) ? null : 'noContact'
+  // A retry that is forwarded again meets the same obstacle.
+  if (forwardedTo !== read.forwardedTo || (obstacle !== null && obstacle !== read.obstacle))
+    noteCommand(observer, 'noted', { ...read, forwardedTo, obstacle })
+}
+
+/** A leader has noted a read for a round. Without a round, its commit may have released one that it held. */
+function afterNoting(observer: StepObserver, read: Command, round?: number): void {
+  const { world, raft } = observer
+  const { id, rules } = raft
+  const pending = pendingTries(world, id, read).at(-1)
+  if (pending === undefined || (round !== undefined && round !== pending.round)) return
+  const isHeld = pending.readIndex === null
+  if (!isHeld)
+    noteDetail(observer, read.id, id, { type: 'readNoted', wasHeld: round === undefined })
+  const { isQuorum } = reachOf(world, id, readRules(rules))
+  const obstacle = isHeld ? 'ownTerm' : isQuorum ? null : 'noMajority'
+  const forwardedTo = pending.from === null ? null : id
+  if (forwardedTo !== read.forwardedTo || obstacle !== read.obstacle)
+    noteCommand(observer, 'noted', { ...read, forwardedTo, obstacle })
+}
+
+/** Whether a read may need a round of messages, and the server that is asked has not answered it. */
+function isUnanswered({ mode, result, asked, readBy }: Command): boolean {
+  const isOpen = result === null && asked !== null && !(asked in readBy)
+  return isOpen && (mode === 'readIndex' || mode === 'lease')
+}
+
+function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>): void {
+  const { world, raft } = observer
+  const command = findCommand(observer, answer.client, answer.serial)
+  if (command?.result !== null) return
+  const basis = basisOfRead(observer, answer.mode)
+  // If a server answers twice in different ways, either reply may be the one that arrives.
+  const isSame = (command.readBy[raft.id] ?? { basis }).basis === basis
+  const applied = world.servers[raft.id]?.server?.lastApplied ?? 0
+  const read = { basis: isSame ? basis : null, applied, event: world.count }
+  const readBy = { ...command.readBy, [raft.id]: read }
+  rememberCommand(observer, { ...command, server: raft.id, readBy })
+  if (basis === 'readIndex' && raft.rules.readWhenApplied)
+    noteDetail(observer, command.id, raft.id, { type: 'readConfirmed' })
+}
+
+/**
+ * What the reply to a read relied on. Null if this step doesn't show it, or if a rule is off that a confirmation by a
+ * majority needs.
+ */
+function basisOfRead({ raft, decisions }: StepObserver, mode: ReadMode): ReadBasis | null {
+  if (mode === 'local' || mode === 'log') return mode
+  const isLeased = decisions.some(({ type }) => type === 'leaseRead')
+  const isConfirmed = decisions.some(({ type }) => type === 'readConfirmed')
+  // With both decisions or neither, it is not known which of them this read has used.
+  if (mode === 'lease' && isLeased === isConfirmed) return null
+  if (mode === 'lease' && isLeased) return 'lease'
+  const { confirmReads, confirmByNewRounds, echoOnlyWithinTerm, bothHalvesDecide } = raft.rules
+  if (!confirmReads && isConfirmed) return 'unconfirmed'
+  const isSound = confirmReads && confirmByNewRounds && echoOnlyWithinTerm && bothHalvesDecide
+  return isSound === true ? 'readIndex' : null
+}
