@@ -223,3 +223,17 @@ it('tells a write by its events, if the user moves by event', async () => {
   }
   expect(told).toContainEqual(expect.stringContaining('C1 gets the answer to “put x=1”'))
 })
+
+it('says why the picture stands still while Next in detail finds only heartbeats', async () => {
+  const { cluster, debugStore, clusterStore } = stores
+  const said = new Set<string>()
+  debugStore.subscribe((state) =>
+    said.add(sentenceOf(state, clusterStore.getState(), false, 'substep').text),
+  )
+  const waits = 'The servers run on. The picture waits for something new…'
+  await cluster.move('nextSubstep')
+  expect(said).not.toContain(waits)
+  await captions('next', 120)
+  await cluster.move('nextSubstep')
+  expect(said).toContain(waits)
+})

@@ -14,6 +14,9 @@ import { termAt } from './story-axis'
 /** How often the sentence may change while time runs, in milliseconds. */
 export const refreshMs = 250
 
+/** If Next passes more events than this behind a still picture, the sentence says so. */
+const longSearchEvents = 60
+
 /** How long a sentence stays while the run plays, in milliseconds. */
 export function readingMs(sentence: string): number {
   return Math.min(4000, 600 + 25 * sentence.length)
@@ -74,6 +77,11 @@ export function sentenceOf(
         ? `More elections find no winner, up to term ${term}.`
         : 'The story has no new step yet.'
     return { text: `${quiet} ${now}`, event: null }
+  }
+  if (moment !== null && work?.of === null && grain === 'substep') {
+    const next = story.find(({ event }) => event > moment.event)?.event ?? length
+    if (Math.min(work.done, next - moment.event) > longSearchEvents)
+      return { text: 'The servers run on. The picture waits for something new…', event: null }
   }
   if (step === undefined) return { text: now, event: null }
   // While time runs, the number of a write's copies changes faster than it can be read.

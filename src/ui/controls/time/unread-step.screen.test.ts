@@ -18,7 +18,7 @@ import { recentSteps, useUnreadStep } from './use-unread-step'
 
 function step(event: number, isUnderWay = false): StoryStep {
   const title = `Step ${event}`
-  return { key: title, kind: 'outcome', from: event, event, title, sentence: title, isUnderWay }
+  return { key: title, kind: 'election', from: event, event, title, sentence: title, isUnderWay }
 }
 
 const stepsAt = (...events: number[]) => events.map((event) => step(event))
@@ -80,6 +80,20 @@ it('skips to the last three steps', () => {
   const { show, read } = openReader()
   show(stepsAt(1, 2, 3, 4, 5, 6))
   expect(read()).toBe('Step 4, 2 ago')
+})
+
+it('never skips the outcome of a command', () => {
+  const { show, read } = openReader()
+  show([...stepsAt(1, 2), { ...step(3), kind: 'outcome' }, ...stepsAt(4, 5, 6, 7)])
+  expect([read(), read()]).toEqual(['Step 3, 4 ago', 'Step 5, 2 ago'])
+})
+
+it('tells the option that a timeout by hand has switched before its election', async () => {
+  const { first, steps } = await linkedRun('timeout-by-hand')
+  const timeline = steps
+    .filter(({ event }) => event <= 250)
+    .reduce(extendTimeline, newTimeline(first))
+  expect(recentSteps(timeline).map(({ kind }) => kind)).toEqual(['options', 'election'])
 })
 
 it('tells the latest step in a pause, and after it', () => {

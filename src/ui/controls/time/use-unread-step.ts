@@ -1,12 +1,13 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 
+import { isSameAct } from '../../../playground/story/plot/episodes'
 import { storyOf } from '../../../playground/story/story'
 import type { StoryStep } from '../../../playground/story/story-step'
 import { lastPlot } from '../../../playground/story/timeline/read-plot'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { readingMs } from './shown-sentence'
 
-/** If more steps than this wait to be read, the older ones are skipped. */
+/** If more steps than this wait to be read, the older ones are skipped, up to the outcome of a command. */
 const maxWaiting = 3
 
 interface UnreadStep {
@@ -17,8 +18,14 @@ interface UnreadStep {
 /** The steps from the latest act or violation on. Those two are told at once, whatever is still unread. */
 export function recentSteps(timeline: Timeline): readonly StoryStep[] {
   const { episodes, known } = lastPlot(timeline.plot)
-  const acts = [known.lastAct, ...episodes.map(({ act }) => act ?? 0)]
-  const start = Math.max(timeline.violations.at(-1)?.event ?? 0, ...acts)
+  const lastAct = Math.max(known.lastAct, ...episodes.map(({ act }) => act ?? 0))
+  // A timeout by hand may first switch an option, which explains its election.
+  const before = episodes.findLast(({ event }) => event < lastAct)
+  const isPrepared = before?.type === 'options' && isSameAct(before.event, lastAct)
+  const start = Math.max(
+    timeline.violations.at(-1)?.event ?? 0,
+    isPrepared ? before.event : lastAct,
+  )
   return storyOf(timeline).filter(({ event }) => event >= start)
 }
 
@@ -38,7 +45,12 @@ export function useUnreadStep(steps: readonly StoryStep[], isRunning: boolean): 
   if (held?.key !== unread?.key || held?.title !== unread?.title) setHeld(unread)
   const isOutdated = held?.sentence !== unread?.sentence
   const endTurn = useEffectEvent(() => {
-    const skipped = steps.at(-maxWaiting - 1)
+    const outcome = steps.find(
+      ({ kind, event }) => kind === 'outcome' && event > (unread?.event ?? 0),
+    )
+    const skipped = steps
+      .slice(0, -maxWaiting)
+      .findLast(({ event }) => event < (outcome?.event ?? Infinity))
     setHeld(undefined)
     // The latest step has another turn if its sentence has changed.
     if (isOutdated && unread?.event === end) return
