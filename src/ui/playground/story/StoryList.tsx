@@ -73,11 +73,15 @@ function Steps({ end }: { readonly end: ReactNode }) {
         </p>
       ) : (
         <ol aria-label="Story" onKeyDown={(pressed) => rove(pressed, pressed.currentTarget)}>
-          {rows.map(({ step, parts }, i) => (
+          {rows.map(({ step, parts, owner }, i) => (
             <Fragment key={step.key}>
               <TestSteps from={moments[i - 1] ?? 0} before={moments[i] ?? 0} />
+              {owner && owner !== rows[i - 1]?.owner && (
+                <li className={styles.owner}>Part of: {owner.title}</li>
+              )}
               <Row
                 step={step}
+                isSubstep={owner !== undefined}
                 place={i === current ? 'current' : i < current ? 'earlier' : 'later'}
                 event={moments[i] ?? 0}
                 isTabStop={i === Math.max(0, current)}
@@ -113,10 +117,11 @@ interface RowProps {
   /** Where a press on it goes. */
   readonly event: number
   readonly isTabStop: boolean
+  readonly isSubstep: boolean
   readonly children: ReactNode
 }
 
-const Row = memo(function Row({ step, place, event, isTabStop, children }: RowProps) {
+const Row = memo(function Row({ step, place, event, isTabStop, isSubstep, children }: RowProps) {
   const { cluster, viewStore } = useStores()
   const { run } = useRequest('notice')
   const { kind, title, sentence, votes, whyEvent = step.event } = step
@@ -129,6 +134,7 @@ const Row = memo(function Row({ step, place, event, isTabStop, children }: RowPr
   return (
     <li
       ref={row}
+      className={isSubstep ? styles.substep : undefined}
       aria-current={place === 'current' ? 'step' : undefined}
       data-later={place === 'later'}
       data-kind={kind}

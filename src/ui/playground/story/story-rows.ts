@@ -5,6 +5,8 @@ export interface StoryRow {
   readonly step: StoryStep
   /** The stops of Back and Next that mark this row. */
   readonly parts: StoryStep[]
+  /** The step that it is a substep of, if other rows lie between them. */
+  readonly owner?: StoryStep
 }
 
 const repairKinds = new Set<StoryStep['kind']>(['repair', 'replacement', 'snapshot'])
@@ -27,6 +29,7 @@ export function rowsInDetail(story: readonly StoryStep[]): readonly StoryRow[] {
   return groups.flatMap((group) => {
     const own = groups.filter(({ step }) => step === group.step)
     const atMoment = own.findLast(({ step, parts }) => (parts[0] ?? step).event <= step.event)
-    return group === (atMoment ?? own[0]) ? group : group.parts.map(rowOf)
+    if (group === (atMoment ?? own[0])) return group
+    return group.parts.map((part) => ({ ...rowOf(part), owner: group.step }))
   })
 }
