@@ -24,7 +24,7 @@ export function commandWords(episode: EpisodeOf<'command'>): StepWords {
     return { kind, ...(result.type === 'done' ? endWords(command, result) : giveUpWords(command)) }
   if (committedAt !== null && copies !== null)
     return { kind, ...commitWords(episode, copies), whyEvent: committedAt }
-  return { kind, ...(result === null ? openWords(command) : endWords(command, result)) }
+  return { kind, ...(result === null ? openWords(episode) : endWords(command, result)) }
 }
 
 /** A command with its verb. Those of several words are quoted, or their words would mix with the sentence's. */
@@ -53,7 +53,7 @@ function changesNothing({ type }: Operation, reply: Reply): boolean {
   return reply.type === 'mismatch' || reply.type === 'notANumber' || reply.type === 'tooLong'
 }
 
-function openWords(command: Command): Words {
+function openWords({ command, event }: EpisodeOf<'command'>): Words {
   const { operation, server, asked, copies, obstacle, isCommitWeak, forwardedTo } = command
   const [full, name] = [fullName(command), commandName(operation)]
   const to = server ?? asked
@@ -87,6 +87,10 @@ function openWords(command: Command): Words {
         sentence: `A client sends ${full}. No server leads, so the client waits.`,
       }
     case 'noMajority': {
+      if (event === command.releasedAt)
+        return waits(
+          `${forwardedTo ?? to} has committed an entry of its term. It is now out of contact with a majority, so ${full} still waits.`,
+        )
       const need = command.mode === 'readIndex' ? ' This kind of read waits for one.' : ''
       return waits(`${route}, which cannot exchange messages with a majority.${need}`)
     }
@@ -236,7 +240,9 @@ function readWords(command: Command, result: Done): Words {
     overlapping === null
       ? ''
       : ` The read was sent before ${commandName(overlapping)} was committed.`
-  return { title, sentence: `${server} has replied ${answer}${reason}.${overlap}` }
+  const release =
+    command.releasedAt === null ? '' : 'The leader has committed an entry of its term. '
+  return { title, sentence: `${release}${server} has replied ${answer}${reason}.${overlap}` }
 }
 
 /** A command that has ended without a commit that the story has seen. */

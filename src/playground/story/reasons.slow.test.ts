@@ -934,7 +934,7 @@ it('a second read does not hide what has released the first, and each has its ow
 it('the replies to two overlapping reads of one key can be told apart', async () => {
   const { story } = await linkedRun('two-reads')
   expect(sentences(story).filter((text) => text.includes('has replied'))).toEqual([
-    expect.stringMatching(/^S4 has replied to get x \(no\. 2\) with x=1/u),
+    expect.stringMatching(/its term\. S4 has replied to get x \(no\. 2\) with x=1/u),
     expect.stringMatching(/^S3 has replied with x=1/u),
   ])
 })
@@ -944,4 +944,48 @@ it('stickiness is named as the reason why a restarted server keeps its term', as
   expect(sentences(inDetail(story))).toContainEqual(
     expect.stringMatching(/S2 had restarted .* stickiness, .* ignores the request and its term/u),
   )
+})
+
+describe('a read that a new leader has held', () => {
+  const held =
+    'crash S1; timeout S2; deliver RV; deliver RVR; deliver AE; drop AER; get A x @S2 mode=readindex; hb S2'
+
+  it('tells of the commit by step too, also after a second read', async () => {
+    const story = await storyAfter(
+      `${held}; deliver AE; deliver AER; get B y @S2 mode=readindex; settle`,
+      'noop=true',
+    )
+    expect(sentences(story).join(' ')).toContain(
+      'committed an entry of its term. S2 has replied that x',
+    )
+  })
+
+  it('still waits if the majority is gone by the commit', async () => {
+    const story = await storyAfter(
+      `${held}; deliver AE; crash S3; crash S4; deliver AER; settle`,
+      'noop=true',
+    )
+    expect(story.at(-1)?.sentence).toMatch(/^S2 has committed .* so get x still waits\.$/u)
+  })
+})
+
+it('no number is given twice while a read is stuck', async () => {
+  const story = await storyAfter(
+    'crash S5; get A x @S3 mode=readindex; crash S3; settle; get B x @S1 mode=readindex; settle; get C x @S1 mode=lease; settle',
+    'noop=true forward=true',
+  )
+  expect(
+    sentences(story)
+      .join(' ')
+      .match(/no\. \d/gu),
+  ).toEqual(['no. 2', 'no. 3'])
+})
+
+it('a follower forwards each of two reads once', async () => {
+  const story = await storyAfter(
+    'get A x @S3 mode=readindex; crash S5; get B y @S3 mode=readindex; settle',
+    'noop=true forward=true',
+  )
+  const substeps = story.flatMap((step) => step.substeps ?? [])
+  expect(substeps.filter(({ title }) => title === 'S3 asks the leader')).toHaveLength(2)
 })

@@ -272,7 +272,8 @@ export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
     'asks the leader',
     `has ${read}, but does not lead, so it asks the leader what is committed.`,
   )
-  const release = noted?.detail.wasHeld ? 'has committed an entry of its term. It now ' : ''
+  const release =
+    noted?.event === command.releasedAt ? 'has committed an entry of its term. It now ' : ''
   addLatest(
     'readNoted',
     'checks that it leads',

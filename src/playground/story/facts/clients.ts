@@ -155,14 +155,14 @@ function send(observer: Observer, sent: Sent): void {
   note(observer, { type: 'command', stage: 'sent', command }, true)
 }
 
-function ordinalOf({ operation, mode }: Sent, commands: readonly Command[]): number {
-  const open = commands.filter(
-    (each) => each.result === null && each.operation.key === operation.key,
-  )
-  const equal = open.filter(
-    (each) => each.mode === mode && (mode === 'readIndex' || mode === 'lease'),
-  )
-  return (equal.at(-1)?.ordinal ?? 0) + 1
+/** Reads of a key that may need a round of messages are counted on while any of them is open. */
+function ordinalOf(sent: Sent, commands: readonly Command[]): number {
+  const isAlike = ({ mode, operation }: Sent) =>
+    (mode === 'readIndex' || mode === 'lease') && operation.key === sent.operation.key
+  const alike = commands.filter(isAlike)
+  const since = alike.find((each) => !isOver(each))?.from
+  if (!isAlike(sent) || since === undefined) return 1
+  return Math.max(...alike.filter(({ from }) => from >= since).map(({ ordinal }) => ordinal)) + 1
 }
 
 const unsent = {
@@ -185,6 +185,7 @@ const unsent = {
   overtaken: null,
   forwardedTo: null,
   refusedBy: null,
+  releasedAt: null,
   round: null,
   confirmedAt: null,
   readBy: {},

@@ -63,11 +63,11 @@ export type Detail =
         | 'copyLost'
         | 'copyStored'
         | 'readForwarded'
+        | 'readNoted'
         | 'roundConfirmed'
         | 'readConfirmed'
         | 'refusalSent'
     }
-  | { readonly type: 'readNoted'; readonly wasHeld: boolean }
   | { readonly type: 'roundAnswered'; readonly leader: ServerId }
   | { readonly type: 'redirected'; readonly leaderId: ServerId | null }
   | { readonly type: 'changeCopied'; readonly index: number }
@@ -319,6 +319,8 @@ export interface Command {
   readonly operation: Operation
   /** The number of a read among equal ones that overlap, from 1. */
   readonly ordinal: number
+  /** The event of the leader's first commit, if a read has had to wait for that (§8). */
+  readonly releasedAt: number | null
   /** How a get is to be answered; null for other commands. */
   readonly mode: ReadMode | null
   /** The server that handles it, or the only one that the client asks; null while there is none. */

@@ -9,11 +9,12 @@ import type { Command, ReadBasis } from './fact'
 import type { StepObserver } from './observer'
 import { reachOf } from './reach'
 
-/** Follows the reads that have no entry. Most decisions don't name their read, so it is found in the server's queue. */
+/** Follows the reads that have no entry. The servers' queues show which of them is forwarded or noted. */
 export function followReads(observer: StepObserver, decision: ServerDecision): void {
   const { world, known, raft } = observer
   if (decision.type === 'readAnswered') return afterAnswer(observer, decision)
-  for (const read of known.commands.filter(isUnanswered)) {
+  for (const read of known.commands) {
+    if (!isUnanswered(read)) continue
     if (decision.type === 'readForwarded') afterForward(observer, read, decision.to)
     if (decision.type === 'readNoted') afterNoting(observer, read, decision.round)
     if ((read.forwardedTo ?? read.asked) !== raft.id) continue
@@ -45,13 +46,13 @@ function afterNoting(observer: StepObserver, read: Command, round?: number): voi
   const pending = pendingTries(world, id, read).at(-1)
   if (pending === undefined || (round !== undefined && round !== pending.round)) return
   const isHeld = pending.readIndex === null
-  if (!isHeld)
-    noteDetail(observer, read.id, id, { type: 'readNoted', wasHeld: round === undefined })
+  if (!isHeld) noteDetail(observer, read.id, id, { type: 'readNoted' })
   const { isQuorum } = reachOf(world, id, readRules(rules))
   const obstacle = isHeld ? 'ownTerm' : isQuorum ? null : 'noMajority'
   const forwardedTo = pending.from === null ? null : id
+  const releasedAt = round === undefined ? world.count : null
   if (forwardedTo !== read.forwardedTo || obstacle !== read.obstacle)
-    noteCommand(observer, 'noted', { ...read, forwardedTo, obstacle })
+    noteCommand(observer, 'noted', { ...read, forwardedTo, obstacle, releasedAt })
 }
 
 /** Whether a read may need a round of messages, and the server that is asked has not answered it. */

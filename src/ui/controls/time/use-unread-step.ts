@@ -19,7 +19,7 @@ interface UnreadStep {
 export function recentSteps(timeline: Timeline): readonly StoryStep[] {
   const { episodes, known } = lastPlot(timeline.plot)
   const lastAct = Math.max(known.lastAct, ...episodes.map(({ act }) => act ?? 0))
-  // A timeout by hand may first switch an option, which explains its election.
+  // An option that is switched just before counts as a part of the act, as with a timeout by hand.
   const before = episodes.findLast(({ event }) => event < lastAct)
   const isPrepared = before?.type === 'options' && isSameAct(before.event, lastAct)
   const start = Math.max(
