@@ -101,7 +101,6 @@ export async function startAttempt(lesson: Lesson, goal: Goal): Promise<Attempt>
     if (failure !== undefined) throw new Error(`Line ${failure.line}: ${failure.sentence}`)
   }
   const start = run.world()
-  if (start === null) throw new Error('a puzzle has a first picture')
   const steps: RecordedStep[] = []
   cluster.subscribe((event) => {
     if (event.type === 'records') steps.push(...event.steps)
@@ -110,7 +109,7 @@ export async function startAttempt(lesson: Lesson, goal: Goal): Promise<Attempt>
     run,
     start,
     steps,
-    world: () => run.world() ?? start,
+    world: run.world,
     progress: () => progressIn(goal, start, steps),
     make: (request) => cluster.request(request),
   }

@@ -150,7 +150,7 @@ async function play(text: string): Promise<{ outcome: string; failures: string[]
     if (line !== scenario.lines.at(-1)) failures.push(...failed.map(({ sentence }) => sentence))
     else if (failed.length > 0) harm ??= 'linearizability'
   }
-  const world = run.world() ?? expect.fail('the run has begun')
+  const world = run.world()
   run.end()
   const holds = (condition: string): boolean => {
     const parsed = parsePredicate(condition)

@@ -30,7 +30,7 @@ async function rerun(text: string): Promise<World> {
   const cluster = openSimulatedCluster(scenarioHeader)
   const running = startScenario(parsed.scenario, cluster)
   for (const line of parsed.scenario.lines) expect((await running.take(line)).failures).toEqual([])
-  return running.world() ?? expect.fail('a cluster tells its world at once')
+  return running.world()
 }
 
 const disk = { type: 'disk', delayMs: 0, isFull: true } as const

@@ -12,7 +12,7 @@ it('names a command that it can’t declare, and then only names the servers', a
   if (parsed.type === 'bad') expect.fail('the scenario is valid')
   const run = startScenario(parsed.scenario, openSimulatedCluster(scenarioHeader))
   for (const line of parsed.scenario.lines) await run.take(line)
-  const world = run.world() ?? expect.fail('the run has begun')
+  const world = run.world()
   run.end()
   const texts = createTextWriter(() => {})
   expect(headOf(world, [], texts)).toEqual({

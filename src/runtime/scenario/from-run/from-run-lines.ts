@@ -112,7 +112,7 @@ function timeoutLine(server: ServerId, timer: Timer): Statement {
 
 const timerKeywords = { heartbeat: 'hb', quorumCheck: 'checkquorum', transfer: 'abort' } as const
 
-/** Disk faults that the language can't express end the commands, see `isUnsaidFault`. */
+/** Disk faults that the language can't express end the commands, see `statementFor`. */
 function faultsOf(fault: SufferedFault | null): readonly DiskFault[] {
   switch (fault?.type) {
     case 'loseEntries':
@@ -131,12 +131,6 @@ function faultsOf(fault: SufferedFault | null): readonly DiskFault[] {
     case 'flipBit':
       return []
   }
-}
-
-/** Whether the language can't express this disk fault. */
-export function isUnsaidFault(fault: SufferedFault | null): boolean {
-  if (fault?.type === 'several') return fault.faults.some(isUnsaidFault)
-  return fault?.type === 'flipBit'
 }
 
 function linkLine(type: 'cut' | 'heal', from: Peer, to: Peer): Statement | null {

@@ -74,7 +74,7 @@ async function rerun(text: string): Promise<World> {
   const cluster = openSimulatedCluster(scenarioHeader)
   const running = startScenario(parsed.scenario, cluster)
   for (const line of parsed.scenario.lines) expect((await running.take(line)).failures).toEqual([])
-  return running.world() ?? expect.fail('a cluster tells its world at once')
+  return running.world()
 }
 
 describe('a run of a scenario, written down and run', () => {

@@ -6,6 +6,7 @@ import { micros, serverId } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import type { MessageId } from '../../../core/server/messages'
 import type { Request } from '../../../core/world/request'
+import { singleFaultsOf } from '../../../core/world/suffered-fault'
 import type { InFlight, World } from '../../../core/world/world'
 import { settingsBetween } from '../language/options'
 import { lineWith, type ScenarioLine, type Statement } from '../language/syntax'
@@ -14,7 +15,7 @@ import { startScenario, type RunningScenario } from '../run/run'
 import { counterpartOf } from './counterpart'
 import { differences } from './from-run-expect'
 import { headOf } from './from-run-head'
-import { isUnsaidFault, lineOf } from './from-run-lines'
+import { lineOf } from './from-run-lines'
 import { Paper } from './from-run-paper'
 import { createRequestWriter, type RequestWriter } from './from-run-requests'
 import { createTextWriter } from './from-run-texts'
@@ -84,7 +85,7 @@ interface Writing {
 /** Notes a checkpoint if the lines lead to the recorded state. They end at a difference that `counts`. */
 function compare({ paper, running, before }: Writing, counts: (word: string) => boolean): void {
   if (paper.isStopped) return
-  const words = differences(before, stageWorld(running))
+  const words = differences(before, running.world())
   const word = words.find(counts)
   if (words.length === 0) paper.checkpoint(before.count)
   if (word !== undefined)
@@ -98,7 +99,7 @@ function isOfLog(word: string): boolean {
 
 /** In a scenario, servers start and write at once, and a new one starts when it is added. Until the run has done that too, the two may differ. */
 function isSettled({ before, running }: Writing): boolean {
-  const { servers } = stageWorld(running)
+  const { servers } = running.world()
   return Object.values(before.servers).every(
     ({ id, status, server }) => id in servers && status !== 'starting' && server?.writing == null,
   )
@@ -141,7 +142,7 @@ async function writeWait(writing: Writing, { applied }: RecordedStep): Promise<v
 }
 
 function statementFor(writing: Writing, request: Request, step: RecordedStep): Statement | null {
-  const world = stageWorld(writing.running)
+  const world = writing.running.world()
   switch (request.type) {
     case 'setOptions':
     case 'setRule':
@@ -161,7 +162,7 @@ function statementFor(writing: Writing, request: Request, step: RecordedStep): S
     case 'crash':
       // The server failed in the recording, and has already failed here too.
       if (isByItself(step) && world.servers[request.server]?.server === null) return null
-      if (isUnsaidFault(request.fault))
+      if (singleFaultsOf(request.fault).some(({ type }) => type === 'flipBit'))
         writing.paper.stop(
           `The disk of ${request.server} is damaged in a way that a scenario cannot say.`,
         )
@@ -173,7 +174,7 @@ function statementFor(writing: Writing, request: Request, step: RecordedStep): S
 
 /** The line for a request of the run. The commands end if it is about a message between servers that they haven't sent. */
 function asStatement(writing: Writing, request: Request): Statement | null {
-  const world = stageWorld(writing.running)
+  const world = writing.running.world()
   if (!('message' in request)) return lineOf(request, world)
   const meant = get(writing.before.inFlight, request.message)
   if (meant === undefined || !isBetweenServers(meant)) return null
@@ -210,7 +211,7 @@ async function writeFate(
   type: 'drop' | 'duplicate',
   flying: InFlight,
 ): Promise<void> {
-  const world = stageWorld(writing.running)
+  const world = writing.running.world()
   const found = counterpartOf(flying, world)
   const line = found && lineOf({ type, message: found.id }, world)
   if (line) await write(writing, line)
@@ -223,7 +224,7 @@ async function writeCompaction(writing: Writing, { record, applied }: RecordedSt
   if (!applied.decisions.some(({ type }) => type === 'compacted')) return
   const indexIn = ({ servers }: World) =>
     servers[record.server]?.server?.raft.snapshot?.lastIncludedIndex ?? 0
-  if (indexIn(stageWorld(writing.running)) < indexIn(applied.world))
+  if (indexIn(writing.running.world()) < indexIn(applied.world))
     await write(writing, { type: 'snapshot', server: record.server })
 }
 
@@ -244,12 +245,6 @@ function declaredLines(
     return { type: 'read', name, key: 'x', server: serverId('S1'), mode: null }
   })
   return [...statements, ...asking].map((statement) => lineWith(statement))
-}
-
-function stageWorld(running: RunningScenario): World {
-  const world = running.world()
-  if (world === null) throw new Error('the cluster sent no world to its subscriber')
-  return world
 }
 
 function isByItself({ record }: RecordedStep): boolean {

@@ -21,7 +21,7 @@ async function run(text: string) {
     if (line.statement?.type === 'say') said.push(running.say(line.statement))
   }
   running.end()
-  return { failures, said, world: running.world()! }
+  return { failures, said, world: running.world() }
 }
 
 describe('expect', () => {

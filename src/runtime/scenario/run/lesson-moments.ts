@@ -15,8 +15,7 @@ export async function lessonMoments(
   for (const line of scenario.lines) {
     const [failure] = (await run.take(line)).failures
     if (failure !== undefined) throw new Error(`Line ${failure.line}: ${failure.sentence}`)
-    const world = run.world()
-    if (line.statement?.type === 'say' && world !== null) worlds.push(world)
+    if (line.statement?.type === 'say') worlds.push(run.world())
     if (worlds.length >= count) break
   }
   run.end()

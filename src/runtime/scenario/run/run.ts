@@ -15,7 +15,7 @@ import {
   type ScenarioOptions,
 } from '../language/options'
 import type { Expectation } from '../language/expectation'
-import { isAction, traitsOf, type ActionStatement } from '../language/keywords'
+import { isAction, traitsOf } from '../language/keywords'
 import type { ScenarioError } from '../language/reading'
 import {
   clientOf,
@@ -50,8 +50,6 @@ export interface ScenarioGate {
   after(line: ScenarioLine, taken: TakenLine): void
 }
 
-const openGate: ScenarioGate = { before: async () => true, after: () => {} }
-
 /**
  * Runs a scenario on any cluster whose time can be paused. Each request is finished before the
  * next one. Expectations that fail are collected; a line that cannot be carried out ends the run.
@@ -59,7 +57,7 @@ const openGate: ScenarioGate = { before: async () => true, after: () => {} }
 export async function runScenario(
   scenario: Scenario,
   cluster: Cluster,
-  gate: ScenarioGate = openGate,
+  gate?: ScenarioGate,
   showEvent?: ShowEvent,
 ): Promise<ScenarioRun> {
   const failures: ScenarioError[] = []
@@ -67,11 +65,11 @@ export async function runScenario(
   const running = startScenario(scenario, cluster, showEvent)
   try {
     for (const line of linesToRun(scenario)) {
-      if (!(await gate.before(line))) return { transcript, failures, isWhole: false }
+      if ((await gate?.before(line)) === false) return { transcript, failures, isWhole: false }
       const taken = await running.take(line)
       transcript.push(taken.transcript)
       failures.push(...taken.failures)
-      gate.after(line, taken)
+      gate?.after(line, taken)
       if (taken.isEnd) return { transcript, failures, isWhole: false }
     }
     return { transcript, failures, isWhole: true }
@@ -102,8 +100,8 @@ export interface RunningScenario {
   take(line: ScenarioLine): Promise<TakenLine>
   /** The sentences of a `say` line, with the values of this moment. */
   say(line: Extract<Statement, { readonly type: 'say' }>): string
-  /** The latest world that the cluster reported, or that an `event` line went to; null before the first. */
-  world(): World | null
+  /** The latest world that the cluster reported, or that an `event` line went to. */
+  world(): World
   /** What the run has recorded besides the world; null before anything has happened. */
   observer(): Observer | null
   /** Unsubscribes from the cluster, which stays as it is. */
@@ -142,7 +140,7 @@ export function startScenario(
       const seen = values.map((value) => seenFor(value, observedIn(run)))
       return text.replace(/\{[^{}]*\}/g, () => seen.shift() ?? '')
     },
-    world: () => run.world,
+    world: () => now(run),
     observer: () => run.observer,
     end: cluster.subscribe((event) => onClusterEvent(run, event)),
   }
@@ -211,14 +209,6 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
   // `take` checks the expectations.
   if (statement.type === 'expect' || !isAction(statement)) return
   await leaveRecording(run)
-  return carryOutAction(run, statement, line)
-}
-
-async function carryOutAction(
-  run: Run,
-  statement: Exclude<ActionStatement, { readonly type: 'event' | 'expect' }>,
-  line: ScenarioLine,
-): Promise<void> {
   switch (statement.type) {
     case 'ready':
       return
