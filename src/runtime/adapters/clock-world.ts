@@ -122,15 +122,7 @@ export function createWorldClock(first: ClockMapping, options: WorldClockOptions
 }
 
 /** One timer of the browser. */
-interface Timer {
-  /** When it fires, in real milliseconds; Infinity while it is not set. */
-  firesAt(): number
-  /** Sets it to fire in `waitMs`, instead of when it was to fire before. */
-  set(nowMs: number, waitMs: number): void
-  clear(): void
-}
-
-function createTimer(onTimer: () => void): Timer {
+function createTimer(onTimer: () => void) {
   let timer: ReturnType<typeof setTimeout> | null = null
   let firesAt = Infinity
 
@@ -141,8 +133,10 @@ function createTimer(onTimer: () => void): Timer {
   }
 
   return {
+    /** When it fires, in real milliseconds; Infinity while it is not set. */
     firesAt: () => firesAt,
-    set(nowMs, waitMs) {
+    /** Sets it to fire in `waitMs`, instead of when it was to fire before. */
+    set(nowMs: number, waitMs: number): void {
       clear()
       firesAt = nowMs + waitMs
       timer = setTimeout(() => {

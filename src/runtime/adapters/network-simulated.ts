@@ -22,7 +22,8 @@ export function createSimulatedHub(
   const members = new Set<Member>()
 
   function deliver(take: () => void, sender: Member | null, member: Member): void {
-    const queue = queueFrom(member, sender)
+    const queue = member.queues.get(sender) ?? []
+    member.queues.set(sender, queue)
     queue.push(take)
     schedule(() => {
       const oldest = queue.shift()
@@ -62,14 +63,6 @@ interface Member {
   readonly joining: Joining
   /** The posts on their way to this member by sender, oldest first. The key null stands for a stranger. */
   readonly queues: Map<Member | null, (() => void)[]>
-}
-
-function queueFrom(member: Member, sender: Member | null): (() => void)[] {
-  const known = member.queues.get(sender)
-  if (known !== undefined) return known
-  const queue: (() => void)[] = []
-  member.queues.set(sender, queue)
-  return queue
 }
 
 function freeze(value: unknown): void {

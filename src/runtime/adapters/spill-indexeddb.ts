@@ -28,44 +28,62 @@ interface Chunk {
  * the servers' disks, and a chunk that can't be written is dropped. Records of earlier pages are deleted.
  */
 export function createIndexedDbSpill(name: string): SpillStore {
-  const database = open(name).catch(() => null)
-  const spill: Spill = { database, chunks: [], lastRead: null }
+  /** null if it can't be opened. */
+  const opening = open(name).catch(() => null)
+  /** All chunks that can be read, the oldest first. */
+  let chunks: Chunk[] = []
+  /** The last chunk read, since a user who steps through the past reads the same one again and again. */
+  let lastRead: { readonly chunk: Chunk; readonly records: readonly unknown[] } | null = null
+
+  async function put(chunk: Chunk): Promise<void> {
+    const database = await opening
+    if (database === null) throw new Error('The database is not open.')
+    if (!chunks.includes(chunk)) return
+    const { store, done } = database.transaction('chunks', 'readwrite', { durability: 'relaxed' })
+    const evicted = chunks.splice(0, chunks.length - maxChunks)
+    await Promise.all([
+      store.put(chunk.text, [chunk.run, chunk.first]),
+      ...evicted.map(({ run, first }) => store.delete([run, first])),
+      done,
+    ])
+    chunk.text = null
+  }
+
+  async function recordsOf(chunk: Chunk): Promise<readonly unknown[] | null> {
+    if (lastRead?.chunk === chunk) return lastRead.records
+    const text = chunk.text ?? (await (await opening)?.get('chunks', [chunk.run, chunk.first]))
+    if (typeof text !== 'string') return null
+    lastRead = { chunk, records: JSON.parse(text) }
+    return lastRead.records
+  }
+
   return {
     write(run, first, records) {
       const chunk: Chunk = { run, first, count: records.length, text: JSON.stringify(records) }
-      spill.chunks.push(chunk)
-      put(spill, chunk).catch(() => (spill.chunks = spill.chunks.filter((kept) => kept !== chunk)))
+      chunks.push(chunk)
+      put(chunk).catch(() => (chunks = chunks.filter((kept) => kept !== chunk)))
     },
     async read(run, first, count) {
-      const wanted = spill.chunks.filter(
+      const wanted = chunks.filter(
         (chunk) =>
           chunk.run === run && chunk.first < first + count && first < chunk.first + chunk.count,
       )
       const found: unknown[] = []
       for (const chunk of wanted) {
-        const records = await recordsOf(spill, chunk).catch(() => null)
+        const records = await recordsOf(chunk).catch(() => null)
         if (records === null || chunk.first > first + found.length) break
         const from = first + found.length - chunk.first
         found.push(...records.slice(from, from + count - found.length))
       }
       return found
     },
-    earliest: (run) => spill.chunks.find((chunk) => chunk.run === run)?.first ?? null,
-    close: () => void database.then((opened) => opened?.close()),
+    earliest: (run) => chunks.find((chunk) => chunk.run === run)?.first ?? null,
+    close: () => void opening.then((opened) => opened?.close()),
   }
 }
 
 interface Schema extends DBSchema {
   chunks: { key: [run: string, first: number]; value: string | null }
-}
-
-interface Spill {
-  /** null if it can't be opened. */
-  readonly database: Promise<IDBPDatabase<Schema> | null>
-  /** All chunks that can be read, the oldest first. */
-  chunks: Chunk[]
-  /** The last chunk read, since a user who steps through the past reads the same one again and again. */
-  lastRead: { readonly chunk: Chunk; readonly records: readonly unknown[] } | null
 }
 
 async function open(name: string): Promise<IDBPDatabase<Schema>> {
@@ -78,26 +96,4 @@ async function open(name: string): Promise<IDBPDatabase<Schema>> {
   })
   await database.clear('chunks')
   return database
-}
-
-async function put(spill: Spill, chunk: Chunk): Promise<void> {
-  const database = await spill.database
-  if (database === null) throw new Error('The database is not open.')
-  if (!spill.chunks.includes(chunk)) return
-  const { store, done } = database.transaction('chunks', 'readwrite', { durability: 'relaxed' })
-  const evicted = spill.chunks.splice(0, spill.chunks.length - maxChunks)
-  await Promise.all([
-    store.put(chunk.text, [chunk.run, chunk.first]),
-    ...evicted.map(({ run, first }) => store.delete([run, first])),
-    done,
-  ])
-  chunk.text = null
-}
-
-async function recordsOf(spill: Spill, chunk: Chunk): Promise<readonly unknown[] | null> {
-  if (spill.lastRead?.chunk === chunk) return spill.lastRead.records
-  const text = chunk.text ?? (await (await spill.database)?.get('chunks', [chunk.run, chunk.first]))
-  if (typeof text !== 'string') return null
-  spill.lastRead = { chunk, records: JSON.parse(text) }
-  return spill.lastRead.records
 }

@@ -187,7 +187,7 @@ async function putInInbox(id: MessageId, ports: PausedPorts): Promise<void> {
   else if (ports.world().servers[to]?.server != null) await ports.order(to, order)
 }
 
-function inFlightMessage(world: World, id: MessageId): InFlight {
+export function inFlightMessage(world: World, id: MessageId): InFlight {
   const flying = get(world.inFlight, id)
   if (flying === undefined) throw new RequestError('That message is no longer in flight.')
   return flying

@@ -18,14 +18,9 @@ import { isMoreUpToDate } from '../../judge/traces/trace'
 import { leaderOf, runningServers } from './target'
 
 /**
- * Whether the cluster has settled: the leader is a voter, no client is waiting, and all members have the same
- * log, have committed and applied all of it, and hold the same values and sessions.
+ * Why the cluster has not settled, as a sentence. Null if the leader is a voter, no client is waiting, and all members
+ * have the same log, have committed and applied all of it, and hold the same values and sessions.
  */
-export function hasAgreed(world: World): boolean {
-  return whyNotAgreed(world) === null
-}
-
-/** A sentence that says why the cluster has not settled; null if it has. */
 export function whyNotAgreed(world: World): string | null {
   const leader = leaderOf(world)
   if (leader === null) return 'Nobody leads.'

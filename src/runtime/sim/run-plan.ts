@@ -8,7 +8,7 @@ import type { Server } from '../../core/server/server'
 import type { WorldRecord } from '../../core/world/record'
 import { whyNotRefolded } from '../../core/world/refold'
 import { count, type Coverage } from './coverage'
-import { disruptiveServers, hasAgreed, isCatchingUp, whyNoProgress, whyNotAgreed } from './liveness'
+import { disruptiveServers, isCatchingUp, whyNoProgress, whyNotAgreed } from './liveness'
 import { checkHistory, checkLocalInvariants, type Found } from './oracles'
 import { perform } from './perform'
 import type { Plan } from './plan'
@@ -134,7 +134,7 @@ function awaitAgreement(simulation: Simulation, plan: Plan, workload: Workload):
   for (let asks = 0, waited = 0; asks < maxAsks && waited < timeoutsToSettle && !isAgreed; asks++) {
     const worldBefore = simulation.world()
     ask()
-    const isReached = () => isAnswered() && hasAgreed(simulation.world())
+    const isReached = () => isAnswered() && whyNotAgreed(simulation.world()) === null
     isAgreed = simulation.runUntil(isReached, askEvery * timeoutMs)
     if (!isCatchingUp(worldBefore, simulation.world())) waited += askEvery
     const isTooLate = committed() === committedBefore && waited >= timeoutsToCommit

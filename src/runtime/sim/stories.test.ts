@@ -14,7 +14,7 @@ import { defaultLinkRule, defaultLinks, linkKey } from '../../core/server/links'
 import { clientId, type Peer } from '../../core/server/messages'
 import { count, newCoverage } from './coverage'
 import { crashPoints } from './crash-point'
-import { hasAgreed } from './liveness'
+import { whyNotAgreed } from './liveness'
 import { createSimulation } from './simulation'
 import { watchInto } from './watch'
 
@@ -89,7 +89,7 @@ function setUp(seed: number, options: Partial<RaftOptions> = {}) {
 
   /** Asserts that no failure was found, all servers agree, and each word is there exactly once. */
   function expectAll(words: readonly string[]): void {
-    expect(simulation.runUntil(() => hasAgreed(simulation.world()), 20_000)).toBe(true)
+    expect(simulation.runUntil(() => whyNotAgreed(simulation.world()) === null, 20_000)).toBe(true)
     simulation.hashAll()
     expect(simulation.finding()).toBeNull()
     const found = valueAt(serverId('S1'), 'words') ?? ''

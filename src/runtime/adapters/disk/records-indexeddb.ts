@@ -17,27 +17,21 @@ export async function readExisting(name: string, rewrite?: Rewrite): Promise<Sto
 /** Reads all records in one transaction. Rejects with one sentence. */
 export async function readRecords(opened: IDBDatabase, rewrite?: Rewrite): Promise<StoredRecords> {
   let found = noRecords
-  await transact(opened, rewrite ? 'readwrite' : 'readonly', (transaction) =>
-    collect(transaction, (records) => {
-      found = records
-      rewrite?.(transaction, records)
-    }),
-  )
+  await transact(opened, rewrite ? 'readwrite' : 'readonly', (transaction) => {
+    const hardState = transaction.objectStore('hardState').get(hardStateKey)
+    const snapshots = readAll(transaction.objectStore('snapshots'))
+    const segments = readAll(transaction.objectStore('segments'))
+    // The requests of a transaction are answered in order, so this is the last answer.
+    segments.values.onsuccess = () => {
+      found = {
+        hardState: hardState.result === undefined ? null : bytesOf(hardState.result),
+        snapshots: recordsIn(snapshots),
+        segments: recordsIn(segments),
+      }
+      rewrite?.(transaction, found)
+    }
+  })
   return found
-}
-
-/** Calls back within the transaction, once everything is read. */
-function collect(transaction: IDBTransaction, onFound: (found: StoredRecords) => void): void {
-  const hardState = transaction.objectStore('hardState').get(hardStateKey)
-  const snapshots = readAll(transaction.objectStore('snapshots'))
-  const segments = readAll(transaction.objectStore('segments'))
-  // The requests of a transaction are answered in order, so this is the last answer.
-  segments.values.onsuccess = () =>
-    onFound({
-      hardState: hardState.result === undefined ? null : bytesOf(hardState.result),
-      snapshots: recordsIn(snapshots),
-      segments: recordsIn(segments),
-    })
 }
 
 interface ReadAll {

@@ -81,14 +81,7 @@ export function startLiveClients(ports: LiveClientsPorts): LiveClients {
   }
 }
 
-interface LiveClient {
-  readonly id: ClientId
-  readonly host: ClientHost
-  /** Sends the recorder everything that is still buffered. Returns the number of posts so far. */
-  readonly flush: () => number
-}
-
-function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts): LiveClient {
+function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts) {
   const { first, isRunning } = ports
   const { seed: runSeed } = first.header
   const servers = Object.values(first.servers).map((slot) => slot.id)
@@ -112,7 +105,9 @@ function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts): LiveC
     { network, clock, report, schedule: (drain) => queueMicrotask(drain) },
   )
   host.receive(inboxOf(first, id))
-  return { id, host, flush: () => report([], true) }
+  /** Sends the recorder everything that is still buffered. Returns the number of posts so far. */
+  const flush = () => report([], true)
+  return { id, host, flush }
 }
 
 /** A client's network: one channel for each possible server. It posts once to each server that there are messages for. */

@@ -1,4 +1,3 @@
-import { get } from '../../../core/lib/persistent-map'
 import { serverId, type ServerId } from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import type { HostOrder } from '../../../core/server/host-order'
@@ -18,7 +17,7 @@ import {
 } from '../dispatch'
 import { startFromInitialSnapshot } from '../initial-snapshot'
 import { inboxOf } from '../host-start'
-import { isPausedRequest } from '../paused'
+import { inFlightMessage, isPausedRequest } from '../paused'
 import { afterMs, frameMs } from '../task-queue'
 import type { FoldedRun } from './folded-run'
 import type { LiveRun } from './live-run'
@@ -241,8 +240,7 @@ async function configure(changed: Configured, ports: Ports): Promise<void> {
 async function drop(id: MessageId, ports: Ports): Promise<void> {
   const { run, world } = ports
   run.recorder.check()
-  const flying = get(world().inFlight, id)
-  if (flying === undefined) throw new RequestError('That message is no longer in flight.')
+  const flying = inFlightMessage(world(), id)
   const isServer = flying.to in world().servers
   const live = isServer ? run.live(serverId(flying.to)) : null
   const isGone = isServer

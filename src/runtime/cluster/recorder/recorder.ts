@@ -119,15 +119,11 @@ export function createRecorder(header: RunHeader, spill: Spill | null): Recorder
   }
 }
 
-interface GapDetector extends Pick<Recorder, 'checkBlocked'> {
-  /** The first gap that was found, as a sentence. */
-  gap(): string | null
-}
-
-function createGapDetector(findBlocked: () => WorldRecord | null): GapDetector {
+function createGapDetector(findBlocked: () => WorldRecord | null) {
   let lastBlocked: WorldRecord | null = null
   let gap: string | null = null
   return {
+    /** The first gap that was found, as a sentence. */
     gap: () => gap,
     checkBlocked() {
       const blocked = findBlocked()
