@@ -21,9 +21,8 @@ const Notices = lazy(async () => (await import('./Notices')).Notices)
 /** The page of the place where the user is, with what all pages share. */
 export function App() {
   const { viewStore } = useStores()
-  // Both are read at once, so that the next key goes to the new page.
+  // Read at once, so that the next key goes to the new page.
   const route = useStore(viewStore, (state) => state.route)
-  const dialog = useStore(viewStore, (state) => state.dialog)
   const view = viewOf(route.page)
   const isPresenting = route.isPresenting && view.canPresent === true
   const landings = useLandings(route.page === 'intro')
@@ -65,7 +64,7 @@ export function App() {
         <OpenRun />
       </Region>
       <Region name="The dialogs">
-        <Overlays dialog={dialog} isPresenting={isPresenting} />
+        <Overlays isPresenting={isPresenting} />
       </Region>
     </>
   )

@@ -1,20 +1,13 @@
 import { useEffect } from 'react'
 
-import { closeDialog } from '../../playground/store/navigate'
-import type { DialogName } from '../../playground/store/selection-store'
 import { useStores } from '../parts/stores'
 import { useDocumentEvent } from '../parts/use-document-event'
 import { useFullScreen } from '../playground/present/use-full-screen'
 import { Dialogs } from './dialogs/Dialogs'
 import { guardDoubleClicks, keepFocus } from './used-controls'
 
-interface OverlaysProps {
-  readonly dialog: DialogName | null
-  readonly isPresenting: boolean
-}
-
 /** What every page needs once the user acts, but not for its first picture: dialogs, the search, full screen, and care for the focus. */
-export function Overlays({ dialog, isPresenting }: OverlaysProps) {
+export function Overlays({ isPresenting }: { readonly isPresenting: boolean }) {
   const { viewStore } = useStores()
   useFullScreen(isPresenting)
   useEffect(() => guardDoubleClicks(document), [])
@@ -24,5 +17,5 @@ export function Overlays({ dialog, isPresenting }: OverlaysProps) {
     event.preventDefault()
     viewStore.setState({ dialog: 'commands' })
   })
-  return <Dialogs open={dialog} onClose={(name) => closeDialog(viewStore, name)} />
+  return <Dialogs />
 }

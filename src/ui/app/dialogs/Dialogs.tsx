@@ -1,8 +1,11 @@
 import { useState, type ComponentType } from 'react'
+import { useStore } from 'zustand'
 
+import { closeDialog } from '../../../playground/store/navigate'
 import type { DialogName } from '../../../playground/store/selection-store'
 import { Dialog, type DialogState } from '../../parts/Dialog'
 import { Region, lazy } from '../../parts/Region'
+import { useStores } from '../../parts/stores'
 import { useTypedAhead } from './typed-ahead'
 
 const tools = () => import('../../playground/sandbox/ToolDialogs')
@@ -27,38 +30,32 @@ const parts: Readonly<Record<DialogName, ComponentType<DialogState>>> = {
   sides: lazy(async () => (await tools()).SidesDialog),
 }
 
-interface DialogsProps {
-  readonly open: DialogName | null
-  readonly onClose: (name: DialogName) => void
-}
-
 /**
  * The page's dialogs. One that has been open stays in the page, closed, so that the browser can restore the
  * focus.
  */
-export function Dialogs({ open, onClose }: DialogsProps) {
+export function Dialogs() {
+  const { viewStore } = useStores()
+  // Read at once, so that the next key goes to the dialog.
+  const open = useStore(viewStore, (state) => state.dialog)
   const [known, setKnown] = useState<readonly DialogName[]>([])
   useTypedAhead(open !== null)
   if (open !== null && !known.includes(open)) setKnown([...known, open])
-  return (
-    <>
-      {known.map((name) => {
-        const Part = parts[name]
-        const shown = { isOpen: open === name, onClose: () => onClose(name) }
-        return (
-          <Region
-            key={name}
-            name="This dialog"
-            around={(failure) => (
-              <Dialog title="Not available" {...shown}>
-                {failure}
-              </Dialog>
-            )}
-          >
-            <Part {...shown} />
-          </Region>
-        )
-      })}
-    </>
-  )
+  return known.map((name) => {
+    const Part = parts[name]
+    const shown = { isOpen: open === name, onClose: () => closeDialog(viewStore, name) }
+    return (
+      <Region
+        key={name}
+        name="This dialog"
+        around={(failure) => (
+          <Dialog title="Not available" {...shown}>
+            {failure}
+          </Dialog>
+        )}
+      >
+        <Part {...shown} />
+      </Region>
+    )
+  })
 }

@@ -5,24 +5,15 @@ import { paperOptions } from '../../../core/raft/index'
 import { ruleNames } from '../../../core/raft/rule-table'
 import { plainHeader } from '../../../core/world/testing/header'
 import { loadOf } from '../../../playground/store/load-store'
-import { closeDialog } from '../../../playground/store/navigate'
 import { speak } from '../../../playground/store/spoken-store'
 import type { DialogName } from '../../../playground/store/selection-store'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
 import { controls, openApp, screen, sees, textOf } from '../testing/open-app'
 import { all, becomes, one, seesTexts, textsOf } from '../testing/read-page'
 import { Dialogs } from './Dialogs'
 
-function PageDialogs() {
-  const { viewStore } = useStores()
-  const open = useFrameStore(viewStore, ({ dialog }) => dialog)
-  return createElement(Dialogs, { open, onClose: (name) => closeDialog(viewStore, name) })
-}
-
 async function open(dialog: DialogName, scenario?: string) {
   const cluster = scenario === undefined ? { header: plainHeader } : { scenario }
-  const app = await openApp('#/sandbox', { ...cluster, only: createElement(PageDialogs) })
+  const app = await openApp('#/sandbox', { ...cluster, only: createElement(Dialogs) })
   app.viewStore.setState({ dialog })
   await one('dialog[open] h2')
   return app

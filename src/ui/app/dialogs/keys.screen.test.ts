@@ -8,8 +8,6 @@ import { select } from '../../../playground/store/selection-store'
 import { parseRoute } from '../../../route'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
 import { Overlays } from '../Overlays'
 import { openApp, screen, sees, textOf, waitFor } from '../testing/open-app'
 import { becomes } from '../testing/read-page'
@@ -22,13 +20,11 @@ interface PageProps {
 
 /** The keys and the dialogs, without the rest of the page. */
 function Page({ steps }: PageProps) {
-  const { viewStore } = useStores()
-  const dialog = useFrameStore(viewStore, (state) => state.dialog)
   return createElement(
     Fragment,
     null,
     createElement(Keys, { steps }),
-    createElement(Overlays, { dialog, isPresenting: false }),
+    createElement(Overlays, { isPresenting: false }),
   )
 }
 
