@@ -5,6 +5,7 @@ import { navigate } from '../../playground/store/navigate'
 import { formatRoute, workshopPage } from '../../route'
 import { FilePicker } from '../parts/files/FilePicker'
 import menuStyles from '../parts/menu/Menu.module.css'
+import { Item, Popover } from '../parts/menu/Popover'
 import { CopyLink } from '../parts/CopyLink'
 import { saveFile } from '../parts/files/save-file'
 import { useStores } from '../parts/stores'
@@ -41,11 +42,9 @@ export function FileMenu({ task, id, text }: TaskCode) {
       <button type="button" popoverTarget="code-file">
         File
       </button>
-      <div
+      <Popover
         id="code-file"
-        popover="auto"
-        className={`${menuStyles.menu} ${styles.menu}`}
-        role="group"
+        className={styles.menu}
         aria-label="File"
         onToggle={({ newState }) => setOpen(newState === 'open')}
       >
@@ -62,28 +61,13 @@ export function FileMenu({ task, id, text }: TaskCode) {
         {others.map((draft) => (
           <Item key={draft.id} label={labelOf(draft)} onChoose={() => show(draft.id)} />
         ))}
-      </div>
+      </Popover>
       <FilePicker
         ref={picker}
         aria-label="Code to open"
         onPick={(file) => attempt(() => openCodeFile(file, viewStore))}
       />
     </>
-  )
-}
-
-function Item({ label, onChoose }: { readonly label: string; readonly onChoose: () => void }) {
-  return (
-    <button
-      type="button"
-      className={menuStyles.item}
-      onClick={({ currentTarget }) => {
-        currentTarget.parentElement?.hidePopover()
-        onChoose()
-      }}
-    >
-      {label}
-    </button>
   )
 }
 

@@ -8,7 +8,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useIsPhone } from '../../parts/use-media'
 import styles from './Header.module.css'
-import menuStyles from '../../parts/menu/Menu.module.css'
+import { Popover } from '../../parts/menu/Popover'
 
 /** Loaded later, because the first page doesn't show them. */
 const Verdicts = lazy(async () => (await import('../../picture/verdicts/Verdicts')).Verdicts)
@@ -48,14 +48,7 @@ export function Header({ hasCluster, canPresent }: HeaderProps) {
       <button type="button" aria-label="Menu" title="Menu" popoverTarget="menu">
         <Icon name="menu" />
       </button>
-      <div
-        id="menu"
-        ref={menu}
-        popover="auto"
-        className={menuStyles.menu}
-        role="group"
-        aria-label="Menu"
-      >
+      <Popover id="menu" ref={menu} aria-label="Menu">
         <Region name="The menu">
           <MenuItems
             hasPresent={canPresent && !showsPresent}
@@ -63,7 +56,7 @@ export function Header({ hasCluster, canPresent }: HeaderProps) {
             onLeave={() => menu.current?.hidePopover()}
           />
         </Region>
-      </div>
+      </Popover>
     </header>
   )
 }

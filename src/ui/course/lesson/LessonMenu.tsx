@@ -1,10 +1,10 @@
-import { useRef, useState } from 'react'
+import { useState } from 'react'
 
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
 import { practiceOf } from '../../../course/practice/practice'
 import { navigate } from '../../../playground/store/navigate'
 import { ending, lessonLink, type StepLabel } from '../../../route'
-import menuStyles from '../../parts/menu/Menu.module.css'
+import { Item, Popover } from '../../parts/menu/Popover'
 import { Dialog } from '../../parts/Dialog'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
@@ -28,7 +28,6 @@ export function LessonMenu({ name, lesson, onInspect }: LessonMenuProps) {
     return step === 1 ? null : stepLabel(lesson, step)
   }
   const { run } = useRequest('notice')
-  const menu = useRef<HTMLDivElement>(null)
   const [embedded, setEmbedded] = useState<string | null>(null)
   const [hasGlossary, setHasGlossary] = useState(false)
   const items = {
@@ -46,28 +45,11 @@ export function LessonMenu({ name, lesson, onInspect }: LessonMenuProps) {
       <button type="button" popoverTarget="lesson-tools">
         Tools
       </button>
-      <div
-        id="lesson-tools"
-        ref={menu}
-        popover="auto"
-        className={menuStyles.menu}
-        role="group"
-        aria-label="Tools"
-      >
+      <Popover id="lesson-tools" aria-label="Tools">
         {Object.entries(items).map(([label, act]) => (
-          <button
-            key={label}
-            type="button"
-            className={menuStyles.item}
-            onClick={() => {
-              menu.current?.hidePopover()
-              act()
-            }}
-          >
-            {label}
-          </button>
+          <Item key={label} label={label} onChoose={act} />
         ))}
-      </div>
+      </Popover>
       <GlossaryDialog isOpen={hasGlossary} onClose={() => setHasGlossary(false)} />
       <Dialog
         title="Embed this lesson"
