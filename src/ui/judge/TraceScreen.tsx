@@ -9,7 +9,7 @@ import { useAsync } from '../parts/use-async'
 import historyStyles from '../picture/history/History.module.css'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
 import paneStyles from '../parts/Panes.module.css'
-import { Tabs } from '../parts/Tabs'
+import { TabPanel, Tabs } from '../parts/Tabs'
 import { TermColours } from '../parts/TermColours'
 import { useMedia } from '../parts/use-media'
 import { useIsPresenting } from '../playground/present/use-full-screen'
@@ -126,13 +126,7 @@ function Tabbed({ panels }: { readonly panels: Readonly<Record<Tab, ReactNode>> 
         chosen={tab}
         onChoose={setTab}
       />
-      <div
-        id="tab-panel"
-        role="tabpanel"
-        tabIndex={0}
-        aria-labelledby={`tab-${tab}`}
-        className={paneStyles.panel}
-      >
+      <TabPanel name="tab" chosen={tab} tabIndex={0} className={paneStyles.panel}>
         {/* Hidden and not removed, so that a half-written mapping stays. */}
         {tabs.map(({ id }) => (
           <div
@@ -143,7 +137,7 @@ function Tabbed({ panels }: { readonly panels: Readonly<Record<Tab, ReactNode>> 
             {panels[id]}
           </div>
         ))}
-      </div>
+      </TabPanel>
     </aside>
   )
 }

@@ -1,4 +1,4 @@
-import type { KeyboardEvent } from 'react'
+import type { ComponentProps, KeyboardEvent } from 'react'
 
 interface TabsProps<T extends string> {
   /** The prefix of the ids of the tabs and their panel. */
@@ -59,5 +59,14 @@ export function Tabs<T extends string>({
         </button>
       ))}
     </div>
+  )
+}
+
+type TabPanelProps = Pick<TabsProps<string>, 'name' | 'chosen'> & ComponentProps<'div'>
+
+/** The panel of the `Tabs` that have the same name. */
+export function TabPanel({ name, chosen, ...rest }: TabPanelProps) {
+  return (
+    <div id={`${name}-panel`} role="tabpanel" aria-labelledby={`${name}-${chosen}`} {...rest} />
   )
 }

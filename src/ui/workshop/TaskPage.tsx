@@ -8,7 +8,7 @@ import { PresentButton } from '../controls/header/Header'
 import { goToPlace } from '../parts/editor/text-editor'
 import paneStyles from '../parts/Panes.module.css'
 import { Icon } from '../parts/Icon'
-import { Tabs } from '../parts/Tabs'
+import { TabPanel, Tabs } from '../parts/Tabs'
 import { useStores } from '../parts/stores'
 import { useDocumentEvent } from '../parts/use-document-event'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -93,14 +93,7 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
           {isWide && variables}
         </CodePane>
         {isWide && tabList}
-        <div
-          id="pane-panel"
-          role="tabpanel"
-          tabIndex={0}
-          aria-labelledby={`pane-${tab}`}
-          className={styles.pane}
-          key={tab}
-        >
+        <TabPanel name="pane" chosen={tab} tabIndex={0} className={styles.pane} key={tab}>
           {tab === 'result' && (
             <ResultPane {...code} {...outcome}>
               {!isWide && variables}
@@ -108,7 +101,7 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
           )}
           {tab === 'task' && <TaskRules task={task} />}
           {tab === 'api' && <Api />}
-        </div>
+        </TabPanel>
       </CodeContext>
       <p role="status" className="vh">
         {result && `${result.title}. ${result.text}`}

@@ -11,7 +11,7 @@ import { useNumberField } from '../../parts/Dial'
 import { Dialog, type DialogState } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { Problem, Section } from '../../parts/Section'
-import { Tabs } from '../../parts/Tabs'
+import { TabPanel, Tabs } from '../../parts/Tabs'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
@@ -42,9 +42,9 @@ export function OptionsDialog({ isOpen, onClose }: DialogState) {
         chosen={tab}
         onChoose={setTab}
       />
-      <div id="settings-panel" role="tabpanel" aria-labelledby={`settings-${tab}`}>
+      <TabPanel name="settings" chosen={tab}>
         {tab === 'options' ? <OptionList /> : <RuleList />}
-      </div>
+      </TabPanel>
     </Dialog>
   )
 }

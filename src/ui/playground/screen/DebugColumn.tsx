@@ -1,7 +1,7 @@
 import { panelOf } from '../../../playground/store/navigate'
 import { showPanel } from '../../actions/page-actions'
 import { useStores } from '../../parts/stores'
-import { Tabs } from '../../parts/Tabs'
+import { TabPanel, Tabs } from '../../parts/Tabs'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
 import { debuggerTabs, Panel, Selected, usePanelSelection } from './panel-parts'
@@ -38,14 +38,9 @@ export function DebugColumn({ className }: { readonly className: string | undefi
               onChoose={(tab) => showPanel(viewStore, tab)}
             />
           </div>
-          <div
-            id="debug-panel"
-            role="tabpanel"
-            aria-labelledby={`debug-${panel}`}
-            className={styles.body}
-          >
+          <TabPanel name="debug" chosen={panel} className={styles.body}>
             <Panel name={panel} />
-          </div>
+          </TabPanel>
         </>
       )}
       {selection !== null && <Selected selection={selection} />}

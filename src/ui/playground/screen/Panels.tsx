@@ -9,7 +9,7 @@ import type { DebugTab } from '../../../route'
 import type { StageView } from '../../../runtime/recording/shared-run'
 import { showPanel } from '../../actions/page-actions'
 import { Region } from '../../parts/Region'
-import { Tabs } from '../../parts/Tabs'
+import { TabPanel, Tabs } from '../../parts/Tabs'
 import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -63,10 +63,9 @@ export function Panels({ className }: { readonly className: string | undefined }
         />
         <ViewMenu />
       </div>
-      <div
-        id="tab-panel"
-        role="tabpanel"
-        aria-labelledby={`tab-${front}`}
+      <TabPanel
+        name="tab"
+        chosen={front}
         className={styles.body}
         data-tab={beside}
         data-beside={beside !== 'story'}
@@ -79,7 +78,7 @@ export function Panels({ className }: { readonly className: string | undefined }
         </div>
         {inFront !== null && <Selected selection={inFront} />}
         {beside !== 'story' && beside !== 'selection' && <Panel name={beside} />}
-      </div>
+      </TabPanel>
     </aside>
   )
 }
