@@ -8,16 +8,14 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { TableHead } from '../../parts/TableHead'
-import { Diamond } from './CompareStates'
+import { Diamond, type CompareProps } from './CompareStates'
 import styles from './CompareView.module.css'
 import { countWords, sideOf } from './compare-words'
 import { maxCompared, type Both, type ComparedRow, type Side } from './differences'
 import { describeContent } from './differences-content'
 import type { Compared } from './read-comparison'
 
-interface CompareEventsProps {
-  readonly compared: Compared
-  readonly names: Both<string>
+interface CompareEventsProps extends CompareProps {
   readonly side: 'a' | 'b' | 'both'
 }
 

@@ -10,13 +10,13 @@ import type { Both } from './differences'
 import type { FieldName, ServerDifference } from './differences-state'
 import type { Compared } from './read-comparison'
 
-interface CompareStatesProps {
+export interface CompareProps {
   readonly compared: Compared
   readonly names: Both<string>
 }
 
 /** Each server's state in both branches: the logs entry by entry, and the fields that differ. */
-export function CompareStates({ compared, names }: CompareStatesProps) {
+export function CompareStates({ compared, names }: CompareProps) {
   const { states, ends } = compared
   return (
     <details className={`${controls.fold} ${styles.states}`} open>

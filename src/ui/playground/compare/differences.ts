@@ -48,10 +48,7 @@ interface Counted extends EventContent {
   hasRow?: true
 }
 
-function countedOf(steps: readonly RecordedStep[]): {
-  readonly events: readonly Counted[]
-  readonly isCut: boolean
-} {
+function countedOf(steps: readonly RecordedStep[]) {
   const events: Counted[] = []
   for (const step of steps) {
     const content = contentOf(step)

@@ -100,14 +100,7 @@ const restMs = 1500
  * A server's database as the browser has stored it. It is read again after writes, but at most every 1.5
  * seconds.
  */
-function useDisk(
-  id: ServerId,
-  serial: number,
-): {
-  readonly dump: DiskDump | null
-  readonly problem: string | null
-  readonly readAgain: () => void
-} {
+function useDisk(id: ServerId, serial: number) {
   const { cluster } = useStores()
   const [dump, setDump] = useState<DiskDump | null>(null)
   const [problem, setProblem] = useState<string | null>(null)

@@ -43,9 +43,13 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
     return <PanelHead title={id}>is not in this cluster</PanelHead>
   }
   const { server } = slot
+  const role = drawnRole(slot)
   return (
     <>
-      <PanelHeadOf slot={slot} />
+      <PanelHead title={slot.id} icon={<RoleGlyph role={role} size={24} />}>
+        <span>{roleWord({ status: slot.status, role })}</span>
+        <TermChip term={currentTermOf(slot)} />
+      </PanelHead>
       <ServerActions subject={{ world, slot }} perform={perform} />
       <Problem text={problem} />
       <p className={panel.why}>
@@ -92,17 +96,6 @@ function MemorySections({ id }: { readonly id: ServerId }) {
         <LeaderSection raft={server.raft} role={role} own={own} />
       )}
     </>
-  )
-}
-
-function PanelHeadOf({ slot }: { readonly slot: ServerSlot }) {
-  const role = drawnRole(slot)
-  const term = currentTermOf(slot)
-  return (
-    <PanelHead title={slot.id} icon={<RoleGlyph role={role} size={24} />}>
-      <span>{roleWord({ status: slot.status, role })}</span>
-      <TermChip term={term} />
-    </PanelHead>
   )
 }
 

@@ -31,11 +31,29 @@ export function SideChooser({ onClose }: FormProps) {
     })
   return (
     <>
-      <SideTable
-        servers={servers}
-        chosen={current}
-        onChoose={(id, side) => setChosen({ ...current, [id]: side })}
-      />
+      <table className={styles.sides}>
+        <TableHead columns={['side', ...servers]} hidden="side" />
+        <tbody>
+          {sides.map((side) => (
+            <tr key={side}>
+              <th scope="row">{side === 'free' ? 'all links' : `side ${side}`}</th>
+              {servers.map((id) => (
+                <td key={id}>
+                  <label>
+                    <input
+                      type="radio"
+                      name={`side-${id}`}
+                      aria-label={`${id} ${side === 'free' ? 'keeps all links' : `on side ${side}`}`}
+                      checked={current[id] === side}
+                      onChange={() => setChosen({ ...current, [id]: side })}
+                    />
+                  </label>
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
       <div className={styles.row}>
         <button
           type="button"
@@ -49,40 +67,6 @@ export function SideChooser({ onClose }: FormProps) {
       </div>
       <Problem text={problem} />
     </>
-  )
-}
-
-interface SideTableProps {
-  readonly servers: readonly ServerId[]
-  readonly chosen: Sides
-  readonly onChoose: (id: ServerId, side: Side) => void
-}
-
-function SideTable({ servers, chosen, onChoose }: SideTableProps) {
-  return (
-    <table className={styles.sides}>
-      <TableHead columns={['side', ...servers]} hidden="side" />
-      <tbody>
-        {sides.map((side) => (
-          <tr key={side}>
-            <th scope="row">{side === 'free' ? 'all links' : `side ${side}`}</th>
-            {servers.map((id) => (
-              <td key={id}>
-                <label>
-                  <input
-                    type="radio"
-                    name={`side-${id}`}
-                    aria-label={`${id} ${side === 'free' ? 'keeps all links' : `on side ${side}`}`}
-                    checked={chosen[id] === side}
-                    onChange={() => onChoose(id, side)}
-                  />
-                </label>
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
   )
 }
 

@@ -29,12 +29,21 @@ export function ScenarioFiles() {
   const drafts = useFrameStore(scenarioStore, allDrafts)
   const [latest] = drafts
   const { run: attempt, problem } = useRequest()
+  const picker = useRef<HTMLInputElement>(null)
 
   return (
     <>
       <div className={controls.row}>
         <Examples drafts={drafts} />
-        <OpenFile attempt={attempt} />
+        <button type="button" className={controls.small} onClick={() => picker.current?.click()}>
+          Open…
+        </button>
+        <FilePicker
+          ref={picker}
+          accept=".raft,text/plain"
+          aria-label="Open a scenario file"
+          onPick={(file) => attempt(() => openScenarioFile(file))}
+        />
         <button
           type="button"
           className={controls.small}
@@ -105,23 +114,6 @@ function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
         </optgroup>
       )}
     </select>
-  )
-}
-
-function OpenFile({ attempt }: Attempting) {
-  const picker = useRef<HTMLInputElement>(null)
-  return (
-    <>
-      <button type="button" className={controls.small} onClick={() => picker.current?.click()}>
-        Open…
-      </button>
-      <FilePicker
-        ref={picker}
-        accept=".raft,text/plain"
-        aria-label="Open a scenario file"
-        onPick={(file) => attempt(() => openScenarioFile(file))}
-      />
-    </>
   )
 }
 
