@@ -51,7 +51,7 @@ it('a leader goes back for the follower whose refusal was told', async () => {
 
 it('answers without any vote do not suggest that some server has voted', async () => {
   expect(await sentencesOf('figure-8')).toContain(
-    'No other server has given its vote so far: S2 and S3 had already voted for S1.',
+    'No other server has voted for S5 so far: S2 and S3 had already voted for S1.',
   )
 })
 

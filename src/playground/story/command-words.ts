@@ -72,7 +72,7 @@ function openWords({ command, event }: EpisodeOf<'command'>): Words {
   }
   const sends = command.isResent ? `The client sends ${full} again,` : `A client sends ${full}`
   const route =
-    forwardedTo === null ? `${sends} to ${to}` : `${to} forwards ${full} to ${forwardedTo}`
+    forwardedTo === null ? `${sends} to ${to}` : `To answer ${full}, ${to} asks ${forwardedTo}`
   switch (obstacle) {
     case null:
       return asked === null && command.entry === null

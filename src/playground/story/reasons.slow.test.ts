@@ -240,7 +240,7 @@ describe('a read', () => {
   it('at a follower keeps the step in which it waits', async () => {
     const waits = 'crash S3; crash S4; crash S5; get A x @S2 mode=readindex; settle'
     expect((await told(`${waits}; restart S3; hb S1; settle`, options)).slice(1, 3)).toEqual([
-      'S2 forwards get x to S1, which cannot exchange messages with a majority. This kind of read waits for one.',
+      'To answer get x, S2 asks S1, which cannot exchange messages with a majority. This kind of read waits for one.',
       expect.stringMatching(/^S3 restarts/u),
     ])
   })
@@ -629,7 +629,9 @@ describe('in detail', () => {
 
   it('a read has the answers that confirm its leader', async () => {
     const story = await storyAfter('get A x @S1 mode=readindex; settle')
-    expect(sentences(inDetail(story))).toContain('S2, S3, S4 and S5 answer that S1 still leads.')
+    expect(sentences(inDetail(story))).toContain(
+      'For get x, S2, S3, S4 and S5 answer that S1 still leads.',
+    )
   })
 
   it('a write names its lost copy, and a snapshot the refusal before it', async () => {
@@ -709,12 +711,12 @@ describe('in detail', () => {
     [
       5,
       'get A x @S1 mode=readindex; deliver AE S1>S2; crash S2; deliver AE S1>S3',
-      'S3 answers that S1 still leads.',
+      'For get x, S3 answers that S1 still leads.',
     ],
     [
       5,
       'get A x @S1 mode=readindex; deliver AE S1>S2; timeout S2; deliver RV S2>S4; deliver RV S2>S5; deliver RVR; deliver AE S1>S3',
-      'S3 answers that S1 still leads.',
+      'For get x, S3 answers that S1 still leads.',
     ],
     [
       7,

@@ -135,7 +135,7 @@ function answersText(
     ].join(' ')
   const no =
     yes.length === 0 && isComplete
-      ? 'No other server has given its vote so far'
+      ? `No other server has voted for ${ballots[0]?.server} so far`
       : 'Not every server gives its vote'
   return [...yes, `${no}: ${refusalsText(refused)}.`].join(' ')
 }
@@ -266,7 +266,7 @@ export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
     ({ event, detail }) => detail.leader === noted?.server && event > noted.event,
   )
   const answer = `${doing(serversOf(answers), 'answers', 'answer')} that ${noted?.server} still leads.`
-  add(answers.at(-1), 'The followers confirm the leader', answer)
+  add(answers.at(-1), 'The followers confirm the leader', `For ${read}, ${answer}`)
   addLatest(
     'readForwarded',
     'asks the leader',
