@@ -23,3 +23,17 @@ it.each([
   expect(document.activeElement?.id).toBe(to)
   expect(preventDefault).toHaveBeenCalledTimes(from === to ? 0 : 1)
 })
+
+it.each([
+  ['menu', 'Home', 'a'],
+  ['menu', 'End', 'c'],
+  ['list', 'End', 'b'],
+])('in a %s, %s leaves the focus on %s', (role, key, to) => {
+  const list = document.body.appendChild(document.createElement('div'))
+  onTestFinished(() => list.remove())
+  list.setAttribute('role', role)
+  list.innerHTML = ['a', 'b', 'c'].map((id) => `<button id="${id}"></button>`).join('')
+  document.getElementById('b')?.focus()
+  rove(new KeyboardEvent('keydown', { key }), list)
+  expect(document.activeElement?.id).toBe(to)
+})

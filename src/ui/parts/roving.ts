@@ -3,13 +3,17 @@ export function rove(
   event: Pick<KeyboardEvent, 'key' | 'preventDefault'>,
   list: HTMLElement | null,
 ): void {
-  const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
-  if (step === 0 || list === null) return
+  if (list === null) return
   const buttons = [...list.querySelectorAll('button')]
   const at = buttons.findIndex((button) => button === document.activeElement)
   if (at < 0 && document.activeElement !== list) return
+  const arrows = { ArrowDown: (at + 1) % buttons.length, ArrowUp: Math.max(at, 0) - 1 }
+  // Outside a menu, Home and End move through the run.
+  const ends = list.matches('[role=menu]') && { Home: 0, End: -1 }
+  const to = { ...arrows, ...ends }[event.key]
+  if (to === undefined) return
   event.preventDefault()
-  buttons[(Math.max(at, step > 0 ? -1 : 0) + step + buttons.length) % buttons.length]?.focus()
+  buttons.at(to)?.focus()
 }
 
 /** As a `ref`, it scrolls just enough to show its element. */
