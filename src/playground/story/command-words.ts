@@ -80,7 +80,10 @@ function openWords({ command, event }: EpisodeOf<'command'>): Words {
             title: `${full} waits for a session`,
             sentence: `${full} waits. Its client first needs a session, which a leader opens.`,
           }
-        : { title: goes, sentence: `${route}.` }
+        : {
+            title: goes,
+            sentence: forwardedTo === null ? `${route}.` : `${route} what is committed.`,
+          }
     case 'noLeader':
       return {
         title: `${full} waits for a leader`,
@@ -241,8 +244,8 @@ function readWords(command: Command, result: Done): Words {
       ? ''
       : ` The read was sent before ${commandName(overlapping)} was committed.`
   const release =
-    command.releasedAt === null ? '' : 'The leader has committed an entry of its term. '
-  return { title, sentence: `${release}${server} has replied ${answer}${reason}.${overlap}` }
+    command.releasedAt === null ? '' : ' The read had waited for a new leader’s first commit.'
+  return { title, sentence: `${server} has replied ${answer}${reason}.${overlap || release}` }
 }
 
 /** A command that has ended without a commit that the story has seen. */

@@ -630,7 +630,7 @@ describe('in detail', () => {
   it('a read has the answers that confirm its leader', async () => {
     const story = await storyAfter('get A x @S1 mode=readindex; settle')
     expect(sentences(inDetail(story))).toContain(
-      'For get x, S2, S3, S4 and S5 answer that S1 still leads.',
+      'S2, S3, S4 and S5 answer that S1 still leads. This round is for get x.',
     )
   })
 
@@ -711,12 +711,12 @@ describe('in detail', () => {
     [
       5,
       'get A x @S1 mode=readindex; deliver AE S1>S2; crash S2; deliver AE S1>S3',
-      'For get x, S3 answers that S1 still leads.',
+      'S3 answers that S1 still leads. This round is for get x.',
     ],
     [
       5,
       'get A x @S1 mode=readindex; deliver AE S1>S2; timeout S2; deliver RV S2>S4; deliver RV S2>S5; deliver RVR; deliver AE S1>S3',
-      'For get x, S3 answers that S1 still leads.',
+      'S3 answers that S1 still leads. This round is for get x.',
     ],
     [
       7,
@@ -936,7 +936,7 @@ it('a second read does not hide what has released the first, and each has its ow
 it('the replies to two overlapping reads of one key can be told apart', async () => {
   const { story } = await linkedRun('two-reads')
   expect(sentences(story).filter((text) => text.includes('has replied'))).toEqual([
-    expect.stringMatching(/its term\. S4 has replied to get x \(no\. 2\) with x=1/u),
+    expect.stringMatching(/^S4 has replied to get x \(no\. 2\) with x=1/u),
     expect.stringMatching(/^S3 has replied with x=1/u),
   ])
 })
@@ -958,7 +958,7 @@ describe('a read that a new leader has held', () => {
       'noop=true',
     )
     expect(sentences(story).join(' ')).toContain(
-      'committed an entry of its term. S2 has replied that x',
+      'that x is absent, after a majority has confirmed the leader. The read had waited for a new leader’s first commit.',
     )
   })
 
@@ -971,7 +971,7 @@ describe('a read that a new leader has held', () => {
   })
 })
 
-it('no number is given twice while a read is stuck', async () => {
+it('two reads that pass a stuck one get different numbers', async () => {
   const story = await storyAfter(
     'crash S5; get A x @S3 mode=readindex; crash S3; settle; get B x @S1 mode=readindex; settle; get C x @S1 mode=lease; settle',
     'noop=true forward=true',
@@ -990,4 +990,9 @@ it('a follower forwards each of two reads once', async () => {
   )
   const substeps = story.flatMap((step) => step.substeps ?? [])
   expect(substeps.filter(({ title }) => title === 'S3 asks the leader')).toHaveLength(2)
+})
+
+it('a follower with a read asks the leader for the commit index, not for the value', async () => {
+  const story = await storyAfter('get A x @S3 mode=readindex', 'forward=true')
+  expect(story.at(-1)?.sentence).toBe('To answer get x, S3 asks S1 what is committed.')
 })

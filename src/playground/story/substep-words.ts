@@ -266,7 +266,7 @@ export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
     ({ event, detail }) => detail.leader === noted?.server && event > noted.event,
   )
   const answer = `${doing(serversOf(answers), 'answers', 'answer')} that ${noted?.server} still leads.`
-  add(answers.at(-1), 'The followers confirm the leader', `For ${read}, ${answer}`)
+  add(answers.at(-1), 'The followers confirm the leader', `${answer} This round is for ${read}.`)
   addLatest(
     'readForwarded',
     'asks the leader',

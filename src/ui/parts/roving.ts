@@ -1,4 +1,4 @@
-/** Lets the up and down keys move the focus within a list that is one tab stop. */
+/** Lets the up and down keys move the focus within a list that is one tab stop. In a menu, Home and End do too. */
 export function rove(
   event: Pick<KeyboardEvent, 'key' | 'preventDefault'>,
   list: HTMLElement | null,
