@@ -996,3 +996,11 @@ it('a follower with a read asks the leader for the commit index, not for the val
   const story = await storyAfter('get A x @S3 mode=readindex', 'forward=true')
   expect(story.at(-1)?.sentence).toBe('To answer get x, S3 asks S1 what is committed.')
 })
+
+it('a follower reads its store once it has applied the index that the leader names', async () => {
+  const { story } = await linkedRun('two-reads')
+  expect(sentences(inDetail(story)).filter((text) => text.includes('reads its store'))).toEqual([
+    expect.stringMatching(/^S4 reads its store for get x \(no\. 2\): a majority/u),
+    'S3 has the leader’s answer: index 4 is committed. It has applied that much, so it reads its store for get x.',
+  ])
+})

@@ -256,10 +256,13 @@ export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
     const fact = detailsIn(trail, type).at(-1)
     add(fact, `${fact?.server} ${title}`, `${fact?.server} ${sentence}`)
   }
+  const readIndex = detailsIn(trail, 'readConfirmed').at(-1)?.detail.readIndex
   addLatest(
     'readConfirmed',
     'reads its store',
-    `reads its store for ${read}: a majority has confirmed the leader, and what was committed is applied.`,
+    readIndex === null
+      ? `reads its store for ${read}: a majority has confirmed the leader, and what was committed is applied.`
+      : `has the leader’s answer: index ${readIndex} is committed. It has applied that much, so it reads its store for ${read}.`,
   )
   const [noted] = detailsIn(trail, 'readNoted').slice(-1)
   const answers = detailsIn(trail, 'roundAnswered').filter(

@@ -65,9 +65,10 @@ export type Detail =
         | 'readForwarded'
         | 'readNoted'
         | 'roundConfirmed'
-        | 'readConfirmed'
         | 'refusalSent'
     }
+  /** `readIndex` is the leader's answer to a follower; null if the leader reads. */
+  | { readonly type: 'readConfirmed'; readonly readIndex: number | null }
   | { readonly type: 'roundAnswered'; readonly leader: ServerId }
   | { readonly type: 'redirected'; readonly leaderId: ServerId | null }
   | { readonly type: 'changeCopied'; readonly index: number }

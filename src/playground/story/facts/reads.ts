@@ -72,8 +72,10 @@ function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>)
   const read = { basis: isSame ? basis : null, applied, event: world.count }
   const readBy = { ...command.readBy, [raft.id]: read }
   rememberCommand(observer, { ...command, server: raft.id, readBy })
+  const isForwarded = command.forwardedTo !== null && raft.role.type !== 'leader'
+  const readIndex = isForwarded ? answer.readIndex : null
   if (basis === 'readIndex' && raft.rules.readWhenApplied)
-    noteDetail(observer, command.id, raft.id, { type: 'readConfirmed' })
+    noteDetail(observer, command.id, raft.id, { type: 'readConfirmed', readIndex })
 }
 
 /**

@@ -9,6 +9,11 @@ export function lastPlot(versions: PlotVersions): Plot {
   return lastOf(versions)?.plot ?? emptyPlot
 }
 
+/** The plot after an event. */
+export function plotAt(versions: PlotVersions, event: number): Plot {
+  return at(versions, countThrough(versions, event) - 1)?.plot ?? emptyPlot
+}
+
 /** The facts of an event. In a very long run, some of the older ones are no longer kept. */
 export function factsAt(versions: PlotVersions, event: number): readonly Fact[] {
   return between(versions, event, event).flatMap(({ plot }) => plot.facts)

@@ -18,6 +18,8 @@ export interface CommandState {
   readonly operation: Operation | null
   /** Null for a write. */
   readonly readMode: ReadMode | null
+  /** The story's number for a read that overlaps with equal ones. */
+  readonly ordinal?: number
   /** What keeps its server from answering, in brief. */
   readonly obstacle: string | null
   /** The server that its card stands beside. */
@@ -48,9 +50,10 @@ export interface CommandCard extends CommandState {
 }
 
 export function cardOf(command: CommandState, world: World, spec: PictureSpec): CommandCard {
-  const { serial, operation } = command
+  const { serial, operation, ordinal = 1 } = command
   const text = requestText(operation, showsSerials(spec.parts) ? serial : null)
-  const request = command.readMode === 'local' ? `${text} (local)` : text
+  const numbered = ordinal > 1 ? `${text} (${ordinal})` : text
+  const request = command.readMode === 'local' ? `${text} (local)` : numbered
   const wrongWord = wrongWordOf(command, world)
   return { ...command, request, wrongWord, ...outcomeOf(command, world, spec) }
 }

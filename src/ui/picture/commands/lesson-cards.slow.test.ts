@@ -73,3 +73,12 @@ it.each([
   expect(told).not.toEqual([])
   expect(told.filter(({ value, shown }) => !shown.includes(value))).toEqual([])
 })
+
+it('numbers overlapping reads as the story does', async () => {
+  const slides = await slidesOf(await linkedRun('two-reads'))
+  const reads = slideWith(slides, 'S4 holds get x (no. 2)').cards.filter(({ readMode }) => readMode)
+  expect(reads).toMatchObject([
+    { request: 'get x', server: 'S5' },
+    { request: 'get x (2)', server: 'S4' },
+  ])
+})

@@ -1,4 +1,6 @@
 import type { Debugger } from '../../../playground/debug/debugger'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { plotAt } from '../../../playground/story/timeline/read-plot'
 import type { World } from '../../../core/world/world'
 import type { CommandState } from './command-card'
 import { committedIndexOf } from './command-entries'
@@ -12,25 +14,29 @@ const maxCardsPerServer = 3
 /** Returns a function that reads the commands of the page's clients that matter in a world of the shown branch. */
 export function pageCommandReader(cluster: Debugger) {
   const read = commandReader(cluster)
-  return async (world: World): Promise<readonly CommandState[]> =>
-    limitPerServer(commandsThatMatter(await read(cluster.state().shown, world, searched), world))
+  return async (world: World): Promise<readonly CommandState[]> => {
+    const { known } = plotAt(shownBranch(cluster.state()).timeline.plot, world.count)
+    const recent = await read(cluster.state().shown, world, searched)
+    const states = commandsThatMatter(recent, world).map((command) => ({
+      ...stateOf(command, world),
+      ordinal: known.commands.find(({ id }) => id === command.id)?.ordinal ?? 1,
+    }))
+    return limitPerServer(states)
+  }
 }
 
 /**
  * Oldest first: the commands that wait, the newest one, and of the other recent ones those that ended after the
  * newest was sent, or whose entry was lost or is still open. `recent` has the newest first.
  */
-function commandsThatMatter(recent: readonly SentCommand[], world: World): readonly CommandState[] {
+function commandsThatMatter(recent: readonly SentCommand[], world: World): readonly SentCommand[] {
   const newestAt = recent[0]?.submittedAt ?? 0
   const matters = ({ id, end }: SentCommand, i: number) =>
     i === 0 ||
     end === null ||
     end.at > newestAt ||
     (end.result.type === 'unknown' && committedIndexOf(world, id) === null)
-  return recent
-    .filter(matters)
-    .toReversed()
-    .map((each) => stateOf(each, world))
+  return recent.filter(matters).toReversed()
 }
 
 /** A server keeps the command that ended last, its oldest waiting ones, and then those that ended before. Their order stays. */
