@@ -256,8 +256,8 @@ function endWords(command: Command, outcome: ClientResult): Words {
   // The step is at the reply's arrival, when the server may have another role. So its reason is in the past tense.
   function refused(why: string): Words {
     const isRetry = outcome.type === 'unknown'
-    const isOvertaken = command.refusedBy === server && command.forwardedTo !== null
-    const which = isRetry ? 'the retry of ' : isOvertaken ? 'an earlier try of ' : ''
+    const isEarlierTry = command.refusedBy === server && command.forwardedTo !== null
+    const which = isRetry ? 'the retry of ' : isEarlierTry ? 'an earlier try of ' : ''
     const [who, what] = [server ?? 'The cluster', `${which}${full}`]
     const doubt = isRetry ? ' The client cannot know what came of an earlier try.' : ''
     const sentence = `${who} has refused ${what}, because ${why}.${doubt}`

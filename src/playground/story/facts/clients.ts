@@ -155,7 +155,7 @@ function send(observer: Observer, sent: Sent): void {
   note(observer, { type: 'command', stage: 'sent', command }, true)
 }
 
-/** Reads of a key that may need a round of messages are counted on while any of them is open. */
+/** Numbers the ReadIndex and lease reads of a key. The count starts again at 1 once all of them have ended. */
 function ordinalOf(sent: Sent, commands: readonly Command[]): number {
   const isAlike = ({ mode, operation }: Sent) =>
     (mode === 'readIndex' || mode === 'lease') && operation.key === sent.operation.key

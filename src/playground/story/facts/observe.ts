@@ -149,7 +149,7 @@ function afterStep(base: Observer, { server, inputs }: StepReport, applied: Appl
     followElections(observer, decision)
     if (decision.type === 'applied') countWrite(observer, decision)
     if (observer.known.commands.length > 0) followCommands(observer, decision)
-    if (observer.known.commands.length > 0) followReads(observer, decision)
+    followReads(observer, decision)
     followEntries(observer, decision)
     followMembers(observer, decision)
     followRepairs(observer, decision)

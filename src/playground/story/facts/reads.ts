@@ -39,7 +39,7 @@ function afterForward(observer: StepObserver, read: Command, forwardedTo: Server
     noteCommand(observer, 'noted', { ...read, forwardedTo, obstacle })
 }
 
-/** A leader has noted a read for a round. Without a round, its commit may have released one that it held. */
+/** Called with `round` when a read reaches the leader, and without it after a commit that may release a held read. */
 function afterNoting(observer: StepObserver, read: Command, round?: number): void {
   const { world, raft } = observer
   const { id, rules } = raft

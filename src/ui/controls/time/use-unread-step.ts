@@ -21,10 +21,10 @@ export function recentSteps(timeline: Timeline): readonly StoryStep[] {
   const lastAct = Math.max(known.lastAct, ...episodes.map(({ act }) => act ?? 0))
   // An option that is switched just before counts as a part of the act, as with a timeout by hand.
   const before = episodes.findLast(({ event }) => event < lastAct)
-  const isPrepared = before?.type === 'options' && isSameAct(before.event, lastAct)
+  const hasSwitchedOption = before?.type === 'options' && isSameAct(before.event, lastAct)
   const start = Math.max(
     timeline.violations.at(-1)?.event ?? 0,
-    isPrepared ? before.event : lastAct,
+    hasSwitchedOption ? before.event : lastAct,
   )
   return storyOf(timeline).filter(({ event }) => event >= start)
 }
