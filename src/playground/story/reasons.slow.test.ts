@@ -1004,3 +1004,11 @@ it('a follower reads its store once it has applied the index that the leader nam
     'S3 has the leader’s answer: index 4 is committed. It has applied that much, so it reads its store for get x.',
   ])
 })
+
+it('the leader’s round is told although the follower that asked has crashed', async () => {
+  const story = await storyAfter(
+    'get A x @S3 mode=readindex; crash S3; settle',
+    'noop=true forward=true',
+  )
+  expect(sentences(inDetail(story)).join(' ')).toMatch(/S1 notes its .* S2, S4 and S5 answer/u)
+})

@@ -184,6 +184,7 @@ const unsent = {
   waiting: null,
   overtaken: null,
   forwardedTo: null,
+  forwardId: null,
   refusedBy: null,
   releasedAt: null,
   round: null,

@@ -173,8 +173,8 @@ function afterAnswer(
 export function pendingTries({ servers }: World, leader: ServerId, read: Command): PendingRead[] {
   const role = servers[leader]?.server?.raft.role
   if (role?.type !== 'leader' || read.asked === null) return []
-  const ids = servers[read.asked]?.server?.reads
+  const ids: readonly (number | null)[] = servers[read.asked]?.server?.reads
     .filter(({ client, serial }) => commandId(client, serial) === read.id)
-    .map(({ id }) => id)
-  return role.reads.filter(({ id, from }) => (from ?? leader) === read.asked && ids?.includes(id))
+    .map(({ id }) => id) ?? [read.forwardId]
+  return role.reads.filter(({ id, from }) => (from ?? leader) === read.asked && ids.includes(id))
 }

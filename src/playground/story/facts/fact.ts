@@ -322,6 +322,8 @@ export interface Command {
   readonly ordinal: number
   /** The event of the leader's first commit, if a read has had to wait for that (§8). */
   readonly releasedAt: number | null
+  /** The id under which a follower last forwarded a read. The leader still has it if that follower crashes. */
+  readonly forwardId: number | null
   /** How a get is to be answered; null for other commands. */
   readonly mode: ReadMode | null
   /** The server that handles it, or the only one that the client asks; null while there is none. */

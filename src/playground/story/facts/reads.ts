@@ -30,13 +30,15 @@ function afterForward(observer: StepObserver, read: Command, forwardedTo: Server
   const { world, raft, decisions } = observer
   const forwards = decisions.filter(({ type }) => type === 'readForwarded')
   const newest = world.servers[raft.id]?.server?.reads.slice(-forwards.length) ?? []
-  const isForwarded = newest.some(({ client, serial }) => commandId(client, serial) === read.id)
-  if (read.asked !== raft.id || !isForwarded) return
+  const own = newest.findLast(({ client, serial }) => commandId(client, serial) === read.id)
+  if (read.asked !== raft.id || own === undefined) return
+  const forwarded = { ...read, forwardId: own.id }
+  rememberCommand(observer, forwarded)
   noteDetail(observer, read.id, raft.id, { type: 'readForwarded' })
   const obstacle = isInContact(world, raft.id, forwardedTo) ? null : 'noContact'
   // A retry that is forwarded again meets the same obstacle.
   if (forwardedTo !== read.forwardedTo || (obstacle !== null && obstacle !== read.obstacle))
-    noteCommand(observer, 'noted', { ...read, forwardedTo, obstacle })
+    noteCommand(observer, 'noted', { ...forwarded, forwardedTo, obstacle })
 }
 
 /** Called with `round` when a read reaches the leader, and without it after a commit that may release a held read. */
