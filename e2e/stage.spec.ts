@@ -53,21 +53,31 @@ test('the stage zooms at the pointer, and fits again', async ({ raft, view, stag
   await expect.poll(() => stage.widthOf('S3')).toBe(width)
 })
 
-test('eight commands keep their texts at 1280×720, also beside Why', async ({
-  raft,
-  stage,
-  view,
-}) => {
-  await raft.page.setViewportSize({ width: 1280, height: 720 })
-  await raft.openWithLeader()
-  const commands = Array.from({ length: 8 }, (_, i) => `${'xyz'[i % 3]}=${i}`)
-  for (const command of commands) await raft.put(command.slice(0, 1), command.slice(2))
-  const texts = stage.commandsInLogOf('S1')
-  await expect(texts).toHaveText(commands)
-  await view.button('Why').first().click()
-  await expect(stage.termsInLogOf('S1')).toHaveText(commands.map(() => /^t\d$/u))
-  await expect(texts).toHaveText(commands)
-})
+for (const terms of [2, 5])
+  test(`eight commands keep their texts after ${terms} elections at 1280×720, also beside Why`, async ({
+    raft,
+    stage,
+    view,
+  }) => {
+    await raft.page.setViewportSize({ width: 1280, height: 720 })
+    // Time is paused, because a busy machine would add any number of elections and retries to the log.
+    await raft.open({ speed: 0 })
+    const commands = Array.from({ length: 8 }, (_, i) => `${'xyz'[i % 3]}=${i}`)
+    const lines = [
+      'cluster S1 S2 S3 S4 S5',
+      'opt noop=true',
+      'ready',
+      ...Array.from({ length: terms }, (_, i) => `timeout S${terms - i}\nsettle`),
+      ...commands.map((command, i) => `put A${i} ${command} @S1\nsettle`),
+    ]
+    await raft.page.evaluate((text) => window.raft.scenario(text), lines.join('\n'))
+    await expect(view.values.first()).toHaveText('x=6y=7z=5')
+    const texts = stage.commandsInLogOf('S1')
+    await expect(texts).toHaveText(commands)
+    await view.button('Why').first().click()
+    await expect(stage.termsInLogOf('S1')).toHaveText(commands.map(() => `t${terms}`))
+    await expect(texts).toHaveText(commands)
+  })
 
 test('the lowest servers are wholly on the stage', async ({ raft, view }) => {
   await raft.page.setViewportSize({ width: 1280, height: 720 })

@@ -25,7 +25,7 @@ interface LogRowProps {
 export function LogRow(props: LogRowProps) {
   const { row, grid, selected } = props
   const { id, pieces } = row
-  const { layout, content, model } = grid
+  const { layout, model } = grid
   return (
     <tr data-known={row.lastIndex !== null} aria-rowindex={grid.rows.indexOf(row) + 2}>
       <th
@@ -69,7 +69,7 @@ export function LogRow(props: LogRowProps) {
       {layout.values > 0 && row.values && (
         <LogValues
           {...row.values}
-          room={content.valuesLength}
+          room={layout.valuesLength}
           hasTwoLines={layout.form === 'stacked'}
         />
       )}
@@ -83,7 +83,7 @@ function RowName({ row, grid }: LogRowProps) {
     <>
       {row.name}
       {row.role !== 'follower' && <RoleGlyph role={row.role ?? 'outside'} />}
-      {grid.content.head === 'term' && <small>{`term ${row.term ?? '?'}`}</small>}
+      {grid.model.content.head === 'term' && <small>{`term ${row.term ?? '?'}`}</small>}
     </>
   )
   return grid.model.hasNameButtons === true ? (

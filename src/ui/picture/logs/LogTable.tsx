@@ -55,7 +55,7 @@ export function LogTable({
       className={styles.logs}
       style={{
         ...variablesOf(layout),
-        minHeight: model.isSlide ? undefined : leastHeight(grid.content),
+        minHeight: model.isSlide ? undefined : leastHeight(model.content),
       }}
       data-size={model.isSlide ? 'slide' : undefined}
       data-form={layout.form}

@@ -8,6 +8,8 @@ import { isQuiet as isQuietText, lengthOf } from './log-texts'
 export interface LogContent {
   readonly rows: number
   readonly valuesLength: number
+  /** What is left of the values, if they may give way to the commands. */
+  readonly leastValuesLength?: number
   readonly notesLength: number
   /** 0 where terms are not shown. */
   readonly termLength: number
@@ -32,6 +34,8 @@ export interface LogLayout {
   readonly head: number
   readonly values: number
   readonly notes: number
+  /** How many characters fit into `values`. */
+  readonly valuesLength: number
   /** The width of a column with a short command, and of one whose cells have shrunk to their term. */
   readonly wide: number
   readonly narrow: number
@@ -53,8 +57,8 @@ const footHeight = 30
 const rowHeights = { flat: 19, stacked: 33, withSerials: 50, usual: 3.6 }
 
 /**
- * The logs as large as their box allows. The font gets smaller, and at last the cells compact, if that lets `columnsWidth`
- * fit. If it can't fit, the font stays large, and older cells shrink.
+ * The logs as large as their box allows. The font gets smaller, and at last the cells compact and the values give way, if
+ * that lets `columnsWidth` fit. If it can't fit, the font stays large, and older cells shrink.
  */
 export function fitLogs(
   content: LogContent,
@@ -66,10 +70,13 @@ export function fitLogs(
   const most = Math.min(perRow / lines, 28, Math.max(18, width / 30))
   const largest = Math.max(minFont, Math.floor(most))
   const steady = Math.min(largest, Math.max(minFont, Math.round(width / 40)))
-  const inFont = (font: number) => logLayout(content, font, Math.min(perRow, lines * font))
+  const inFont = (font: number, shown = content) =>
+    logLayout(shown, font, Math.min(perRow, lines * font))
   const usual = Array.from({ length: largest - minFont + 1 }, (_, i) => inFont(largest - i))
   const fits = (layout: LogLayout) => widthBeside(layout) + columnsWidth(layout) <= width
-  return [...usual, compact(inFont(minFont))].find(fits) ?? inFont(steady)
+  const valuesLength = Math.min(content.valuesLength, content.leastValuesLength ?? Infinity)
+  const tightest = compact(inFont(minFont, { ...content, valuesLength }))
+  return [...usual, compact(inFont(minFont)), tightest].find(fits) ?? inFont(steady)
 }
 
 function compact(layout: LogLayout): LogLayout {
@@ -98,6 +105,7 @@ function logLayout(content: LogContent, font: number, room: number): LogLayout {
     font,
     head: Math.ceil(heads[content.head] * font),
     values: widthOf(content.valuesLength, valueLetter(font)),
+    valuesLength: content.valuesLength,
     notes: widthOf(content.notesLength, 0.55 * small),
     wide: Math.ceil(Math.max(3.9 * font, (2.6 + 0.6 * content.termLength) * small + 8)) + gap,
     narrow: Math.ceil(Math.max(1.4 * font, term + 0.35 * font + 5)) + gap,

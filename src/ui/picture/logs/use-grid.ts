@@ -14,7 +14,7 @@ import {
   type Wish,
 } from './log-columns'
 import { foldsOf } from './log-folds'
-import { fitLogs, valueLetter, widthBeside, type LogContent, type LogLayout } from './log-layout'
+import { fitLogs, valueLetter, widthBeside, type LogLayout } from './log-layout'
 import type { Column, LogsModel, Piece, RowModel } from './logs-model'
 import { useColumnScroll, type ColumnScroll } from './use-column-scroll'
 
@@ -22,7 +22,6 @@ import { useColumnScroll, type ColumnScroll } from './use-column-scroll'
 export interface Grid {
   readonly model: LogsModel
   readonly layout: LogLayout
-  readonly content: LogContent
   /** The width of the table, of each of its columns of entries, and of the column of ghosts. */
   readonly width: number
   readonly widths: readonly number[]
@@ -71,7 +70,7 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
   const { columns, rows, wishesIn } = plan.drawnIn(places)
   const widths = shareWidth(wishesIn(plan.layout), plan.forColumns, step)
   const spare = widths.reduce((left, width) => left - width, plan.forColumns)
-  const { layout, content } = widenValues(plan.layout, model, spare)
+  const layout = widenValues(plan.layout, model, spare)
   const natural = widths.reduce((sum, width) => sum + width, widthBeside(layout) + aside)
   const width = model.isSlide || layout.values === 0 ? natural : Math.max(natural, room.width)
 
@@ -86,23 +85,19 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
     lastSeen: indexOf(scroll.first + span.seen) - 1,
     end: indexOf(end + 1) - 1,
   }
-  const sizes = { layout, content, width, widths, aside, hasNotes }
+  const sizes = { layout, width, widths, aside, hasNotes }
   const grid: Grid = { ...sizes, ...seen, model, scroll, columns, rows, isInView, show, centre }
   return { box, scroller, grid }
 }
 
 /** Gives the values the pixels that the entries leave, if they need them. */
-function widenValues(
-  layout: LogLayout,
-  { content, valuesLengthIn }: LogsModel,
-  spare: number,
-): Pick<Grid, 'layout' | 'content'> {
+function widenValues(layout: LogLayout, { valuesLengthIn }: LogsModel, spare: number): LogLayout {
   const letter = valueLetter(layout.font)
-  const room = content.valuesLength + Math.floor(spare / letter)
-  if (layout.values === 0 || room <= content.valuesLength) return { layout, content }
-  const valuesLength = Math.max(content.valuesLength, valuesLengthIn?.(room) ?? 0)
-  const values = layout.values + Math.ceil((valuesLength - content.valuesLength) * letter)
-  return { layout: { ...layout, values }, content: { ...content, valuesLength } }
+  const room = layout.valuesLength + Math.floor(spare / letter)
+  if (layout.values === 0 || room <= layout.valuesLength) return layout
+  const valuesLength = Math.max(layout.valuesLength, valuesLengthIn?.(room) ?? 0)
+  const values = layout.values + Math.ceil((valuesLength - layout.valuesLength) * letter)
+  return { ...layout, values, valuesLength }
 }
 
 /** All that doesn't depend on where the user has scrolled to: the rows, their columns, and the size of the font. */

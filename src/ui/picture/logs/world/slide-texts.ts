@@ -38,7 +38,7 @@ const wrappedVoteLength = 8
 export function logContent(
   world: World | null,
   view: LogsView,
-  { parts, hasWrites = false, votersRoom = 0 }: PictureSpec,
+  { kind, parts, hasWrites = false, votersRoom = 0 }: PictureSpec,
   head: LogContent['head'],
   valuesRoom: number,
   hasLowRows = false,
@@ -54,6 +54,8 @@ export function logContent(
     head,
     termLength: parts.has('terms') ? termLength : 0,
     valuesLength: parts.has('values') ? Math.max(valuesLength, hasWrites ? minValuesLength : 0) : 0,
+    // A lesson or an article may speak of any value.
+    leastValuesLength: kind === 'run' ? minValuesLength : valuesRoom,
     notesLength: notes.title === 'voters' ? voters : others,
     hasSerials: showsSerials(parts),
     hasFoot: !view.isLocal || parts.has('copies'),
