@@ -237,3 +237,15 @@ it('says why the picture stands still while Next in detail finds only heartbeats
   await cluster.move('nextSubstep')
   expect(said).toContain(waits)
 })
+
+it('keeps the sentence while Next in detail looks beyond a substep that is near', async () => {
+  const { cluster, debugStore, clusterStore } = stores
+  await captions('next', 120)
+  await cluster.move('start')
+  await cluster.move('nextSubstep')
+  const state = debugStore.getState()
+  const searching = { ...state, work: { what: 'Running on', done: 1000, of: null } }
+  expect(sentenceOf(searching, clusterStore.getState(), false, 'substep').text).toMatch(
+    /^S1 times out/u,
+  )
+})
