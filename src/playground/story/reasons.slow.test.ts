@@ -15,6 +15,7 @@ import {
   crashFollower,
   crashLeader,
   cutOffTwo,
+  follower,
   leader,
   put,
   read,
@@ -999,9 +1000,9 @@ it('a follower with a read asks the leader for the commit index, not for the val
 
 it('a follower reads its store once it has applied the index that the leader names', async () => {
   const { story } = await linkedRun('two-reads')
-  expect(sentences(inDetail(story)).filter((text) => text.includes('reads its store'))).toEqual([
+  expect(sentences(inDetail(story)).filter((text) => text.includes(' applied'))).toEqual([
     expect.stringMatching(/^S4 reads its store for get x \(no\. 2\): a majority/u),
-    'S3 has the leader’s answer: index 4 is committed. It has applied that much, so it reads its store for get x.',
+    'S3 has replied with x=1, after a majority has confirmed the leader. The leader had told S3 its commit index, 4, and S3 had applied that much.',
   ])
 })
 
@@ -1011,4 +1012,47 @@ it('the leader’s round is told although the follower that asked has crashed', 
     'noop=true forward=true',
   )
   expect(sentences(inDetail(story)).join(' ')).toMatch(/S1 notes its .* S2, S4 and S5 answer/u)
+})
+
+describe('a command has three to five substeps', () => {
+  const atLeader = (request: Request) => (world: World) => ({ ...request, server: leader(world) })
+  const get = { type: 'get', key: 'x', server: null, mode: null, as: null } as const
+
+  function substepsOfLastCommand(story: readonly StoryStep[]) {
+    const step = story.findLast(({ kind }) => kind === 'command') ?? expect.unreachable()
+    return sentences(inDetail(story).filter((part) => isPartOf(part, step)))
+  }
+
+  it.each(['local', 'lease'] as const)('if it is a %s read', async (mode) => {
+    const { story } = await runOf([put('1'), atLeader({ ...get, mode })], 1, defaultRaftOptions)
+    expect(substepsOfLastCommand(story)).toEqual([
+      expect.stringMatching(/^The client sends get x/u),
+      expect.stringMatching(/reads its store for get x.*, without asking another server\.$/u),
+      expect.stringMatching(/has replied with x=1/u),
+    ])
+  })
+
+  it('if a follower forwards it', async () => {
+    const { story } = await runOf(
+      [put('1'), (world) => ({ ...get, server: follower(world) })],
+      1,
+      defaultRaftOptions,
+    )
+    expect(substepsOfLastCommand(story)).toEqual([
+      expect.stringMatching(/^The client sends get x/u),
+      expect.stringMatching(/asks the leader what is committed/u),
+      expect.stringMatching(/notes its commit index/u),
+      expect.stringMatching(/answer that S\d still leads/u),
+      expect.stringMatching(/has replied with x=1.* its commit index, 3,/u),
+    ])
+  })
+
+  it('if it is a write that waits', async () => {
+    const { story } = await runOf([put('1'), cutOffTwo, put('2')])
+    expect(substepsOfLastCommand(story).slice(0, 3)).toEqual([
+      expect.stringMatching(/^The client sends put x=2/u),
+      expect.stringMatching(/appends x=2 to its own log/u),
+      expect.stringMatching(/no majority, so the client waits/u),
+    ])
+  })
 })

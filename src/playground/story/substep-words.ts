@@ -155,7 +155,7 @@ function lastAt(trail: readonly Fact[], stage: CommandStage): FactOf<'command'> 
   return trail.filter((fact) => fact.type === 'command').findLast((fact) => fact.stage === stage)
 }
 
-/** The client's part of a command. A step that tells of a wait says why by itself. */
+/** The client's part of a command. */
 export function addRequest({ trail, command }: EpisodeOf<'command'>, add: Add): void {
   const [full, name] = [fullName(command), commandName(command.operation)]
   const sent = lastAt(trail, 'sent')
@@ -168,7 +168,7 @@ export function addRequest({ trail, command }: EpisodeOf<'command'>, add: Add): 
     if (detail.leaderId === null) add(redirect, `${server} refuses ${full}`, refusal)
     else add(redirect, `${server} redirects ${full}`, told)
   }
-  if (sent?.command.asked != null && sent.command.obstacle === null)
+  if (sent?.command.asked != null)
     add(sent, `The client sends ${full}`, `The client sends ${full} to ${sent.command.asked}.`)
   const [resent] = detailsIn(trail, 'resent')
   const retry = `The client has no result, so it sends ${full} again, to ${resent?.server}.`
@@ -256,15 +256,16 @@ export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
     const fact = detailsIn(trail, type).at(-1)
     add(fact, `${fact?.server} ${title}`, `${fact?.server} ${sentence}`)
   }
-  const readIndex = detailsIn(trail, 'readConfirmed').at(-1)?.detail.readIndex
-  addLatest(
-    'readConfirmed',
-    'reads its store',
-    readIndex === null
-      ? `reads its store for ${read}: a majority has confirmed the leader, and what was committed is applied.`
-      : `has the leader’s answer: index ${readIndex} is committed. It has applied that much, so it reads its store for ${read}.`,
-  )
   const [noted] = detailsIn(trail, 'readNoted').slice(-1)
+  const reads = `reads its store for ${read}`
+  addLatest('readAlone', 'reads its store', `${reads}, without asking another server.`)
+  // A follower's reading is told with its reply.
+  if (command.forwardedTo === null)
+    addLatest(
+      'readConfirmed',
+      'reads its store',
+      `${reads}: a majority has confirmed the leader, and what was committed is applied.`,
+    )
   const answers = detailsIn(trail, 'roundAnswered').filter(
     ({ event, detail }) => detail.leader === noted?.server && event > noted.event,
   )

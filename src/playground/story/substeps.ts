@@ -1,3 +1,4 @@
+import { fullName } from './command-words'
 import { isYes } from './election-words'
 import type { Fact } from './facts/fact'
 import type { Episode } from './plot/episodes'
@@ -93,8 +94,9 @@ export function subjectOf(episode: Episode): Subject | undefined {
     case 'election':
       return { type: 'election', term: episode.term, candidacies: episode.candidacies, from }
     case 'command': {
-      const { entry, server: leader, mode, forwardedTo, asked, from: sent } = episode.command
-      const { repeat, round, readBy, answer } = episode.command
+      const { command } = episode
+      const { entry, server: leader, mode, forwardedTo, asked, from: sent } = command
+      const { repeat, round, readBy, answer } = command
       const isRetry = repeat === 'only' || (repeat === 'remembered' && episode.stage === 'repeated')
       const retryAt = isRetry ? episode.event : undefined
       if (entry !== null && leader !== null)
@@ -102,7 +104,8 @@ export function subjectOf(episode: Episode): Subject | undefined {
       if (mode === null) return undefined
       const isConfirmed = answer !== null && readBy[answer.server]?.basis === 'readIndex'
       const confirmed = isConfirmed && round !== null ? { at: episode.event, round } : null
-      return { type: 'read', leader: forwardedTo ?? leader ?? asked, from: sent, confirmed }
+      const read = { command, name: fullName(command), confirmed }
+      return { type: 'read', leader: forwardedTo ?? leader ?? asked, from: sent, ...read }
     }
     case 'commitWaits':
       return { type: 'entry', leader: episode.server, index: episode.entry.index, from }

@@ -43,7 +43,8 @@ export async function playActs(
 }
 
 export const leader = (world: World) => leaderOf(world) ?? serverId('S1')
-const follower = (world: World) => servers.find((id) => id !== leader(world)) ?? serverId('S1')
+export const follower = (world: World) =>
+  servers.find((id) => id !== leader(world)) ?? serverId('S1')
 export const put =
   (value: string): Act =>
   () => ({ type: 'put', key: 'x', value, server: null, mode: null, as: null })

@@ -3,7 +3,6 @@ import {
   lastIndex,
   logIndex,
   termAt,
-  type PendingRead,
   type RaftMessage,
   type RaftNode,
   type ServerId,
@@ -11,10 +10,11 @@ import {
 import { isCut } from '../../../core/server/links'
 import { commandId } from '../../../core/server/sent-command'
 import type { ServerDecision } from '../../../core/server/step'
+import { pendingTries } from '../../../core/world/pending-reads'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { holds } from './copies'
-import type { Command, Detail } from './fact'
+import type { Detail } from './fact'
 import { note, remember, type Observer, type StepObserver } from './observer'
 
 /** Notes something that only a substep tells. */
@@ -167,14 +167,4 @@ function afterAnswer(
     if (pendingTries(observer.world, to, command).some((read) => read.round === round))
       noteDetail(observer, id, from, { type: 'roundAnswered', leader: to })
   }
-}
-
-/** The tries of a read that wait in a leader's queue. The server that was asked knows whose they are. */
-export function pendingTries({ servers }: World, leader: ServerId, read: Command): PendingRead[] {
-  const role = servers[leader]?.server?.raft.role
-  if (role?.type !== 'leader' || read.asked === null) return []
-  const ids: readonly (number | null)[] = servers[read.asked]?.server?.reads
-    .filter(({ client, serial }) => commandId(client, serial) === read.id)
-    .map(({ id }) => id) ?? [read.forwardId]
-  return role.reads.filter(({ id, from }) => (from ?? leader) === read.asked && ids.includes(id))
 }

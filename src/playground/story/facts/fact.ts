@@ -64,11 +64,11 @@ export type Detail =
         | 'copyStored'
         | 'readForwarded'
         | 'readNoted'
+        | 'readConfirmed'
+        | 'readAlone'
         | 'roundConfirmed'
         | 'refusalSent'
     }
-  /** `readIndex` is the leader's answer to a follower; null if the leader reads. */
-  | { readonly type: 'readConfirmed'; readonly readIndex: number | null }
   | { readonly type: 'roundAnswered'; readonly leader: ServerId }
   | { readonly type: 'redirected'; readonly leaderId: ServerId | null }
   | { readonly type: 'changeCopied'; readonly index: number }
@@ -395,6 +395,8 @@ interface ReadAnswer {
   readonly basis: ReadBasis | null
   /** The last entry that the server had applied. */
   readonly applied: number
+  /** The leader's answer to a follower; null if the server has asked no leader. */
+  readonly readIndex: number | null
   readonly event: number
 }
 

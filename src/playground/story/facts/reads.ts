@@ -3,8 +3,9 @@ import { readRules, type ReadMode, type ServerId } from '../../../core/raft/inde
 import type { DecisionOf } from '../../../core/explain/phrase'
 import { commandId } from '../../../core/server/sent-command'
 import type { ServerDecision } from '../../../core/server/step'
+import { pendingTries } from '../../../core/world/pending-reads'
 import { findCommand, noteCommand, rememberCommand } from './commands'
-import { noteDetail, pendingTries } from './details'
+import { noteDetail } from './details'
 import type { Command, ReadBasis } from './fact'
 import type { StepObserver } from './observer'
 import { reachOf } from './reach'
@@ -71,13 +72,15 @@ function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>)
   // If a server answers twice in different ways, either reply may be the one that arrives.
   const isSame = (command.readBy[raft.id] ?? { basis }).basis === basis
   const applied = world.servers[raft.id]?.server?.lastApplied ?? 0
-  const read = { basis: isSame ? basis : null, applied, event: world.count }
-  const readBy = { ...command.readBy, [raft.id]: read }
-  rememberCommand(observer, { ...command, server: raft.id, readBy })
   const isForwarded = command.forwardedTo !== null && raft.role.type !== 'leader'
   const readIndex = isForwarded ? answer.readIndex : null
+  const read = { basis: isSame ? basis : null, applied, readIndex, event: world.count }
+  const readBy = { ...command.readBy, [raft.id]: read }
+  rememberCommand(observer, { ...command, server: raft.id, readBy })
   if (basis === 'readIndex' && raft.rules.readWhenApplied)
-    noteDetail(observer, command.id, raft.id, { type: 'readConfirmed', readIndex })
+    noteDetail(observer, command.id, raft.id, { type: 'readConfirmed' })
+  if (basis === 'local' || basis === 'lease')
+    noteDetail(observer, command.id, raft.id, { type: 'readAlone' })
 }
 
 /**

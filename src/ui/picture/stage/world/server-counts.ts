@@ -5,6 +5,7 @@ import {
   termAt,
   type ServerId,
 } from '../../../../core/raft/index'
+import { pendingReads, pendingTries } from '../../../../core/world/pending-reads'
 import { leaderOf } from '../../../../core/world/queries'
 import type { ServerSlot, World } from '../../../../core/world/world'
 import { isLesson, type PictureSpec } from '../../../parts/picture-context'
@@ -65,27 +66,24 @@ function votesAt(world: World, slot: ServerSlot, spec: PictureSpec, step: Step):
   return countOf(currentConfiguration(raft), votersFor(slot, voters), () => text)
 }
 
-/** The voters that have confirmed the leader for the step's read. Until that is answered, the oldest waiting read counts. */
+/** The voters that have confirmed the leader for the step's read, or in a lesson for the oldest read. */
 function confirmationsAt(world: World, { id, server }: ServerSlot, step: Step): Count | null {
   const role = server?.raft.role
   if (server === null || role?.type !== 'leader') return null
-  const confirmed = step.subject?.type === 'read' ? step.subject.confirmed : null
-  const oldest = roundOfRead(step.before?.servers[id]?.server ?? null) ?? roundOfRead(server)
-  const isAnswered = confirmed !== null && world.count >= confirmed.at
-  const round = isAnswered && leaderOf(world) === id ? confirmed.round : oldest
+  const { command, name, confirmed } = step.subject?.type === 'read' ? step.subject : {}
+  const worlds = [step.before ?? world, world]
+  const all = worlds.flatMap((each) => pendingReads(each, id))
+  const own = command ? worlds.flatMap((each) => pendingTries(each, id, command)) : all
+  const waiting = own.find(({ readIndex }) => readIndex !== null)
+  const isAnswered = confirmed != null && world.count >= confirmed.at
+  const round = isAnswered && leaderOf(world) === id ? confirmed.round : waiting?.round
   if (round === undefined) return null
+  const what = own.length < all.length ? `${id} for ${name}` : `that ${id} leads`
   return countOf(
     currentConfiguration(server.raft),
     (voter) => voter === id || (role.progress[voter]?.ackedRound ?? 0) >= round,
-    (counted) => `${counted} confirm that ${id} leads`,
+    (counted) => `${counted} confirm ${what}`,
   )
-}
-
-/** Undefined if no read waits for a round of messages. */
-export function roundOfRead(server: ServerSlot['server']): number | undefined {
-  const role = server?.raft.role
-  const reads = role?.type === 'leader' ? role.reads : []
-  return reads.find(({ readIndex }) => readIndex !== null)?.round
 }
 
 /** A leader counts its own copy once it is on disk, and a follower's once that has confirmed it. */

@@ -1,10 +1,10 @@
-import { allRules, isUpToDate, logIndex, serverId, termAt } from '../../../../core/raft/index'
+import { allRules, isUpToDate, logIndex, termAt, type ServerId } from '../../../../core/raft/index'
 import type { Message } from '../../../../core/server/messages'
+import { pendingReads } from '../../../../core/world/pending-reads'
 import type { InFlight, LostMessage, World } from '../../../../core/world/world'
 import type { Subject } from '../../../../playground/story/story-step'
 import { queueOf } from '../../../../runtime/cluster/paused'
 import { carries, isOfElection, isQuiet } from '../../layout/detail'
-import { roundOfRead } from './server-counts'
 
 /** More would cover the picture. */
 const maxLost = 4
@@ -59,11 +59,12 @@ function isAbout(message: Message, subject: Subject, world: World): boolean {
 /** The plain word for a heartbeat or a reply that means something in this step, or else empty. */
 export function wordInStep(flight: InFlight, subject: Subject, world: World): string {
   const { message } = flight
-  const serverAt = (end: string) => world.servers[serverId(end)]?.server ?? null
+  const isForRead = (leader: ServerId, round: number) =>
+    pendingReads(world, leader).some((read) => read.readIndex !== null && read.round === round)
   if (message.type === 'AppendEntries' && message.entries.length === 0) {
     if (subject.type === 'read')
-      return message.round === roundOfRead(serverAt(message.from)) ? 'still leader?' : ''
-    const known = serverAt(message.to)?.raft.commitIndex ?? Infinity
+      return isForRead(message.from, message.round) ? 'still leader?' : ''
+    const known = world.servers[message.to]?.server?.raft.commitIndex ?? Infinity
     const isNews =
       subject.type === 'entry' &&
       known < subject.index &&
@@ -78,7 +79,6 @@ export function wordInStep(flight: InFlight, subject: Subject, world: World): st
       return 'my log is newer'
   }
   if (message.type !== 'AppendEntriesResponse' || !message.success) return ''
-  if (subject.type === 'read')
-    return message.round === roundOfRead(serverAt(message.to)) ? 'yes' : ''
+  if (subject.type === 'read') return isForRead(message.to, message.round) ? 'yes' : ''
   return subject.type === 'entry' && !isQuiet(flight, world) ? 'stored' : ''
 }

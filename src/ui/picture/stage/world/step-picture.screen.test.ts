@@ -247,9 +247,24 @@ drop AE S1>S5
 drop AE S1>S4
 settle`)
     await goTo('get y goes to S1', { isDetailed: false })
-    await seesTexts('[data-label]', ['1 of 5 confirm that S1 leads'])
+    await seesTexts('[data-label]', ['1 of 5 confirm S1 for get y'])
     await goTo('get x returns nothing')
-    await seesTexts('[data-label]', ['3 of 5 confirm that S1 leads'])
+    await seesTexts('[data-label]', ['3 of 5 confirm S1 for get x'])
+  })
+
+  it('counts for the second of two reads, and names it', async () => {
+    const { goTo } = await openInDetail(`${elected}settle
+get A x @S1
+deliver AE S1>S2
+deliver AER
+drop AE
+get B x @S1`)
+    await goTo('get x (no. 2) goes to S1', { isDetailed: false })
+    await seesTexts('[data-label]', ['1 of 5 confirm S1 for get x (no. 2)'])
+    await seesTexts(
+      flights,
+      Array.from({ length: 4 }, () => 'still leader?'),
+    )
   })
 
   it.each([
