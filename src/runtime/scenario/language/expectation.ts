@@ -1,3 +1,4 @@
+import { scenarioNames, type ScenarioName } from '../../../core/invariants/scenario-names'
 import type { ServerId } from '../../../core/raft/index'
 import type {
   ClusterFieldName,
@@ -39,16 +40,16 @@ export type ValueKind = FieldKind | RunKey | 'op'
 export const roleWords = ['down', 'follower', 'pre-candidate', 'candidate', 'leader'] as const
 
 /** Why a request failed: two reasons of the language itself, then those of the store. */
-export const failureReasons = [
-  'lost-leadership',
-  'transferring',
-  'mismatch',
-  'not-a-number',
-  'too-long',
-  'forgotten',
-  'expired',
-] as const
-export type FailureReason = (typeof failureReasons)[number]
+export const failures = {
+  lostLeadership: 'lost-leadership',
+  transferring: 'transferring',
+  mismatch: 'mismatch',
+  notANumber: 'not-a-number',
+  tooLong: 'too-long',
+  forgotten: 'forgotten',
+  expired: 'expired',
+} as const
+export const failureReasons = Object.values(failures)
 
 /** The result of the last membership change. */
 export const changeOutcomes = [
@@ -64,17 +65,10 @@ export const changeOutcomes = [
 export const transferOutcomes = ['ok', 'not-leader', 'refused:not-eligible'] as const
 
 /** The five properties of Figure 3. */
-export const invariantNames = [
-  'ElectionSafety',
-  'LeaderAppendOnly',
-  'LeaderCompleteness',
-  'LogMatching',
-  'StateMachineSafety',
-] as const
+export const invariantNames = namesIn('violation')
+export const otherCheckerNames = namesIn('broken')
 
-export const otherCheckerNames = [
-  'ConfigurationOverlap',
-  'Durability',
-  'ExactlyOnce',
-  'VoteOnce',
-] as const
+function namesIn(list: ScenarioName['list']): readonly string[] {
+  const listed = Object.values(scenarioNames).filter((each) => each.list === list)
+  return listed.map(({ name }) => name).sort()
+}

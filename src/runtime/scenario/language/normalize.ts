@@ -1,3 +1,4 @@
+import { scenarioNames } from '../../../core/invariants/scenario-names'
 import { invisible } from '../../../core/lib/find-name'
 import { traitsOf } from './keywords'
 import { optionAliases } from './options'
@@ -108,18 +109,10 @@ function continuesList(a: string, b: string): boolean {
 
 /** The names with spaces that the page prints, longest first. */
 const phrases = [
-  ...Object.keys({ ...optionAliases, ...messageAliases }),
+  ...Object.keys({ ...optionAliases, ...messageAliases, ...scenarioNames }),
   'one term',
   'one entry',
   'through the log',
-  'Election Safety',
-  'Leader Append-Only',
-  'Log Matching',
-  'Leader Completeness',
-  'State Machine Safety',
-  'Terms and Votes',
-  'Exactly Once',
-  'Configuration Overlap',
 ]
   .filter((name) => name.includes(' '))
   .toSorted((a, b) => b.length - a.length)

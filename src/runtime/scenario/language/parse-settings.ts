@@ -23,7 +23,7 @@ import {
   type Reading,
 } from './reading'
 import { initialServer, type LogTerm, type NodeSetting, type Statement } from './syntax'
-import { part, splitOnce, type Word } from './words'
+import { splitOnce, type Word } from './words'
 
 /** `node S1 role=leader term=2 vote=S1 log=1,1:x~3 commit=1` */
 export function parseNode(reading: Reading): Statement | undefined {
@@ -47,13 +47,9 @@ const readTerm = wholeFrom(1)
 
 /** `1` or `1:x~3` */
 const readEntry: Reader<LogTerm> = (reading, word) => {
-  const colon = word.text.indexOf(':')
-  if (colon < 0) {
-    const term = readTerm(reading, word)
-    return term === undefined ? undefined : { term, put: null }
-  }
-  const term = readTerm(reading, part(word, 0, colon))
-  const command = part(word, colon + 1)
+  const [head, command] = splitOnce(word, ':') ?? [word, null]
+  const term = readTerm(reading, head)
+  if (command === null) return term === undefined ? undefined : { term, put: null }
   const parts = splitOnce(command, '~') ?? splitOnce(command, '=')
   if (parts === null) return expected(reading, command, 'KEY~VALUE')
   const key = written('keys')(reading, parts[0])

@@ -6,10 +6,11 @@ import { seedOf } from '../../../core/lib/seed-of'
 import { version } from '../../../core/lib/version'
 import {
   configurationOf,
+  currentConfiguration,
   entriesBetween,
+  isMember,
   logAfter,
   logIndex,
-  members,
   micros,
   snapshotOf,
   term,
@@ -207,13 +208,11 @@ function withLeader(slot: ServerSlot, slots: readonly ServerSlot[], logOf: LogOf
 /** The whole log that a `node` line declares, including the part covered by its snapshot. */
 type LogOf = (id: ServerId) => readonly LogTerm[]
 
-function knownRole(
-  { id, role, currentTerm }: RaftNode,
-  slots: readonly ServerSlot[],
-  logOf: LogOf,
-): Role {
+function knownRole(node: RaftNode, slots: readonly ServerSlot[], logOf: LogOf): Role {
+  const { id, role, currentTerm } = node
   if (role.type === 'leader') {
-    const others = slots.filter((slot) => slot.id !== id && isMemberFor(id, slot.id, slots))
+    const configuration = currentConfiguration(node)
+    const others = slots.filter((slot) => slot.id !== id && isMember(configuration, slot.id))
     const progress = others.map(
       (each) => [each.id, progressOf(logOf(id), logOf(each.id), each.server !== null)] as const,
     )
@@ -224,11 +223,6 @@ function knownRole(
   )
   const isKnown = role.type === 'follower' && leader !== undefined
   return isKnown ? { ...role, leaderId: leader.id, heardAt: micros(0) } : role
-}
-
-function isMemberFor(leader: ServerId, id: ServerId, slots: readonly ServerSlot[]): boolean {
-  const configuration = slots.find((slot) => slot.id === leader)?.disk.snapshot?.configuration
-  return configuration !== undefined && members(configuration).includes(id)
 }
 
 /** A follower matches up to the first entry that differs in its term or command. */

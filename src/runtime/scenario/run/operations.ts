@@ -1,6 +1,6 @@
 import type { ServerId } from '../../../core/raft/index'
 import type { ClientOutcome, ClientResponse } from '../../../core/server/messages'
-import type { FailureReason } from '../language/expectation'
+import { failures } from '../language/expectation'
 
 /** A request of the scenario, and its result. */
 export interface ScenarioOperation {
@@ -61,13 +61,3 @@ export function outcomeText({ outcome }: ScenarioOperation): string {
 export function storedText(value: string | null): string {
   return value === 'nil' ? 'the text nil' : (value ?? 'nil')
 }
-
-const failures = {
-  transferring: 'transferring',
-  lostLeadership: 'lost-leadership',
-  mismatch: 'mismatch',
-  notANumber: 'not-a-number',
-  tooLong: 'too-long',
-  forgotten: 'forgotten',
-  expired: 'expired',
-} satisfies Record<string, FailureReason>
