@@ -3,7 +3,7 @@ import { checkLinearizability } from '../linearizability/linearizability'
 import { entriesOf, isCollection, printEdn } from './edn'
 import { nameOf, refuse, type Row } from './rows'
 
-const isPair = (value: unknown): value is readonly [unknown, unknown] =>
+export const isPair = (value: unknown): value is readonly [unknown, unknown] =>
   Array.isArray(value) && value.length === 2
 
 const maxLookAhead = 1000

@@ -4,6 +4,7 @@ import { parseJson } from '../../core/lib/json'
 import { brief } from '../../core/lib/near-word'
 import { emptyMap } from '../../core/lib/persistent-map'
 import type { History, HistoryOperation, Observation } from '../linearizability/history'
+import { isPair } from './collections'
 import { EdnReader, isCollection, printEdn } from './edn'
 import { faultsOf, type NemesisRow } from './nemesis'
 import { RowOrder } from './row-order'
@@ -194,9 +195,7 @@ function keyAndValue(row: Row, workload: Workload): readonly [string, unknown] {
 }
 
 function pairIn({ line }: Row, value: unknown, shape: string): readonly unknown[] {
-  return Array.isArray(value) && value.length === 2
-    ? value
-    : refuse(line, `The value must be ${shape}.`)
+  return isPair(value) ? value : refuse(line, `The value must be ${shape}.`)
 }
 
 /** In a register, 1, "1" and :1 are three values. */

@@ -4,6 +4,7 @@ import type { Values } from '../../core/kv/execute'
 import { definitionOf, type Operation } from '../../core/kv/operation'
 import { emptyStore, type Store } from '../../core/kv/store'
 import { get } from '../../core/lib/persistent-map'
+import { sortedJson } from '../../core/lib/sorted-json'
 import {
   addressOf,
   type ClientOutcome,
@@ -286,6 +287,5 @@ function idOf({ client, serial }: RequestId): string {
 
 /** The logs that a scenario declares may hold different commands under one serial number. */
 function textOf(invoked: Invoked): string {
-  const { operation } = invoked
-  return `${idOf(invoked)} ${JSON.stringify(operation, Object.keys(operation).sort())}`
+  return `${idOf(invoked)} ${sortedJson(invoked.operation)}`
 }

@@ -5,13 +5,14 @@ import { endOf, findContradiction } from './contradiction'
 import { describeContradiction } from './contradiction-words'
 import { type History, type HistoryOperation, initialClient } from './history'
 import type { Longest } from './key-search'
-import { isBlind, kindOf } from './kv-model'
+import { isBlind } from './kv-model'
 import { checkKeys, type Verdict } from './linearizability'
 import { describeKeys, describeVerdict, shorten } from './linearizability-words'
 import {
-  mayBeExplainedBy,
   findValueOrigin,
   hasFailed,
+  mayBeExplainedBy,
+  mayWrite,
   tryAsFirstValue,
   tryEarlyValues,
   type FirstValueTrial,
@@ -230,11 +231,7 @@ function weighFirstValue(
 function hasEarlierWrite({ operations }: History, blamed: HistoryOperation): boolean {
   const { key } = blamed.operation
   const isEarlierWrite = (each: HistoryOperation): boolean =>
-    each.operation.key === key &&
-    !definitionOf(each.operation).isRead &&
-    each.response !== null &&
-    kindOf(each.response.seen) === 'ok' &&
-    each.response.at < blamed.invokedAt
+    each.operation.key === key && mayWrite(each) && endOf(each) < blamed.invokedAt
   return operations.some(isEarlierWrite)
 }
 

@@ -157,9 +157,7 @@ export function mayBeExplainedBy(
     .map(({ client, operation, invokedAt }) => ({ client, operation, invokedAt, response: null }))
     .filter(mayWrite)
   if (unknown.length === 0) return false
-  const operations = history.operations
-    .filter(({ operation }) => operation.key === key)
-    .concat(unknown)
+  const operations = history.operations.concat(unknown)
   return searchUpTo({ ...history, operations }, wrong, initialValueOf(history, key)) !== 'illegal'
 }
 
@@ -238,7 +236,7 @@ export function returnOf(each: HistoryOperation): number {
   return each.failure?.at ?? endOf(each)
 }
 
-const mayWrite = (each: HistoryOperation) =>
+export const mayWrite = (each: HistoryOperation) =>
   !definitionOf(each.operation).isRead && !hasFailed(each)
 const byCall = (a: HistoryOperation, b: HistoryOperation) => a.invokedAt - b.invokedAt
 const byAnswer = (a: HistoryOperation, b: HistoryOperation) => endOf(a) - endOf(b)

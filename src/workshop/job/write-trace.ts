@@ -1,3 +1,4 @@
+import { changedFields } from '../../core/lib/changed-fields'
 import type { JsonObject } from '../../judge/traces/trace'
 import { clientMessage } from '../checks/client-history'
 import type { Finding } from '../checks/finding'
@@ -108,11 +109,9 @@ function stateLines(
   old: Saved | State | null,
   now: Saved | State,
 ): readonly JsonObject[] {
-  const changed = Object.entries(now).filter(
-    ([name, value]) => old?.[name as keyof Saved] !== value,
-  )
-  if (changed.length === 0) return []
-  const line = { ev: 'state', node, ...Object.fromEntries(changed) }
+  const changed = old === null ? now : changedFields(old, now)
+  if (Object.keys(changed).length === 0) return []
+  const line = { ev: 'state', node, ...changed }
   if (old?.log === now.log) return [line]
   // Index 0 is the placeholder, which a trace leaves out.
   const logFrom = old === null ? 1 : firstDifference(old.log, now.log)

@@ -31,7 +31,7 @@ export type Ending =
 
 export interface Watcher {
   readonly onProgress?: (progress: Progress) => void
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }
 
 /** The longest report as JSON. It has room for a trace with its quotation marks escaped, and for its moves. */
@@ -86,14 +86,12 @@ function loopText({ move }: Progress): string {
   return `${where.replace(/^the /u, 'The ')}. Is there an endless loop?`
 }
 
-interface Attempt {
+interface Attempt extends Watcher {
   readonly start: StartThread
   readonly code: string
   readonly job: Job
   /** The longest silence between two reports. */
   readonly ticks: number
-  readonly onProgress?: Watcher['onProgress']
-  readonly signal?: AbortSignal | undefined
 }
 
 type AttemptEnding = Ending | { readonly type: 'silent'; readonly last: Progress }

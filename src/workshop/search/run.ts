@@ -2,7 +2,7 @@ import { createDice, type Dice } from '../../core/lib/dice'
 import type { JsonObject } from '../../judge/traces/trace'
 import { causeOfException, checkStep } from '../checks/check-step'
 import { Facts } from '../checks/facts'
-import type { Finding } from '../checks/finding'
+import { accuse, type Finding } from '../checks/finding'
 import { limits } from '../limits'
 import { describeMove, firstStageWith, type Program, type Stage } from '../protocol'
 import type { ScheduleMove, Progress } from '../reports'
@@ -330,12 +330,8 @@ export class Run implements Host {
     this.thrown = { message, isLimit: error instanceof Limit }
     const stack = codeLinesOf(error, this.program)
     const variable = isOurs ? error.variable : undefined
-    const exception: Finding = {
-      step,
-      rule: 'exception',
-      text: `${step.move.server} ${isOurs ? 'stops' : 'throws'}: ${message.replace(/\.$/, '')}`,
-      clue: { variable, stack },
-    }
+    const text = `${isOurs ? 'stops' : 'throws'}: ${message.replace(/\.$/, '')}`
+    const exception = accuse(step, 'exception', text, { variable, stack })
     const cause = isOurs || step.isBoot ? null : causeOfException(this.facts, step)
     this.mistake ??= cause === null ? exception : { ...cause, consequence: exception }
   }

@@ -8,7 +8,7 @@ const eventNames = new Set(['start', 'send', 'recv', 'crash', 'boot', 'apply', '
 /** Threads and buffers may put this many events between an event and its echo. */
 const maxDistance = 200
 
-interface EchoListener {
+export interface EchoListener {
   damage(reason: string, line: number): void
   notice(notice: Notice, line: number): void
 }

@@ -1,10 +1,9 @@
 import { CannotJudge } from '../../../core/lib/cannot-judge'
 import { isCutNoticeInTrace } from '../../../core/lib/cut-notice'
-import type { Notice } from '../doubt'
 import { closeBraces, isFromDict, objectsOnLine } from './json-lines'
 import { normalize } from './spellings'
 import { isObject, type JsonObject, traceLimits } from '../trace'
-import { Echoes } from './echoes'
+import { Echoes, type EchoListener } from './echoes'
 
 /** Events are looked for inside at most this many wrappers, such as a logger's JSON. */
 const maxDepth = 3
@@ -16,10 +15,8 @@ const headlessEvent = /"body": ?\{[^{}]*"(term|msg_id|in_reply_to)":/i
 const logfmtEvent = /(^|\s)ev="?(send|recv|crash|boot|apply|state)"?(\s|$)/i
 
 /** What a `LineReader` finds. Lines count from 1. */
-export interface LineListener {
+export interface LineListener extends EchoListener {
   event(json: JsonObject, line: number): void
-  damage(reason: string, line: number): void
-  notice(notice: Notice, line: number): void
   skip(what: string): void
 }
 
