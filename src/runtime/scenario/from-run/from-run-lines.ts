@@ -1,7 +1,7 @@
 import { startsServer } from '../../cluster/ask'
 import { queueOf, heldIn } from '../../cluster/paused'
 import { get } from '../../../core/lib/persistent-map'
-import { micros, type ServerId, type Timer } from '../../../core/raft/index'
+import type { ServerId, Timer } from '../../../core/raft/index'
 import type { DiskFault as SufferedFault } from '../../../core/server/disk-fault'
 import { isServer } from '../../../core/server/links'
 import type { MessageId, Peer } from '../../../core/server/messages'
@@ -13,7 +13,8 @@ import type { DiskFault, Statement } from '../language/syntax'
 
 /**
  * The line that repeats a request in the scenario's current world. A message pattern in it matches only that
- * message. Operations and options are written elsewhere, since they depend on earlier lines. Null if there is no line.
+ * message. Operations, waits and options are written elsewhere, since they depend on earlier lines.
+ * Null if there is no line.
  */
 export function lineOf(request: Request, world: World): Statement | null {
   if (isOperation(request)) return null
@@ -36,8 +37,6 @@ export function lineOf(request: Request, world: World): Statement | null {
     case 'promote':
     case 'demote':
       return { type: request.type, server: request.server }
-    case 'advance':
-      return { type: 'wait', duration: micros(Math.round(request.ms * 1000)) }
     case 'cut':
       return linkLine('cut', request.from, request.to)
     case 'heal':
@@ -75,6 +74,7 @@ export function lineOf(request: Request, world: World): Statement | null {
     case 'dropNext':
     case 'wake':
       return null
+    case 'advance':
     case 'register':
     case 'setOptions':
     case 'setRule':

@@ -1,19 +1,19 @@
 import { withTexts, type Operation } from '../../../core/kv/operation'
-import type { ReadMode } from '../../../core/raft/index'
+import { serverId, type ReadMode } from '../../../core/raft/index'
 import { addressOf } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import type { Read, Registration, Write } from '../language/syntax'
-import type { TextWriter } from './from-run-texts'
+import { createRenamer, type TextWriter } from './from-run-texts'
 import { askedWith, requestsOfRun } from './requests-in'
 
 /**
  * Names the requests of a run as scenarios do, and knows which serial numbers are the default ones.
  */
 export interface RequestWriter {
-  /** The clients that had a session when the run began, as they appear in request names. */
-  clientsOf(first: World, steps: readonly RecordedStep[]): readonly string[]
+  /** A stand-in for each request of the run, from which the first world learns who has a session. */
+  standIns(first: World, steps: readonly RecordedStep[]): readonly (Read | Registration)[]
   /**
    * The line for a request that was made by hand or with a client's delivered message; null for all others.
    * `before` is the world in which it was made.
@@ -22,20 +22,13 @@ export interface RequestWriter {
 }
 
 export function createRequestWriter(texts: TextWriter): RequestWriter {
-  const names = new Map<string, string>()
+  const rename = createRenamer('-')
   const counts = new Map<string, number>()
   const serials = new Map<string, number>()
 
   function clientName(session: string): string {
     const client = addressOf(session)
-    const known = names.get(client)
-    if (known !== undefined) return known
-    const wanted = writableClient(client)
-    const taken = new Set(names.values())
-    const free = [wanted, ...Array.from({ length: taken.size }, (_, i) => `${wanted}-${i + 2}`)]
-    const written = free.find((each) => !taken.has(each)) ?? wanted
-    names.set(client, written)
-    return written
+    return rename(client, writableClient(client))
   }
 
   function nameOf(client: string): { readonly client: string; readonly name: string } {
@@ -53,18 +46,16 @@ export function createRequestWriter(texts: TextWriter): RequestWriter {
   }
 
   return {
-    clientsOf(first, steps) {
-      const hadSession = new Map<string, boolean>()
-      const meet = (client: string, hasSession: boolean) => {
-        const name = clientName(client)
-        if (!hadSession.has(name)) hadSession.set(name, hasSession)
-      }
-      for (const { request, before } of requestsOfRun(first, steps)) {
-        const asked = askedWith(request, before) ?? request
-        if (asked.type === 'register') meet(asked.client, false)
-        if ('mode' in asked && asked.as !== null) meet(asked.as.client, true)
-      }
-      return [...hadSession].flatMap(([client, hasSession]) => (hasSession ? [client] : []))
+    standIns(first, steps) {
+      return requestsOfRun(first, steps).flatMap(
+        ({ request, before }): Read | Registration | [] => {
+          const asked = askedWith(request, before) ?? request
+          if (asked.type === 'register') return { ...asked, client: clientName(asked.client) }
+          if (!('mode' in asked) || asked.as === null) return []
+          const name = clientName(asked.as.client)
+          return { type: 'read', name, key: 'x', server: serverId('S1'), mode: null }
+        },
+      )
     },
     line(request, before) {
       const asked = askedWith(request, before) ?? request

@@ -13,7 +13,10 @@ const maxValueLength = 1000
 
 /** `note` gets a sentence for each text that is changed. */
 export function createTextWriter(note: (sentence: string) => void): TextWriter {
-  const [keys, values] = [createRenamer('key', note), createRenamer('value', note)]
+  const noteFor = (kind: string) => (text: string, name: string) =>
+    note(`The ${kind} ${JSON.stringify(shortened(text))} is written as ${shortened(name)}.`)
+  const keys = createRenamer('_', noteFor('key'))
+  const values = createRenamer('_', noteFor('value'))
   return {
     key(key) {
       const written = key.replace(/[=~,@#\s\p{Cc}\p{Cf}\p{Cs}]/gu, '_')
@@ -30,9 +33,10 @@ export function createTextWriter(note: (sentence: string) => void): TextWriter {
   }
 }
 
-function createRenamer(
-  kind: string,
-  note: (sentence: string) => void,
+/** Gives each text a name of its own. A name that is taken gets `separator` and a number. */
+export function createRenamer(
+  separator: string,
+  onRename?: (text: string, name: string) => void,
 ): (text: string, wanted: string) => string {
   const renamed = new Map<string, string>()
   const taken = new Set<string>()
@@ -40,11 +44,10 @@ function createRenamer(
     const known = renamed.get(text)
     if (known !== undefined) return known
     let name = wanted
-    for (let n = 2; taken.has(name); n++) name = `${wanted}_${n}`
+    for (let n = 2; taken.has(name); n++) name = `${wanted}${separator}${n}`
     renamed.set(text, name)
     taken.add(name)
-    if (name !== text)
-      note(`The ${kind} ${JSON.stringify(shortened(text))} is written as ${shortened(name)}.`)
+    if (name !== text) onRename?.(text, name)
     return name
   }
 }

@@ -2,14 +2,14 @@ import type { RecordedStep } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { shortened } from '../../../core/explain/words'
 import { entries, get } from '../../../core/lib/persistent-map'
-import { micros, serverId } from '../../../core/raft/index'
+import { micros } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import type { MessageId } from '../../../core/server/messages'
 import type { Request } from '../../../core/world/request'
 import { singleFaultsOf } from '../../../core/world/suffered-fault'
 import type { InFlight, World } from '../../../core/world/world'
 import { settingsBetween } from '../language/options'
-import { lineWith, type ScenarioLine, type Statement } from '../language/syntax'
+import { lineWith, type Statement } from '../language/syntax'
 import { scenarioHeader } from '../run/first-world'
 import { startScenario, type RunningScenario } from '../run/run'
 import { counterpartOf } from './counterpart'
@@ -35,8 +35,8 @@ export async function writeCommands(
   const head = headOf(first, steps, texts)
   const cluster = openSimulatedCluster(scenarioHeader)
   const requests = createRequestWriter(texts)
-  const declared = declaredLines(head.statements, requests.clientsOf(first, steps))
-  const running = startScenario({ lines: declared }, cluster)
+  const declared = [...head.statements, ...requests.standIns(first, steps)]
+  const running = startScenario({ lines: declared.map((each) => lineWith(each)) }, cluster)
   const writing: Writing = {
     paper,
     running,
@@ -232,20 +232,6 @@ const stepsABreath = 25
 
 /** The most microseconds in one `wait`. */
 const maxAtOnce = 3_600_000_000
-
-/**
- * The lines that declare the initial world: the declarations, and one read for each client that has
- * a session.
- */
-function declaredLines(
-  statements: readonly Statement[],
-  clients: readonly string[],
-): readonly ScenarioLine[] {
-  const asking = clients.map((name): Statement => {
-    return { type: 'read', name, key: 'x', server: serverId('S1'), mode: null }
-  })
-  return [...statements, ...asking].map((statement) => lineWith(statement))
-}
 
 function isByItself({ record }: RecordedStep): boolean {
   return record.type === 'crash' && record.failure !== null
