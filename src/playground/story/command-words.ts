@@ -218,7 +218,7 @@ const readReasons: Readonly<Record<ReadBasis, string>> = {
 }
 
 function readWords(command: Command, result: Done): Words {
-  const { operation, readBy, latest } = command
+  const { operation, readBy, overlapping, latest } = command
   const server = command.answer?.server
   const { reply, mode } = result
   if (reply.type !== 'ok') return endWords(command, result)
@@ -228,7 +228,10 @@ function readWords(command: Command, result: Done): Words {
   const answer = which + (value === null ? `that ${key} is absent` : `with ${key}=${value}`)
   const known = server && readBy[server]
   const basis = mode === 'log' ? mode : (known?.basis ?? null)
-  const reason = basis === null ? '' : `, ${readReasons[basis]}`
+  const index = known?.readIndex
+  const wait =
+    index == null ? '' : ` and ${server} has applied that leader’s commit index, ${index}`
+  const reason = basis === null ? '' : `, ${readReasons[basis]}${wait}`
   const title = `${fullName({ ...command, mode })} returns ${value ?? 'nothing'}`
   if (latest !== null && isStale(command)) {
     const truth =
@@ -238,18 +241,14 @@ function readWords(command: Command, result: Done): Words {
     const sentence = `${server} has replied ${answer}${how}. That is stale. ${truth} was committed before the read was sent${pending}.`
     return { title: `${title}, which is stale`, sentence }
   }
-  return { title, sentence: `${server} has replied ${answer}${reason}.${afterReadText(command)}` }
-}
-
-/** What else explains a read's answer, as a sentence after a space. There is room for one reason. */
-function afterReadText({ overlapping, releasedAt, answer, readBy }: Command): string {
   // Without this, the answer would look stale after the step of the write.
-  if (overlapping !== null)
-    return ` The read was sent before ${commandName(overlapping)} was committed.`
-  if (releasedAt !== null) return ' The read had waited for a new leader’s first commit.'
-  const read = answer && readBy[answer.server]
-  if (read?.readIndex == null || read.applied < read.readIndex) return ''
-  return ` The leader had told ${answer?.server} its commit index, ${read.readIndex}, and ${answer?.server} had applied that much.`
+  const overlap =
+    overlapping === null
+      ? ''
+      : ` The read was sent before ${commandName(overlapping)} was committed.`
+  const release =
+    command.releasedAt === null ? '' : ' The read had waited for a new leader’s first commit.'
+  return { title, sentence: `${server} has replied ${answer}${reason}.${overlap || release}` }
 }
 
 /** A command that has ended without a commit that the story has seen. */

@@ -1002,7 +1002,7 @@ it('a follower reads its store once it has applied the index that the leader nam
   const { story } = await linkedRun('two-reads')
   expect(sentences(inDetail(story)).filter((text) => text.includes(' applied'))).toEqual([
     expect.stringMatching(/^S4 reads its store for get x \(no\. 2\): a majority/u),
-    'S3 has replied with x=1, after a majority has confirmed the leader. The leader had told S3 its commit index, 4, and S3 had applied that much.',
+    'S3 has replied with x=1, after a majority has confirmed the leader and S3 has applied that leader’s commit index, 4.',
   ])
 })
 
@@ -1043,16 +1043,38 @@ describe('a command has three to five substeps', () => {
       expect.stringMatching(/asks the leader what is committed/u),
       expect.stringMatching(/notes its commit index/u),
       expect.stringMatching(/answer that S\d still leads/u),
-      expect.stringMatching(/has replied with x=1.* its commit index, 3,/u),
+      expect.stringMatching(/has replied with x=1.* commit index, 3\./u),
     ])
   })
 
   it('if it is a write that waits', async () => {
     const { story } = await runOf([put('1'), cutOffTwo, put('2')])
-    expect(substepsOfLastCommand(story).slice(0, 3)).toEqual([
+    const substeps = substepsOfLastCommand(story)
+    expect(substeps.length).toBeLessThanOrEqual(5)
+    expect(substeps.slice(0, 3)).toEqual([
       expect.stringMatching(/^The client sends put x=2/u),
       expect.stringMatching(/appends x=2 to its own log/u),
       expect.stringMatching(/no majority, so the client waits/u),
     ])
   })
+})
+
+it('a read that is retried at a new leader is about that leader', async () => {
+  const runs = await Promise.all(
+    [1, 2, 3, 4, 5, 6].map((seed) => runOf([put('1'), crashLeader, read], seed)),
+  )
+  const checks = runs
+    .flatMap(({ story }) => inDetail(story))
+    .filter(({ title }) => title.endsWith('reads its store'))
+  expect(checks).not.toEqual([])
+  for (const { title, subject } of checks)
+    expect(subject).toMatchObject({ type: 'read', leader: title.slice(0, 2) })
+})
+
+it('a follower’s read that misses a write names the index that it has waited for', async () => {
+  const story = await told(
+    'get A x @S3 mode=readindex; put B x=1 @S1; settle',
+    'noop=true forward=true',
+  )
+  expect(story.join(' ')).toMatch(/commit index, 1\. The read was sent before x=1 was committed/u)
 })

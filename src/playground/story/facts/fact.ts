@@ -395,7 +395,7 @@ interface ReadAnswer {
   readonly basis: ReadBasis | null
   /** The last entry that the server had applied. */
   readonly applied: number
-  /** The leader's answer to a follower; null if the server has asked no leader. */
+  /** The leader's answer to a follower, which has waited to apply it; or else null. */
   readonly readIndex: number | null
   readonly event: number
 }

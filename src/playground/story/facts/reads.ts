@@ -54,7 +54,8 @@ function afterNoting(observer: StepObserver, read: Command, round?: number): voi
   const obstacle = isHeld ? 'ownTerm' : isQuorum ? null : 'noMajority'
   const forwardedTo = pending.from === null ? null : id
   const releasedAt = round === undefined ? world.count : null
-  if (forwardedTo !== read.forwardedTo || obstacle !== read.obstacle)
+  const isNewTry = read.isResent && obstacle === null
+  if (isNewTry || forwardedTo !== read.forwardedTo || obstacle !== read.obstacle)
     noteCommand(observer, 'noted', { ...read, forwardedTo, obstacle, releasedAt })
 }
 
@@ -73,12 +74,12 @@ function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>)
   const isSame = (command.readBy[raft.id] ?? { basis }).basis === basis
   const applied = world.servers[raft.id]?.server?.lastApplied ?? 0
   const isForwarded = command.forwardedTo !== null && raft.role.type !== 'leader'
-  const readIndex = isForwarded ? answer.readIndex : null
+  const isConfirmed = basis === 'readIndex' && raft.rules.readWhenApplied
+  const readIndex = isForwarded && isConfirmed ? answer.readIndex : null
   const read = { basis: isSame ? basis : null, applied, readIndex, event: world.count }
   const readBy = { ...command.readBy, [raft.id]: read }
   rememberCommand(observer, { ...command, server: raft.id, readBy })
-  if (basis === 'readIndex' && raft.rules.readWhenApplied)
-    noteDetail(observer, command.id, raft.id, { type: 'readConfirmed' })
+  if (isConfirmed) noteDetail(observer, command.id, raft.id, { type: 'readConfirmed' })
   if (basis === 'local' || basis === 'lease')
     noteDetail(observer, command.id, raft.id, { type: 'readAlone' })
 }
