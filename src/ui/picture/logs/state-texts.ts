@@ -97,6 +97,13 @@ export function textLengths(
   }
 }
 
+/** The room for one whole value, and for the mark that stands for the others. */
+export function oneValueLength(world: World | null, room: number): number {
+  const servers = Object.values(world?.servers ?? {}).flatMap(({ server }) => server ?? [])
+  const texts = servers.flatMap((server) => valueTexts(server, room))
+  return Math.max(minValuesLength, longest(texts) + ' …'.length)
+}
+
 export function longest(texts: readonly string[]): number {
   return Math.max(0, ...texts.map(lengthOf))
 }

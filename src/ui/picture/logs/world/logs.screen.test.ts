@@ -244,6 +244,19 @@ settle`)
     expect(textsOf('td[data-server=S1] b').join(' ')).toBe('x=1 y=2 z=3 x=4 y=5 z=6 x=7 y=8')
   })
 
+  it.each([428, 434, 440])(
+    'keep one whole value beside the commands, in %i pixels',
+    async (width) => {
+      const usual = document.createElement('div').clientWidth
+      onTestFinished(() => setWidth(usual))
+      setWidth(width)
+      await openLogs(`cluster S1
+node S1 role=leader term=1 vote=S1 log=${'1:x~10,1:y~20,'.repeat(3)}1:x~10,1:y~20 commit=8
+ready`)
+      expect(textsOf('[data-values=S1]')[0]).toContain('y=20')
+    },
+  )
+
   it('draw a snapshot over the entries that it covers, and a torn record', async () => {
     await openLogs(`${threeInStep}put A x=2 @S1\nsettle\nsnapshot S1\ncrash S2 tear`)
     expect(textsOf('tbody tr')).toMatchInlineSnapshot(`

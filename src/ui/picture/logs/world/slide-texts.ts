@@ -27,7 +27,14 @@ import { showsSerials, type Parts, type PictureSpec } from '../../../parts/pictu
 import { isCampaign, voteText } from '../../../parts/server/vote-text'
 import type { LogContent } from '../log-layout'
 import { cellText, fitText, maxCommandLength, rangeText } from '../log-texts'
-import { longest, minValuesLength, tailOf, textLengths, voterTexts } from '../state-texts'
+import {
+  longest,
+  minValuesLength,
+  oneValueLength,
+  tailOf,
+  textLengths,
+  voterTexts,
+} from '../state-texts'
 import type { LogsView } from '../log-view'
 
 const minNotesLength = 12
@@ -55,7 +62,7 @@ export function logContent(
     termLength: parts.has('terms') ? termLength : 0,
     valuesLength: parts.has('values') ? Math.max(valuesLength, hasWrites ? minValuesLength : 0) : 0,
     // A lesson or an article may speak of any value.
-    leastValuesLength: kind === 'run' ? minValuesLength : valuesRoom,
+    leastValuesLength: kind === 'run' ? oneValueLength(world, valuesRoom) : valuesRoom,
     notesLength: notes.title === 'voters' ? voters : others,
     hasSerials: showsSerials(parts),
     hasFoot: !view.isLocal || parts.has('copies'),
