@@ -4,7 +4,13 @@ test('a last record that is one byte short is dropped with a notice', async ({ r
   await raft.open()
   await page.evaluate(() => window.raft.newCluster(1))
   await raft.untilLeader()
-  for (const value of ['1', '2', '3', '4', '5']) await raft.put('x', value)
+  for (const value of ['1', '2', '3', '4']) await raft.put('x', value)
+  // In running time, a retry could write x=5 into a second record.
+  await raft.pause()
+  await page.evaluate(async () => {
+    void window.raft.ask.put('x', '5')
+    while (window.raft.state().servers[0]?.values['x'] !== '5') await window.raft.step()
+  })
   await raft.crash('S1')
   await page.evaluate(cutLastRecord)
 

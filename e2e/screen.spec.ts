@@ -77,10 +77,14 @@ test('a link cut in one direction is named so', async ({ raft, view }) => {
   await expect(view.link('S1', 'S2')).toHaveText('Link S1–S2')
 })
 
-test('the database of a server is read back on the screen', async ({ raft, view }) => {
-  await raft.openWithLeader()
-  await raft.put('x', 'seen in the database')
-  const leader = await raft.pauseWithLeader()
+test('the database of a server is read back on the screen', async ({ raft, debug, view }) => {
+  await raft.open({ speed: 0 })
+  await raft.setOptions({ sticky: false })
+  await debug.fire('S1')
+  await debug.settle()
+  await debug.give('S1', 'x', 'seen')
+  await debug.settle()
+  const leader = await raft.server('S1')
   await view.server(leader.id).click()
   await expect(view.text(`term ${leader.term}, voted ${leader.id}`)).toBeVisible()
   await expect(view.text(/^entry 2$/)).toBeVisible()
