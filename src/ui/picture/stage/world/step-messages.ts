@@ -1,6 +1,6 @@
 import { allRules, isUpToDate, logIndex, termAt, type ServerId } from '../../../../core/raft/index'
 import type { Message } from '../../../../core/server/messages'
-import { pendingReads } from '../../../../core/world/pending-reads'
+import { pendingTries } from '../../../../core/world/pending-reads'
 import type { InFlight, LostMessage, World } from '../../../../core/world/world'
 import type { Subject } from '../../../../playground/story/story-step'
 import { queueOf } from '../../../../runtime/cluster/paused'
@@ -60,7 +60,10 @@ function isAbout(message: Message, subject: Subject, world: World): boolean {
 export function wordInStep(flight: InFlight, subject: Subject, world: World): string {
   const { message } = flight
   const isForRead = (leader: ServerId, round: number) =>
-    pendingReads(world, leader).some((read) => read.readIndex !== null && read.round === round)
+    subject.type === 'read' &&
+    pendingTries(world, leader, subject.command).some(
+      (read) => read.readIndex !== null && read.round === round,
+    )
   if (message.type === 'AppendEntries' && message.entries.length === 0) {
     if (subject.type === 'read')
       return isForRead(message.from, message.round) ? 'still leader?' : ''

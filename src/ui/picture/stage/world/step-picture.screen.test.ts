@@ -257,14 +257,10 @@ settle`)
 get A x @S1
 deliver AE S1>S2
 deliver AER
-drop AE
 get B x @S1`)
     await goTo('get x (no. 2) goes to S1', { isDetailed: false })
     await seesTexts('[data-label]', ['1 of 5 confirm S1 for get x (no. 2)'])
-    await seesTexts(
-      flights,
-      Array.from({ length: 4 }, () => 'still leader?'),
-    )
+    expect(textsOf(flights).filter((text) => text === 'still leader?')).toHaveLength(4)
   })
 
   it.each([
