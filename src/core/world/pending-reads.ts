@@ -15,7 +15,7 @@ export function pendingReads({ servers }: World, leader: ServerId): readonly Pen
   return role?.type === 'leader' ? role.reads : []
 }
 
-/** The tries of one read among them. The server that was asked knows whose they are. */
+/** The tries of one read in a leader's queue. Their ids come from the server that the client asked. */
 export function pendingTries(world: World, leader: ServerId, read: SentRead): PendingRead[] {
   if (read.asked === null) return []
   const ids: readonly (number | null)[] = world.servers[read.asked]?.server?.reads

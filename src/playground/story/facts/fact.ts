@@ -395,7 +395,7 @@ interface ReadAnswer {
   readonly basis: ReadBasis | null
   /** The last entry that the server had applied. */
   readonly applied: number
-  /** The leader's answer to a follower, which has waited to apply it; or else null. */
+  /** The index that a follower had to apply before it could read. Null for other reads. */
   readonly readIndex: number | null
   readonly event: number
 }

@@ -8,7 +8,7 @@ import { isQuiet as isQuietText, lengthOf } from './log-texts'
 export interface LogContent {
   readonly rows: number
   readonly valuesLength: number
-  /** What is left of the values, if they may give way to the commands. */
+  /** The values may be shortened to this length, so that the commands fit. */
   readonly leastValuesLength?: number
   readonly notesLength: number
   /** 0 where terms are not shown. */

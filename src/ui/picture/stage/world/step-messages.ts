@@ -65,8 +65,7 @@ export function wordInStep(flight: InFlight, subject: Subject, world: World): st
       (read) => read.readIndex !== null && read.round === round,
     )
   if (message.type === 'AppendEntries' && message.entries.length === 0) {
-    if (subject.type === 'read')
-      return isForRead(message.from, message.round) ? 'still leader?' : ''
+    if (isForRead(message.from, message.round)) return 'still leader?'
     const known = world.servers[message.to]?.server?.raft.commitIndex ?? Infinity
     const isNews =
       subject.type === 'entry' &&
@@ -82,6 +81,6 @@ export function wordInStep(flight: InFlight, subject: Subject, world: World): st
       return 'my log is newer'
   }
   if (message.type !== 'AppendEntriesResponse' || !message.success) return ''
-  if (subject.type === 'read') return isForRead(message.to, message.round) ? 'yes' : ''
+  if (isForRead(message.to, message.round)) return 'yes'
   return subject.type === 'entry' && !isQuiet(flight, world) ? 'stored' : ''
 }
