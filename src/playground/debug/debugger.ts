@@ -202,6 +202,8 @@ export interface Debugger extends Cluster {
   move(to: AnyMove): Promise<void>
   /** Like `move('nextStep')`, but first plays the events that lead to the step. Any other move cuts that short. */
   playNextStep(to?: 'nextStep' | 'nextSubstep'): Promise<void>
+  /** If `nextStep` has run on to a commit, goes on to the end of that step: the client and the followers learn of it. */
+  finishCommit(): Promise<void>
   /** Resolves when all earlier moves, forks and replays are finished. */
   settled(): Promise<void>
   /** Shows the present of the live branch again. */

@@ -5,6 +5,7 @@ import { lastIndex, paperOptions, serverId, type RaftOptions } from '../../core/
 import { leaderOf, logOf, serversOf } from '../../core/world/queries'
 import type { Request } from '../../core/world/request'
 import { plainHeader } from '../../core/world/testing/header'
+import type { World } from '../../core/world/world'
 import { select } from '../../playground/store/selection-store'
 import { toldRun } from '../../playground/testing/linked-run'
 import { recordingOf, toldCluster } from '../../runtime/cluster/testing/told-cluster'
@@ -208,6 +209,43 @@ describe('commands at a server', () => {
       .flatMap(({ applied }) => applied.sent)
     expect(sent.filter(({ message }) => message.type === 'ClientRequest')).toHaveLength(1)
     expect(viewStore.getState().selection).toBeNull()
+  })
+})
+
+describe.each([1, 2, 3])('Next by step, seed %i,', (seed) => {
+  const commitIndexes = (world: World) =>
+    new Set(Object.values(world.servers).map(({ server }) => server?.raft.commitIndex))
+
+  it('ends a write where Back will show it: all servers know of the commit', async () => {
+    const { act, run, leader, cluster, world } = await openClass(5, seed)
+    await act('put', leader)
+    await moveThroughRun(cluster, 'nextStep')
+    const { count } = world()
+    expect(commitIndexes(world()).size).toBe(1)
+    expect(cluster.state().moment).toBeNull()
+    await run()
+    expect(shownStoryOf(cluster.state()).steps.at(-1)?.event).toBe(count)
+  })
+
+  it('shows the commit of each of two writes', async () => {
+    const { act, run, leader, cluster } = await openClass(5, seed)
+    await act('put', leader)
+    await run(25)
+    await act('put', leader)
+    const titles = []
+    while (titles.length < 4) {
+      await moveThroughRun(cluster, 'nextStep')
+      const { steps, current } = shownStoryOf(cluster.state())
+      titles.push(steps[current]?.title)
+    }
+    expect(new Set(titles.filter((title) => title?.endsWith('is committed'))).size).toBe(2)
+  })
+
+  it('stops at the commit for a script', async () => {
+    const { act, leader, cluster, world } = await openClass(5, seed)
+    await act('put', leader)
+    await cluster.move('nextStep')
+    expect(commitIndexes(world()).size).toBe(2)
   })
 })
 

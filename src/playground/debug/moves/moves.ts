@@ -4,6 +4,7 @@ import type { ClusterRuns } from '../branches/cluster-runs'
 import type { Debugger, AnyMove } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { actInPast, fork, move } from './act-in-past'
+import { finishCommit } from './finish-commit'
 import { createTravel, type Travel } from './go-to'
 import { pauseAt, rewindIfAtPause } from './pause-at'
 import { runBackUntil } from './run-back'
@@ -18,6 +19,7 @@ export interface Moves
       Debugger,
       | 'move'
       | 'playNextStep'
+      | 'finishCommit'
       | 'fork'
       | 'forkAsOwn'
       | 'replayWithout'
@@ -81,6 +83,7 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
       playing = mine
       return done
     },
+    finishCommit: () => queue.run(() => finishCommit(context, travel)),
     fork: () => run(() => fork(context, travel)),
     forkAsOwn: () => run(() => forkAsOwn(context, runs, travel)),
     replayWithout: (...given) =>
