@@ -153,10 +153,10 @@ test.describe('to a new visitor', () => {
     await expect(view.crashLeader).toBeEnabled()
     // While a visitor reads, the page's client opens its session.
     await raft.until(({ servers }) => servers.every(({ commitIndex }) => commitIndex >= 2))
-    const { id } = await raft.untilLeader()
+    const { id, lastIndex } = await raft.untilLeader()
     await view.crashLeader.press('Enter')
     await expect(view.captionText).toBeFocused()
-    await expect.poll(() => raft.server(id)).toMatchObject({ isUp: false, lastIndex: 2 })
+    await expect.poll(() => raft.server(id)).toMatchObject({ isUp: false, lastIndex })
     await expect(view.caption).toContainText(/S\d leads term \d+, .* A majority has stored x=1/)
     await expect(view.leaders).toHaveCount(1)
 

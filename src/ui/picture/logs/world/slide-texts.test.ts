@@ -95,6 +95,18 @@ it.each<[PicturePart[], Partial<LogContent>]>([
   expect(logContent(world, view, spec, 'name', 11)).toMatchObject(content)
 })
 
+it.each([
+  ['run', true],
+  ['framedSandbox', false],
+  ['writtenLesson', false],
+  ['recordedLesson', false],
+] as const)('in a %s, the values may give way to the commands: %s', (kind, mayGiveWay) => {
+  const world = sampleWorld()
+  const view = logsView(world, { isLocal: true })
+  const { leastValuesLength } = logContent(world, view, { ...usualSpec, kind }, 'name', 40)
+  expect(leastValuesLength !== 40).toBe(mayGiveWay)
+})
+
 it('a write to an absent key reads as a put, unless the key may be there', () => {
   const operation = { type: 'cas', key: 'x', expected: null, value: '1' } as const
   const command = encodeCommand({ type: 'operation', client, serial: 1, lowest: 0, operation })
