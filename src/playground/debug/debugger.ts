@@ -198,12 +198,11 @@ export interface Debugger extends Cluster {
   /**
    * Pauses, and moves one event, one milestone or one step or substep of the story forward or back. At the end of the live
    * branch, `next` makes the earliest possible event happen, and `nextStep` runs on until the story has a new step.
+   * If that is a commit, `finishesCommit` goes on until the client and the followers know of it.
    */
-  move(to: AnyMove): Promise<void>
+  move(to: AnyMove, finishesCommit?: boolean): Promise<void>
   /** Like `move('nextStep')`, but first plays the events that lead to the step. Any other move cuts that short. */
-  playNextStep(to?: 'nextStep' | 'nextSubstep'): Promise<void>
-  /** If `nextStep` has run on to a commit, goes on to the end of that step: the client and the followers learn of it. */
-  finishCommit(): Promise<void>
+  playNextStep(to?: 'nextStep' | 'nextSubstep', finishesCommit?: boolean): Promise<void>
   /** Resolves when all earlier moves, forks and replays are finished. */
   settled(): Promise<void>
   /** Shows the present of the live branch again. */

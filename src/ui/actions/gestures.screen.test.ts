@@ -227,18 +227,67 @@ describe.each([1, 2, 3])('Next by step, seed %i,', (seed) => {
     expect(shownStoryOf(cluster.state()).steps.at(-1)?.event).toBe(count)
   })
 
-  it('shows the commit of each of two writes', async () => {
-    const { act, run, leader, cluster } = await openClass(5, seed)
-    await act('put', leader)
-    await run(25)
-    await act('put', leader)
-    const titles = []
-    while (titles.length < 4) {
-      await moveThroughRun(cluster, 'nextStep')
-      const { steps, current } = shownStoryOf(cluster.state())
-      titles.push(steps[current]?.title)
+  type Class = Awaited<ReturnType<typeof openClass>>
+  const situations: Record<string, (page: Class) => Promise<unknown>> = {
+    'another write': async ({ put, run }) => {
+      await put('a')
+      await run(6)
+      await put('y')
+    },
+    'a read': async ({ put, run, act, leader }) => {
+      await put('y')
+      await run(25)
+      await act('getLocal', leader)
+    },
+    'a lost copy': async ({ put, act, follower }) => {
+      await act('dropNext', follower)
+      await put('y')
+    },
+    'a follower that is cut off': async ({ put, run, act, follower }) => {
+      await act('cutOffOrReconnect', follower)
+      await run(100)
+      await put('y')
+    },
+    'a new server': async ({ put, send }) => {
+      await send({ type: 'addServer', as: 'voter' })
+      await put('y')
+    },
+  }
+
+  it.each(Object.keys(situations))('skips no step and adds none, with %s', async (name) => {
+    async function titlesBy(next: (page: Class) => Promise<void>) {
+      const page = await openClass(5, seed)
+      await situations[name]?.(page)
+      const titles = []
+      while (titles.length < 4) {
+        await next(page)
+        expect(page.cluster.state().moment).toBeNull()
+        titles.push(shownStoryOf(page.cluster.state()).steps.at(-1)?.title)
+      }
+      return titles
     }
-    expect(new Set(titles.filter((title) => title?.endsWith('is committed'))).size).toBe(2)
+    expect(await titlesBy(({ cluster }) => moveThroughRun(cluster, 'nextStep'))).toEqual(
+      await titlesBy(({ cluster }) => cluster.move('nextStep')),
+    )
+  })
+
+  it('waits for the reply of a server without followers', async () => {
+    const { act, leader, cluster, world } = await openClass(1, seed)
+    await act('put', leader)
+    await moveThroughRun(cluster, 'nextStep')
+    expect([...entries(world().inFlight)]).toEqual([])
+  })
+
+  it('stops at the commit of an entry that a new leader has inherited', async () => {
+    const { act, run, send, leader, cluster, world } = await openClass(5, seed)
+    const sentence = () => shownStoryOf(cluster.state()).steps.at(-1)?.sentence ?? ''
+    await act('put', leader)
+    await run(21)
+    await send({ type: 'crash', server: leader, fault: null })
+    for (let left = 10; left > 0 && !sentence().includes('commits it only now'); left--)
+      await moveThroughRun(cluster, 'nextStep')
+    expect(sentence()).toContain('commits it only now')
+    expect(shownStoryOf(cluster.state()).steps.at(-1)?.event).toBe(world().count)
   })
 
   it('stops at the commit for a script', async () => {

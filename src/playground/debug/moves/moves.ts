@@ -4,12 +4,11 @@ import type { ClusterRuns } from '../branches/cluster-runs'
 import type { Debugger, AnyMove } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { actInPast, fork, move } from './act-in-past'
-import { finishCommit } from './finish-commit'
 import { createTravel, type Travel } from './go-to'
 import { pauseAt, rewindIfAtPause } from './pause-at'
 import { runBackUntil } from './run-back'
 import { resume, runUntil } from './run-until'
-import { nextStep, previousStep, type Playing } from './story-moves'
+import { nextStep, previousStep, type NextOptions, type Playing } from './story-moves'
 
 /** All moves through time. */
 export interface Moves
@@ -19,7 +18,6 @@ export interface Moves
       Debugger,
       | 'move'
       | 'playNextStep'
-      | 'finishCommit'
       | 'fork'
       | 'forkAsOwn'
       | 'replayWithout'
@@ -58,12 +56,12 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     return travel
   }
 
-  async function pauseAndMove(to: AnyMove, played: Playing | null): Promise<void> {
+  async function pauseAndMove(to: AnyMove, options: NextOptions): Promise<void> {
     const wasRunning = context.isRunning
     await travel.ensurePaused()
     if (to === 'next') await rewindIfAtPause(context, runs, { type: 'step' })
     if (to === 'nextStep' || to === 'nextSubstep')
-      await nextStep(context, travel, played, to === 'nextSubstep')
+      await nextStep(context, travel, to === 'nextSubstep', options)
     else if (to === 'previousStep' || to === 'previousSubstep')
       await previousStep(context, travel, to === 'previousSubstep')
     else await move(context, travel, to)
@@ -75,15 +73,14 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     ensurePaused: travel.ensurePaused,
     goTo: (...moment) => leave().goTo(...moment),
     backToPresent: () => leave().backToPresent(),
-    move: (to) => run(() => pauseAndMove(to, null)),
-    playNextStep(to = 'nextStep') {
+    move: (to, finishesCommit) => run(() => pauseAndMove(to, { playing: null, finishesCommit })),
+    playNextStep(to = 'nextStep', finishesCommit = false) {
       const isAgain = context.state().playingTo !== null
       const mine: Playing = { cut: isAgain ? 'jump' : null }
-      const done = run(() => pauseAndMove(to, mine))
+      const done = run(() => pauseAndMove(to, { playing: mine, finishesCommit }))
       playing = mine
       return done
     },
-    finishCommit: () => queue.run(() => finishCommit(context, travel)),
     fork: () => run(() => fork(context, travel)),
     forkAsOwn: () => run(() => forkAsOwn(context, runs, travel)),
     replayWithout: (...given) =>

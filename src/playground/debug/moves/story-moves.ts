@@ -10,6 +10,7 @@ import type { StoryStep, Subject } from '../../story/story-step'
 import { lastPlot } from '../../story/timeline/read-plot'
 import { eventTimeOf } from '../../story/timeline/timeline'
 import { eventBetweenSteps } from './between-steps'
+import { isCommitSpreading } from './commit-spreading'
 import type { Travel } from './go-to'
 import { stepWhile } from './run-until'
 import { paceOf } from './step-pace'
@@ -17,6 +18,11 @@ import { paceOf } from './step-pace'
 /** The playing of one step. Another move cuts it short: it jumps to the step, or leaves the view where it is. */
 export interface Playing {
   cut: 'jump' | 'leave' | null
+}
+
+export interface NextOptions {
+  readonly playing: Playing | null
+  readonly finishesCommit: boolean | undefined
 }
 
 const limits = {
@@ -37,8 +43,8 @@ const recentEvents = 32
 export async function nextStep(
   context: DebuggerContext,
   travel: Travel,
-  playing: Playing | null,
   isDetailed: boolean,
+  { playing, finishesCommit }: NextOptions,
 ): Promise<void> {
   const { count } = context.shownWorld()
   const step = shownStory(context, isDetailed).find(({ event }) => event > count)
@@ -50,7 +56,7 @@ export async function nextStep(
   const isOpen = step === undefined || (isAtPause(context.state()) && mayStillGrow(context, count))
   if (canRunOn && isDetailed && isOpen) await runOnToSubstep(context, travel, playing)
   else if (step !== undefined) await goToStep(context, travel, step, playing)
-  else if (canRunOn) await runOn(context, false)
+  else if (canRunOn) await runOn(context, false, finishesCommit)
 }
 
 /**
@@ -159,7 +165,11 @@ async function goToStep(
   }
 }
 
-async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<void> {
+async function runOn(
+  context: DebuggerContext,
+  isDetailed: boolean,
+  finishesCommit = false,
+): Promise<void> {
   const start = context.shownWorld()
   const live = context.live
   const view = context.state().moment?.event
@@ -175,6 +185,9 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
     if (told?.subject !== undefined || last?.subject?.type !== 'entry') return false
     return last.isUnderWay === false && !isCopying(present(), last.subject)
   }
+  const isFinishing = () =>
+    finishesCommit &&
+    isCommitSpreading(present(), lastPlot(context.tree.branch(live).timeline.plot))
   const isWithinLimits = () => {
     const world = present()
     const isLate = world.at - start.at > limits.timeouts * longestTimeout(start)
@@ -184,7 +197,7 @@ async function runOn(context: DebuggerContext, isDetailed: boolean): Promise<voi
     context.change({ stop: null })
     await stepWhile(
       context,
-      () => !hasStep() && isWithinLimits(),
+      () => (!hasStep() || isFinishing()) && isWithinLimits(),
       () => report(present().count - start.count, null),
     )
     const { moment, stop } = context.state()

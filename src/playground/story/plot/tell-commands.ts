@@ -37,9 +37,7 @@ function effectOf(episodes: Episodes, own: readonly Told[], fact: FactOf<'comman
     case 'committed':
       return isOpen ? 'grows' : 'begins'
     case 'learned':
-      // A commit without a majority is shown when it happens, together with what it breaks.
-      // So is that of an inherited entry, whose reason no substep tells.
-      return isAtCommit && command.tooFew === null && command.inherited === null ? 'grows' : 'none'
+      return isAtCommit && growsUntilLearned(told) ? 'grows' : 'none'
     case 'repeated':
       return isAtCommit && told.command.isResent && !isAppendedAgain(told) ? 'grows' : 'begins'
     case 'ended':
@@ -55,6 +53,14 @@ function effectOf(episodes: Episodes, own: readonly Told[], fact: FactOf<'comman
       return command.obstacle === null || isKnown ? 'none' : 'begins'
     }
   }
+}
+
+/**
+ * Whether a step ends when the followers learn of its commit. A commit without a majority is shown when it happens,
+ * together with what it breaks. So is that of an inherited entry, whose reason no substep tells.
+ */
+export function growsUntilLearned(told: Told): boolean {
+  return tellsCommit(told) && told.command.tooFew === null && told.command.inherited === null
 }
 
 /** Whether a retry has reached the leader after the commit. */

@@ -49,10 +49,9 @@ export async function moveThroughRun(
   // Moves wait for each other, and running on may take long.
   if (work !== null && isOn) return
   if (work !== null) cluster.stopRunning()
-  if (to === 'end' && shown === live && pausedAt !== null) return backToPresent(cluster)
-  const moves = [isStep && !isMotionReduced() ? cluster.playNextStep(to) : cluster.move(to)]
-  if (to === 'nextStep') moves.push(cluster.finishCommit())
-  await Promise.all(moves)
+  if (to === 'end' && shown === live && pausedAt !== null) await backToPresent(cluster)
+  else if (isStep && !isMotionReduced()) await cluster.playNextStep(to, true)
+  else await cluster.move(to, true)
 }
 
 function isMotionReduced(): boolean {
