@@ -46,6 +46,7 @@ export {
 export type { QuorumRules } from './quorum'
 export { commitRules, countVotes, electionRules, hasQuorum, majority, readRules } from './quorum'
 export { leaseEnd } from './reads'
+export { newProgress } from './replication'
 export type * from './rules'
 export { allRules, obeysAll } from './rules'
 export type * from './snapshot'

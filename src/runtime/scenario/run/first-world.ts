@@ -11,6 +11,7 @@ import {
   isMember,
   logAfter,
   logIndex,
+  newProgress,
   micros,
   snapshotOf,
   term,
@@ -235,18 +236,8 @@ export function progressOf(
     a.term === b?.term && a.put?.key === b.put?.key && a.put?.value === b.put?.value
   const parting = mine.findIndex((entry, i) => !isSame(entry, theirs[i]))
   const matchIndex = parting < 0 ? mine.length : parting
-  return {
-    nextIndex: logIndex(matchIndex + 1),
-    matchIndex: logIndex(matchIndex),
-    state: 'replicate',
-    isPaused: false,
-    inflight: [],
-    snapshotOffset: 0,
-    snapshotRound: 0,
-    isActive,
-    ackedRound: 0,
-    sinceRound: 0,
-  }
+  const first = newProgress(logIndex(matchIndex + 1), 0)
+  return { ...first, matchIndex: logIndex(matchIndex), state: 'replicate', isActive }
 }
 
 /**
