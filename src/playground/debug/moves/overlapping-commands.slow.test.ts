@@ -8,7 +8,7 @@ import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { shownBranch } from '../../store/debug-store'
 import { storyOf } from '../../story/story'
-import { crashLeader, cutOffTwo } from '../../testing/acted-run'
+import { crashLeader, cutOffTwo, leader, restart } from '../../testing/acted-run'
 import { openDebugger } from '../open-debugger'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
@@ -72,6 +72,25 @@ it('says that a write has overtaken an earlier one, and only then', async () => 
   expect((await stopsAfter(writes, 1)).join()).not.toContain('overtaken')
   expect((await stopsAfter(['1', '1', '1'].map(put), 3)).join()).not.toContain('overtaken')
 })
+
+it.each([6, 7, 9, 10])(
+  'a catch-up names all waiting writes, in any order, seed %i',
+  async (seed) => {
+    const cluster = await openCluster(seed)
+    for (let crashes = 0; crashes < 3; crashes++)
+      await cluster.act((world) => {
+        const server = servers.find((id) => id !== leader(world) && world.servers[id]?.server)
+        return { type: 'crash', server: server ?? expect.unreachable(), fault: null }
+      })
+    await cluster.send(['1', '2'].map(put))
+    await cluster.stepUntil('x=1 is in the logs of 2')
+    await cluster.stepUntil('x=2 is in the logs of 2')
+    // The first copies must be gone, or the server gets them in the usual way.
+    for (let i = 0; i < 12; i++) await cluster.act(() => ({ type: 'step' }))
+    await cluster.act(restart)
+    expect((await cluster.stops()).join()).toMatch(/sends it x=\d and x=\d, which it lacked/u)
+  },
+)
 
 it('does not say that a retry has overtaken a write', async () => {
   const cluster = await openCluster(2)
