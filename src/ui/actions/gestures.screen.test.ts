@@ -248,6 +248,11 @@ describe.each([1, 2, 3])('Next by step, seed %i,', (seed) => {
       await run(100)
       await put('y')
     },
+    'a removal': async ({ put, run, send, follower }) => {
+      await put('y')
+      await run(25)
+      await send({ type: 'removeServer', server: follower })
+    },
     'a new server': async ({ put, send }) => {
       await send({ type: 'addServer', as: 'voter' })
       await put('y')
