@@ -117,6 +117,14 @@ describe('a server', () => {
     expect(section('As leader')).toBe('')
   })
 
+  it('a candidate’s request is in flight only until it is dropped', async () => {
+    const { cluster, world } = await inspect(campaign, server('S1'))
+    expect(section('Votes')).toContain('the request is in flight')
+    for (const [, { id }] of entries(world().inFlight))
+      await cluster.request({ type: 'drop', message: id })
+    await waitFor(() => expect(section('Votes')).toMatch(/S2 no answer yet S3 no answer yet$/u))
+  })
+
   it('a candidate shows each vote, or why there is none yet', async () => {
     await inspect(sample, server('S3'))
     expect(section('Votes')).toMatchInlineSnapshot(
