@@ -1078,3 +1078,16 @@ it('a follower’s read that misses a write names the index that it has waited f
   )
   expect(story.join(' ')).toMatch(/commit index, 1\. The read was sent before x=1 was committed/u)
 })
+
+it('a catch-up after a dropped copy names a later write that arrives with it', async () => {
+  const story = await told('put A x=1 @S1; drop AE S1>S5; put B x=2 @S1; settle; hb S1; settle')
+  expect(story.join(' ')).toContain('S1 sends it x=1 and x=2, which it lacked')
+})
+
+it('a follower catches up only with the dropped copy, not with an earlier one', async () => {
+  const dropped = 'put A x=1 @S1; put B x=2 @S1; drop AE S1>S5 nth=2; settle'
+  const story = await told(`${dropped}; hb S1; settle`)
+  expect(story.filter((each) => each.includes('catches up'))).toEqual([
+    'S5 catches up: S1 sends it x=2, which it lacked.',
+  ])
+})

@@ -167,10 +167,16 @@ function afterAppend(observer: StepObserver, leader: ServerId): void {
   if (missing == null || !hasCaughtUp(world, log, leader)) return
   // Following a replaced leader is not catching up.
   if (isOnlyInOldTerm(missing) && term < known.ledTerm) return
-  setBehind(observer, id, null)
   const { fromIndex, toIndex, waiting } = missing
+  const leaderLog = world.servers[leader]?.server?.raft.log
+  const wanted = Math.max(toIndex, waiting?.index ?? 0)
+  // An earlier copy has arrived, and the missing one is still to come.
+  if (lastIndex(log) < Math.min(wanted, leaderLog ? lastIndex(leaderLog) : Infinity))
+    return rememberBehind(observer, id, toIndex, waiting)
+  setBehind(observer, id, null)
   const waitingIndex = waiting !== undefined && holds(log, waiting) ? waiting.index : 0
-  const writes = newWritesIn(log, fromIndex, Math.max(toIndex, waitingIndex))
+  const missed = newWritesIn(log, fromIndex, Math.max(toIndex, waitingIndex))
+  const writes = missed.count > 0 ? newWritesIn(log, fromIndex, lastIndex(log)) : missed
   if (writes.count > 0 || isOnlyInOldTerm(missing))
     note(observer, { type: 'catchUp', servers: [id], leader, term, writes })
 }
