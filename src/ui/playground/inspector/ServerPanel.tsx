@@ -58,7 +58,7 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
           slot.server !== null &&
           ' It runs in a window of its own, and closing that is a crash.'}
       </p>
-      <VotesSection id={id} />
+      <VotesSection world={world} slot={slot} />
       <Section title="On disk" note="survives a crash">
         <Fields of={durableFields(slot)} />
       </Section>

@@ -18,11 +18,8 @@ import type { World } from '../../../core/world/world'
 import type { ServerSubject } from '../../actions/server-actions'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields } from '../../parts/Section'
-import { useStores } from '../../parts/stores'
 import { TableHead } from '../../parts/TableHead'
-import { usePolled } from '../../parts/use-polled'
 import { ms } from './server-words'
-import { panelRestMs } from './use-steady-world'
 
 interface LeaderSectionProps {
   readonly raft: RaftNode
@@ -182,11 +179,7 @@ export function ValuesSection({ values }: { readonly values: PersistentMap<strin
 }
 
 /** The votes of a candidate: granted, refused, or why there is no answer yet. */
-export function VotesSection({ id }: { readonly id: ServerId }) {
-  const { clusterStore } = useStores()
-  const world = usePolled(() => clusterStore.getState().world, panelRestMs)
-  const slot = world?.servers[id]
-  if (world === null || slot === undefined) return null
+export function VotesSection({ world, slot }: ServerSubject) {
   const raft = slot.server?.raft
   if (raft?.role.type !== 'candidate' && raft?.role.type !== 'preCandidate') return null
   const { type, votes } = raft.role

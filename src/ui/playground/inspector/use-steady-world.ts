@@ -25,7 +25,9 @@ function shownParts(world: World): readonly unknown[] {
     const { incarnation, clock, failure, disk, diskSetting, writing, server } = slot
     const running =
       server === null ? [] : [server.writing, server.failure, ...raftParts(server.raft)]
-    return [incarnation, clock, failure, disk, diskSetting, writing, ...running]
+    // A candidate's table of votes says which messages are in flight.
+    const inFlight = server !== null && 'votes' in server.raft.role ? world.inFlight : null
+    return [incarnation, clock, failure, disk, diskSetting, writing, inFlight, ...running]
   })
   const { clients, links, options, disk, perMille } = world
   return [...drawnParts(world), clients, links, options, disk, perMille, ...servers]
