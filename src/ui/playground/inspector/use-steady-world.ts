@@ -2,6 +2,7 @@ import { useState } from 'react'
 
 import type { RaftNode } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
+import { isCampaign } from '../../parts/server/vote-text'
 import { useStores } from '../../parts/stores'
 import { usePolled } from '../../parts/use-polled'
 import { drawnParts, steadyWorlds } from '../../picture/logs/world/use-logs'
@@ -11,7 +12,7 @@ export const panelRestMs = 120
 
 /**
  * The world for a panel. It stays the same through heartbeats, so its time, its timers and its messages in flight are
- * old. A part that shows those reads them itself.
+ * old. A part that shows those reads them itself. Only during an election does it follow the messages, for the votes.
  */
 export function useSteadyWorld(): World | null {
   const { clusterStore } = useStores()
@@ -25,12 +26,11 @@ function shownParts(world: World): readonly unknown[] {
     const { incarnation, clock, failure, disk, diskSetting, writing, server } = slot
     const running =
       server === null ? [] : [server.writing, server.failure, ...raftParts(server.raft)]
-    // A candidate's table of votes says which messages are in flight.
-    const inFlight = server !== null && 'votes' in server.raft.role ? world.inFlight : null
-    return [incarnation, clock, failure, disk, diskSetting, writing, inFlight, ...running]
+    return [incarnation, clock, failure, disk, diskSetting, writing, ...running]
   })
   const { clients, links, options, disk, perMille } = world
-  return [...drawnParts(world), clients, links, options, disk, perMille, ...servers]
+  const inFlight = isCampaign(world) ? world.inFlight : null
+  return [...drawnParts(world), clients, links, options, disk, perMille, inFlight, ...servers]
 }
 
 function raftParts({ options, storedIndex, role }: RaftNode): readonly unknown[] {
