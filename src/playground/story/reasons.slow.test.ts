@@ -1091,3 +1091,17 @@ it('a follower catches up only with the dropped copy, not with an earlier one', 
     'S5 catches up: S1 sends it x=2, which it lacked.',
   ])
 })
+
+it('a write that takes the index of a dropped one is no catch-up', async () => {
+  const lost = 'put A x=1 @S1; drop AE; crash S1; timeout S2; settle'
+  const story = await told(`${lost}; put C y=1 @S2; settle`, 'noop=false')
+  expect(story.at(-1)).toContain('y=1')
+  expect(story.join(' ')).not.toMatch(/catch(es)? up/u)
+})
+
+it('a former leader does not catch up with its own write', async () => {
+  const lost = 'put A x=1 @S1; put B x=2 @S1; drop AE; crash S1; timeout S2; settle'
+  const story = await told(`${lost}; put C y=1 @S2; settle; timeout S3; settle`)
+  expect(story.join(' ')).toContain('wins term 3')
+  expect(story.join(' ')).not.toContain('S2 catches up')
+})

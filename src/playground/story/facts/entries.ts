@@ -41,7 +41,6 @@ const maxCommittedTerms = 256
 /** Follows commits, replaced entries and snapshots through one decision of a server. */
 export function followEntries(observer: StepObserver, decision: ServerDecision): void {
   const { raft, known } = observer
-  const lacksOnlyTerm = isOnlyInOldTerm(known.behind[raft.id])
   switch (decision.type) {
     case 'committed':
       return rememberCommitted(observer, raft.log, decision.fromIndex, decision.toIndex)
@@ -59,11 +58,10 @@ export function followEntries(observer: StepObserver, decision: ServerDecision):
       return afterAppend(observer, decision.from)
     case 'heartbeatAccepted':
       // Without a no-op, a heartbeat is all that a server gets from the leader of a new term.
-      if (lacksOnlyTerm) afterAppend(observer, decision.from)
+      if (isOnlyInOldTerm(known.behind[raft.id])) afterAppend(observer, decision.from)
       return
     case 'becameLeader':
-      if (lacksOnlyTerm) setBehind(observer, raft.id, null)
-      return
+      return setBehind(observer, raft.id, null)
     case 'snapshotInstalled':
       setBehind(observer, raft.id, null)
       return afterInstall(observer, decision)

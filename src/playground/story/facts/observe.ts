@@ -1,5 +1,5 @@
 import { get } from '../../../core/lib/persistent-map'
-import { obeysAll } from '../../../core/raft/index'
+import { logIndex, obeysAll } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import type { StepReport } from '../../../core/server/report'
 import type { ServerDecision } from '../../../core/server/step'
@@ -79,8 +79,11 @@ export function observe(observer: Observer, { record, applied }: AppliedRecord):
         if (!isStray) afterClientLoss(observer, message)
         if (record.reason !== 'byHand') continue
         // The second sending of dropped entries is told.
-        if (message.type === 'AppendEntries' && message.entries.length > 0)
-          rememberBehind(observer, message.to, message.prevLogIndex + message.entries.length)
+        if (message.type === 'AppendEntries' && message.entries.length > 0) {
+          const index = logIndex(message.prevLogIndex + message.entries.length)
+          const { term } = message.entries.at(-1) ?? message
+          rememberBehind(observer, message.to, observer.known.lastWrite, { index, term })
+        }
         noteAct(observer, { type: 'byHand', action: 'discard', message, count: 1 })
       }
       return

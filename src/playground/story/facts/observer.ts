@@ -91,7 +91,7 @@ interface AppendedChange extends MembersChange {
 export interface Behind {
   readonly fromIndex: number
   readonly toIndex: number
-  /** A later entry that waits for a majority. It is a part of the catching up only if it is not replaced. */
+  /** A later entry that waits for a majority, or whose copy was dropped. It counts only if it is not replaced. */
   readonly waiting?: Position | undefined
 }
 
