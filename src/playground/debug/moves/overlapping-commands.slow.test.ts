@@ -73,9 +73,17 @@ it('says that a write has overtaken an earlier one, and only then', async () => 
   expect((await stopsAfter(['1', '1', '1'].map(put), 3)).join()).not.toContain('overtaken')
 })
 
-it.each([6, 7, 9, 10])(
-  'a catch-up names all waiting writes, in any order, seed %i',
-  async (seed) => {
+it.each([
+  ...[6, 7, 9, 10].map((seed) => ({
+    seed,
+    events: 12,
+    writes: /sends it x=\d and x=\d, which it lacked/u,
+  })),
+  // After a quick restart, x=1 arrives on its own before the repair.
+  ...[7, 9].map((seed) => ({ seed, events: 0, writes: /sends it x=2, which it lacked/u })),
+])(
+  'a catch-up names the waiting writes that it brings, seed $seed, restart after $events events',
+  async ({ seed, events, writes }) => {
     const cluster = await openCluster(seed)
     for (let crashes = 0; crashes < 3; crashes++)
       await cluster.act((world) => {
@@ -85,10 +93,9 @@ it.each([6, 7, 9, 10])(
     await cluster.send(['1', '2'].map(put))
     await cluster.stepUntil('x=1 is in the logs of 2')
     await cluster.stepUntil('x=2 is in the logs of 2')
-    // The first copies must be gone, or the server gets them in the usual way.
-    for (let i = 0; i < 12; i++) await cluster.act(() => ({ type: 'step' }))
+    for (let i = 0; i < events; i++) await cluster.act(() => ({ type: 'step' }))
     await cluster.act(restart)
-    expect((await cluster.stops()).join()).toMatch(/sends it x=\d and x=\d, which it lacked/u)
+    expect((await cluster.stops()).join()).toMatch(writes)
   },
 )
 
