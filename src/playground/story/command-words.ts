@@ -4,6 +4,7 @@ import { capital, count, listed, quoted, shortened, shortOperation } from '../..
 import { definitionOf, withTexts, type Operation, type Reply } from '../../core/kv/operation'
 import { spellingOf } from '../../core/kv/spelling'
 import { isStale } from './facts/causes'
+import { detailsIn, serversOf } from './facts/details'
 import type { Command, Copies, Counted, ReadBasis } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { doing, noMajority, reachText } from './reach-words'
@@ -135,7 +136,8 @@ function retryWords(command: Command): Words {
       }
 }
 
-function commitWords({ command, stage }: EpisodeOf<'command'>, copies: Copies): Words {
+function commitWords(episode: EpisodeOf<'command'>, copies: Copies): Words {
+  const { command, stage } = episode
   const { operation, server, result, reply, repeat, waiting } = command
   const [full, name] = [fullName(command), commandName(operation)]
   const isOutcome = stage !== 'sent'
@@ -154,10 +156,22 @@ function commitWords({ command, stage }: EpisodeOf<'command'>, copies: Copies): 
     : overtakingText(command)
   // An inherited entry needs the room for its own reason.
   const before = command.inherited === null ? arrival : ''
-  return {
-    title,
-    sentence: `${before}${committed}${repeated}${afterCommitText(operation, result, waiting)}`,
-  }
+  const after = `${repeated}${afterCommitText(operation, result, waiting)}`
+  const gap = gapText(episode)
+  // The sentence has no room for a gap beside other remarks.
+  if (gap !== null && before === '' && after === '')
+    return { title, sentence: `${committed} ${gap}` }
+  return { title, sentence: `${before}${committed}${after}` }
+}
+
+/** The refusals that a late or lost copy has caused up to the episode's moment, as a sentence. Null if there are none. */
+export function gapText({ trail, event, command }: EpisodeOf<'command'>): string | null {
+  const refusals = detailsIn(trail, 'copyMissed').filter((each) => each.event <= event)
+  if (refusals[0] === undefined) return null
+  const servers = serversOf(refusals)
+  const message = `${refusals[0].detail.leader}’s later message`
+  const missing = `${commandName(command.operation)} had not reached ${servers.length === 1 ? 'it' : 'them'} yet`
+  return `${doing(servers, 'has', 'have')} refused ${message}, because ${missing}.`
 }
 
 /** Why the log has another order than the sending, as a sentence before a space. */

@@ -1105,3 +1105,19 @@ it('a former leader does not catch up with its own write', async () => {
   expect(story.join(' ')).toContain('wins term 3')
   expect(story.join(' ')).not.toContain('S2 catches up')
 })
+
+it('a refusal for a gap is told in detail, unless a catch-up tells it', async () => {
+  const gap = 'S4 and S5 have refused S1’s later message, because x=1 had not reached them yet.'
+  const writes = 'opt flow=true; put A x=1 @S1; put B x=2 @S1'
+  const refusals = async (lines: string) =>
+    sentences(inDetail(await storyAfter(`${writes}; ${lines}; settle`))).filter((each) =>
+      each.includes('refuse'),
+    )
+  expect(await refusals('deliver AE S1>S4 nth=2; deliver AE S1>S5 nth=2')).toEqual([
+    `${gap} A log can have no gaps.`,
+    `S1 stores x=1 on all 5 servers. A majority is enough, so it is committed. ${gap}`,
+  ])
+  expect(await refusals('drop AE S1>S5 nth=1')).toEqual([
+    'S5 refuses S1’s message, because its log ends at index 1, and the message continues after index 2.',
+  ])
+})

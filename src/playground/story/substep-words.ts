@@ -1,8 +1,9 @@
 import { capital, listed } from '../../core/explain/words'
 import { definitionOf } from '../../core/kv/operation'
-import { commandName, commandWords, fullName, overtakingText } from './command-words'
+import { commandName, commandWords, fullName, gapText, overtakingText } from './command-words'
 import { behindText, failedTermsText, isUp, oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
+import { detailsIn, serversOf } from './facts/details'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { isRefusal } from './plot/tell-elections'
@@ -13,17 +14,6 @@ export type Add = (fact: Pick<Fact, 'event'> | undefined, title: string, sentenc
 
 /** Stands for the moment of a step that is still under way. */
 export const notEnded = Infinity
-
-function detailsIn<Type extends Detail['type']>(trail: readonly Fact[], type: Type) {
-  return trail.filter(
-    (fact): fact is FactOf<'detail'> & { readonly detail: { readonly type: Type } } =>
-      fact.type === 'detail' && fact.detail.type === type,
-  )
-}
-
-function serversOf(facts: readonly { readonly server: string }[]): readonly string[] {
-  return [...new Set(facts.map(({ server }) => server))]
-}
 
 /** An election's term: who times out, asks, answers and wins. What happened by the event `toldUpTo` has its substeps already. */
 export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo: number): void {
@@ -209,6 +199,9 @@ export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
     const knows = `${server} knows ${name} from the client’s session`
     add(episode, `${server} knows the command`, `${knows}, and does not execute it again.`)
   }
+  const gap = `${gapText(episode)} A log can have no gaps.`
+  const missed = detailsIn(trail, 'copyMissed').findLast(({ event }) => event < episode.event)
+  add(missed, `${missed?.server} does not have ${name} yet`, gap)
   // A commit that does not follow from a majority of copies has its reason in its step.
   if (command.isCommitWeak || command.tooFew !== null || command.inherited !== null) return
 

@@ -32,7 +32,7 @@ export function substepsOf(episode: Episode, breaks: readonly number[]): readonl
 }
 
 function isFromFollower(fact: Fact): boolean {
-  const types = ['copyStored', 'roundAnswered', 'changeCopied']
+  const types = ['copyStored', 'copyMissed', 'roundAnswered', 'changeCopied']
   return fact.type === 'detail' && types.includes(fact.detail.type)
 }
 

@@ -276,6 +276,13 @@ const claims: readonly Claim[] = [
   ],
   [/(“[^”]*”)[^“]* The reply: /u, hasReply],
   [
+    about('ha(?:s|ve) refused (S\\d)’s later message'),
+    (facts, ids, leader) =>
+      listOf(ids).every((id) =>
+        decisionsOf(facts, 'appendRefused', id).some(({ from }) => from === leader),
+      ),
+  ],
+  [
     new RegExp(`term (\\d+)\\D.*?${names} had (?:heard from|(?:a )?newer log)`, 'u'),
     (facts, term, ids) => listOf(ids).every((id) => hasRefused(facts, id, Number(term))),
   ],

@@ -73,6 +73,14 @@ it('says that a write has overtaken an earlier one, and only then', async () => 
   expect((await stopsAfter(['1', '1', '1'].map(put), 3)).join()).not.toContain('overtaken')
 })
 
+it('says why a follower refuses a copy that has overtaken another, and only then', async () => {
+  const writes = ['1', '2'].map(put)
+  expect((await stopsAfter(writes, 2))[0]).toMatch(
+    /so it is committed\. S5 has refused S3’s later message, because x=1 had not reached it yet\.$/u,
+  )
+  expect((await stopsAfter(writes, 3)).join()).not.toContain('refused')
+})
+
 it.each([
   ...[6, 7, 9, 10].map((seed) => ({
     seed,

@@ -14,7 +14,7 @@ import { pendingTries } from '../../../core/world/pending-reads'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { holds } from './copies'
-import type { Detail } from './fact'
+import type { Detail, Fact, FactOf } from './fact'
 import { note, remember, type Observer, type StepObserver } from './observer'
 
 /** Notes something that only a substep tells. */
@@ -38,6 +38,17 @@ export function isOfLog(subject: string): boolean {
   return subject.startsWith('log of ')
 }
 
+export function detailsIn<Type extends Detail['type']>(trail: readonly Fact[], type: Type) {
+  return trail.filter(
+    (fact): fact is FactOf<'detail'> & { readonly detail: { readonly type: Type } } =>
+      fact.type === 'detail' && fact.detail.type === type,
+  )
+}
+
+export function serversOf(facts: readonly { readonly server: string }[]): readonly string[] {
+  return [...new Set(facts.map(({ server }) => server))]
+}
+
 /** Follows the repair of a log, and the copying of a change of members, through one decision of a server. */
 export function followRepairs(observer: StepObserver, decision: ServerDecision): void {
   const { id, role } = observer.raft
@@ -46,6 +57,7 @@ export function followRepairs(observer: StepObserver, decision: ServerDecision):
       const { from: leader, because } = decision
       if (because.type !== 'olderTerm')
         noteDetail(observer, subjects.logOf(id), id, { type: 'refused', leader, because })
+      if (because.type === 'tooShort') afterGap(observer, leader, because.lastIndex + 1)
       return
     }
     case 'backtracked': {
@@ -58,6 +70,16 @@ export function followRepairs(observer: StepObserver, decision: ServerDecision):
       return
     default:
   }
+}
+
+/** A follower has refused a message for lack of this index. Unless a catch-up tells that, the command there does. */
+function afterGap(observer: StepObserver, leader: ServerId, index: number): void {
+  const { known, raft } = observer
+  const missed = known.commands.find(
+    ({ entry }) => entry?.index === index && entry.term === raft.currentTerm,
+  )
+  if (missed?.result === null && known.behind[raft.id] == null)
+    noteDetail(observer, missed.id, raft.id, { type: 'copyMissed', leader })
 }
 
 /** Notes the messages that substeps show. Most leave a server only once its disk has what they promise. */

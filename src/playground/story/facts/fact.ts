@@ -69,7 +69,7 @@ export type Detail =
         | 'roundConfirmed'
         | 'refusalSent'
     }
-  | { readonly type: 'roundAnswered'; readonly leader: ServerId }
+  | { readonly type: 'roundAnswered' | 'copyMissed'; readonly leader: ServerId }
   | { readonly type: 'redirected'; readonly leaderId: ServerId | null }
   | { readonly type: 'changeCopied'; readonly index: number }
   | {
