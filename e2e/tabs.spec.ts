@@ -1,3 +1,4 @@
+import { Debug } from './pages/debug'
 import { Learn } from './pages/learn'
 import { expect, test } from './pages/test'
 
@@ -38,6 +39,20 @@ test('the cluster moves to the second tab once the first is closed', async ({ ra
   await otherTab.openWithLeader()
 
   expect(await otherTab.get('x')).toMatchObject({ reply: { value: 'of the first tab' } })
+})
+
+test('a link in a second tab leads to a new cluster, and says why', async ({ raft, otherTab }) => {
+  await raft.open({ speed: 0 })
+  await otherTab.visit('./?speed=0#/run?rule=oneVotePerTerm')
+  const { liveToOwn } = new Debug(otherTab.page)
+  await expect(liveToOwn).toBeVisible()
+  await expect(otherTab.screen.infos).toHaveCount(0)
+
+  await liveToOwn.click()
+
+  await expect(otherTab.screen.infos).toHaveText(
+    'Your cluster runs in another tab, so this tab has a new one.',
+  )
 })
 
 test('a tab that was refused the cluster opens a lesson', async ({ raft, otherTab }) => {

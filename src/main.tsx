@@ -12,7 +12,7 @@ import { addNotice, windowsStore, type ClusterState } from './playground/store/c
 import { keepScenario } from './playground/store/scenario-store'
 import type { ViewState } from './playground/store/selection-store'
 import { until } from './playground/store/until'
-import { parseRoute } from './route'
+import { parseRoute, type PageName } from './route'
 import { keepMoved, keepView, recallPage, recallView } from './playground/store/view-memory'
 import { isGreeted, nextFrame } from './ui/app/first-run/first-frame'
 import { App } from './ui/app/App'
@@ -58,7 +58,10 @@ async function openApp(): Promise<void> {
   const code = isLanding ? null : partOf(named ?? { page: 'sandbox' })?.preload()
   // On a slow network the app is drawn first, so that it can say that it is loading.
   const page = Promise.race([code, afterMs(1000)])
-  const opened = await openCluster(address, !needsOwnCluster)
+  const asked = await openCluster(address, !needsOwnCluster)
+  const isInOtherTab = asked.type === 'taken' && !needsOwnCluster
+  if (isInOtherTab) history.replaceState(null, '', asked.ownAddress)
+  const opened = isInOtherTab ? await openCluster(new URL(asked.ownAddress), true) : asked
   if (opened.type !== 'open') return explainRefusal(opened)
   const route = { ...recallPage(opened.site, isGreeted(address)), isPresenting }
   const stores = openStores(opened.cluster, { ...recallView(opened.site), route })
@@ -74,21 +77,33 @@ async function openApp(): Promise<void> {
   flushSync(() => draw(stores))
   await drawn
   if (named?.page === 'link') preloadNext(stores)
-  startServersWhenShown(stores)
+  // A link's run is shown without threads. A request or a fork starts them by itself, and this does if the user only looks.
+  void untilOwnIsShown(stores, (shown) => shown !== 'link').then(() => opened.cluster.caughtUp())
+  if (isInOtherTab) void explainNewCluster(stores)
   await untilPageWorks(stores)
   startServices(stores, opened)
 }
 
-/** A link's run is shown without threads. A request or a fork starts them by itself, and this does if the user only looks. */
-function startServersWhenShown({ cluster, debugStore, viewStore }: Stores): void {
-  const stops = [debugStore.subscribe(check), viewStore.subscribe(check)]
-  check()
-  function check(): void {
-    const { shown, own } = cluster.state()
-    if (shown !== own || viewStore.getState().route.page === 'link') return
-    for (const stop of stops) stop()
-    void cluster.caughtUp()
-  }
+/** Resolves once the user's own branch is the shown one, on a page that passes a test. */
+function untilOwnIsShown(stores: Stores, isPage: (page: PageName) => boolean): Promise<void> {
+  const { cluster, debugStore, viewStore } = stores
+  return new Promise((resolve) => {
+    const stops = [debugStore.subscribe(check), viewStore.subscribe(check)]
+    check()
+    function check(): void {
+      const { shown, own } = cluster.state()
+      if (shown !== own || !isPage(viewStore.getState().route.page)) return
+      for (const stop of stops) stop()
+      resolve()
+    }
+  })
+}
+
+/** The user learns of the new cluster only when it appears, because a lesson or a link doesn't need it. */
+async function explainNewCluster(stores: Stores): Promise<void> {
+  await untilOwnIsShown(stores, (page) => viewOf(page).needsOwnCluster === true)
+  const text = 'Your cluster runs in another tab, so this tab has a new one.'
+  addNotice(stores.clusterStore, text, 'info')
 }
 
 /** Resolves once the user can act. A link may be broken and servers may not start, so these two have a time limit. */
@@ -131,7 +146,6 @@ function startServices(stores: Stores, opened: OpenCluster): void {
 function explainRefusal(opened: Exclude<Opened, OpenCluster>): void {
   switch (opened.type) {
     case 'taken':
-      if (!needsOwnCluster) return location.replace(opened.ownAddress)
       // Another page may not need this cluster.
       addEventListener('hashchange', () => location.reload())
       return refuse(
