@@ -36,8 +36,6 @@ export type TimelineMark =
     }
   /** A leader advanced its commit index. */
   | { readonly type: 'commit'; readonly event: number }
-  /** A client sent a request, or got its answer. */
-  | { readonly type: 'asked' | 'answered'; readonly event: number }
   | Violation
 
 export interface Violation {
@@ -79,10 +77,6 @@ export function markWords(mark: TimelineMark): string {
       return mark.text
     case 'commit':
       return 'entries are committed'
-    case 'asked':
-      return 'a client sends a request'
-    case 'answered':
-      return 'a client gets an answer'
     case 'violation':
       return `${mark.invariant} is broken`
   }

@@ -1,4 +1,4 @@
-import { at, type List } from '../../../core/lib/persistent-list'
+import { at } from '../../../core/lib/persistent-list'
 import { between, countThrough, countWhile } from './event-list'
 import { isMilestone, type TimelineMark } from './mark'
 import type { Timeline } from './timeline-data'
@@ -24,13 +24,9 @@ export function marksBetween(
   from: number,
   to: number,
 ): readonly TimelineMark[] {
-  const ticks = (list: List<number>, type: 'commit' | 'asked' | 'answered') =>
-    between(list, from, to).map((event): TimelineMark => ({ type, event }))
   const found = [
     ...between(timeline.marks, from, to),
-    ...ticks(timeline.commits, 'commit'),
-    ...ticks(timeline.asked, 'asked'),
-    ...ticks(timeline.answered, 'answered'),
+    ...between(timeline.commits, from, to).map((event) => ({ type: 'commit', event }) as const),
     ...timeline.violations.filter(({ event }) => event >= from && event <= to),
   ]
   return found.toSorted((a, b) => a.event - b.event)
