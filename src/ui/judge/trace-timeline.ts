@@ -12,20 +12,17 @@ const listOf = <T>(items: readonly T[]) => append(emptyList<T>(), items)
  */
 export function traceTimeline({ servers, steps }: TraceRun): Timeline {
   const lanes = new Map(
-    servers.map((name): [string, Stretch[]] => [
-      name,
-      [{ event: 0, from: NaN, role: 'follower', term: 0 }],
-    ]),
+    servers.map((name): [string, Stretch[]] => [name, [{ event: 0, role: 'follower', term: 0 }]]),
   )
   const marks: TimelineMark[] = []
   const commits: number[] = []
-  const cuts: { event: number; at: number; links: string[] }[] = []
+  const cuts: { event: number; links: string[] }[] = []
   let committed = 0
   for (const step of steps) {
     const { event, node: server } = step
     if (step.type === 'partition' || step.type === 'heal') {
       marks.push({ type: step.type === 'heal' ? 'heal' : 'cut', event })
-      cuts.push({ event, at: NaN, links: step.type === 'heal' ? [] : [step.note] })
+      cuts.push({ event, links: step.type === 'heal' ? [] : [step.note] })
     }
     if (server === null) continue
     const now = step.servers.get(server) ?? unobserved
@@ -36,7 +33,7 @@ export function traceTimeline({ servers, steps }: TraceRun): Timeline {
       commits.push(event)
     }
     if (last === undefined || (last.role === role && last.term === term)) continue
-    lanes.get(server)?.push({ event, from: NaN, role, term })
+    lanes.get(server)?.push({ event, role, term })
     if (role !== 'follower' || last.role === 'down')
       marks.push({ type: 'role', event, server, role, was: last.role, term })
   }

@@ -4,8 +4,6 @@ import type { WorldRecord } from '../../../core/world/record'
 /** The state of one server from an event on, until the next stretch begins. */
 export interface Stretch {
   readonly event: number
-  /** World time in microseconds. */
-  readonly from: number
   readonly role: Role['type'] | 'down'
   readonly term: number
 }

@@ -42,7 +42,8 @@ export interface EventTime {
   readonly at: number
 }
 
-interface CutStretch extends EventTime {
+interface CutStretch {
+  readonly event: number
   readonly links: readonly string[]
 }
 

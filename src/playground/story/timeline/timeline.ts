@@ -176,14 +176,14 @@ type Source = 'recorded' | 'found'
 function addStretch(timeline: Timeline, world: World, id: ServerId, source: Source): Timeline {
   const slot = world.servers[id]
   if (slot === undefined) return timeline
-  const { count: event, at: from } = world
+  const { count: event } = world
   const raft = slot.server?.raft
   const role: Stretch['role'] = raft?.role.type ?? 'down'
   const term = raft?.currentTerm ?? slot.disk.currentTerm
   const lane = timeline.lanes[id] ?? emptyList<Stretch>()
   const last = lastOf(lane)
   if (last?.role === role && last.term === term) return timeline
-  const { list, lost } = addBounded(lane, { event, from, role, term }, maxMarks, 'olderHalf')
+  const { list, lost } = addBounded(lane, { event, role, term }, maxMarks, 'olderHalf')
   const lanes = { ...timeline.lanes, [id]: list }
   const changed = { ...timeline, lanes, thinned: lose(timeline.thinned, 'marks', lost) }
   if (last === undefined || source === 'found') return changed
@@ -195,13 +195,13 @@ function addStretch(timeline: Timeline, world: World, id: ServerId, source: Sour
 }
 
 function addCuts(timeline: Timeline, world: World, source: Source): Timeline {
-  const { count: event, at: time, links } = world
+  const { count: event, links } = world
   const before = lastOf(timeline.cuts)?.links ?? []
   const now = links.cuts
   const isMore = now.some((link) => !before.includes(link))
   const isLess = before.some((link) => !now.includes(link))
   if (!isMore && !isLess) return timeline
-  const stretch = { event, at: time, links: now }
+  const stretch = { event, links: now }
   const { list, lost } = addBounded(timeline.cuts, stretch, maxMarks, 'olderHalf')
   const changed = { ...timeline, cuts: list, thinned: lose(timeline.thinned, 'marks', lost) }
   if (source === 'found') return changed

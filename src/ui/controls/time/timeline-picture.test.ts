@@ -9,7 +9,7 @@ import { drawTimeline, timeText } from './timeline-picture'
 const listOf = <T>(...items: readonly T[]): List<T> => append(emptyList<T>(), items)
 
 function stretch(event: number, role: Stretch['role'], term: number): Stretch {
-  return { event, from: event * 1000, role, term }
+  return { event, role, term }
 }
 
 const timeline: Timeline = {
@@ -20,10 +20,10 @@ const timeline: Timeline = {
     S2: listOf(stretch(0, 'follower', 1), stretch(40, 'down', 1), stretch(60, 'follower', 1)),
   },
   cuts: listOf(
-    { event: 50, at: 50_000, links: ['S1>S2'] },
-    { event: 55, at: 55_000, links: ['S1>S2', 'S2>S1'] },
-    { event: 60, at: 60_000, links: [] },
-    { event: 70, at: 70_000, links: ['S1>S2'] },
+    { event: 50, links: ['S1>S2'] },
+    { event: 55, links: ['S1>S2', 'S2>S1'] },
+    { event: 60, links: [] },
+    { event: 70, links: ['S1>S2'] },
   ),
   marks: listOf<TimelineMark>(
     { type: 'role', event: 40, server: 'S2', role: 'down', was: 'follower', term: 1 },

@@ -1,5 +1,6 @@
 import { minGapEvents } from '../../../playground/story/timeline/quiet-lookup'
-import type { Diagram, DrawnLine, Lane, LaneStretch, Point, Standing } from './space-time'
+import type { Stretch } from '../../../playground/story/timeline/mark'
+import type { Diagram, DrawnLine, Lane, Point, Standing } from './space-time'
 import { standing, type Lit } from './space-time-cone'
 
 /** The visible part of the diagram, and its size. */
@@ -38,7 +39,7 @@ interface LaneAt {
   readonly bars: readonly Bar[]
 }
 
-export interface Bar extends LaneStretch {
+export interface Bar extends Stretch {
   readonly t: number
   readonly length: number
 }

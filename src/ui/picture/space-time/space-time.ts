@@ -42,11 +42,8 @@ export interface Lane {
   readonly name?: string
   readonly kind: 'client' | 'server' | 'page'
   /** The server's states over time. Empty for clients and the page. */
-  readonly stretches: readonly LaneStretch[]
+  readonly stretches: readonly Stretch[]
 }
-
-/** A server's role and term from an event on. */
-export type LaneStretch = Omit<Stretch, 'from'>
 
 export interface Point {
   /** The first of its events, which identifies the point. */
@@ -170,7 +167,7 @@ const byName = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: tru
 
 /** A server's role and term after each event that changed them. */
 function stretchesOf(steps: readonly RecordedStep[], id: Peer): Lane['stretches'] {
-  const stretches: LaneStretch[] = []
+  const stretches: Stretch[] = []
   for (const { record, applied, event } of steps) {
     const isFirst = stretches.length === 0
     if (!isFirst && !('server' in record && record.server === id)) continue
