@@ -168,10 +168,8 @@ function commitWords(episode: EpisodeOf<'command'>, copies: Copies): Words {
 export function gapText({ trail, event, command }: EpisodeOf<'command'>): string | null {
   const refusals = detailsIn(trail, 'copyMissed').filter((each) => each.event <= event)
   if (refusals[0] === undefined) return null
-  const servers = serversOf(refusals)
-  const message = `${refusals[0].detail.leader}’s later message`
-  const missing = `${commandName(command.operation)} had not reached ${servers.length === 1 ? 'it' : 'them'} yet`
-  return `${doing(servers, 'has', 'have')} refused ${message}, because ${missing}.`
+  const refused = `${doing(serversOf(refusals), 'has', 'have')} refused ${refusals[0].detail.leader}’s later message`
+  return `${refused}, because it arrived before ${commandName(command.operation)}.`
 }
 
 /** Why the log has another order than the sending, as a sentence before a space. */

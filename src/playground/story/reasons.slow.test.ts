@@ -1107,7 +1107,7 @@ it('a former leader does not catch up with its own write', async () => {
 })
 
 it('a refusal for a gap is told in detail, unless a catch-up tells it', async () => {
-  const gap = 'S4 and S5 have refused S1’s later message, because x=1 had not reached them yet.'
+  const gap = 'S4 and S5 have refused S1’s later message, because it arrived before x=1.'
   const writes = 'opt flow=true; put A x=1 @S1; put B x=2 @S1'
   const refusals = async (lines: string) =>
     sentences(inDetail(await storyAfter(`${writes}; ${lines}; settle`))).filter((each) =>

@@ -76,7 +76,7 @@ it('says that a write has overtaken an earlier one, and only then', async () => 
 it('says why a follower refuses a copy that has overtaken another, and only then', async () => {
   const writes = ['1', '2'].map(put)
   expect((await stopsAfter(writes, 2))[0]).toMatch(
-    /so it is committed\. S5 has refused S3’s later message, because x=1 had not reached it yet\.$/u,
+    /so it is committed\. S5 has refused S3’s later message, because it arrived before x=1\.$/u,
   )
   expect((await stopsAfter(writes, 3)).join()).not.toContain('refused')
 })
