@@ -192,9 +192,13 @@ function changeWords(episode: EpisodeOf<'members'>): { title: string; detail: st
   const { before, after, isQuorumWeak, isSuperseded } = episode
   const majority = isSuperseded ? '' : ` A majority is now ${quorumText(after)}.`
   if (isJoint(after)) {
-    const needs = isQuorumWeak ? '' : ` A decision needs ${quorumText(after)}.`
-    const detail = `, on the way to ${listed(after.voters, 9)}.${needs}`
-    return { title: 'Joint consensus begins', detail }
+    const next = `. The next entry ends it, and leaves ${listed(after.voters, 9)} as the voters.`
+    const title = 'Joint consensus is committed'
+    if (isQuorumWeak) return { title, detail: next }
+    return {
+      title: `${title} by both majorities`,
+      detail: `, at least ${quorumText(after)}${next}`,
+    }
   }
   if (isJoint(before))
     return {

@@ -138,7 +138,20 @@ describe('a change of members', () => {
   it('does not end joint consensus before its last entry is committed', async () => {
     const story = await storyAfter('joint S1 S1,S2,S3; deliver AE; deliver AER; drop AE')
     expect(story.map(({ title }) => title)[0]).toBe(
-      'Joint consensus begins; S1 appends the end of joint consensus',
+      'Joint consensus is committed by both majorities; S1 appends the end of joint consensus',
+    )
+    expect(story[0]?.sentence).toBe(
+      'Joint consensus is committed by both majorities. S1 has the end of joint consensus in its log. That is not committed yet.',
+    )
+  })
+
+  it('begins joint consensus at its append, and leaves it at its commit', async () => {
+    const story = await storyAfter('joint S1 S1,S2,S3; settle')
+    expect(sentences(inDetail(story))[0]).toBe(
+      'S1 appends the change to S1, S2 and S3 to its log. Joint consensus begins at once. A decision needs 3 of the old 5 and 2 of the new 3.',
+    )
+    expect(story[0]?.sentence).toBe(
+      'Joint consensus is committed by both majorities, at least 3 of the old 5 and 2 of the new 3. The next entry ends it, and leaves S1, S2 and S3 as the voters.',
     )
   })
 

@@ -183,7 +183,7 @@ function joined(steps: readonly StoryStep[]): StoryStep {
   return steps.reduce((before, step, i) => {
     const both = [`${before.sentence} ${step.sentence}`]
     // If both sentences are too long, a title can stand for the first.
-    if (['stepDown', 'repair', 'outcome'].includes(before.kind))
+    if (['stepDown', 'repair', 'outcome', 'members'].includes(before.kind))
       both.push(`${before.title}. ${step.sentence}`, `${steps[0]?.title}. ${step.sentence}`)
     return {
       ...before,

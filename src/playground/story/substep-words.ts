@@ -1,5 +1,7 @@
 import { capital, listed } from '../../core/explain/words'
 import { definitionOf } from '../../core/kv/operation'
+import { isJoint } from '../../core/raft/index'
+import { quorumText } from '../../core/world/quorum-texts'
 import { commandName, commandWords, fullName, gapText, overtakingText } from './command-words'
 import { behindText, failedTermsText, isUp, oldLeaderText, refusalsText } from './election-words'
 import { changeName } from './entry-words'
@@ -286,7 +288,11 @@ export function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
   const committed = own.find(({ stage }) => stage === 'committed')
   if (appended === undefined) return
   const appends = `${appended.server} appends ${change}`
-  add(appended, appends, `${appends} to its log. It uses the new members at once.`)
+  const needs = appended.isQuorumWeak ? '' : ` A decision needs ${quorumText(appended.after)}.`
+  const effect = isJoint(appended.after)
+    ? `Joint consensus begins at once.${needs}`
+    : 'It uses the new members at once.'
+  add(appended, appends, `${appends} to its log. ${effect}`)
   const copies = detailsIn(trail, 'changeCopied').filter(
     ({ detail, event }) => detail.index === index && event < (committed?.event ?? Infinity),
   )

@@ -1,5 +1,6 @@
 import { createCheckedFold } from '../../core/invariants/checked-fold'
 import {
+  currentConfiguration,
   hasQuorum,
   isJoint,
   lastIndex,
@@ -356,7 +357,18 @@ const claims: readonly Claim[] = [
       rules.majorityCommits && rules.answerWhenDurable && rules.countOwnCopyWhenDurable,
   ],
   [/without checking that it still leads/u, ({ world }) => !world.rules.confirmReads],
-  [/A decision needs/u, ({ world }) => world.rules.majorityCommits && world.rules.bothHalvesDecide],
+  [
+    /A decision needs|by both majorities/u,
+    ({ world }) => world.rules.majorityCommits && world.rules.bothHalvesDecide,
+  ],
+  [
+    /Joint consensus begins/u,
+    ({ world, past }) => {
+      const record = past.at(-1)?.record
+      const raft = record?.type === 'step' ? raftOf(world, record.server) : undefined
+      return raft !== undefined && isJoint(currentConfiguration(raft))
+    },
+  ],
   [
     /(S\d) stores .* on all \d+ servers/u,
     ({ world }, id) =>

@@ -90,6 +90,9 @@ function confirmationsAt(world: World, { id, server }: ServerSlot, step: Step): 
 export function copiesKnownTo({ id, server }: ServerSlot, index: number): Count | null {
   const raft = server?.raft
   if (raft?.role.type !== 'leader' || index > lastIndex(raft.log)) return null
+  // Other voters have committed the entry, and the leader forgets the answers of those who have left.
+  if (index <= raft.commitIndex && raft.configurations.some((each) => each.index > index))
+    return null
   const { progress } = raft.role
   const term = termAt(raft.log, logIndex(index)) ?? raft.currentTerm
   const isInherited = term < raft.currentTerm && raft.rules.commitOnlyOwnTerm

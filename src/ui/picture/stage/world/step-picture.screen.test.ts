@@ -71,6 +71,16 @@ ready
 joint S1 S1 S2 S3 S4 S5`)
     await becomes(seats, '1/2 1/3')
   })
+
+  it('does not count a commit among voters that came after it', async () => {
+    const { goTo } = await openInDetail(`${elected}settle
+joint S1 S1,S2,S3
+settle`)
+    await goTo('The followers copy the change')
+    await becomes(seats, '1/3 1/2')
+    await goTo('Joint consensus is committed by both majorities')
+    await becomes(seats, '')
+  })
 })
 
 it('a lesson that was made from a run has the seats of its election', async () => {
