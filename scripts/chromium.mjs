@@ -23,26 +23,22 @@ export function findChromium() {
 
 /**
  * Finds a Chromium or installs one: with apt if this is Debian and the user is root, else with Playwright,
- * which has two minutes.
+ * which has two minutes. It sets `CHROMIUM_PATH`, so that nothing searches again.
  *
- * @returns {string} the path of an executable
  * @throws {Error} with one line that says what to install
  */
 export function ensureChromium() {
   const named = process.env['CHROMIUM_PATH']
-  const found = findChromium()
-  if (found !== null) return found
-  if (named) throw new Error(`CHROMIUM_PATH is ${named}, but there is no such file.`)
-  for (const get of isRootOnDebian()
-    ? [installWithApt, installWithPlaywright]
-    : [installWithPlaywright]) {
-    get()
-    const installed = findChromium()
-    if (installed !== null) return installed
-  }
-  throw new Error(
-    'No Chromium found: install Chrome or Chromium, or set CHROMIUM_PATH to one, then run again.',
-  )
+  let found = findChromium()
+  if (found === null && named)
+    throw new Error(`CHROMIUM_PATH is ${named}, but there is no such file.`)
+  if (found === null && isRootOnDebian()) found = installWithApt()
+  found ??= installWithPlaywright()
+  if (found === null)
+    throw new Error(
+      'No Chromium found: install Chrome or Chromium, or set CHROMIUM_PATH to one, then run again.',
+    )
+  process.env['CHROMIUM_PATH'] = found
 }
 
 /**
@@ -128,6 +124,7 @@ function installWithApt() {
     stdio: 'inherit',
     env,
   })
+  return findChromium()
 }
 
 function installWithPlaywright() {
@@ -135,6 +132,7 @@ function installWithPlaywright() {
   const cli = join(root, 'node_modules', 'playwright', 'cli.js')
   const args = [cli, 'install', 'chromium']
   spawnSync(process.execPath, args, { stdio: 'inherit', timeout: 120_000 })
+  return findChromium()
 }
 
 function isRoot() {

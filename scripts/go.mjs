@@ -17,16 +17,11 @@ export function checkGoRecorder() {
     return { passed: 0, failed, skipped: 1 - failed }
   }
   const scratch = temporaryFolder()
-  try {
-    runGoChecks(scratch)
-    judge(join(scratch, 'TestCommitAndRestart-1.jsonl'), 0)
-    const { rule, line } = judge(join(scratch, 'TestForgottenVote-1.jsonl'), 1)
-    assert.deepEqual({ rule, line }, { rule: 'two-votes', line: 12 })
-    return { passed: 1, failed: 0, skipped: 0 }
-  } catch (error) {
-    console.error(error instanceof Error ? error.message : error)
-    return { passed: 0, failed: 1, skipped: 0 }
-  }
+  runGoChecks(scratch)
+  judge(join(scratch, 'TestCommitAndRestart-1.jsonl'), 0)
+  const { rule, line } = judge(join(scratch, 'TestForgottenVote-1.jsonl'), 1)
+  assert.deepEqual({ rule, line }, { rule: 'two-votes', line: 12 })
+  return { passed: 1, failed: 0, skipped: 0 }
 }
 
 /** @param {string} scratch the folder for the tests' traces */

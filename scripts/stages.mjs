@@ -17,7 +17,7 @@ const maxFailureLength = 600
  * @typedef {object} Stage
  * @property {string} name
  * @property {readonly string[]} [needs] the names of the stages whose results it uses
- * @property {(output: Output) => Count | Promise<Count>} execute
+ * @property {(output: Output) => Count | void | Promise<Count>} execute without a count, one test that fails by throwing
  * @typedef {Map<string, Count>} Results
  */
 
@@ -94,7 +94,12 @@ async function runSideBySide(stages, results) {
  */
 async function runStage({ name, execute }, output, results) {
   const started = Date.now()
-  results.set(name, await execute(output))
+  try {
+    results.set(name, (await execute(output)) ?? { passed: 1, failed: 0, skipped: 0 })
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : error)
+    results.set(name, { passed: 0, failed: 1, skipped: 0 })
+  }
   return `  ${name}: ${((Date.now() - started) / 1000).toFixed(1)} s`
 }
 

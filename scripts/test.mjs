@@ -13,9 +13,9 @@ import { runStages } from './stages.mjs'
  *
  * `npm test` runs the quick ones, `npm run check:long` the others, and `npm run check` both.
  *
- * @import { Count, Stage } from './stages.mjs'
+ * @import { Stage } from './stages.mjs'
  */
-const chromium = { name: 'find a browser', execute: findBrowser }
+const chromium = { name: 'find a browser', execute: ensureChromium }
 const build = command('build', 'vite', 'bin/vite.js', ['build', '--logLevel', 'warn'])
 const site = [chromium.name, build.name]
 
@@ -78,15 +78,4 @@ function specsWithJourneys() {
     (file) =>
       file.endsWith('.spec.ts') && readFileSync(join(folder, file), 'utf8').includes('@journey'),
   )
-}
-
-/** @returns {Count} */
-function findBrowser() {
-  try {
-    process.env['CHROMIUM_PATH'] = ensureChromium()
-    return { passed: 1, failed: 0, skipped: 0 }
-  } catch (error) {
-    console.error(error instanceof Error ? error.message : error)
-    return { passed: 0, failed: 1, skipped: 0 }
-  }
 }

@@ -25,7 +25,7 @@ let building: Promise<string> | undefined
 /** Builds the site once, and returns its folder. `floor.html` in it has five circles and nothing else. */
 export function builtSite(): Promise<string> {
   building ??= (async () => {
-    process.env['CHROMIUM_PATH'] = ensureChromium()
+    ensureChromium()
     const version = await withNewBrowser(async (page) => browserOf(page).version())
     console.log(`Chromium ${version}, headless.`)
     await build({ root, logLevel: 'error', build: { outDir: dist, emptyOutDir: true } })

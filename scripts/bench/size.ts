@@ -11,5 +11,5 @@ const folders = process.argv.length > 2 ? process.argv.slice(2) : ['dist']
 for (const folder of folders)
   if (!existsSync(join(folder, 'index.html')))
     fail(`No site was built into ${folder}: run \`npm run build\` first.`)
-process.env['CHROMIUM_PATH'] = ensureChromium()
+ensureChromium()
 await runParts({ size: () => measureVisits(folders) })
