@@ -13,6 +13,7 @@ import {
 } from '../../src/judge/linearizability/explain-history'
 import type { History } from '../../src/judge/linearizability/history'
 import { historyOfRun } from '../../src/playground/sharing/run-history'
+import type { SharedRun } from '../../src/runtime/recording/shared-run'
 import { CannotJudge } from '../../src/core/lib/cannot-judge'
 import { emptyMap } from '../../src/core/lib/persistent-map'
 import { printable } from '../../src/core/lib/printable'
@@ -36,23 +37,28 @@ export const check: Command<{ initial?: string }> = {
 }
 
 async function checkReport(input: Input, initial: string | undefined): Promise<Report> {
-  const contents = await historiesIn(input, initial)
-  const report = checkHistories(contents, input)
-  const { failure, lacksHash } = contents
+  const history = historyIn(input, initial)
+  if (history !== null) return checkHistory(history, '', input)
+  const { run, complaints, lacksHash } = await openRun(input)
+  const report = checkBranches(
+    run,
+    complaints.map((each) => printable(each)),
+    input,
+  )
+  // What the fuzzer found, if it wrote the file.
+  const failure = run.failure && printable(run.failure, Infinity)
   if (lacksHash && failure === undefined && report.exitCode === 0) throw missingHash()
   if (failure === undefined) return report
   return { exitCode: 1, lines: [...report.lines, failure], json: { ...report.json, failure } }
 }
 
-interface Contents {
-  readonly histories: readonly History[]
-  readonly complaints: readonly string[]
-  /** What the fuzzer found, if it wrote the file. */
-  readonly failure?: string | undefined
-  readonly lacksHash?: true | undefined
-}
-
-function checkHistories({ histories, complaints }: Contents, input: Input): Report {
+function checkBranches(run: SharedRun, complaints: readonly string[], input: Input): Report {
+  const histories = [run, otherBranchOf(run)]
+    .filter((branch) => branch !== null)
+    .map((branch): History => ({
+      initial: emptyMap(),
+      operations: historyOfRun(branch, 'counted'),
+    }))
   const reports = histories.map((history, i) =>
     checkHistory(history, i === 0 ? '' : 'The other branch: ', input),
   )
@@ -91,20 +97,6 @@ function checkHistory(
   const scope = history.failed === undefined ? ' This format leaves out refused calls.' : ''
   const lines = [headlineOf(explained) + sentence, ...notes, `${describeCalls(history)}.${scope}`]
   return { exitCode: gap === undefined ? exitCodes[type] : 2, lines, json }
-}
-
-async function historiesIn(input: Input, initial: string | undefined): Promise<Contents> {
-  const history = historyIn(input, initial)
-  if (history !== null) return { histories: [history], complaints: [] }
-  const { run, complaints, lacksHash } = await openRun(input)
-  const histories = [run, otherBranchOf(run)]
-    .filter((branch) => branch !== null)
-    .map((branch): History => ({
-      initial: emptyMap(),
-      operations: historyOfRun(branch, 'counted'),
-    }))
-  const failure = run.failure && printable(run.failure, Infinity)
-  return { histories, complaints: complaints.map((each) => printable(each)), lacksHash, failure }
 }
 
 /** Null if the input is a run. */
