@@ -52,7 +52,7 @@ export function observe(run: Observation, traced: ImportedEvent, knowledge: Know
     message: null,
     note: '',
     codeLine: null,
-    move: null,
+    move: 0,
     mark: null,
     isUnreadable,
     servers,
@@ -86,18 +86,12 @@ export function observe(run: Observation, traced: ImportedEvent, knowledge: Know
 
 function addStep({ steps, moves }: Observation, step: DraftStep): void {
   const { event, node, note } = step
-  if (step.type === 'move' && moves.length === 0) {
-    const first = steps[0]?.event ?? event
-    const last = steps.at(-1)?.event ?? event
-    moves.push({ text: 'The servers start', node: null, first, last })
-    for (const earlier of steps) earlier.move = 0
-  }
+  if (moves.length === 0)
+    moves.push({ text: 'The servers start', node: null, first: event, last: event })
   if (step.type === 'move') moves.push({ text: note, node, first: event, last: event })
   const move = moves.at(-1)
-  if (move !== undefined) {
-    move.last = event
-    step.move = moves.length - 1
-  }
+  if (move !== undefined) move.last = event
+  step.move = moves.length - 1
   steps.push(step)
 }
 

@@ -17,7 +17,7 @@ export interface TraceRun {
   readonly firstIndex: number
   readonly steps: readonly TraceStep[]
   readonly messages: readonly TraceMessage[]
-  /** By their numbers, if the trace has `move` lines. Move 0 is all before the first. */
+  /** By their numbers. Move 0 is all before the first `move` line. */
   readonly moves: readonly TraceMove[]
   /** What Maelstrom's clients saw. */
   readonly clients: History
@@ -46,8 +46,8 @@ export interface TraceStep {
     | 'move'
     | 'console'
     | 'state'
-  /** Null if the trace has no `move` lines. */
-  readonly move: number | null
+  /** The number of its move. */
+  readonly move: number
   /** The line of the author's code that sent, printed or threw. */
   readonly codeLine: number | null
   /** The server or client at which it happens; null if there is none. */

@@ -34,7 +34,7 @@ export function moveCursor(
     },
   }
   const number = move ?? failure.moves
-  const current = steps.filter((step) => (step.move ?? 0) === number)
+  const current = steps.filter((step) => step.move === number)
   const last = current.at(-1)
   if (last === undefined) return null
   const index = steps.indexOf(last)

@@ -89,11 +89,7 @@ export function resultOf(code: string, ending: Exclude<Ending, { type: 'stopped'
   const { codeLine } = verdict
   if (verdict.result === 'error') return { ...plain, state: 'none', title, text, codeLine }
   const { event, harm, rule } = verdict
-  // Servers that set no timer make no move at all.
-  const start = { text: 'The servers start', node: null, first: 1, last: event }
-  const run = withPlainAnswers(
-    verdict.run.moves.length > 0 ? verdict.run : { ...verdict.run, moves: [start] },
-  )
+  const run = withPlainAnswers(verdict.run)
   const harmEvent =
     harm !== null && harm.move > verdict.moves ? run.moves[harm.move]?.last : undefined
   const violations = [event, harmEvent]
