@@ -181,12 +181,8 @@ export function matchRequest(run: Knowledge, reply: Transit, named: Sent | null)
 }
 
 /** The terms in which the receiver of a yes may count it, each with the highest index that it may acknowledge. */
-export function creditsOf(
-  run: Knowledge,
-  reply: Transit,
-  request: Transit | null,
-): readonly Position[] {
-  const { message, sent } = reply
+export function creditsOf(run: Knowledge, reply: Transit): readonly Position[] {
+  const { message, sent, request } = reply
   const matchIndex = ('matchIndex' in message ? message.matchIndex : null) ?? -1
   if (request !== null)
     return [

@@ -90,10 +90,9 @@ function observeSend(run: Knowledge, event: SendEvent): void {
     if (message.kind !== 'RequestVote') server.mayHave.set(message.term, Infinity)
     if (!isZombie) checkRequest(run, sent, message, entries)
   } else if ('term' in message) {
-    const request = matchRequest(run, transit, event.request)
-    if (!isZombie) counts[request === null ? 'unmatchedReplies' : 'matchedReplies']++
-    transit.request = request
-    checkReply(run, transit, request)
+    transit.request = matchRequest(run, transit, event.request)
+    if (!isZombie) counts[transit.request === null ? 'unmatchedReplies' : 'matchedReplies']++
+    checkReply(run, transit)
     if (event.isIndexUnchecked) limitCredits(run, transit)
   }
   if (!isZombie) {

@@ -13,14 +13,14 @@ import {
 import { type MessageOf, saysYes } from '../trace'
 import type { Citation } from '../verdict'
 
-/** A server answers. `request` is null if it is not certain what it answers. */
-export function checkReply(run: Knowledge, reply: Transit, request: Transit | null): void {
-  const { sent, message } = reply
+/** A server answers. */
+export function checkReply(run: Knowledge, reply: Transit): void {
+  const { sent, message, request } = reply
   const server = run.server(sent.src)
   const isYes = saysYes(message)
   const namesIndex = message.kind === 'HeartbeatReply' && message.matchIndex != null
   if (isYes || namesIndex || message.kind === 'InstallSnapshotReply')
-    reply.credits = creditsOf(run, reply, request)
+    reply.credits = creditsOf(run, reply)
   if (reply.isZombie || request?.isZombie === true) return
   if (request !== null) checkRequestTerm(run, reply, request, isYes)
   // Term 0 is a field that was never filled in.
@@ -35,7 +35,7 @@ export function checkReply(run: Knowledge, reply: Transit, request: Transit | nu
     if (isYes) checkAcceptance(run, sent.line, message, request, request.message)
     else checkRefusal(run, sent.line, message, request, request.message)
   }
-  if (isYes) checkMatchIndex(run, reply, message, request)
+  if (isYes) checkMatchIndex(run, reply, message)
 }
 
 /** An index that no rule checks counts only for what the follower can have. */
@@ -179,9 +179,8 @@ function checkRefusal(
 
 function checkMatchIndex(
   run: Knowledge,
-  { sent, credits }: Transit,
+  { sent, credits, request }: Transit,
   { matchIndex, isMatchAmbiguous }: MessageOf<'AppendEntriesReply'>,
-  request: Transit | null,
 ): void {
   const server = run.server(sent.src)
   if (matchIndex === null || run.majority === null) return
