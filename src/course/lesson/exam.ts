@@ -6,7 +6,7 @@ import { practiceText } from '../practice/practice-text'
 import { builtAnswer } from './answers'
 import { readLesson } from './course'
 import { courseText } from './course-text'
-import type { Answer, Lesson, LessonStep, Question } from './lesson'
+import type { Answer, Lesson, Question } from './lesson'
 import { findPublishedAnswer, inPrintedOrder, withRetiredAnswer } from './published-answers'
 
 /**
@@ -135,17 +135,15 @@ function examQuestion(
   order = (written: readonly Answer[]) => inPrintedOrder(name, written),
 ): ExamQuestion {
   const lesson = readLesson({ name, text })
-  const question = lesson.steps[0]?.question
-  if (question == null) throw new Error(`${name} asks nothing.`)
+  const [first] = lesson.steps
+  if (first?.question == null) throw new Error(`${name} asks nothing.`)
+  const { question } = first
   const written = statementsOf(lesson.scenario, 'right', 'wrong').map(({ answer }) => answer)
   const inOrder = question.answers.toSorted(
     (a, b) => written.indexOf(a.answer) - written.indexOf(b.answer),
   )
   const asked = { ...question, answers: order(inOrder) ?? question.answers }
-  const steps = lesson.steps.map((step, i): LessonStep => ({
-    ...step,
-    question: i === 0 ? asked : step.question,
-  }))
+  const steps = lesson.steps.with(0, { ...first, question: asked })
   const answersById = withRetiredAnswer(name, inOrder)
   return { name, lesson: { ...lesson, steps }, question: asked, answersById, teaching }
 }
