@@ -89,6 +89,8 @@ it.each([
   })),
   // After a quick restart, x=1 arrives on its own before the repair.
   ...[7, 9].map((seed) => ({ seed, events: 0, writes: /sends it x=2, which it lacked/u })),
+  // x=2 has overtaken x=1, so x=1 is the last entry.
+  { seed: 13, events: 0, writes: /sends it x=1, which it lacked/u },
 ])(
   'a catch-up names the waiting writes that it brings, seed $seed, restart after $events events',
   async ({ seed, events, writes }) => {

@@ -83,7 +83,9 @@ export function afterReturn(observer: Observer, servers: readonly ServerId[]): v
   const rules = electionRules(world.rules)
   remember(observer, { stuck: known.stuck.filter((id) => !reachOf(world, id, rules).isQuorum) })
   const ofLatestLeader = known.commands.filter(({ entry }) => entry?.term === known.ledTerm)
-  const waiting = ofLatestLeader.findLast(isStuckInLog)?.entry ?? undefined
+  const entries = ofLatestLeader.filter(isStuckInLog).flatMap(({ entry }) => entry ?? [])
+  // A write may have overtaken another on the way to the leader.
+  const waiting = entries.toSorted((a, b) => a.index - b.index).at(-1)
   for (const server of servers) rememberBehind(observer, server, known.lastWrite, waiting)
 }
 
