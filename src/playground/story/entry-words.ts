@@ -2,7 +2,7 @@ import { describeAdminRequest, describeRefusal } from '../../core/explain/member
 import { capital, count, grouped, listed } from '../../core/explain/words'
 import { isJoint, members, stagingOf } from '../../core/raft/index'
 import { quorumText } from '../../core/world/quorum-texts'
-import type { MembersChange, Writes } from './facts/fact'
+import type { Incident, MembersChange, Writes } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { commandName } from './command-words'
 import { doing, reachText } from './reach-words'
@@ -146,10 +146,20 @@ function membersWords(episode: EpisodeOf<'members'>): StepWords {
         ? 'That is not committed yet.'
         : `It ${obstacle.contact} only ${reachText(obstacle)}, so it cannot commit that.`
     const title = obstacle === null ? `${server} appends ${change}` : `${capital(change)} waits`
-    return { kind, title, sentence: `${server} has ${change} in its log. ${why}` }
+    const joint = obstacle === null && isJoint(after) ? ` ${jointBeginsText(episode)}` : ''
+    return { kind, title, sentence: `${server} has ${change} in its log. ${why}${joint}` }
   }
   const { title, detail } = changeWords(episode)
   return { kind, title, sentence: `${title}${detail}` }
+}
+
+/** What follows from the append of a joint configuration. */
+export function jointBeginsText({
+  after,
+  isQuorumWeak,
+}: Extract<Incident, { type: 'members' }>): string {
+  const needs = isQuorumWeak ? '' : ` A decision needs ${quorumText(after)}.`
+  return `Joint consensus begins at once.${needs}`
 }
 
 function refusalWords({ server, ask, because }: EpisodeOf<'refusal'>): StepWords {
@@ -192,7 +202,7 @@ function changeWords(episode: EpisodeOf<'members'>): { title: string; detail: st
   const { before, after, isQuorumWeak, isSuperseded } = episode
   const majority = isSuperseded ? '' : ` A majority is now ${quorumText(after)}.`
   if (isJoint(after)) {
-    const next = `. The next entry ends it, and leaves ${listed(after.voters, 9)} as the voters.`
+    const next = `. A later entry ends it, and leaves ${listed(after.voters, 9)} as the voters.`
     const title = 'Joint consensus is committed'
     if (isQuorumWeak) return { title, detail: next }
     return {

@@ -151,7 +151,13 @@ describe('a change of members', () => {
       'S1 appends the change to S1, S2 and S3 to its log. Joint consensus begins at once. A decision needs 3 of the old 5 and 2 of the new 3.',
     )
     expect(story[0]?.sentence).toBe(
-      'Joint consensus is committed by both majorities, at least 3 of the old 5 and 2 of the new 3. The next entry ends it, and leaves S1, S2 and S3 as the voters.',
+      'Joint consensus is committed by both majorities, at least 3 of the old 5 and 2 of the new 3. A later entry ends it, and leaves S1, S2 and S3 as the voters.',
+    )
+  })
+
+  it('begins joint consensus also if the user acts before its commit', async () => {
+    expect((await told('joint S1 S1,S2,S3; put A x=1 @S1; settle'))[0]).toBe(
+      'S1 has the change to S1, S2 and S3 in its log. That is not committed yet. Joint consensus begins at once. A decision needs 3 of the old 5 and 2 of the new 3.',
     )
   })
 
@@ -1133,4 +1139,12 @@ it('a refusal for a gap is told in detail, unless a catch-up tells it', async ()
   expect(await refusals('drop AE S1>S5 nth=1')).toEqual([
     'S5 refuses S1’s message, because its log ends at index 1, and the message continues after index 2.',
   ])
+})
+
+it('the title of a refusal for a gap does not say what the follower has by now', async () => {
+  const writes = 'opt flow=true; put A x=1 @S1; put B x=2 @S1'
+  const story = inDetail(await storyAfter(`${writes}; deliver AE S1>S5 nth=2; settle`))
+  expect(story.find(({ sentence }) => sentence.includes('no gaps'))?.title).toBe(
+    'A later message arrives before x=1',
+  )
 })

@@ -1,10 +1,9 @@
 import { capital, listed } from '../../core/explain/words'
 import { definitionOf } from '../../core/kv/operation'
 import { isJoint } from '../../core/raft/index'
-import { quorumText } from '../../core/world/quorum-texts'
 import { commandName, commandWords, fullName, gapText, overtakingText } from './command-words'
 import { behindText, failedTermsText, isUp, oldLeaderText, refusalsText } from './election-words'
-import { changeName } from './entry-words'
+import { changeName, jointBeginsText } from './entry-words'
 import { detailsIn, serversOf } from './facts/details'
 import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
@@ -203,7 +202,7 @@ export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   }
   const gap = `${gapText(episode)} A log can have no gaps.`
   const missed = detailsIn(trail, 'copyMissed').findLast(({ event }) => event < episode.event)
-  add(missed, `${missed?.server} does not have ${name} yet`, gap)
+  add(missed, `A later message arrives before ${name}`, gap)
   // A commit that does not follow from a majority of copies has its reason in its step.
   if (command.isCommitWeak || command.tooFew !== null || command.inherited !== null) return
 
@@ -288,9 +287,8 @@ export function addMembers(episode: EpisodeOf<'members'>, add: Add): void {
   const committed = own.find(({ stage }) => stage === 'committed')
   if (appended === undefined) return
   const appends = `${appended.server} appends ${change}`
-  const needs = appended.isQuorumWeak ? '' : ` A decision needs ${quorumText(appended.after)}.`
   const effect = isJoint(appended.after)
-    ? `Joint consensus begins at once.${needs}`
+    ? jointBeginsText(appended)
     : 'It uses the new members at once.'
   add(appended, appends, `${appends} to its log. ${effect}`)
   const copies = detailsIn(trail, 'changeCopied').filter(
