@@ -51,7 +51,7 @@ test('a link in a second tab leads to a new cluster, and says why', async ({ raf
   await liveToOwn.click()
 
   await expect(otherTab.screen.infos).toHaveText(
-    'Your cluster runs in another tab, so this tab has a new one.',
+    'Your cluster was in use in another tab, so this tab has a new one.',
   )
 })
 

@@ -87,22 +87,17 @@ async function openApp(): Promise<void> {
 /** Resolves once the user's own branch is the shown one, on a page that passes a test. */
 function untilOwnIsShown(stores: Stores, isPage: (page: PageName) => boolean): Promise<void> {
   const { cluster, debugStore, viewStore } = stores
-  return new Promise((resolve) => {
-    const stops = [debugStore.subscribe(check), viewStore.subscribe(check)]
-    check()
-    function check(): void {
-      const { shown, own } = cluster.state()
-      if (shown !== own || !isPage(viewStore.getState().route.page)) return
-      for (const stop of stops) stop()
-      resolve()
-    }
-  })
+  function isShown(): boolean {
+    const { shown, own } = cluster.state()
+    return shown === own && isPage(viewStore.getState().route.page)
+  }
+  return Promise.race([until(debugStore, isShown), until(viewStore, isShown)])
 }
 
 /** The user learns of the new cluster only when it appears, because a lesson or a link doesn't need it. */
 async function explainNewCluster(stores: Stores): Promise<void> {
   await untilOwnIsShown(stores, (page) => viewOf(page).needsOwnCluster === true)
-  const text = 'Your cluster runs in another tab, so this tab has a new one.'
+  const text = 'Your cluster was in use in another tab, so this tab has a new one.'
   addNotice(stores.clusterStore, text, 'info')
 }
 
