@@ -35,6 +35,14 @@ it('a removed follower gets no entries and has no timer', async () => {
   expect(electionTimerText(raft, 1e9)).toBe('not running')
 })
 
+it('a new server is sent entries before it has heard from the leader', async () => {
+  const { clusterStore } = await played('put A x=1 @S1; settle; add S4')
+  const world = clusterStore.getState().world!
+  expect(serverWhy(world, world.servers[serverId('S4')]!)).toBe(
+    'It is not a member according to its own log, but S1 sends it entries.',
+  )
+})
+
 it('a follower that was removed while it was cut off does not know', async () => {
   const { why } = await third(
     'put A x=1 @S1; settle; part S1,S2|S3; remove S3; settle; hb S1; settle',

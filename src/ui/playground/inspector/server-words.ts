@@ -12,7 +12,7 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
-import { membersOf, placedOf, standingOf } from '../../../core/world/queries'
+import { leaderOf, membersOf, placedOf, standingOf } from '../../../core/world/queries'
 import { neededText } from '../../../core/world/quorum-texts'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { diskOf } from '../../../core/world/disk-of'
@@ -67,21 +67,19 @@ function followerWhy(
   leaderId: ServerId | null,
   configuration: Configuration,
 ): string {
-  // A follower remembers its leader after that has stopped sending to it.
-  const leader = leaderId === null ? undefined : world.servers[leaderId]?.server?.raft.role
-  const isServed =
-    leaderId !== null &&
-    leader?.type === 'leader' &&
-    id in leader.progress &&
-    !isCut(world.links, leaderId, id)
+  // A follower remembers its leader after that has stopped sending to it, and a new server knows none yet.
+  const sender = leaderId ?? leaderOf(world)
+  const leader = sender === null ? undefined : world.servers[sender]?.server?.raft.role
+  const isSending = leader?.type === 'leader' && id in leader.progress
+  const isServed = sender !== null && isSending && !isCut(world.links, sender, id)
   if (!isVoter(configuration, id)) {
     if (!members(configuration).includes(id)) {
       return isServed
-        ? `It is not a member according to its own log, but ${leaderId} sends it entries.`
+        ? `It is not a member according to its own log, but ${sender} sends it entries.`
         : 'It is not a member, and no leader sends it entries. It waits to be added.'
     }
     return isServed
-      ? `It is a learner: ${leaderId} sends it the log, but it has no vote.`
+      ? `It is a learner: ${sender} sends it the log, but it has no vote.`
       : 'It is a learner: it receives the log but has no vote. It hears from no leader.'
   }
   const current = membersOf(world)
