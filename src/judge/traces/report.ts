@@ -1,5 +1,4 @@
 import { lessonLink } from '../../route'
-import { count, grouped } from '../../core/explain/words'
 import { printable } from '../../core/lib/printable'
 import { qualify } from '../../core/lib/assumptions'
 import { label } from './rules/citations'
@@ -28,16 +27,18 @@ export function verdictLines(verdict: Verdict): string[] {
 /** What was read and skipped, and which rules could not be applied. */
 export function coverageLines({ result, read, skipped, notApplied }: Verdict): string[] {
   const facts = [
-    count(read.lines, 'line'),
-    ...(read.runs > 1 ? [count(read.runs, 'run')] : []),
-    count(read.messages, 'Raft message'),
+    counted(read.lines, 'line'),
+    ...(read.runs > 1 ? [counted(read.runs, 'run')] : []),
+    counted(read.messages, 'Raft message'),
     ...(read.messages > 0
-      ? [count(read.servers, 'server'), `${count(read.leaders, 'term')} with a leader`]
+      ? [counted(read.servers, 'server'), `${counted(read.leaders, 'term')} with a leader`]
       : []),
-    ...(read.applies > 0 ? [count(read.applies, 'apply line')] : []),
+    ...(read.applies > 0 ? [counted(read.applies, 'apply line')] : []),
     ...(read.committed === null ? [] : [`commits up to index ${read.committed}`]),
   ]
-  const skips = Object.entries(skipped).map(([what, times]) => `${what} (${grouped(times)})`)
+  const skips = Object.entries(skipped).map(
+    ([what, count]) => `${what} (${count.toLocaleString('en')})`,
+  )
   const unused = result === 'cannot be judged' ? [] : notApplied
   return [
     `Read: ${facts.join(', ')}.`,
@@ -93,8 +94,8 @@ function findingLines(finding: Finding): string[] {
 }
 
 function otherFindingLines({ earlier, later }: Verdict): string[] {
-  const each = later.map(({ rule, line, count: times }) =>
-    times === 1 ? `${rule} at line ${line}` : `${rule} ${count(times, 'time')} from line ${line}`,
+  const each = later.map(({ rule, line, count }) =>
+    count === 1 ? `${rule} at line ${line}` : `${rule} ${counted(count, 'time')} from line ${line}`,
   )
   const lines: string[] = []
   if (earlier !== null)
@@ -122,3 +123,6 @@ function problemLines({ finding, problems, draftMapping }: Verdict): string[] {
 
 const section = (title: string, items: readonly string[]): string[] =>
   items.length === 0 ? [] : [title, ...items.map((item) => `  ${item}`)]
+
+const counted = (count: number, noun: string): string =>
+  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
