@@ -8,7 +8,7 @@ import { runScenario } from '../../runtime/scenario/run/run'
 import { openDebugger } from '../debug/open-debugger'
 import { memberActs, mixedActs, playActs, randomActs } from '../testing/acted-run'
 import type { Fact } from './facts/fact'
-import { factsAt } from './timeline/read-plot'
+import { factsAt } from './timeline/plot-versions'
 import { extendTimeline, newTimeline } from './timeline/timeline'
 import type { Timeline } from './timeline/timeline-data'
 

@@ -16,7 +16,7 @@ import { openDebugger } from '../debug/open-debugger'
 import { countsOf, total } from './plot/episodes'
 import { openLink } from '../sharing/share-run'
 import { linkedRun } from '../testing/linked-run'
-import { lastPlot } from './timeline/read-plot'
+import { lastPlot } from './timeline/plot-versions'
 import {
   eventTimeOf,
   extendTimeline,

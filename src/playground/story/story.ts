@@ -1,7 +1,7 @@
 import { count } from '../../core/explain/words'
 import { weakMemoize } from '../../core/lib/memoize'
 import type { Episode, EpisodeOf, Episodes } from './plot/episodes'
-import { lastPlot } from './timeline/read-plot'
+import { lastPlot } from './timeline/plot-versions'
 import type { Violation } from './timeline/mark'
 import type { Timeline } from './timeline/timeline-data'
 import { commandWords, sumWords } from './command-words'

@@ -3,7 +3,7 @@ import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import type { Selection } from '../../../runtime/recording/shared-run'
 import type { Fact } from '../../story/facts/fact'
-import { lastFact } from '../../story/timeline/read-plot'
+import { lastFact } from '../../story/timeline/plot-versions'
 import type { Timeline } from '../../story/timeline/timeline-data'
 import { subjectOf } from './chain'
 

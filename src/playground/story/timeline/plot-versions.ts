@@ -1,9 +1,10 @@
-import { append, emptyList, slice, type List } from '../../../core/lib/persistent-list'
+import { append, at, emptyList, slice, type List } from '../../../core/lib/persistent-list'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
+import type { Fact } from '../facts/fact'
 import { observe, observeJump, observeStart } from '../facts/observe'
 import { emptyPlot, extendPlot, type Plot } from '../plot/plot'
-import { lastOf } from './event-list'
+import { between, countThrough, lastOf } from './event-list'
 
 /** The plot of a run, as it was after each event that changed it. A branch continues from the version at its event. */
 export type PlotVersions = List<PlotVersion>
@@ -33,6 +34,34 @@ export function plotWithJump(before: PlotVersions, world: World, skipped: number
   // A story that has not begun has no gap.
   const gap = lastOf(before)?.plot.episodes.length === 0 ? 0 : skipped
   return extend(before, world, (observer) => observeJump(observer, gap))
+}
+
+/** The plot after the last event. */
+export function lastPlot(versions: PlotVersions): Plot {
+  return lastOf(versions)?.plot ?? emptyPlot
+}
+
+/** The plot after an event. */
+export function plotAt(versions: PlotVersions, event: number): Plot {
+  return at(versions, countThrough(versions, event) - 1)?.plot ?? emptyPlot
+}
+
+/** The facts of an event. In a very long run, some of the older ones are no longer kept. */
+export function factsAt(versions: PlotVersions, event: number): readonly Fact[] {
+  return between(versions, event, event).flatMap(({ plot }) => plot.facts)
+}
+
+/** The latest fact up to an event that passes a test. */
+export function lastFact(
+  versions: PlotVersions,
+  until: number,
+  test: (fact: Fact) => boolean,
+): Fact | undefined {
+  for (let i = countThrough(versions, until) - 1; i >= 0; i--) {
+    const fact = at(versions, i)?.plot.facts.findLast(test)
+    if (fact !== undefined) return fact
+  }
+  return undefined
 }
 
 function extend(

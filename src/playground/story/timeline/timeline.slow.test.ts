@@ -14,8 +14,7 @@ import type { World } from '../../../core/world/world'
 import { drawnRun } from '../../testing/drawn-run'
 import { isMilestone, markWords } from './mark'
 import { atOf, eventAt, marksBetween, milestoneAfter, milestoneBefore } from './milestones'
-import { lastMarkedEvent } from './quiet'
-import { quietAt } from './quiet-lookup'
+import { lastMarkedEvent, quietAt } from './quiet'
 import {
   extendTimeline,
   jumpTo,

@@ -2,7 +2,7 @@ import { memo, type ComponentType } from 'react'
 
 import { markWords } from '../../../playground/story/timeline/mark'
 import { atOf } from '../../../playground/story/timeline/milestones'
-import { quietAt } from '../../../playground/story/timeline/quiet-lookup'
+import { quietAt } from '../../../playground/story/timeline/quiet'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import type { EventPlayer } from './player'

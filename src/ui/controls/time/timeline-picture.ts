@@ -1,7 +1,7 @@
 import { between, countThrough } from '../../../playground/story/timeline/event-list'
 import type { TimelineMark, Stretch } from '../../../playground/story/timeline/mark'
 import { atOf } from '../../../playground/story/timeline/milestones'
-import { minGapEvents } from '../../../playground/story/timeline/quiet-lookup'
+import { minGapEvents } from '../../../playground/story/timeline/quiet'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import { at, emptyList, slice, type List } from '../../../core/lib/persistent-list'

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import { isSameAct } from '../../../playground/story/plot/episodes'
 import { storyOf } from '../../../playground/story/story'
 import type { StoryStep } from '../../../playground/story/story-step'
-import { lastPlot } from '../../../playground/story/timeline/read-plot'
+import { lastPlot } from '../../../playground/story/timeline/plot-versions'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { readingMs } from './shown-sentence'
 

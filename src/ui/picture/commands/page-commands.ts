@@ -1,6 +1,6 @@
 import type { Debugger } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { plotAt } from '../../../playground/story/timeline/read-plot'
+import { plotAt } from '../../../playground/story/timeline/plot-versions'
 import type { World } from '../../../core/world/world'
 import type { CommandState } from './command-card'
 import { committedIndexOf } from './command-entries'

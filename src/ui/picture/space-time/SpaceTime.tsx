@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 
-import { minGapEvents } from '../../../playground/story/timeline/quiet-lookup'
+import { minGapEvents } from '../../../playground/story/timeline/quiet'
 import { select } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'

@@ -1,4 +1,4 @@
-import { minGapEvents } from '../../../playground/story/timeline/quiet-lookup'
+import { minGapEvents } from '../../../playground/story/timeline/quiet'
 import type { Stretch } from '../../../playground/story/timeline/mark'
 import type { Diagram, DrawnLine, Lane, Point, Standing } from './space-time'
 import { standing, type Lit } from './space-time-cone'

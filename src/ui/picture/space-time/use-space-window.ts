@@ -1,7 +1,10 @@
 import { useEffect, useRef, useState, useEffectEvent } from 'react'
 
-import { lastMarkedEvent } from '../../../playground/story/timeline/quiet'
-import { acrossQuiet, nearestShownEvent } from '../../../playground/story/timeline/quiet-lookup'
+import {
+  acrossQuiet,
+  lastMarkedEvent,
+  nearestShownEvent,
+} from '../../../playground/story/timeline/quiet'
 import { shownBranch } from '../../../playground/store/debug-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { useStores } from '../../parts/stores'
