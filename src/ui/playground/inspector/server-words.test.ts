@@ -43,6 +43,11 @@ it('a new server is sent entries before it has heard from the leader', async () 
   )
 })
 
+it('a frozen leader sends a learner nothing', async () => {
+  const { why } = await third('put A x=1 @S1; settle; demote S3; settle; hb S1; settle; freeze S1')
+  expect(why).toMatch(/^It is a learner: .* It hears from no leader\.$/u)
+})
+
 it('a follower that was removed while it was cut off does not know', async () => {
   const { why } = await third(
     'put A x=1 @S1; settle; part S1,S2|S3; remove S3; settle; hb S1; settle',

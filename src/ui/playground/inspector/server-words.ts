@@ -69,7 +69,8 @@ function followerWhy(
 ): string {
   // A follower remembers its leader after that has stopped sending to it, and a new server knows none yet.
   const sender = leaderId ?? leaderOf(world)
-  const leader = sender === null ? undefined : world.servers[sender]?.server?.raft.role
+  const slot = sender === null ? undefined : world.servers[sender]
+  const leader = slot?.status === 'up' ? slot.server?.raft.role : undefined
   const isSending = leader?.type === 'leader' && id in leader.progress
   const isServed = sender !== null && isSending && !isCut(world.links, sender, id)
   if (!isVoter(configuration, id)) {
