@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { serverId } from '../../../core/raft/index'
+import { defaultLinkRule } from '../../../core/server/links'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
@@ -35,17 +36,32 @@ it('a removed follower gets no entries and has no timer', async () => {
   expect(electionTimerText(raft, 1e9)).toBe('not running')
 })
 
-it('a new server is sent entries before it has heard from the leader', async () => {
-  const { clusterStore } = await played('put A x=1 @S1; settle; add S4')
+const replaced =
+  'deliver AE S1>S2,S3,S4; freeze S1; timeout S2; deliver RV S2>S3; deliver RVR S3>S2'
+
+it.each([
+  ['S1', 'add S4'],
+  ['S2', `add S4; ${replaced}`],
+])('a new server is sent entries by %s before it has heard from it', async (leader, lines) => {
+  const { clusterStore } = await played(`put A x=1 @S1; settle; ${lines}`)
   const world = clusterStore.getState().world!
   expect(serverWhy(world, world.servers[serverId('S4')]!)).toBe(
-    'It is not a member according to its own log, but S1 sends it entries.',
+    `It is not a member according to its own log, but ${leader} sends it entries.`,
   )
 })
 
-it('a frozen leader sends a learner nothing', async () => {
-  const { why } = await third('put A x=1 @S1; settle; demote S3; settle; hb S1; settle; freeze S1')
-  expect(why).toMatch(/^It is a learner: .* It hears from no leader\.$/u)
+it.each([
+  { type: 'freeze', server: serverId('S1') },
+  { type: 'link', which: { type: 'servers' }, rule: { ...defaultLinkRule, lossPercent: 100 } },
+] as const)('a learner is sent nothing after %j', async (fault) => {
+  const { cluster, clusterStore } = await played(
+    'put A x=1 @S1; settle; demote S3; settle; hb S1; settle',
+  )
+  await cluster.request(fault)
+  const world = clusterStore.getState().world!
+  expect(serverWhy(world, world.servers[S3]!)).toBe(
+    'It is a learner and has no vote. No leader sends it the log.',
+  )
 })
 
 it('a follower that was removed while it was cut off does not know', async () => {

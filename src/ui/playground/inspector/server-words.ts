@@ -1,4 +1,4 @@
-import { contactOf, isInContact } from '../../../core/explain/contact'
+import { canSend, contactOf, isInContact } from '../../../core/explain/contact'
 import { count } from '../../../core/explain/words'
 import {
   hasQuorum,
@@ -11,8 +11,7 @@ import {
   type RaftNode,
   type ServerId,
 } from '../../../core/raft/index'
-import { isCut } from '../../../core/server/links'
-import { leaderOf, membersOf, placedOf, standingOf } from '../../../core/world/queries'
+import { leadersOf, membersOf, placedOf, standingOf } from '../../../core/world/queries'
 import { neededText } from '../../../core/world/quorum-texts'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { diskOf } from '../../../core/world/disk-of'
@@ -44,21 +43,14 @@ function diskText(slot: ServerSlot): string {
 
 function roleWhy(world: World, raft: RaftNode, configuration: Configuration): string {
   const { role, currentTerm } = raft
-  const voters = votersOf(configuration)
-  switch (role.type) {
-    case 'leader':
-      return leaderWhy(world, raft, configuration)
-    case 'preCandidate': {
-      const votes = Object.values(role.votes).filter((granted) => granted).length
-      return `Before it starts term ${currentTerm + 1}, it asks whether it could win: ${votes} of ${voters.length} say yes, and it needs ${neededText(configuration)}.`
-    }
-    case 'candidate': {
-      const votes = Object.values(role.votes).filter((granted) => granted).length
-      return `It asks for votes. It has ${votes} of ${voters.length} and needs ${neededText(configuration)}.`
-    }
-    case 'follower':
-      return followerWhy(world, raft, role.leaderId, configuration)
-  }
+  if (role.type === 'leader') return leaderWhy(world, raft, configuration)
+  if (role.type === 'follower') return followerWhy(world, raft, role.leaderId, configuration)
+  const granted = Object.values(role.votes).filter(Boolean).length
+  const votes = `${granted} of ${votersOf(configuration).length}`
+  const needed = neededText(configuration)
+  return role.type === 'preCandidate'
+    ? `Before it starts term ${currentTerm + 1}, it asks whether it could win: ${votes} say yes, and it needs ${needed}.`
+    : `It asks for votes. It has ${votes} and needs ${needed}.`
 }
 
 function followerWhy(
@@ -67,28 +59,32 @@ function followerWhy(
   leaderId: ServerId | null,
   configuration: Configuration,
 ): string {
-  // A follower remembers its leader after that has stopped sending to it, and a new server knows none yet.
-  const sender = leaderId ?? leaderOf(world)
-  const slot = sender === null ? undefined : world.servers[sender]
-  const leader = slot?.status === 'up' ? slot.server?.raft.role : undefined
-  const isSending = leader?.type === 'leader' && id in leader.progress
-  const isServed = sender !== null && isSending && !isCut(world.links, sender, id)
+  const sender = senderTo(world, id)
   if (!isVoter(configuration, id)) {
     if (!members(configuration).includes(id)) {
-      return isServed
+      return sender !== undefined
         ? `It is not a member according to its own log, but ${sender} sends it entries.`
         : 'It is not a member, and no leader sends it entries. It waits to be added.'
     }
-    return isServed
+    return sender !== undefined
       ? `It is a learner: ${sender} sends it the log, but it has no vote.`
-      : 'It is a learner: it receives the log but has no vote. It hears from no leader.'
+      : 'It is a learner and has no vote. No leader sends it the log.'
   }
   const current = membersOf(world)
-  if (!isServed && current.isCommitted && standingOf(current.configuration, id) === 'outside')
+  const isRemoved = current.isCommitted && standingOf(current.configuration, id) === 'outside'
+  if (isRemoved && sender === undefined)
     return 'It was removed, but its own log does not say so. When its election timer ends, it asks for votes.'
   return leaderId === null
     ? `It knows no leader in term ${currentTerm}. When its election timer ends, it asks for votes.`
     : `It follows ${leaderId}. If it hears nothing until its election timer ends, it asks for votes.`
+}
+
+/** The leader that sends entries to `follower`, which may remember another leader or none. */
+function senderTo(world: World, follower: ServerId): ServerId | undefined {
+  return leadersOf(world).find(({ id, status, server }) => {
+    const role = status === 'up' ? server?.raft.role : undefined
+    return role?.type === 'leader' && follower in role.progress && canSend(world, id, follower)
+  })?.id
 }
 
 function leaderWhy(world: World, raft: RaftNode, configuration: Configuration): string {
