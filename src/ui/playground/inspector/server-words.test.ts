@@ -64,6 +64,25 @@ it.each([
   )
 })
 
+it('a learner takes nothing from a leader of an older term', async () => {
+  const { clusterStore } = await played(
+    'put A x=1 @S1; settle; add S4; settle; hb S1; settle; demote S4; settle; hb S1; settle; ' +
+      'part S1|S2,S3,S4; timeout S2; settle; crash S2; heal',
+  )
+  const world = clusterStore.getState().world!
+  expect(serverWhy(world, world.servers[serverId('S4')]!)).toBe(
+    'It is a learner and has no vote. No leader sends it the log.',
+  )
+})
+
+it('a server that was added while it was cut off does not wait to be added', async () => {
+  const { clusterStore } = await played('put A x=1 @S1; settle; add S4; part S1,S2,S3|S4; settle')
+  const world = clusterStore.getState().world!
+  expect(serverWhy(world, world.servers[serverId('S4')]!)).toBe(
+    'It is not a member according to its own log, and no leader sends it entries.',
+  )
+})
+
 it('a follower that was removed while it was cut off does not know', async () => {
   const { why } = await third(
     'put A x=1 @S1; settle; part S1,S2|S3; remove S3; settle; hb S1; settle',

@@ -59,31 +59,34 @@ function followerWhy(
   leaderId: ServerId | null,
   configuration: Configuration,
 ): string {
-  const sender = senderTo(world, id)
+  const sender = senderTo(world, id, currentTerm)
+  const current = membersOf(world)
+  const isOutside = standingOf(current.configuration, id) === 'outside'
   if (!isVoter(configuration, id)) {
     if (!members(configuration).includes(id)) {
-      return sender !== undefined
-        ? `It is not a member according to its own log, but ${sender} sends it entries.`
-        : 'It is not a member, and no leader sends it entries. It waits to be added.'
+      if (sender !== undefined)
+        return `It is not a member according to its own log, but ${sender} sends it entries.`
+      return isOutside
+        ? 'It is not a member, and no leader sends it entries. It waits to be added.'
+        : 'It is not a member according to its own log, and no leader sends it entries.'
     }
     return sender !== undefined
       ? `It is a learner: ${sender} sends it the log, but it has no vote.`
       : 'It is a learner and has no vote. No leader sends it the log.'
   }
-  const current = membersOf(world)
-  const isRemoved = current.isCommitted && standingOf(current.configuration, id) === 'outside'
-  if (isRemoved && sender === undefined)
+  if (isOutside && current.isCommitted && sender === undefined)
     return 'It was removed, but its own log does not say so. When its election timer ends, it asks for votes.'
   return leaderId === null
     ? `It knows no leader in term ${currentTerm}. When its election timer ends, it asks for votes.`
     : `It follows ${leaderId}. If it hears nothing until its election timer ends, it asks for votes.`
 }
 
-/** The leader that sends entries to `follower`, which may remember another leader or none. */
-function senderTo(world: World, follower: ServerId): ServerId | undefined {
+/** The leader of `term` or later that sends entries to `follower`, which may remember another or none. */
+function senderTo(world: World, follower: ServerId, term: number): ServerId | undefined {
   return leadersOf(world).find(({ id, status, server }) => {
-    const role = status === 'up' ? server?.raft.role : undefined
-    return role?.type === 'leader' && follower in role.progress && canSend(world, id, follower)
+    if (status !== 'up' || server === null || server.raft.currentTerm < term) return false
+    const { role } = server.raft
+    return role.type === 'leader' && follower in role.progress && canSend(world, id, follower)
   })?.id
 }
 
