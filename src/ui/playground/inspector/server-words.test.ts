@@ -22,14 +22,14 @@ async function played(lines: string) {
   return { cluster, clusterStore }
 }
 
-async function third(lines: string) {
+async function panelAfter(lines: string, id = 'S3') {
   const world = (await played(lines)).clusterStore.getState().world!
-  const slot = world.servers[S3]!
+  const slot = world.servers[serverId(id)]!
   return { why: serverWhy(world, slot), raft: slot.server!.raft }
 }
 
 it('a removed follower gets no entries and has no timer', async () => {
-  const { why, raft } = await third(
+  const { why, raft } = await panelAfter(
     'put A x=1 @S1; settle; remove S3; settle; hb S1; settle; hb S1; settle',
   )
   expect(why).toBe('It is not a member, and no leader sends it entries. It waits to be added.')
@@ -43,11 +43,8 @@ it.each([
   ['S1', 'add S4'],
   ['S2', `add S4; ${replaced}`],
 ])('a new server is sent entries by %s before it has heard from it', async (leader, lines) => {
-  const { clusterStore } = await played(`put A x=1 @S1; settle; ${lines}`)
-  const world = clusterStore.getState().world!
-  expect(serverWhy(world, world.servers[serverId('S4')]!)).toBe(
-    `It is not a member according to its own log, but ${leader} sends it entries.`,
-  )
+  const { why } = await panelAfter(`put A x=1 @S1; settle; ${lines}`, 'S4')
+  expect(why).toBe(`It is not a member according to its own log, but ${leader} sends it entries.`)
 })
 
 it.each([
@@ -65,33 +62,28 @@ it.each([
 })
 
 it('a learner takes nothing from a leader of an older term', async () => {
-  const { clusterStore } = await played(
+  const { why } = await panelAfter(
     'put A x=1 @S1; settle; add S4; settle; hb S1; settle; demote S4; settle; hb S1; settle; ' +
       'part S1|S2,S3,S4; timeout S2; settle; crash S2; heal',
+    'S4',
   )
-  const world = clusterStore.getState().world!
-  expect(serverWhy(world, world.servers[serverId('S4')]!)).toBe(
-    'It is a learner and has no vote. No leader sends it the log.',
-  )
+  expect(why).toBe('It is a learner and has no vote. No leader sends it the log.')
 })
 
 it('a server that was added while it was cut off does not wait to be added', async () => {
-  const { clusterStore } = await played('put A x=1 @S1; settle; add S4; part S1,S2,S3|S4; settle')
-  const world = clusterStore.getState().world!
-  expect(serverWhy(world, world.servers[serverId('S4')]!)).toBe(
-    'It is not a member according to its own log, and no leader sends it entries.',
-  )
+  const { why } = await panelAfter('put A x=1 @S1; settle; add S4; part S1,S2,S3|S4; settle', 'S4')
+  expect(why).toBe('It is not a member according to its own log, and no leader sends it entries.')
 })
 
 it('a follower that was removed while it was cut off does not know', async () => {
-  const { why } = await third(
+  const { why } = await panelAfter(
     'put A x=1 @S1; settle; part S1,S2|S3; remove S3; settle; hb S1; settle',
   )
   expect(why).toMatch(/^It was removed, but its own log does not say so/)
 })
 
 it('a timer that could not fire, as in a frozen server, has run out and no more', async () => {
-  const { raft } = await third('hb S1')
+  const { raft } = await panelAfter('hb S1')
   expect(electionTimerText(raft, 1e9)).toMatch(/^(\d+ ms) of \1$/)
 })
 

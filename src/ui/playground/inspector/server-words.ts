@@ -81,7 +81,7 @@ function followerWhy(
     : `It follows ${leaderId}. If it hears nothing until its election timer ends, it asks for votes.`
 }
 
-/** The leader of `term` or later that sends entries to `follower`, which may remember another or none. */
+/** The leader that sends entries to `follower` now. It may not be the one that the follower remembers. */
 function senderTo(world: World, follower: ServerId, term: number): ServerId | undefined {
   return leadersOf(world).find(({ id, status, server }) => {
     if (status !== 'up' || server === null || server.raft.currentTerm < term) return false
