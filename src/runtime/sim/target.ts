@@ -1,5 +1,6 @@
 import type { ServerId } from '../../core/raft/index'
 import type { Server } from '../../core/server/server'
+import { leadersOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
 
 /** The server that an action affects. The leader is looked up when the action happens; there may be none. */
@@ -11,12 +12,7 @@ export function targetIn(world: World, target: Target): ServerId | null {
 
 /** The running leader with the highest term. An older leader may not know yet that it was replaced. */
 export function leaderOf(world: World): Server | null {
-  let latest: Server | null = null
-  for (const server of runningServers(world)) {
-    const isLater = latest === null || server.raft.currentTerm > latest.raft.currentTerm
-    if (server.raft.role.type === 'leader' && isLater) latest = server
-  }
-  return latest
+  return leadersOf(world).find(({ server }) => server?.failure === null)?.server ?? null
 }
 
 /** The servers that can take steps. A server stops working when its disk has failed. */

@@ -4,7 +4,7 @@ import { figure2 } from '../../../core/explain/figure-2/figure-2'
 import { messageName } from '../../../core/explain/messages'
 import { allSentencesOf } from '../../../core/explain/sentences'
 import { serverOf, stateChanges } from '../../../core/explain/state-changes'
-import { capital, peerName } from '../../../core/explain/words'
+import { capital, grouped, peerName } from '../../../core/explain/words'
 import type { InFlight } from '../../../core/world/world'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { select } from '../../../playground/store/selection-store'
@@ -67,7 +67,7 @@ function Told({ seen }: { readonly seen: SeenEvent }) {
   return (
     <>
       <PanelHead title={`Event ${event}`}>
-        <span>at {ms(applied.world.at)} ms</span>
+        <span>at {grouped(Math.round(applied.world.at / 100) / 10)} ms</span>
         {id !== null && term !== undefined && <TermChip term={term}>{id} in </TermChip>}
       </PanelHead>
       <CauseChain selection={{ type: 'event', event }} />
@@ -118,10 +118,6 @@ function Sentences({ seen: { step } }: { readonly seen: SeenEvent }) {
       })}
     </ul>
   )
-}
-
-function ms(at: number): string {
-  return (at / 1000).toLocaleString('en', { maximumFractionDigits: 1 })
 }
 
 /** The fields of the server that the event changed, as before → after. */
