@@ -53,7 +53,7 @@ test('the stage zooms at the pointer, and fits again', async ({ raft, view, stag
   await expect.poll(() => stage.widthOf('S3')).toBe(width)
 })
 
-for (const terms of [2, 5])
+for (const terms of [2, 5, 6, 9])
   test(`eight commands keep their texts after ${terms} elections at 1280×720, also beside Why`, async ({
     raft,
     stage,
@@ -67,7 +67,7 @@ for (const terms of [2, 5])
       'cluster S1 S2 S3 S4 S5',
       'opt noop=true',
       'ready',
-      ...Array.from({ length: terms }, (_, i) => `timeout S${terms - i}\nsettle`),
+      ...Array.from({ length: terms }, (_, i) => `timeout S${((terms - i - 1) % 5) + 1}\nsettle`),
       ...commands.map((command, i) => `put A${i} ${command} @S1\nsettle`),
     ]
     await raft.page.evaluate((text) => window.raft.scenario(text), lines.join('\n'))

@@ -16,7 +16,11 @@ const wantedColumns = 8
 const leastColumns = 3
 
 /** How many columns fit into `room` pixels. Two to four of them keep their commands, so that a write can be read. */
-export function columnsSeen(room: number, { wide, narrow }: LogLayout): number {
+export function columnsSeen(room: number, layout: LogLayout, all: readonly Wish[] = []): number {
+  const { wide, narrow, isCompact } = layout
+  // Compact cells were chosen so that every command keeps its text, and the oldest columns scroll away.
+  const widthFrom = (first: number) => all.slice(first).reduce((sum, { width }) => sum + width, 0)
+  if (isCompact) return all.filter((_, first) => widthFrom(first) <= room).length
   const extra = wide - narrow
   const forCommands = Math.max(2 * extra, Math.min(4 * extra, room - wantedColumns * narrow))
   return Math.max(leastColumns, Math.floor((room - forCommands) / narrow))

@@ -58,12 +58,13 @@ const rowHeights = { flat: 19, stacked: 33, withSerials: 50, usual: 3.6 }
 
 /**
  * The logs as large as their box allows. The font gets smaller, and at last the cells compact and the values give way, if
- * that lets `columnsWidth` fit. If it can't fit, the font stays large, and older cells shrink.
+ * that lets `columnsWidth` fit. If not even `commandsWidth` fits, the font stays large, and older cells shrink.
  */
 export function fitLogs(
   content: LogContent,
   { width, height }: Size,
   columnsWidth: (layout: LogLayout) => number,
+  commandsWidth = columnsWidth,
 ): LogLayout {
   const perRow = (height - heightBeside(content)) / Math.max(1, content.rows)
   const lines = content.hasSerials === true ? rowHeights.usual + 1 : rowHeights.usual
@@ -76,7 +77,9 @@ export function fitLogs(
   const fits = (layout: LogLayout) => widthBeside(layout) + columnsWidth(layout) <= width
   const valuesLength = Math.min(content.valuesLength, content.leastValuesLength ?? Infinity)
   const tightest = compact(inFont(minFont, { ...content, valuesLength }))
-  return [...usual, compact(inFont(minFont)), tightest].find(fits) ?? inFont(steady)
+  const commandsFit = widthBeside(tightest) + commandsWidth(tightest) <= width
+  const fitting = [...usual, compact(inFont(minFont)), tightest].find(fits)
+  return fitting ?? (commandsFit ? tightest : inFont(steady))
 }
 
 function compact(layout: LogLayout): LogLayout {

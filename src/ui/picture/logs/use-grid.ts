@@ -130,7 +130,9 @@ function planGrid(model: LogsModel, room: Size) {
       widthWithout(each, givesWay),
       widthWithout(each, ['quiet']) + asideWidth(logs, each, false),
     )
-  const layout = fitLogs(content, room, neededWidth)
+  const commandsWidth = (each: LogLayout) =>
+    sum(each, ({ rank, width }) => (rank === 'thin' ? 0 : width)) + asideWidth(logs, each, false)
+  const layout = fitLogs(content, room, neededWidth, isSlide ? neededWidth : commandsWidth)
   const forNotes = room.width - widthBeside(layout) - sum(layout, (wish) => wish.whole)
   const hasNotes = asideWidth(logs, layout, true) <= forNotes
   const aside = asideWidth(logs, layout, hasNotes)
@@ -139,8 +141,8 @@ function planGrid(model: LogsModel, room: Size) {
   const least = isSlide
     ? sum(layout, ({ width }) => Math.min(width, layout.narrow))
     : widthWithout(layout, givesWay)
-  const isAllSeen = least <= forColumns
-  const span = { start, end, seen: isAllSeen ? count : columnsSeen(forColumns, layout) }
+  const inView = columnsSeen(forColumns, layout, whole?.wishesIn(layout))
+  const span = { start, end, seen: least <= forColumns ? count : inView }
   const sizes = { layout, span, aside, hasNotes, forColumns }
   return { ...sizes, columnOf, indexOf, drawnIn }
 }
