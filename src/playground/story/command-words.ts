@@ -3,6 +3,7 @@ import { describeOperation, describeResult } from '../../core/explain/operation-
 import { capital, count, listed, quoted, shortened, shortOperation } from '../../core/explain/words'
 import { definitionOf, withTexts, type Operation, type Reply } from '../../core/kv/operation'
 import { spellingOf } from '../../core/kv/spelling'
+import { majority } from '../../core/raft/index'
 import { isStale } from './facts/causes'
 import { detailsIn, serversOf } from './facts/details'
 import type { Command, Copies, Counted, ReadBasis } from './facts/fact'
@@ -76,15 +77,15 @@ function openWords({ command, event }: EpisodeOf<'command'>): Words {
     forwardedTo === null ? `${sends} to ${to}` : `To answer ${full}, ${to} asks ${forwardedTo}`
   switch (obstacle) {
     case null:
-      return asked === null && command.entry === null
-        ? {
-            title: `${full} waits for a session`,
-            sentence: `${full} waits. Its client first needs a session, which a leader opens.`,
-          }
-        : {
-            title: goes,
-            sentence: forwardedTo === null ? `${route}.` : `${route} what is committed.`,
-          }
+      if (asked === null && command.entry === null)
+        return {
+          title: `${full} waits for a session`,
+          sentence: `${full} waits. Its client first needs a session, which a leader opens.`,
+        }
+      return {
+        title: goes,
+        sentence: `${route}${forwardedTo === null ? '' : ' what is committed'}.`,
+      }
     case 'noLeader':
       return {
         title: `${full} waits for a leader`,
@@ -157,11 +158,9 @@ function commitWords(episode: EpisodeOf<'command'>, copies: Copies): Words {
   // An inherited entry needs the room for its own reason.
   const before = command.inherited === null ? arrival : ''
   const after = `${repeated}${afterCommitText(operation, result, waiting)}`
-  const gap = gapText(episode)
   // The sentence has no room for a gap beside other remarks.
-  if (gap !== null && before === '' && after === '')
-    return { title, sentence: `${committed} ${gap}` }
-  return { title, sentence: `${before}${committed}${after}` }
+  const gap = before === '' && after === '' ? gapText(episode) : null
+  return { title, sentence: gap === null ? `${before}${committed}${after}` : `${committed} ${gap}` }
 }
 
 /** The refusals that a late or lost copy has caused up to the episode's moment, as a sentence. Null if there are none. */
@@ -202,7 +201,7 @@ function commitText(command: Command, copies: Copies): string {
     return `${logs}. It is from an earlier term, so ${server} commits it only now, together with a newer entry.`
   if (!copies.isWritten) return `${logs}. A majority has it on disk, so it is committed.`
   const stores = `${server} stores ${name} on ${reachText(copies)}`
-  const isMore = copies.voters.length > Math.floor(copies.configuration.voters.length / 2) + 1
+  const isMore = copies.voters.length > majority(copies.configuration.voters)
   return isMore
     ? `${stores}. A majority is enough, so it is committed.`
     : `${stores}, so it is committed.`

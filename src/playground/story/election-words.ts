@@ -91,18 +91,16 @@ export function isUp(server: string, { term, shown }: Election): boolean {
 }
 
 /** A sole candidate that has every answer, with the main reasons. A deposed leader has a sentence of its own. */
-function lossWords(
-  { server, term, isOutside, ballots, tries }: Candidacy,
-  deposed: string | null,
-): Words {
-  const score = `${tallyOf({ ballots })} of ${Object.keys(ballots).length}`
+function lossWords(loser: Candidacy, deposed: string | null): Words {
+  const { server, term, isOutside, ballots, tries } = loser
+  const score = `${tallyOf(loser)} of ${Object.keys(ballots).length}`
   const others = Object.entries(ballots).filter(
     ([voter, { type }]) => voter !== deposed || type === 'logBehind',
   )
   const named = mainReasons(others, deposed === null && !isOutside ? 2 : 1)
   const reasons = textOf(named)
   const isComplete = named.length === reasonsOf(others).length
-  const because = isComplete || isDecisive({ ballots }, named) ? ': ' : ', partly because '
+  const because = isComplete || isDecisive(loser, named) ? ': ' : ', partly because '
   const terms = termsText(term - tries + 1, term)
   return {
     title: `${server} gets too few votes in ${terms}`,
@@ -148,10 +146,7 @@ function mainReasons(ballots: readonly [string, Ballot][], most: number): readon
 }
 
 /** Whether the votes that these reasons cost would have made a majority. Only then are they the cause of a loss. */
-function isDecisive(
-  candidacy: Pick<Candidacy, 'ballots'>,
-  reasons: readonly VotersReason[],
-): boolean {
+function isDecisive(candidacy: Candidacy, reasons: readonly VotersReason[]): boolean {
   const missed = reasons.flatMap(({ voters }) => voters).length
   return tallyOf(candidacy) + missed > Object.keys(candidacy.ballots).length / 2
 }
@@ -171,8 +166,7 @@ function textOf(reasons: readonly VotersReason[]): string {
 }
 
 function logReasons(ballots: readonly [string, Ballot][]): readonly VotersReason[] {
-  const refusals = ballots.filter(([, { type }]) => type === 'logBehind')
-  return reasonsOf(refusals)
+  return reasonsOf(ballots.filter(([, { type }]) => type === 'logBehind'))
 }
 
 function splitWords(rivals: readonly Candidacy[], term: number, deposed: string | null): Words {
@@ -272,11 +266,11 @@ export function oldLeaderText({ deposed }: Election, { server, oldLeader }: Win)
 function rivalsText(rivals: readonly Candidacy[]): string {
   if (rivals.length === 0) return ''
   const tried = ` ${listed(rivals.map((each) => each.server).toSorted(), 4)} also tried`
-  for (const { server, ballots } of rivals) {
-    const reasons = logReasons(Object.entries(ballots))
+  for (const rival of rivals) {
+    const reasons = logReasons(Object.entries(rival.ballots))
     const [reason] = reasons
-    if (reason === undefined || !isDecisive({ ballots }, reasons)) continue
-    return `${tried}${rivals.length === 1 ? ', but' : `. ${server} was refused:`} ${reason.text}.`
+    if (reason === undefined || !isDecisive(rival, reasons)) continue
+    return `${tried}${rivals.length === 1 ? ', but' : `. ${rival.server} was refused:`} ${reason.text}.`
   }
   return `${tried}.`
 }

@@ -23,7 +23,7 @@ export function linksWords(episode: Links): StepWords {
   const keys = more.cuts.filter((key) => !fewer.cuts.includes(key))
   if (sides.length > 0 && keys.some(isBetweenServers)) {
     const isNew = !before.cuts.some(isBetweenServers)
-    const title = `${isNew ? 'A partition splits the network' : 'The partition changes'}`
+    const title = isNew ? 'A partition splits the network' : 'The partition changes'
     const effect = leaderText(episode)
     const sentence = effect === '' ? `${title}: ${sidesText(sides)}.` : `${title}.${effect}`
     return { kind, title: `${title}: ${sidesText(sides)}`, sentence }

@@ -23,7 +23,7 @@ interface Told {
   readonly steps: readonly StoryStep[]
 }
 
-const stories = new WeakMap<readonly Episode[], Told>()
+const stories = new WeakMap<Episodes, Told>()
 const toldEpisodes = new WeakMap<Episode, StoryStep>()
 
 /** The steps of a run, oldest first. It is the same array while only heartbeats are added. */
@@ -143,7 +143,9 @@ function stepOf(episode: Episode, all: Episodes): StoryStep {
   const [first, last] = episode.type === 'command' ? [from, event] : [event, nextBreak]
   const hasStandIn = substeps.some((each) => first <= each.event && each.event <= last)
   const detail = { subject, substeps, isUnderWay: isUnderWay(episode) && hasStandIn }
-  const step = { ...wordsOf(episode), key, from, event, ...detail }
+  // The compiler doesn't see that the episode fits the function under its own type.
+  const words = episodeWords[episode.type](episode as never)
+  const step = { ...words, key, from, event, ...detail }
   toldEpisodes.set(episode, step)
   return step
 }
@@ -158,15 +160,10 @@ const episodeWords: { [Type in Episode['type']]: (episode: EpisodeOf<Type>) => S
   ...faultWords,
 }
 
-function wordsOf(episode: Episode): StepWords {
-  // The compiler doesn't see that the episode fits the function under its own type.
-  return episodeWords[episode.type](episode as never)
-}
-
 /** One step for each event at which rules are broken. */
 function violationSteps(
   violations: readonly Violation[],
-  episodes: readonly Episode[],
+  episodes: Episodes,
 ): readonly StoryStep[] {
   return violations.flatMap((violation) => {
     const { event, invariant } = violation

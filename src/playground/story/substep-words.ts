@@ -250,7 +250,7 @@ export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
     const fact = detailsIn(trail, type).at(-1)
     add(fact, `${fact?.server} ${title}`, `${fact?.server} ${sentence}`)
   }
-  const [noted] = detailsIn(trail, 'readNoted').slice(-1)
+  const noted = detailsIn(trail, 'readNoted').at(-1)
   const reads = `reads its store for ${read}`
   addLatest('readAlone', 'reads its store', `${reads}, without asking another server.`)
   // A follower's reading is told with its reply.
@@ -311,10 +311,8 @@ export function addRepair(facts: readonly Fact[], add: Add): void {
   const trail = latestRepair(facts)
   const [refused] = detailsIn(trail, 'refused')
   if (refused !== undefined) {
-    const {
-      server,
-      detail: { leader, because },
-    } = refused
+    const { server } = refused
+    const { leader, because } = refused.detail
     const why =
       because.type === 'tooShort'
         ? `its log ends at index ${because.lastIndex}, and the message continues after index ${because.prevLogIndex}`
@@ -322,21 +320,15 @@ export function addRepair(facts: readonly Fact[], add: Add): void {
     const sent = detailsIn(trail, 'refusalSent').find(
       (each) => each.server === server && each.event >= refused.event,
     )
-    add(
-      sent ?? refused,
-      `${server} refuses ${leader}’s message`,
-      `${server} refuses ${leader}’s message, because ${why}.`,
-    )
+    const refuses = `${server} refuses ${leader}’s message`
+    add(sent ?? refused, refuses, `${refuses}, because ${why}.`)
   }
   const back = detailsIn(trail, 'backtracked').findLast(
     ({ detail }) => refused === undefined || detail.follower === refused.server,
   )
   const begins = `It now sends ${back?.detail.follower} the entries from index ${back?.detail.nextIndex} on.`
-  add(
-    back,
-    `${back?.server} goes back in its log`,
-    `${back?.server} goes back in its log. ${begins}`,
-  )
+  const goesBack = `${back?.server} goes back in its log`
+  add(back, goesBack, `${goesBack}. ${begins}`)
   if (back === undefined) addEntriesSent(facts, add)
   const sent = detailsIn(trail, 'snapshotSent').at(-1)
   const lacks = `${sent?.server} no longer has the entries that it would send to ${sent?.detail.follower}`

@@ -13,7 +13,7 @@ import {
 } from '../../../core/raft/index'
 import { diskOf, isDiskDamaged } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
-import type { ServerSlot, World } from '../../../core/world/world'
+import type { World } from '../../../core/world/world'
 import type { Command, Copies, Reach } from './fact'
 import { isQuorumWeak, votersWhere } from './reach'
 
@@ -21,9 +21,8 @@ import { isQuorumWeak, votersWhere } from './reach'
 export function copiesOf(world: World, raft: RaftNode, entry: Position): Copies {
   // A term with two leaders has different entries at one index.
   const own = entryAt(raft.log, entry.index)
-  const isSame = (slot: ServerSlot | undefined) =>
-    slot !== undefined && digest(entryAt(logOf(slot), entry.index) ?? own) === digest(own)
-  return copiesAmong(world, currentConfiguration(raft), entry, (id) => isSame(world.servers[id]))
+  const isSame = (log: Log) => digest(entryAt(log, entry.index) ?? own) === digest(own)
+  return copiesAmong(world, currentConfiguration(raft), entry, isSame)
 }
 
 /** The voters of a configuration whose logs hold an entry. */
@@ -31,9 +30,13 @@ export function copiesAmong(
   world: World,
   configuration: Configuration,
   entry: Position,
-  isSame: (id: ServerId) => boolean = () => true,
+  isSame: (log: Log) => boolean = () => true,
 ): Copies {
-  const known = votersWhere(world, configuration, (id) => isInLog(world, id, entry) && isSame(id))
+  const known = votersWhere(world, configuration, (id) => {
+    const slot = world.servers[id]
+    if (slot === undefined || isDiskDamaged(slot)) return false
+    return holds(logOf(slot), entry) && isSame(logOf(slot))
+  })
   const inDoubt = votersOf(configuration).filter((id) => {
     const slot = world.servers[id]
     return (
@@ -73,11 +76,6 @@ export function tooFewCopiesOf(
 export function isCommitWeak({ rules }: RaftNode, configuration: Configuration): boolean {
   const waitsForDisks = rules.answerWhenDurable && rules.countOwnCopyWhenDurable
   return !waitsForDisks || isQuorumWeak(rules, configuration)
-}
-
-function isInLog({ servers }: World, id: ServerId, entry: Position): boolean {
-  const slot = servers[id]
-  return slot !== undefined && !isDiskDamaged(slot) && holds(logOf(slot), entry)
 }
 
 function isOnDisk({ servers }: World, id: ServerId, entry: Position): boolean {

@@ -12,7 +12,7 @@ import {
 } from '../../../core/raft/index'
 import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
-import { currentTermOf, leaderOf, membersOf, standingOf } from '../../../core/world/queries'
+import { currentTermOf, leadersOf, membersOf, standingOf } from '../../../core/world/queries'
 import type { ServerSlot } from '../../../core/world/world'
 import type { Ballot, Campaign, ElectionNews } from './fact'
 import { note, noteAct, remember, type Observer, type StepObserver } from './observer'
@@ -112,8 +112,7 @@ export function rememberUnseenTerms(
 /** Notes a leader whose election happened in events that were skipped. */
 export function afterUnseenElection(observer: Observer): void {
   const { world, known } = observer
-  const leader = leaderOf(world)
-  const raft = leader === null ? undefined : world.servers[leader]?.server?.raft
+  const raft = leadersOf(world)[0]?.server?.raft
   if (raft?.role.type !== 'leader' || raft.currentTerm <= known.ledTerm) return
   const votes = countVotes(currentConfiguration(raft), raft.role.votes)
   afterWin(observer, raft, { term: raft.currentTerm, ...votes })
