@@ -127,31 +127,18 @@ function onStep(draft: HealthDraft, server: Server, applied: Applied, at: Micros
 /** Each message counts once, however many copies its link makes. */
 function countMessages(draft: HealthDraft, { sent, lost, taken }: Applied): void {
   const firsts = [...sent, ...lost].filter(({ id }) => id.endsWith('+0'))
-  draft.sent = counted(draft.sent, firsts)
-  draft.received = counted(draft.received, taken)
+  for (const { message } of taken) draft.received = plusOne(draft.received, message.type)
   for (const { message } of firsts) {
-    if (message.type === 'InstallSnapshot')
-      draft.snapshots = plus(draft.snapshots, { sentPieces: 1 })
+    draft.sent = plusOne(draft.sent, message.type)
+    if (message.type === 'InstallSnapshot') draft.snapshots = plusOne(draft.snapshots, 'sentPieces')
   }
 }
 
-function counted(
-  before: MessageCounts,
-  messages: readonly { readonly message: Message }[],
-): MessageCounts {
-  if (messages.length === 0) return before
-  const counts = { ...before }
-  for (const { message } of messages) counts[message.type] = (counts[message.type] ?? 0) + 1
-  return counts
-}
-
-/** Adds to some of the counts. */
-function plus<Counts extends Readonly<Record<string, number>>>(
-  before: Counts,
-  added: Partial<Counts>,
+function plusOne<Counts extends Partial<Record<keyof Counts, number>>>(
+  counts: Counts,
+  name: keyof Counts,
 ): Counts {
-  const sums = Object.entries(added).map(([name, more]) => [name, (before[name] ?? 0) + more])
-  return { ...before, ...Object.fromEntries(sums) }
+  return { ...counts, [name]: (counts[name] ?? 0) + 1 }
 }
 
 /** Reads the server's term and leader from its state. */
@@ -210,7 +197,7 @@ function onDecision(
     case 'applied':
       draft.executed++
       if (decision.kind === 'read' && server.raft.role.type === 'leader')
-        draft.reads = plus(draft.reads, { log: 1 })
+        draft.reads = plusOne(draft.reads, 'log')
       return
     case 'appendRefused':
       if (decision.because.type !== 'olderTerm') draft.refusedAppends++
@@ -219,13 +206,13 @@ function onDecision(
       draft.refusedClients++
       return
     case 'readAnswered':
-      draft.reads = plus(draft.reads, { [decision.mode]: 1 })
+      draft.reads = plusOne(draft.reads, decision.mode)
       return
     case 'compacted':
-      draft.snapshots = plus(draft.snapshots, { taken: 1 })
+      draft.snapshots = plusOne(draft.snapshots, 'taken')
       return
     case 'snapshotInstalled':
-      draft.snapshots = plus(draft.snapshots, { installed: 1 })
+      draft.snapshots = plusOne(draft.snapshots, 'installed')
       return
     case 'stored': {
       const { writing } = draft
@@ -253,12 +240,11 @@ function propose(before: readonly Proposed[], index: LogIndex, at: Micros): read
 /** Measures the latency of the server's own proposals that are now committed. */
 function commit(draft: HealthDraft, toIndex: LogIndex, at: Micros): void {
   const waiting: Proposed[] = []
-  let latencies: Latencies = draft.commitLatency
   for (const proposed of draft.proposals) {
     const { firstIndex, lastIndex, at: since } = proposed
     const reached = Math.min(lastIndex, toIndex)
     if (reached >= firstIndex) {
-      latencies = withLatency(latencies, at - since, reached - firstIndex + 1)
+      draft.commitLatency = withLatency(draft.commitLatency, at - since, reached - firstIndex + 1)
     }
     if (reached < lastIndex) {
       const rest = Math.max(firstIndex, reached + 1)
@@ -266,7 +252,6 @@ function commit(draft: HealthDraft, toIndex: LogIndex, at: Micros): void {
     }
   }
   draft.proposals = waiting
-  draft.commitLatency = latencies
 }
 
 const mostProposals = 256
