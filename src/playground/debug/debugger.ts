@@ -19,7 +19,7 @@ export interface Branch extends Pick<SharedRun, 'testSteps'> {
   /** The name that users see: `main`, `fork 1`, `opened 1`. */
   readonly name: string
   /** Where it left another branch; null if it began by itself. */
-  readonly parent: { readonly branch: string; readonly event: number } | null
+  readonly parent: Point | null
   /** The header of the run that it began with. A fork has that of its parent. */
   readonly header: RunHeader
   /** The number of events that it shares with its parent. Its own events come after them. */
@@ -237,11 +237,7 @@ export interface Debugger extends Cluster {
    */
   open(run: SharedRun): Promise<OpenedBranches>
   /** Adds a branch that continues another with these records, and returns its id. No server runs it. */
-  addFork(
-    parent: NonNullable<Branch['parent']>,
-    name: string,
-    records: readonly WorldRecord[],
-  ): Promise<string>
+  addFork(parent: Point, name: string, records: readonly WorldRecord[]): Promise<string>
   /** The world after an event of a branch. Rejects if it is no longer kept. */
   worldAt(event: number, branch: string): Promise<World>
   /** The changes to disks in a branch and its past, oldest first. */

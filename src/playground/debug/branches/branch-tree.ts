@@ -4,7 +4,7 @@ import { RequestError } from '../../../core/lib/request-error'
 import { worldHash } from '../../../core/world/hash'
 import type { RunHeader, WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
-import type { Branch, DiskChange } from '../debugger'
+import type { Branch, DiskChange, Point } from '../debugger'
 import type { MistakeMark } from '../../story/timeline/mark'
 import {
   extendTimeline,
@@ -252,7 +252,7 @@ export interface AddedBranch {
   readonly name: string
   readonly header: RunHeader
   readonly first: World
-  readonly parent: { readonly branch: string; readonly event: number } | null
+  readonly parent: Point | null
   readonly read: ReadRecords
   /** For a run from a link or a file: the events after which it says that time was paused. */
   readonly stood?: readonly number[]

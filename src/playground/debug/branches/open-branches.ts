@@ -5,7 +5,7 @@ import { pausedIfForked } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { freeName } from './free-names'
 import type { AddedBranch, BranchTree } from './branch-tree'
-import type { Branch, OpenedBranches } from '../debugger'
+import type { OpenedBranches, Point } from '../debugger'
 import type { SharedRun } from '../../../runtime/recording/shared-run'
 
 /** The number of records folded before the page gets the thread back. */
@@ -49,7 +49,7 @@ export async function openRun(
 /** Adds a branch that continues another with these records, which are checked like those of a shared run. */
 export async function addFork(
   tree: BranchTree,
-  parent: NonNullable<Branch['parent']>,
+  parent: Point,
   name: string,
   records: SharedRun['records'],
 ): Promise<string> {
