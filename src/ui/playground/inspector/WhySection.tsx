@@ -57,7 +57,7 @@ export function Reason({ boxes }: { readonly boxes: readonly RuleBox[] }) {
 function Box({ box }: { readonly box: RuleBox }) {
   const { title, source, about, lines } = box
   return (
-    <section className={styles.box} aria-label={`${title}, ${source}`}>
+    <section className={styles.box} role="group" aria-label={`${title}, ${source}`}>
       <h4>
         {title} <span>{about ?? source}</span>
       </h4>
