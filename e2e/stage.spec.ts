@@ -79,6 +79,30 @@ for (const terms of [2, 5, 6, 9])
     await expect(texts).toHaveText(commands)
   })
 
+test('commands keep their texts wherever the log is scrolled to', async ({ raft, stage, view }) => {
+  await raft.page.setViewportSize({ width: 1280, height: 720 })
+  await raft.open({ speed: 0 })
+  const lines = [
+    'cluster S1 S2 S3 S4 S5',
+    'opt noop=true',
+    'ready',
+    'timeout S1\nsettle',
+    ...Array.from({ length: 8 }, (_, i) => `put A${i} x=${i} @S1\nsettle`),
+    ...[2, 3, 4, 5, 2, 1].map((server) => `timeout S${server}\nsettle`),
+    'put B y=1 @S1\nsettle',
+  ]
+  await raft.page.evaluate((text) => window.raft.scenario(text), lines.join('\n'))
+  await view.button('Why').first().click()
+  const strip = stage.logStrip()
+  for (const [i, key] of ['Home', 'ArrowRight'].entries()) {
+    await strip.press(key)
+    await expect(strip).toHaveAttribute('aria-valuenow', `${i + 1}`)
+    await expect(stage.commandsInLogOf('S1').first()).toHaveText('x=0')
+  }
+  // This event has two boxes of rules with the same title.
+  expect(await view.axe()).toEqual([])
+})
+
 test('the lowest servers are wholly on the stage', async ({ raft, view }) => {
   await raft.page.setViewportSize({ width: 1280, height: 720 })
   await raft.visit('./?greeting=off')

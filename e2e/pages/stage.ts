@@ -29,6 +29,11 @@ export class Stage {
     return this.page.locator(`td[data-server="${server}"] b[data-quiet=false]`)
   }
 
+  /** The strip that scrolls a long log. */
+  logStrip(): Locator {
+    return this.page.getByRole('slider', { name: 'Visible part of the logs' })
+  }
+
   /** Moves a server with the mouse. */
   async drag(server: string, to: Point): Promise<void> {
     const from = await this.placeOf(server)

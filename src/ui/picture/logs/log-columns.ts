@@ -16,14 +16,16 @@ const wantedColumns = 8
 const leastColumns = 3
 
 /** How many columns fit into `room` pixels. Two to four of them keep their commands, so that a write can be read. */
-export function columnsSeen(room: number, layout: LogLayout, all: readonly Wish[] = []): number {
-  const { wide, narrow, isCompact } = layout
-  // Compact cells were chosen so that every command keeps its text, and the oldest columns scroll away.
-  const widthFrom = (first: number) => all.slice(first).reduce((sum, { width }) => sum + width, 0)
-  if (isCompact) return all.filter((_, first) => widthFrom(first) <= room).length
+export function columnsSeen(room: number, { wide, narrow }: LogLayout): number {
   const extra = wide - narrow
   const forCommands = Math.max(2 * extra, Math.min(4 * extra, room - wantedColumns * narrow))
   return Math.max(leastColumns, Math.floor((room - forCommands) / narrow))
+}
+
+/** How many of these columns, from the first on, fit into `room` pixels with their texts. */
+export function columnsWithTexts(room: number, wishes: readonly Wish[]): number {
+  const widthOf = (some: readonly Wish[]) => some.reduce((sum, { width }) => sum + width, 0)
+  return wishes.filter((_, last) => widthOf(wishes.slice(0, last + 1)) <= room).length
 }
 
 /** The first column in view when the grid is scrolled to its end. */
@@ -89,7 +91,7 @@ export function wishesOf(
     const label = smallWidth(rangeText(column.first, column.last), layout) + layout.gap
     const isLookedAt = own.length > 0 && column.first === lookedAt
     if (!isLookedAt && column.last < thinBefore && isBookkeeping(own)) {
-      const thin = Math.max(layout.thin, label - layout.gap + 2)
+      const thin = Math.max(layout.thin, label)
       return { width: thin, whole: thin, rank: 'thin' }
     }
     const isShared = own.length > 0 && own.every(({ span }) => span > 1)

@@ -5,6 +5,7 @@ import {
   asideWidth,
   columnAround,
   columnsSeen,
+  columnsWithTexts,
   followedColumn,
   lastPage,
   placesFrom,
@@ -66,7 +67,8 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
       : columnAround(span, columnOf(focus))
   const step = plan.layout.narrow
   const scroll = useColumnScroll(scroller, { min: start, max: lastPage(span), followed, step })
-  const places = placesFrom(span, scroll.first, scroll.isFollowing ? pinned : null)
+  const view = scroll.isFollowing ? span : plan.spanFrom(scroll.first)
+  const places = placesFrom(view, scroll.first, scroll.isFollowing ? pinned : null)
   const { columns, rows, wishesIn } = plan.drawnIn(places)
   const widths = shareWidth(wishesIn(plan.layout), plan.forColumns, step)
   const spare = widths.reduce((left, width) => left - width, plan.forColumns)
@@ -76,13 +78,16 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
 
   const isInView = (index: number) => places.includes(columnOf(index))
   const show = (index: number) => {
+    if (isInView(index)) return
     const column = columnOf(index)
-    if (!isInView(index)) scroll.scrollTo(column < scroll.first ? column : column - span.seen + 2)
+    let first = column < scroll.first ? column : Math.max(start, column - span.seen + 2)
+    while (first + plan.spanFrom(first).seen - 2 < column) first++
+    scroll.scrollTo(first)
   }
-  const centre = (index: number) => scroll.scrollTo(columnOf(index) - Math.floor(span.seen / 2))
+  const centre = (index: number) => scroll.scrollTo(columnOf(index) - Math.floor(view.seen / 2))
   const seen = {
     firstSeen: indexOf(scroll.first),
-    lastSeen: indexOf(scroll.first + span.seen) - 1,
+    lastSeen: indexOf(scroll.first + view.seen) - 1,
     end: indexOf(end + 1) - 1,
   }
   const sizes = { layout, width, widths, aside, hasNotes }
@@ -141,8 +146,17 @@ function planGrid(model: LogsModel, room: Size) {
   const least = isSlide
     ? sum(layout, ({ width }) => Math.min(width, layout.narrow))
     : widthWithout(layout, givesWay)
-  const inView = columnsSeen(forColumns, layout, whole?.wishesIn(layout))
-  const span = { start, end, seen: least <= forColumns ? count : inView }
-  const sizes = { layout, span, aside, hasNotes, forColumns }
-  return { ...sizes, columnOf, indexOf, drawnIn }
+  // Compact cells were chosen so that every command keeps its text, so their widths decide how many are in view.
+  const compact = layout.isCompact ? whole?.wishesIn(layout) : undefined
+  const atEnd = compact
+    ? columnsWithTexts(forColumns, compact.toReversed())
+    : columnsSeen(forColumns, layout)
+  const span = { start, end, seen: least <= forColumns ? count : atEnd }
+  const spanFrom = (first: number) => {
+    if (compact === undefined || first >= lastPage(span)) return span
+    // One narrow column stands for all later ones.
+    const seen = columnsWithTexts(forColumns - layout.narrow, compact.slice(first - start)) + 1
+    return { ...span, seen: Math.min(span.seen, seen) }
+  }
+  return { layout, span, spanFrom, aside, hasNotes, forColumns, columnOf, indexOf, drawnIn }
 }
