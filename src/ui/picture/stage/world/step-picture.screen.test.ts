@@ -63,6 +63,14 @@ settle`)
     expect(textsOf(flights).filter(Boolean)).toEqual(['vote', 'vote'])
   })
 
+  it('says that a timeout has begun it, but not after a handover', async () => {
+    const { goTo } = await openInDetail(`${elected}settle\ntransfer S1>S2\nsettle`)
+    await goTo('S1 begins term 1')
+    await seesTexts('[data-label=S1]', ['candidate 1 of 5 votes after a timeout'])
+    await goTo('S2 begins term 2')
+    await seesTexts('[data-label=S2]', ['candidate 1 of 5 votes'])
+  })
+
   it('has two rows of seats in joint consensus', async () => {
     await openInDetail(`cluster S1 S2 S3
 spare S4 S5

@@ -2,7 +2,7 @@ import { useContext, useMemo, useState } from 'react'
 
 import { isJoint, type ServerId } from '../../../../core/raft/index'
 import { partitionOf } from '../../../../core/world/partition'
-import { configurationIn, halvesOf } from '../../../../core/world/queries'
+import { configurationIn, currentTermOf, halvesOf } from '../../../../core/world/queries'
 import type { World } from '../../../../core/world/world'
 import { windowsStore } from '../../../../playground/store/cluster-store'
 import type { Selection } from '../../../../playground/store/selection-store'
@@ -106,6 +106,7 @@ function labelOf(
   const role = labelWord(world, id, spec.parts, isOnSlide)
   const isPlain = role === '' || role === 'follower'
   const retry = isRetrySkipped(world, id, step) ? ['a retry:', 'not executed again'] : []
+  const timeout = hasRoom && hasJustTimedOut(id, shown) ? 'after a timeout' : ''
   // Outside a lesson, votes matter only during an election.
   const notes =
     isOnSlide || isCampaign(world) || step.subject?.type === 'election'
@@ -116,8 +117,20 @@ function labelOf(
   return {
     word: isPlain && hasRoom && spec.parts.has('roles') ? (change ?? role) : role,
     counts: countsAt(world, id, spec, step),
-    lines: [...retry, ...notes, otherStanding, place].filter(Boolean),
+    lines: [timeout, ...retry, ...notes, otherStanding, place].filter(Boolean),
   }
+}
+
+/** Whether a timeout has made a server a candidate in the current step. Its timer has begun anew, so its disc cannot show that. */
+function hasJustTimedOut(id: ServerId, { world, step }: Shown): boolean {
+  const { subject, before, isAtMoment } = step
+  const raft = world.servers[id]?.server?.raft
+  if (!isAtMoment || subject?.type !== 'election' || raft?.role.type !== 'candidate') return false
+  const was = before?.servers[id]
+  if (was === undefined || currentTermOf(was) === raft.currentTerm) return false
+  return subject.candidacies.some(
+    ({ server, term, isTimeout }) => server === id && term === raft.currentTerm && isTimeout,
+  )
 }
 
 type Change = 'restarted' | 'stepped down'
