@@ -27,6 +27,25 @@ test('a clicker goes through a demo, and one button returns from a “what if”
   await expect(view.servers).toHaveCount(5)
 })
 
+test('the link Sandbox leads from a demo and from its “what if” to the own cluster', async ({
+  raft,
+  view,
+}) => {
+  await raft.visit('./#/demo/split-vote')
+  await view.button('Stop presenting').click()
+  await expect(view.servers).toHaveCount(4)
+  await view.pageLink('Sandbox').click()
+  await expect(view.servers).toHaveCount(5)
+
+  await raft.page.goBack()
+  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
+  await view.actOn('S3', 'Crash')
+  await expect(view.sentence).toHaveText(/^S3 crashes/u)
+  await view.button('Stop presenting').click()
+  await view.pageLink('Sandbox').click()
+  await expect(view.servers).toHaveCount(5)
+})
+
 test('the votes of an election in detail open in view on a small laptop', async ({
   raft,
   view,

@@ -1,5 +1,6 @@
-import { useRef } from 'react'
+import { useRef, type MouseEvent } from 'react'
 
+import { shownDemo } from '../../../playground/demos/shown-demo'
 import { setPresenting } from '../../../playground/store/navigate'
 import { formatRoute, modeOf, sectionOf, sections, type Section } from '../../../route'
 import { Icon, Logo } from '../../parts/Icon'
@@ -7,6 +8,7 @@ import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useIsPhone } from '../../parts/use-media'
+import { useRequest } from '../../parts/use-request'
 import styles from './Header.module.css'
 import { Popover } from '../../parts/menu/Popover'
 
@@ -62,16 +64,30 @@ export function Header({ hasCluster, canPresent }: HeaderProps) {
 }
 
 function Sections() {
-  const { current, learn } = useFrameStore(useStores().viewStore, ({ route, lastPages }) => ({
+  const { cluster, viewStore } = useStores()
+  const { run } = useRequest('notice')
+  const { current, learn } = useFrameStore(viewStore, ({ route, lastPages }) => ({
     current: sectionOf(route),
     // A learner who took a lesson's servers to the sandbox gets back to that lesson.
     learn: modeOf(route) === 'learn' ? sections.Learn : formatRoute(lastPages.learn),
   }))
   const addresses: Readonly<Record<Section, string>> = { ...sections, Learn: learn }
+  // A demo and a link's run are on the sandbox's page already, so its address alone would change nothing.
+  function showOwnCluster({ ctrlKey, metaKey, shiftKey }: MouseEvent): void {
+    if (ctrlKey || metaKey || shiftKey) return
+    const { route } = viewStore.getState()
+    const hasLink = route.page === 'debug' && route.link !== null
+    if (hasLink || shownDemo(cluster.state()) !== null) run(() => cluster.backToOwn())
+  }
   return (
     <nav className={styles.sections} aria-label="Site">
       {Object.entries(addresses).map(([name, address]) => (
-        <a key={name} href={address} aria-current={name === current ? 'page' : undefined}>
+        <a
+          key={name}
+          href={address}
+          aria-current={name === current ? 'page' : undefined}
+          onClick={name === 'Sandbox' ? showOwnCluster : undefined}
+        >
           {name}
         </a>
       ))}
