@@ -79,15 +79,20 @@ for (const terms of [2, 5, 6, 9])
     await expect(texts).toHaveText(commands)
   })
 
-test('commands keep their texts wherever the log is scrolled to', async ({ raft, stage, view }) => {
+test('beside Why, a log scrolls steadily, keeps its commands’ texts, and passes axe', async ({
+  raft,
+  stage,
+  view,
+}) => {
   await raft.page.setViewportSize({ width: 1280, height: 720 })
   await raft.open({ speed: 0 })
+  const commands = Array.from({ length: 8 }, (_, i) => `x=${i}`)
   const lines = [
     'cluster S1 S2 S3 S4 S5',
     'opt noop=true',
     'ready',
     'timeout S1\nsettle',
-    ...Array.from({ length: 8 }, (_, i) => `put A${i} x=${i} @S1\nsettle`),
+    ...commands.map((command, i) => `put A${i} ${command} @S1\nsettle`),
     ...[2, 3, 4, 5, 2, 1].map((server) => `timeout S${server}\nsettle`),
     'put B y=1 @S1\nsettle',
   ]
@@ -97,8 +102,11 @@ test('commands keep their texts wherever the log is scrolled to', async ({ raft,
   for (const [i, key] of ['Home', 'ArrowRight'].entries()) {
     await strip.press(key)
     await expect(strip).toHaveAttribute('aria-valuenow', `${i + 1}`)
-    await expect(stage.commandsInLogOf('S1').first()).toHaveText('x=0')
+    await expect(stage.commandsInLogOf('S1')).toHaveText(commands)
   }
+  const firstIndexes = await stage.dragAlongLogStrip()
+  expect(firstIndexes).toEqual(firstIndexes.toSorted((a, b) => a - b))
+  expect(new Set(firstIndexes).size).toBeGreaterThan(2)
   // This event has two boxes of rules with the same title.
   expect(await view.axe()).toEqual([])
 })

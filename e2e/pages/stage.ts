@@ -34,6 +34,22 @@ export class Stage {
     return this.page.getByRole('slider', { name: 'Visible part of the logs' })
   }
 
+  /** Drags from the strip's left end to its right, and returns the first index in view after each move. */
+  async dragAlongLogStrip(): Promise<readonly number[]> {
+    const box = await this.logStrip().boundingBox()
+    if (box === null) throw new Error('The log has no strip.')
+    const y = box.y + box.height / 2
+    const firstIndexes: number[] = []
+    await this.page.mouse.move(box.x + 2, y)
+    await this.page.mouse.down()
+    for (let x = box.x; x < box.x + box.width; x += 6) {
+      await this.page.mouse.move(x, y)
+      firstIndexes.push(Number(await this.logStrip().getAttribute('aria-valuenow')))
+    }
+    await this.page.mouse.up()
+    return firstIndexes
+  }
+
   /** Moves a server with the mouse. */
   async drag(server: string, to: Point): Promise<void> {
     const from = await this.placeOf(server)

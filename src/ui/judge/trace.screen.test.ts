@@ -436,12 +436,12 @@ describe('a file', () => {
     ranges.push(...attributesOf(strip, 'aria-valuetext'))
     expect(ranges).toMatchInlineSnapshot(`
       [
-        "index 15 to 29 of 41",
+        "index 15 to 28 of 41",
         "index 27 to 41 of 41",
-        "index 12 to 26 of 41",
-        "index 1 to 15 of 41",
+        "index 12 to 25 of 41",
+        "index 1 to 14 of 41",
         "index 27 to 41 of 41",
-        "index 15 to 29 of 41",
+        "index 15 to 28 of 41",
       ]
     `)
     await seesLine(11)

@@ -13,6 +13,7 @@ interface LogFootProps {
 
 /** The line below the logs: small print, and the strip of a long log. */
 export function LogFoot({ grid, words }: LogFootProps) {
+  const { hasMore, isFollowing, scrollTo } = grid.scroll
   const hasThinCells = grid.widths.some((width) => width < grid.layout.narrow)
   return (
     <div className={styles.foot}>
@@ -21,12 +22,17 @@ export function LogFoot({ grid, words }: LogFootProps) {
           <b>{words.name}</b> {words.text}
         </p>
       )}
-      {!words && hasThinCells && !grid.scroll.hasMore && (
+      {!words && hasThinCells && !hasMore && (
         <p className={styles.readout}>Thin cells are entries that Raft writes for itself.</p>
       )}
-      {grid.scroll.hasMore && <LogOverview grid={grid} />}
-      {!grid.scroll.isFollowing && (
-        <button type="button" className={styles.follow} onClick={() => grid.scroll.scrollTo(null)}>
+      {hasMore && <LogOverview grid={grid} />}
+      {hasMore && (
+        <button
+          type="button"
+          className={styles.follow}
+          disabled={isFollowing}
+          onClick={() => scrollTo(null)}
+        >
           Follow
         </button>
       )}
@@ -37,11 +43,10 @@ export function LogFoot({ grid, words }: LogFootProps) {
 /** A whole log as a strip: the terms as colours if they are known, and a frame around the visible part. */
 function LogOverview({ grid }: Pick<LogFootProps, 'grid'>) {
   const tintOf = useTintOf()
-  const { end, firstSeen, centre } = grid
+  const { end, firstSeen, lastSeen, centre, scroll } = grid
   const { start, reference } = grid.model
   const columns = end - start + 1
-  const seen = grid.lastSeen - firstSeen + 1
-  const lastSeen = Math.min(end, grid.lastSeen)
+  const page = grid.columns.filter(({ type }) => type === 'entries').length
   const cut = reference ? firstIndex(reference) - start : 0
   const runs = (reference ? termRuns(reference) : [])
     .filter(({ last }) => last >= start)
@@ -52,21 +57,20 @@ function LogOverview({ grid }: Pick<LogFootProps, 'grid'>) {
     centre(start - 1 + Math.round(((event.clientX - box.left) / box.width) * columns))
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const middle = firstSeen + (seen - 1) / 2
-    const index = {
-      ArrowLeft: middle - 1,
-      ArrowDown: middle - 1,
-      ArrowRight: middle + 1,
-      ArrowUp: middle + 1,
-      PageDown: middle - seen,
-      PageUp: middle + seen,
-      Home: start,
-      End: end,
+    const columnsMoved = {
+      ArrowLeft: -1,
+      ArrowDown: -1,
+      ArrowRight: 1,
+      ArrowUp: 1,
+      PageDown: -page,
+      PageUp: page,
+      Home: -Infinity,
+      End: Infinity,
     }[event.key]
-    if (index === undefined) return
+    if (columnsMoved === undefined) return
     event.preventDefault()
     event.stopPropagation()
-    centre(Math.round(index))
+    scroll.scrollTo(scroll.first + columnsMoved)
   }
   return (
     <div

@@ -80,14 +80,15 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
   const show = (index: number) => {
     if (isInView(index)) return
     const column = columnOf(index)
-    let first = column < scroll.first ? column : Math.max(start, column - span.seen + 2)
-    while (first + plan.spanFrom(first).seen - 2 < column) first++
+    let first = column < scroll.first ? column : Math.max(start, column - span.seen)
+    while (first < column && !placesFrom(plan.spanFrom(first), first, null).includes(column))
+      first++
     scroll.scrollTo(first)
   }
-  const centre = (index: number) => scroll.scrollTo(columnOf(index) - Math.floor(view.seen / 2))
+  const centre = (index: number) => scroll.scrollTo(columnOf(index) - Math.floor(span.seen / 2))
   const seen = {
     firstSeen: indexOf(scroll.first),
-    lastSeen: indexOf(scroll.first + view.seen) - 1,
+    lastSeen: columns.findLast((column) => column.type === 'entries')?.last ?? 0,
     end: indexOf(end + 1) - 1,
   }
   const sizes = { layout, width, widths, aside, hasNotes }
@@ -147,15 +148,16 @@ function planGrid(model: LogsModel, room: Size) {
     ? sum(layout, ({ width }) => Math.min(width, layout.narrow))
     : widthWithout(layout, givesWay)
   // Compact cells were chosen so that every command keeps its text, so their widths decide how many are in view.
-  const compact = layout.isCompact ? whole?.wishesIn(layout) : undefined
-  const atEnd = compact
-    ? columnsWithTexts(forColumns, compact.toReversed())
+  const compactWishes = layout.isCompact ? whole?.wishesIn(layout) : undefined
+  const atEnd = compactWishes
+    ? columnsWithTexts(forColumns, compactWishes.toReversed())
     : columnsSeen(forColumns, layout)
   const span = { start, end, seen: least <= forColumns ? count : atEnd }
   const spanFrom = (first: number) => {
-    if (compact === undefined || first >= lastPage(span)) return span
+    if (compactWishes === undefined || first >= lastPage(span)) return span
     // One narrow column stands for all later ones.
-    const seen = columnsWithTexts(forColumns - layout.narrow, compact.slice(first - start)) + 1
+    const seen =
+      columnsWithTexts(forColumns - layout.narrow, compactWishes.slice(first - start)) + 1
     return { ...span, seen: Math.min(span.seen, seen) }
   }
   return { layout, span, spanFrom, aside, hasNotes, forColumns, columnOf, indexOf, drawnIn }

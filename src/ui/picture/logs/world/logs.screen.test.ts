@@ -301,16 +301,16 @@ ready`)
     expect(ranges).toMatchInlineSnapshot(`
       [
         "index 86 to 100 of 100",
-        "index 1 to 15 of 100",
-        "index 2 to 16 of 100",
-        "index 17 to 31 of 100",
-        "index 16 to 30 of 100",
+        "index 1 to 14 of 100",
+        "index 2 to 15 of 100",
+        "index 16 to 29 of 100",
+        "index 15 to 28 of 100",
       ]
     `)
     expect(textsOf('tbody td').filter((text) => /^[+→]/u.test(text))).toMatchInlineSnapshot(`
       [
-        "+71",
-        "+71",
+        "+72",
+        "+72",
       ]
     `)
     await app.press('Follow')
