@@ -4,7 +4,7 @@ import { dismissNotices } from '../../playground/store/cluster-store'
 import { asInLiveBranch, type FoundViolation } from '../../playground/store/debug-store'
 import { modeOf } from '../../route'
 import type { Notice } from '../../runtime/cluster/cluster'
-import { Icon } from '../parts/Icon'
+import { CloseButton, Icon } from '../parts/Icon'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -57,13 +57,10 @@ export function Notices() {
         <div key={id} className={styles.notice} data-kind={kind}>
           <Icon name={kind === 'problem' ? 'warn' : 'help'} />
           <p>{text}</p>
-          <button
-            type="button"
-            aria-label={`Dismiss: ${text}`}
+          <CloseButton
+            label={`Dismiss: ${text}`}
             onClick={() => dismissNotices(clusterStore, (notice) => notice.id === id)}
-          >
-            <Icon name="close" />
-          </button>
+          />
         </div>
       ))}
     </section>

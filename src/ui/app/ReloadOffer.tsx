@@ -7,7 +7,7 @@ import { continueRun } from '../../playground/sharing/continue-run'
 import { addNotice } from '../../playground/store/cluster-store'
 import { shownBranch } from '../../playground/store/debug-store'
 import { reloadStore } from '../../playground/store/reload-store'
-import { Icon } from '../parts/Icon'
+import { CloseButton } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
@@ -58,9 +58,7 @@ export function ReloadOffer() {
       >
         Continue where I was
       </button>
-      <button type="button" aria-label="Dismiss the offer to continue" onClick={dismiss}>
-        <Icon name="close" />
-      </button>
+      <CloseButton label="Dismiss the offer to continue" onClick={dismiss} />
     </section>
   )
 }

@@ -3,7 +3,7 @@ import { useStore } from 'zustand'
 
 import { spokenStore } from '../../playground/store/spoken-store'
 import styles from './Dialog.module.css'
-import { Icon } from './Icon'
+import { CloseButton } from './Icon'
 
 /** What every dialog gets from the part that opens it. */
 export interface DialogState {
@@ -38,9 +38,7 @@ export function Dialog({ title, isOpen, isNarrow = false, onClose, children }: D
         <>
           <div className={styles.bar}>
             <h2>{title}</h2>
-            <button type="button" aria-label="Close" onClick={onClose}>
-              <Icon name="close" />
-            </button>
+            <CloseButton label="Close" onClick={onClose} />
           </div>
           {children}
           <DialogVoice />

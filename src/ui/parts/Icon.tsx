@@ -1,3 +1,5 @@
+import type { ComponentProps } from 'react'
+
 const paths = {
   play: <path d="M5 3.2v9.6L12.8 8z" fill="currentColor" />,
   pause: <path d="M5.5 3.5v9M10.5 3.5v9" strokeWidth="2.5" />,
@@ -55,5 +57,14 @@ export function Logo() {
       <circle cx="-4.7" cy="7.1" r="2.2" />
       <circle cx="-7.6" cy="-1.9" r="2.2" />
     </svg>
+  )
+}
+
+/** A button that shows only a cross, so its `label` must say what it closes or removes. */
+export function CloseButton({ label, ...props }: ComponentProps<'button'> & { label: string }) {
+  return (
+    <button type="button" aria-label={label} {...props}>
+      <Icon name="close" />
+    </button>
   )
 }

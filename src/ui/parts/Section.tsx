@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 
 import { select } from '../../playground/store/selection-store'
-import { Icon } from './Icon'
+import { CloseButton } from './Icon'
 import styles from './Panel.module.css'
 import { useTintOf } from './picture-context'
 import { useStores } from './stores'
@@ -60,15 +60,12 @@ export function PanelHead({ title, icon, children }: PanelHeadProps) {
       {icon}
       <h2>{title}</h2>
       {children}
-      <button
-        type="button"
+      <CloseButton
         className={styles.close}
-        aria-label="Clear the selection"
+        label="Clear the selection"
         title="Clear the selection (Esc)"
         onClick={() => select(viewStore, null)}
-      >
-        <Icon name="close" />
-      </button>
+      />
     </div>
   )
 }

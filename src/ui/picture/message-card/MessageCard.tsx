@@ -20,7 +20,7 @@ import { ActionButton } from '../../actions/ActionButton'
 import { messageActions } from '../../actions/message-actions'
 import { isTimePaused } from '../../actions/paused'
 import { usePerform } from '../../actions/use-perform'
-import { Icon } from '../../parts/Icon'
+import { CloseButton } from '../../parts/Icon'
 import panel from '../../parts/Panel.module.css'
 import { usePicture, usualSpec } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
@@ -128,9 +128,7 @@ function Card({ id, layer, canDrop, world, flight, isGone }: CardProps) {
             perform={({ requests }) => run(() => sendAndClose(stores, requests))}
           />
         )}
-        <button type="button" className={styles.close} aria-label="Close the card" onClick={close}>
-          <Icon name="close" />
-        </button>
+        <CloseButton className={styles.close} label="Close the card" onClick={close} />
       </div>
       <Content
         message={message}

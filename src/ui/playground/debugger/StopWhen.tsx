@@ -15,7 +15,7 @@ import { breakpointActions } from '../../actions/debugger-actions'
 import { timeActions } from '../../actions/time-actions'
 import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
-import { Icon } from '../../parts/Icon'
+import { CloseButton } from '../../parts/Icon'
 import panel from '../../parts/Panel.module.css'
 import { Region, lazy } from '../../parts/Region'
 import { Problem } from '../../parts/Section'
@@ -119,14 +119,7 @@ function StopItem({ stop, until, onSwitch, onRemove }: StopItemProps) {
       {breakpoint.type === 'violation' ? (
         <span />
       ) : (
-        <button
-          type="button"
-          className={styles.remove}
-          aria-label={`Remove: ${words}`}
-          onClick={onRemove}
-        >
-          <Icon name="close" />
-        </button>
+        <CloseButton className={styles.remove} label={`Remove: ${words}`} onClick={onRemove} />
       )}
       {wrong !== null && <p className={panel.problem}>It never holds. {wrong}</p>}
     </li>

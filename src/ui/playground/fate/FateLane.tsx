@@ -1,7 +1,7 @@
 import type { Debugger } from '../../../playground/debug/debugger'
 import type { Position } from '../../../core/raft/index'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { Icon } from '../../parts/Icon'
+import { CloseButton } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { addLane, type LaneProps } from '../../controls/time/ExtraLanes'
@@ -30,15 +30,12 @@ function FateLane({ view, width, tracked }: LaneProps & { readonly tracked: Trac
         last={last}
         onPick={(event) => run(() => cluster.goTo(event))}
       >
-        <button
-          type="button"
+        <CloseButton
           className={styles.close}
-          aria-label="Close the fate of the entry"
+          label="Close the fate of the entry"
           title="Close"
           onClick={() => addLane('fate', () => null)}
-        >
-          <Icon name="close" />
-        </button>
+        />
       </FateChart>
     </div>
   )

@@ -1,19 +1,16 @@
 import { setPresenting } from '../../../playground/store/navigate'
-import { Icon } from '../../parts/Icon'
+import { CloseButton } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
 import styles from './Screen.module.css'
 
 export function StopPresenting() {
   const { viewStore } = useStores()
   return (
-    <button
-      type="button"
+    <CloseButton
       className={styles.leave}
-      aria-label="Stop presenting"
+      label="Stop presenting"
       title="Stop presenting (Esc)"
       onClick={() => setPresenting(viewStore, false)}
-    >
-      <Icon name="close" />
-    </button>
+    />
   )
 }
