@@ -438,7 +438,7 @@ describe('a file', () => {
       [
         "index 15 to 28 of 41",
         "index 27 to 41 of 41",
-        "index 12 to 25 of 41",
+        "index 13 to 26 of 41",
         "index 1 to 14 of 41",
         "index 27 to 41 of 41",
         "index 15 to 28 of 41",
