@@ -27,11 +27,15 @@ test('a clicker goes through a demo, and one button returns from a “what if”
   await expect(view.servers).toHaveCount(5)
 })
 
-test('the link Sandbox leads from a demo and from its “what if” to the own cluster', async ({
+test('the link Sandbox leads from a demo and from its “what if” to the user’s cluster', async ({
   raft,
   view,
 }) => {
-  await raft.visit('./#/demo/split-vote')
+  await raft.visit('./#/learn/in-15-minutes/catch-up')
+  await view.button('Try it').click()
+  await expect(view.button('Back to the lesson')).toBeVisible()
+  await view.pageLink('Demos').click()
+  await view.text('A split vote').click()
   await view.button('Stop presenting').click()
   await expect(view.servers).toHaveCount(4)
   await view.pageLink('Sandbox').click()

@@ -237,3 +237,17 @@ test('the picture of a lesson’s step opens that step elsewhere', async ({
   await elsewhere.share.drop(picture)
   await expect(elsewhere.screen.text('Let us try that rule').first()).toBeVisible()
 })
+
+test('the link Sandbox leads from a changed shared run to the user’s cluster', async ({
+  raft,
+  view,
+}) => {
+  await raft.openWithLeader()
+  await raft.put('own', '1')
+  const link = readFileSync('src/playground/testing/stale-read.link.txt', 'utf8').trim()
+  await raft.page.evaluate((text) => window.raft.open(text), link)
+  await raft.crash('S3')
+  await expect(view.values.first()).not.toHaveText('own=1')
+  await view.pageLink('Sandbox').click()
+  await expect(view.values.first()).toHaveText('own=1')
+})

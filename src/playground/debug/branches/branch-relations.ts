@@ -1,4 +1,4 @@
-import type { Branch, Point } from '../debugger'
+import type { Branch, DebugState, Point } from '../debugger'
 
 /**
  * The last event that two branches share, and the branch in which it happened; null if they share
@@ -36,4 +36,14 @@ export function rootOf(
   id: string,
 ): ReturnType<typeof lineOf>[number] | undefined {
   return lineOf(branches, id).findLast(({ until }) => until > 0)
+}
+
+/** Whether the shown branch is the own cluster's, or shares events with it. */
+export function isOwnWork(state: DebugState): boolean {
+  return sharesEventsWith(state, state.own)
+}
+
+export function sharesEventsWith({ branches, shown }: DebugState, other: string): boolean {
+  const [a, b] = [shown, other].map((id) => rootOf(branches, id)?.branch ?? id)
+  return a === b
 }

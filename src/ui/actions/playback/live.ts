@@ -1,4 +1,4 @@
-import { rootOf } from '../../../playground/debug/branches/branch-relations'
+import { isOwnWork, sharesEventsWith } from '../../../playground/debug/branches/branch-relations'
 import { isAtPause, type DebugState } from '../../../playground/debug/debugger'
 import { backToOwn, leaveLink, type Stores } from '../../parts/stores'
 import { backToPresent } from './use-move'
@@ -16,11 +16,6 @@ export function wayToLive(state: DebugState): WayToLive {
   return live === own && !isOwnWork(state) ? 'own' : 'present'
 }
 
-/** Whether the shown branch is the own cluster's, or shares events with it. */
-export function isOwnWork(state: DebugState): boolean {
-  return sharesEventsWith(state, state.own)
-}
-
 /** Goes the way to *Live*. Time runs on if only looking back had paused it. */
 export async function goLive(stores: Stores): Promise<void> {
   const { cluster, viewStore } = stores
@@ -31,9 +26,4 @@ export async function goLive(stores: Stores): Promise<void> {
     await backToPresent(cluster)
   }
   if (state.isPausedByMove && state.pausedAt === null) await cluster.request({ type: 'play' })
-}
-
-function sharesEventsWith({ branches, shown }: DebugState, other: string): boolean {
-  const [a, b] = [shown, other].map((id) => rootOf(branches, id)?.branch ?? id)
-  return a === b
 }

@@ -1,6 +1,6 @@
 import { useRef, type MouseEvent } from 'react'
 
-import { shownDemo } from '../../../playground/demos/shown-demo'
+import { isOwnWork } from '../../../playground/debug/branches/branch-relations'
 import { setPresenting } from '../../../playground/store/navigate'
 import { formatRoute, modeOf, sectionOf, sections, type Section } from '../../../route'
 import { Icon, Logo } from '../../parts/Icon'
@@ -72,12 +72,12 @@ function Sections() {
     learn: modeOf(route) === 'learn' ? sections.Learn : formatRoute(lastPages.learn),
   }))
   const addresses: Readonly<Record<Section, string>> = { ...sections, Learn: learn }
-  // A demo and a link's run are on the sandbox's page already, so its address alone would change nothing.
+  // Demos, shared runs and scenarios use the sandbox's page too, so its address alone would not leave them.
   function showOwnCluster({ ctrlKey, metaKey, shiftKey }: MouseEvent): void {
     if (ctrlKey || metaKey || shiftKey) return
-    const { route } = viewStore.getState()
-    const hasLink = route.page === 'debug' && route.link !== null
-    if (hasLink || shownDemo(cluster.state()) !== null) run(() => cluster.backToOwn())
+    // A lesson gives the cluster back when it is left.
+    if (viewStore.getState().route.page === 'lesson' || isOwnWork(cluster.state())) return
+    run(() => cluster.backToOwn())
   }
   return (
     <nav className={styles.sections} aria-label="Site">
