@@ -138,6 +138,17 @@ test('a new “what if” ends the offer to continue an earlier one', async ({ r
   await expect(view.button('Continue where I was')).toBeHidden()
 })
 
+test('a lesson’s task goes when its servers are left', async ({ raft, view }) => {
+  await raft.visit('./#/learn/in-15-minutes/catch-up')
+  await view.button('Try it').click()
+  const task = view.button(
+    'Dismiss: Your turn. Send “put x=7”, then restart S1. When does its log get the write?',
+  )
+  await expect(task).toBeVisible()
+  await view.pageLink('Sandbox').click()
+  await expect(task).toBeHidden()
+})
+
 test('a demo has no way back to a lesson that was left before it', async ({ raft, view }) => {
   await raft.visit('./#/learn/in-15-minutes/catch-up')
   await view.button('Try it').click()

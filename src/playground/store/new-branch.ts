@@ -29,7 +29,7 @@ export async function followNewBranch(
   if (branch?.id !== live || branch.parent === null) return
   // A demo has a button that leads back to it.
   if (shownDemo(before) === null)
-    showWhileLive(cluster, clusterStore, branch, branchWords(branch, before.shown === own))
+    showWhileLive(cluster, clusterStore, branchWords(branch, before.shown === own))
   const wantsTime = requests.length > 0 && !requests.some(isPausedRequest)
   if (wantsTime && (isRunning || before.isPausedByMove)) await cluster.request({ type: 'play' })
 }
@@ -41,7 +41,8 @@ function branchWords({ name }: Branch, isFromOwn: boolean): string {
   return `This is a new branch, ${name}. ${kept}`
 }
 
-function showWhileLive(cluster: Debugger, store: ClusterStore, { id }: Branch, text: string): void {
+export function showWhileLive(cluster: Debugger, store: ClusterStore, text: string): void {
+  const { live: id } = cluster.state()
   const remove = () => dismissNotices(store, (notice) => notice.text === text)
   // Several requests may have begun the same branch.
   remove()

@@ -4,8 +4,8 @@ import { count } from '../../../core/explain/words'
 import type { World } from '../../../core/world/world'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { kindOf, outline } from '../../../course/lesson/outline'
-import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { showWhileLive } from '../../../playground/store/new-branch'
 import { sections } from '../../../route'
 import { Source } from './Glossary'
 import { useStores } from '../../parts/stores'
@@ -137,10 +137,10 @@ export function TryItButton({
     navigate(viewStore, { page: 'sandbox' })
     setPresenting(viewStore, false)
     viewStore.setState({ selection: null })
-    addNotice(clusterStore, `Your turn. ${taskIn(world)}`, 'info')
     run(async () => {
       // After Back, the step is a past moment of the lesson's run.
       if (cluster.state().moment !== null) await cluster.fork()
+      showWhileLive(cluster, clusterStore, `Your turn. ${taskIn(world)}`)
       await cluster.request({ type: 'play' })
     })
   }
