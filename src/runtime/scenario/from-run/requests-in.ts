@@ -277,7 +277,6 @@ type RuleRequest = Extract<Request, { readonly type: 'link' }>
 
 /** The requests that change the loss, the copies and the delay of links. */
 function ruleChoices(before: LinkRules, after: LinkRules): readonly RuleRequest[] {
-  const isSame = (a: unknown, b: unknown) => digest(a) === digest(b)
   const requests: RuleRequest[] = []
   if (!isSame(before.servers, after.servers))
     requests.push({ type: 'link', which: { type: 'servers' }, rule: after.servers })
@@ -294,7 +293,7 @@ function ruleChoices(before: LinkRules, after: LinkRules): readonly RuleRequest[
 function cutChoices(before: readonly string[], after: readonly string[]): readonly Request[] {
   const cut = after.filter((key) => !before.includes(key))
   const healed = before.filter((key) => !after.includes(key))
-  const isOrdered = isSameList([...before.filter((key) => after.includes(key)), ...cut], after)
+  const isOrdered = isSame([...before.filter((key) => after.includes(key)), ...cut], after)
   if (cut.length + healed.length === 0 && isOrdered) return []
   if (after.length === 0) return [{ type: 'heal', from: null, to: null }]
   const isOne = isOrdered && cut.length + healed.length === 1
@@ -317,11 +316,11 @@ function groupsOf(cuts: readonly string[]): readonly (readonly Peer[])[] | null 
     if (own === undefined) groups.push([peer])
     else own.push(peer)
   }
-  return isSameList(cutsBetween(groups), cuts) ? groups : null
+  return isSame(cutsBetween(groups), cuts) ? groups : null
 }
 
-function isSameList(a: readonly string[], b: readonly string[]): boolean {
-  return a.length === b.length && a.every((each, i) => each === b[i])
+function isSame(a: unknown, b: unknown): boolean {
+  return digest(a) === digest(b)
 }
 
 /** A command that the user gave to the page's own client, as a request. */
