@@ -26,8 +26,9 @@ export function checkLeader(
   const { term } = message
   // With neither a position nor a commit index, it may be any server's sign of life.
   if (message.kind === 'Heartbeat' && message.leaderCommit === null) return
+  const positions = positionsIn(message, entries, line)
   if (message.kind === 'AppendEntries') {
-    const flaw = flawOf(run, message, entries)
+    const flaw = flawOf(run, term, positions)
     if (flaw !== null)
       return run.report.accuse(
         'malformed',
@@ -61,7 +62,6 @@ export function checkLeader(
       message.kind === 'AppendEntries' && leader.hasAppended ? [] : ['no-missing-lines'],
     )
   leader.hasAppended ||= message.kind === 'AppendEntries'
-  const positions = positionsIn(message, entries, line)
   const fitsLog = positions.map((position) => addToLog(run, leader, position))
   checkHasCommitted(run, leader, positions)
   // A position that the leader has misnamed must not count against a follower that refuses it.
@@ -78,19 +78,14 @@ export function checkLeader(
 /** What makes the terms in a request impossible for any log, or null. */
 function flawOf(
   run: Knowledge,
-  message: MessageOf<'AppendEntries'>,
-  entries: readonly TraceEntry[],
+  term: number,
+  positions: readonly Position[],
 ): { readonly text: string; readonly index: number; readonly needs: readonly Assumption[] } | null {
-  const { term, prevLogIndex, prevLogTerm } = message
   const hasTermZero = term === 0 || run.leaders.has(0)
   let before = 0
-  for (let at = 0; at <= entries.length; at++) {
-    const position = {
-      index: prevLogIndex + at,
-      term: at === 0 ? prevLogTerm : (entries[at - 1]?.term ?? 0),
-    }
+  for (const [at, position] of positions.entries()) {
     const flaw = (text: string, ...needs: Assumption[]) => ({ text, index: position.index, needs })
-    if (at === 0 && prevLogIndex <= (run.origin ?? -1)) continue
+    if (at === 0 && position.index <= (run.origin ?? -1)) continue
     if (position.term > term) return flaw(`${entryName(position)} in a message of term ${term}`)
     if (position.term < before)
       return flaw(`${entryName(position)} after an entry of term ${before}`)
