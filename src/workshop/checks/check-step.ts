@@ -1,6 +1,6 @@
 import type { RuleName } from '../../judge/traces/verdict'
 import { firstDifference } from '../server/learner-values'
-import type { Effect, EffectOf, Step } from '../server/step'
+import { type Effect, type EffectOf, matchesLog, type Step } from '../server/step'
 import { isRaftMessage, lastIndexOf } from '../server/messages'
 import {
   checkAnswer,
@@ -128,10 +128,7 @@ function recordState(facts: Facts, step: Step): void {
     server.backed.set(term, new Set(server.backed.get(term)).add(votedFor))
   const message = received?.message
   facts.hasOwnTypes ||= message?.type === 'own'
-  if (
-    message?.type === 'AppendEntries' &&
-    after.log[message.prevLogIndex]?.term === message.prevLogTerm
-  )
+  if (message?.type === 'AppendEntries' && matchesLog(message, after))
     raise(server.matched, message.term, lastIndexOf(message))
   // What is committed matches every leader's log, and a reply may tell the leader so.
   raise(server.matched, term, before.commitIndex)

@@ -3,7 +3,7 @@ import type { Coverage } from '../reports'
 import type { Run } from '../search/run'
 import { firstDifference } from '../server/learner-values'
 import { isYes, lastIndexOf, type MessageOf, type RaftMessage } from '../server/messages'
-import type { Step } from '../server/step'
+import { matchesLog, type Step } from '../server/step'
 
 /** What has happened in a run before a step. */
 interface Past {
@@ -141,8 +141,7 @@ function isAskedByLongOldLog({ received, before: { log, currentTerm } }: Step): 
 function shortRequest({ received, after }: Step): MessageOf<'AppendEntries'> | null {
   const request = received?.message
   if (request?.type !== 'AppendEntries' || request.term !== after.currentTerm) return null
-  const fits = after.log[request.prevLogIndex]?.term === request.prevLogTerm
-  return fits && lastIndexOf(request) < after.log.length - 1 ? request : null
+  return matchesLog(request, after) && lastIndexOf(request) < after.log.length - 1 ? request : null
 }
 
 function isOvertaken(step: Step): boolean {

@@ -5,7 +5,7 @@ import type { MissedGoal } from '../search/calm'
 import type { Run } from '../search/run'
 import type { State } from '../server/learner-values'
 import { isRaftMessage, lastIndexOf, type MessageOf, type RaftMessage } from '../server/messages'
-import { saysYes, type Step } from '../server/step'
+import { matchesLog, saysYes, type Step } from '../server/step'
 
 /** A step at which a server left undone what Figure 2 asks of it. */
 export interface Omission {
@@ -157,10 +157,6 @@ function isElectionStart({ move, isBoot, before, after }: Step): boolean {
 
 function hearsFromLeader(step: Step): boolean {
   return currentMessage(step, 'AppendEntries') !== null
-}
-
-function matchesLog(request: MessageOf<'AppendEntries'>, { log }: State): boolean {
-  return log[request.prevLogIndex]?.term === request.prevLogTerm
 }
 
 function stepsInTerm(steps: readonly Step[], term: number): readonly Step[] {

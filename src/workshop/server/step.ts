@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../judge/traces/trace'
 import type { ScheduleMove } from '../reports'
 import type { Command, Saved, State } from './learner-values'
-import { isYes, type Reading } from './messages'
+import { isYes, type MessageOf, type Reading } from './messages'
 
 /** One call of a server's code, with all that it did. A move that ends in a crash has two steps: the handler, and the new start. */
 export interface Step {
@@ -98,4 +98,9 @@ export interface Change {
   readonly value: string
   readonly step: Step
   readonly stack: Stack
+}
+
+/** The consistency check of AppendEntries (§5.3). */
+export function matchesLog(request: MessageOf<'AppendEntries'>, { log }: State): boolean {
+  return log[request.prevLogIndex]?.term === request.prevLogTerm
 }
