@@ -2,7 +2,6 @@ import { changedFields } from '../../../core/lib/changed-fields'
 import type { Submission } from '../../../core/client/client'
 import type { ClientStepReport } from '../../../core/client/report'
 import { decodeCommand } from '../../../core/kv/command'
-import { unreachable } from '../../../core/lib/assert'
 import { digest } from '../../../core/lib/digest'
 import { get } from '../../../core/lib/persistent-map'
 import { micros, type Micros, type ServerId, type Timer } from '../../../core/raft/index'
@@ -113,8 +112,6 @@ function chosen(step: RecordedStep, before: World, isNewcomer: IsNewcomer): read
     // The request that follows adds this server.
     case 'newServer':
       return []
-    default:
-      return unreachable(record)
   }
 }
 
@@ -205,8 +202,6 @@ function inputRequests(
     case 'stored':
     case 'storeFailed':
       return []
-    default:
-      return unreachable(input)
   }
 }
 
@@ -251,8 +246,6 @@ function askChoices(
       const request = requestedBy(ask.request)
       return request === null ? [] : [request]
     }
-    default:
-      return unreachable(ask)
   }
 }
 

@@ -117,8 +117,6 @@ export function membersRequest(statement: MembersStatement): Request {
       return { type: statement.type, server: statement.server }
     case 'remove':
       return { type: 'removeServer', server: statement.server }
-    default:
-      return unreachable(statement)
   }
 }
 
