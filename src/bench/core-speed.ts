@@ -1,4 +1,3 @@
-import { defaultRaftOptions } from '../core/raft/index'
 import { median } from './closed-loop'
 import { commandBytes, putsAfter, type Asked } from './commands'
 import { createPump } from './pump'
@@ -93,7 +92,7 @@ async function measureRound({ open, commandCount: count }: Contestant, size: num
 }
 
 async function openCore(): Promise<Replicated> {
-  const { commit, judge } = createPump(names, defaultRaftOptions)
+  const { commit, judge } = createPump(names)
   return { commit: async (commands) => commit(commands), judge, close: async () => {} }
 }
 

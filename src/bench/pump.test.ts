@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 
-import { defaultRaftOptions } from '../core/raft/index'
 import { commandBytes, putsAfter } from './commands'
 import { createPump } from './pump'
 
@@ -8,15 +7,15 @@ const names = ['S1', 'S2', 'S3']
 
 describe('what the benchmark measures is what it says', () => {
   it.each([1, 7, 300])('batches of %i are answered and executed by all', (size) => {
-    const pump = createPump(names, defaultRaftOptions)
+    const pump = createPump(names)
     for (let done = 0; done < 300; done += size) pump.commit(putsAfter(done, size))
     pump.judge(Math.ceil(300 / size) * size)
     expect(() => pump.judge(0)).toThrow('has executed')
   })
 
   it('a second pump goes on by itself', () => {
-    const pump = createPump(names, defaultRaftOptions)
-    const second = createPump(names, defaultRaftOptions)
+    const pump = createPump(names)
+    const second = createPump(names)
     second.commit(putsAfter(0, 10))
     second.judge(10)
     pump.judge(0)

@@ -1,7 +1,7 @@
 import { emptyStore, withSessions } from '../core/kv/store'
 import { assert } from '../core/lib/assert'
 import { digest } from '../core/lib/digest'
-import { allRules, micros, serverId, type RaftOptions, type ServerId } from '../core/raft/index'
+import { allRules, defaultRaftOptions, micros, serverId, type ServerId } from '../core/raft/index'
 import { bootServer } from '../core/server/boot'
 import { emptyDisk } from '../core/server/disk'
 import { clientId, type Message } from '../core/server/messages'
@@ -29,9 +29,9 @@ const now = micros(0)
  * batch is followed by a heartbeat, since followers learn only from the next message what is committed. Servers in
  * one thread share the commands that were decoded lately; in threads of their own, each decodes a command once.
  */
-export function createPump(names: readonly string[], options: RaftOptions): Pump {
+export function createPump(names: readonly string[]): Pump {
   const ids = names.map(serverId)
-  const servers = new Map(ids.map((id, i) => [id, boot(id, ids, options, i + 1)]))
+  const servers = new Map(ids.map((id, i) => [id, boot(id, ids, i + 1)]))
   const waiting = new Map<ServerId, Input[]>(ids.map((id) => [id, []]))
   const [first] = ids
   assert(first !== undefined, 'there is a server')
@@ -93,17 +93,12 @@ function request(to: ServerId, { client, serial, text: command }: Asked): Input 
   return { type: 'receive', message: { type: 'ClientRequest', from, to, serial, command } }
 }
 
-function boot(
-  id: ServerId,
-  voters: readonly ServerId[],
-  options: RaftOptions,
-  seed: number,
-): Server {
+function boot(id: ServerId, voters: readonly ServerId[], seed: number): Server {
   const server = bootServer({
     id,
     incarnation: 1,
     voters,
-    options,
+    options: defaultRaftOptions,
     rules: allRules,
     disk: emptyDisk,
     now,
