@@ -75,20 +75,20 @@ function serverFaults(page: Page, find: ServerFinder) {
   }
   return {
     crash: (who, damage) =>
-      on(who, ['crash', damage], (now) => each('restart', namesOf(now, isDown))),
-    freeze: (who) => on(who, ['freeze'], (now) => each('thaw', namesOf(now, isFrozen))),
+      on(who, ['crash', damage], (now) => each('restart', namesOf(now.filter(isDown)))),
+    freeze: (who) => on(who, ['freeze'], (now) => each('thaw', namesOf(now.filter(isFrozen)))),
     async disk(who, faults) {
       checkOptions(faults, ['isFull', 'delayMs'])
       const { isFull = false, delayMs = 0 } = faults
       return on(who, ['disk', delayMs, isFull], async (now) => {
-        if (!isFull) return each('disk', namesOf(now, isRunning), 0, false)
+        if (!isFull) return each('disk', namesOf(now.filter(isRunning)), 0, false)
         // A server that could not write ends, perhaps just now. There is room again after a start.
-        await Promise.allSettled(namesOf(now, isRunning).map((id) => each('crash', [id])))
+        await Promise.allSettled(namesOf(now.filter(isRunning)).map((id) => each('crash', [id])))
         return each('restart', namesOf(now))
       })
     },
     clock: (who, rate) =>
-      on(who, ['skewClock', rate], (now) => each('skewClock', namesOf(now, isRunning), 1)),
+      on(who, ['skewClock', rate], (now) => each('skewClock', namesOf(now.filter(isRunning)), 1)),
   } satisfies Partial<Faults>
 }
 
@@ -150,11 +150,8 @@ const isRunning = ({ isUp }: ServerState) => isUp
 const isDown = ({ isUp }: ServerState) => !isUp
 const isFrozen = ({ status }: ServerState) => status === 'frozen'
 
-function namesOf(
-  servers: readonly ServerState[],
-  isMeant: (server: ServerState) => boolean = () => true,
-): readonly string[] {
-  return servers.filter(isMeant).map(({ id }) => id)
+function namesOf(servers: readonly ServerState[]): readonly string[] {
+  return servers.map(({ id }) => id)
 }
 
 /** Both directions of all links between different groups. */
