@@ -205,3 +205,48 @@ for (const [place, query] of [
     }
     await expect(view.paragraph(/its log now matches/u).first()).toBeVisible()
   })
+
+for (const [place, address, isActedIn] of [
+  ['a demo', '#/demo/split-vote', false],
+  ['a “what if”', '#/demo/split-vote', true],
+  ['a lesson', '#/learn/in-15-minutes/catch-up', false],
+] as const)
+  test(`the sandbox runs on in the user’s fork after ${place}`, async ({ raft, view }) => {
+    await raft.openWithLeader()
+    await raft.put('x', 'main')
+    await raft.page.evaluate(() => window.raft.fork())
+    await raft.play()
+    await raft.put('x', 'fork')
+
+    await raft.page.evaluate((hash) => (location.hash = hash), address)
+    await expect(view.servers).not.toHaveCount(5)
+    if (isActedIn) {
+      await view.actOn('S3', 'Crash')
+      await expect(view.sentence).toHaveText(/^S3 crashes/u)
+    }
+    if (place === 'a lesson') await expect(view.button('Try it')).toBeEnabled()
+    else await view.button('Stop presenting').click()
+    await view.pageLink('Sandbox').click()
+
+    await expect(view.text('leaves fork 1')).toBeVisible()
+    await raft.until(({ speed }) => speed > 0)
+    expect(await raft.get('x')).toMatchObject({ reply: { value: 'fork' } })
+    await raft.audit()
+  })
+
+test('the link Sandbox says where a “what if” is kept', async ({ raft, view }) => {
+  await raft.visit('./#/demo/split-vote')
+  await view.actOn('S3', 'Crash')
+  await expect(view.sentence).toHaveText(/^S3 crashes/u)
+  await view.button('Stop presenting').click()
+  await view.pageLink('Sandbox').click()
+  await expect(view.button('Dismiss: The run that you left is kept under Branches.')).toBeVisible()
+})
+
+test('the sandbox moves by step again after a demo', async ({ raft, view }) => {
+  await raft.visit('./#/demo/split-vote')
+  await view.button('Stop presenting').click()
+  await expect(view.text(/in detail$/u).first()).toBeVisible()
+  await view.pageLink('Sandbox').click()
+  await expect(view.text(/by step$/u).first()).toBeVisible()
+})

@@ -207,6 +207,8 @@ export interface Debugger extends Cluster {
   settled(): Promise<void>
   /** Shows the present of the live branch again. */
   backToPresent(): Promise<void>
+  /** Goes back to where the user last worked: the own cluster, or a fork of it. */
+  backToSandbox(): Promise<void>
   /** Pauses, and takes an event that has just happened in the live branch as the present: see `pausedAt`. */
   pauseAt(event: number): Promise<void>
   /** Plays on where `canResume` holds. If one of the later events hits a breakpoint, time stays paused there. */

@@ -7,12 +7,14 @@ import type {
 } from '../../runtime/cluster/cluster'
 import type { Request } from '../../core/world/request'
 import { givenName, nextName } from './branches/branch-names'
+import { sharesEventsWith } from './branches/branch-relations'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
 import type { Breakpoint } from '../../runtime/recording/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
 import type { Debugger, Moment, OpenedBranches } from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
 import { createMoves, type Moves } from './moves/moves'
+import { continueInBranch } from './moves/pause-at'
 import type { SharedRun } from '../../runtime/recording/shared-run'
 
 /**
@@ -27,7 +29,7 @@ export function openDebugger(cluster: Cluster): Debugger {
   const moves = createMoves(context, runs)
   const stopper = createTimeStopper(context, moves)
   const latest: Parts['latest'] = new Map()
-  const parts: Parts = { context, runs, stopper, moves, latest, isHeld: false, lessonActs: 0 }
+  const parts: Parts = { context, runs, stopper, moves, latest, held: null, lessonActs: 0 }
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
   const { ensurePaused: _, requestInPast: __, ...publicMoves } = moves
 
@@ -62,6 +64,7 @@ export function openDebugger(cluster: Cluster): Debugger {
       (await import('./moves/foresee')).foresee(context.shownWorld(), asked),
     load: (...given) => cluster.load(...given),
     backToOwn: () => backToOwn(parts),
+    backToSandbox: () => backToSandbox(parts),
     readRecords: cluster.readRecords,
     worldNow: () => timeOf(context.state().moment) ?? cluster.worldNow(),
     readDisk: cluster.readDisk,
@@ -95,8 +98,8 @@ interface Parts {
   readonly moves: Moves
   /** The latest audit and storage events, for new subscribers. */
   readonly latest: Map<ClusterEvent['type'], ClusterEvent>
-  /** The own cluster was paused because a run was opened, and not by the user. */
-  isHeld: boolean
+  /** The branch that was paused because a run was opened, and not by the user. */
+  held: string | null
   /** The number of a lesson's acts that are under way. */
   lessonActs: number
   requestedSpeed?: number
@@ -225,7 +228,7 @@ async function carryOut(parts: Parts, asked: Request, target: Target): Promise<R
   const type = asked?.type
   // Any other request continues from where time was paused, and may lead to another stop.
   if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
-  if (type === 'pause' || type === 'play') parts.isHeld = false
+  if (type === 'pause' || type === 'play') parts.held = null
   if (type === 'pause') context.change({ isPausedByMove: false })
   if (type === 'play') context.change({ pausedAt: null, isPausedByMove: false })
   if (target === 'live' || context.state().moment === null || ofThePresent.has(type))
@@ -250,7 +253,7 @@ async function runUntil({ context, stopper, moves }: Parts, breakpoint: Breakpoi
 }
 
 async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
-  const { context, runs, stopper, moves } = parts
+  const { context, stopper, moves } = parts
   const { cluster, tree } = context
   const { openRun } = await import('./branches/open-branches')
   return context.work('Opening', async (report) => {
@@ -258,7 +261,7 @@ async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
     if (parts.lessonActs > 0) tree.update(opened.branch, { isWatched: true })
     if (context.isRunning) {
       await cluster.request({ type: 'pause' })
-      parts.isHeld = context.live === runs.own
+      parts.held = context.live
     }
     if (run.breakpoints.length > 0) stopper.setBreakpoints(run.breakpoints)
     await moves.goTo(run.moment, (run.beside?.isShown ? opened.beside : null) ?? opened.branch)
@@ -276,8 +279,21 @@ async function backToOwn(parts: Parts): Promise<void> {
   } finally {
     runs.isGoingBack = false
   }
-  if (parts.isHeld) await cluster.request({ type: 'play' })
-  parts.isHeld = false
+  if (parts.held === runs.own) await cluster.request({ type: 'play' })
+  parts.held = null
+}
+
+async function backToSandbox(parts: Parts): Promise<void> {
+  const { context, runs, moves } = parts
+  const isOwnWork = (shown: string) =>
+    context.tree.branch(shown).isWatched !== true &&
+    sharesEventsWith({ ...context.state(), shown }, runs.own)
+  const id = runs.all.map(({ branch }) => branch).findLast(isOwnWork) ?? runs.own
+  if (id === runs.own) return backToOwn(parts)
+  const world = context.tree.last(id)
+  if (id === context.live) moves.backToPresent()
+  else await continueInBranch(context, runs, world)
+  if (parts.held === id || world.perMille > 0) await carryOut(parts, { type: 'play' }, 'live')
 }
 
 /**

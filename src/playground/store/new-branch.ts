@@ -34,10 +34,10 @@ export async function followNewBranch(
   if (wantsTime && (isRunning || before.isPausedByMove)) await cluster.request({ type: 'play' })
 }
 
+export const keptWords = 'The run that you left is kept under Branches.'
+
 function branchWords({ name }: Branch, isFromOwn: boolean): string {
-  const kept = isFromOwn
-    ? 'Your run is kept, and Live leads back to it.'
-    : 'The run that you left is kept under Branches.'
+  const kept = isFromOwn ? 'Your run is kept, and Live leads back to it.' : keptWords
   return `This is a new branch, ${name}. ${kept}`
 }
 

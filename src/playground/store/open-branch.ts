@@ -90,12 +90,14 @@ type SavedBranch = { readonly id: string; readonly event: number | null }
 async function returnTo(cluster: Debugger, saved: SavedBranch | null): Promise<void> {
   const { branches, own, live, shown } = cluster.state()
   const rootOf = (id: string) => lineOf(branches, id).at(-1)?.branch ?? id
-  if (rootOf(saved?.id ?? own) === rootOf(shown)) return
+  const branch = branches.find(({ id, formerIds = [] }) =>
+    [id, ...formerIds].includes(saved?.id ?? own),
+  )
+  if (branch !== undefined && rootOf(branch.id) === rootOf(shown)) return
   if (saved === null) return cluster.backToOwn()
-  const branch = branches.find(({ id }) => id === saved.id)
   if (branch === undefined) return reopen(cluster, saved)
-  if (saved.id === live && saved.event === null) return cluster.backToPresent()
-  await cluster.goTo(saved.event ?? branch.length, saved.id)
+  if (branch.id === live && saved.event === null) return cluster.backToPresent()
+  await cluster.goTo(saved.event ?? branch.length, branch.id)
 }
 
 /** False for the forks that a link makes itself: the second branch of a comparison, and those of a scenario. */

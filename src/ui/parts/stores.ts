@@ -37,9 +37,9 @@ export function useOpenLesson(): (name: string | null) => void {
 }
 
 /** Leads back to the user's own cluster. A lesson is left, because its words are about other servers. */
-export async function backToOwn({ cluster, viewStore }: Stores): Promise<void> {
+export async function backToOwn({ cluster, viewStore }: Stores, orItsFork = false): Promise<void> {
   leaveLink(viewStore)
-  await cluster.backToOwn()
+  await (orItsFork ? cluster.backToSandbox() : cluster.backToOwn())
   if (modeOf(viewStore.getState().route) === 'learn') navigate(viewStore, { page: 'sandbox' })
 }
 

@@ -20,7 +20,7 @@ export function wayToLive(state: DebugState): WayToLive {
 export async function goLive(stores: Stores): Promise<void> {
   const { cluster, viewStore } = stores
   const state = cluster.state()
-  if (wayToLive(state) === 'own') await backToOwn(stores)
+  if (wayToLive(state) === 'own') await backToOwn(stores, !isOwnWork(state))
   else {
     if (!sharesEventsWith(state, state.live)) leaveLink(viewStore)
     await backToPresent(cluster)

@@ -22,7 +22,7 @@ export function DemosPage() {
   // The user may come from a demo. The sandbox should then open as usual, with the own cluster.
   useEffect(() => {
     setPresenting(viewStore, false)
-    if (shownDemo(cluster.state()) !== null) run(() => cluster.backToOwn())
+    if (shownDemo(cluster.state()) !== null) run(() => cluster.backToSandbox())
   }, [cluster, viewStore, run])
   return (
     <ListPage>

@@ -1,8 +1,10 @@
 import { RequestError } from '../../../core/lib/request-error'
+import { shownDemo } from '../../../playground/demos/shown-demo'
 import { wordsIn } from '../../../playground/sharing/scenario-link'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
 import { grains } from '../../../playground/store/selection-store'
+import { until } from '../../../playground/store/until'
 import { debugPage, fieldOf, pageOfRun, type LinkPage, type Page } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { showRun } from '../../playground/sharing/show-run'
@@ -22,10 +24,8 @@ export async function openLink(
   const { route: now } = viewStore.getState()
   if (now.page === 'link' && now.link === route.link) {
     navigate(viewStore, page)
-    const isDemo = route.kind === 'demo'
-    if (isDemo) setPresenting(viewStore, true)
-    const by = fieldOf(route.link, 'by') ?? (isDemo ? 'substep' : null)
-    const grain = grains.find((each) => each === by)
+    if (route.kind === 'demo') presentInDetail(stores)
+    const grain = grains.find((each) => each === fieldOf(route.link, 'by'))
     if (grain !== undefined) viewStore.setState({ grain })
     const { title, note } = wordsIn(route.link)
     const words = [title, note].filter((text) => text !== null).join(': ')
@@ -34,7 +34,17 @@ export async function openLink(
     if (words !== '' && !isKept) addNotice(clusterStore, words, 'info')
   }
   // The user has gone elsewhere meanwhile.
-  else if (now.page !== 'link' && now.page !== 'lesson') await cluster.backToOwn()
+  else if (now.page !== 'link' && now.page !== 'lesson') await cluster.backToSandbox()
+}
+
+/** The user's own grain returns when the demo is left, unless they have chosen another. */
+function presentInDetail({ debugStore, viewStore }: Stores): void {
+  const { grain } = viewStore.getState()
+  setPresenting(viewStore, true)
+  viewStore.setState({ grain: 'substep' })
+  void until(debugStore, (state) => shownDemo(state) === null).then(() => {
+    if (viewStore.getState().grain === 'substep') viewStore.setState({ grain })
+  })
 }
 
 async function load(

@@ -2,6 +2,7 @@ import { useRef, type MouseEvent } from 'react'
 
 import { isOwnWork } from '../../../playground/debug/branches/branch-relations'
 import { setPresenting } from '../../../playground/store/navigate'
+import { keptWords, showWhileLive } from '../../../playground/store/new-branch'
 import { formatRoute, modeOf, sectionOf, sections, type Section } from '../../../route'
 import { Icon, Logo } from '../../parts/Icon'
 import { Region, lazy } from '../../parts/Region'
@@ -64,7 +65,7 @@ export function Header({ hasCluster, canPresent }: HeaderProps) {
 }
 
 function Sections() {
-  const { cluster, viewStore } = useStores()
+  const { cluster, clusterStore, viewStore } = useStores()
   const { run } = useRequest('notice')
   const { current, learn } = useFrameStore(viewStore, ({ route, lastPages }) => ({
     current: sectionOf(route),
@@ -77,7 +78,13 @@ function Sections() {
     if (ctrlKey || metaKey || shiftKey) return
     // A lesson gives the cluster back when it is left.
     if (viewStore.getState().route.page === 'lesson' || isOwnWork(cluster.state())) return
-    run(() => cluster.backToOwn())
+    const { branches, shown, live } = cluster.state()
+    const isChanged =
+      shown === live && branches.some(({ id, isWatched }) => id === live && !isWatched)
+    run(async () => {
+      await cluster.backToSandbox()
+      if (isChanged) showWhileLive(cluster, clusterStore, keptWords)
+    })
   }
   return (
     <nav className={styles.sections} aria-label="Site">

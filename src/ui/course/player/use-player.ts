@@ -74,7 +74,7 @@ export function playerOf(player: LessonPlayer<Playable>, next: () => void): Play
 let unsubscribe = (): void => {}
 
 /**
- * Brings the user's own cluster back once no lesson is open. This outlives the lesson's page, because the learner may
+ * Brings the user's sandbox back once no lesson is open. This outlives the lesson's page, because the learner may
  * take its servers to the sandbox or the debugger first.
  */
 export function returnToOwnAfterLessons({ cluster, clusterStore, viewStore }: Stores): void {
@@ -84,7 +84,7 @@ export function returnToOwnAfterLessons({ cluster, clusterStore, viewStore }: St
     unsubscribe()
     select(viewStore, null)
     lessonQueue(cluster)
-      .run(() => cluster.backToOwn())
+      .run(() => cluster.backToSandbox())
       .catch((error: unknown) => addNotice(clusterStore, problemText(error)))
   })
 }
