@@ -10,6 +10,8 @@ import { useStores } from './stores'
 interface Requester {
   /** Sends requests to the cluster. */
   readonly send: (...requests: readonly Request[]) => void
+  /** Shows the moment after an event. */
+  readonly goTo: (event: number, branch?: string) => void
   /** Runs any other task that may fail. */
   readonly run: (task: () => Promise<unknown>) => void
   readonly isBusy: boolean
@@ -46,7 +48,8 @@ export function useRequest(report: 'inline' | 'notice' = 'inline'): Requester {
       if (requests.length > 0 && cluster.state().moment !== null)
         run(() => followNewBranch({ cluster, clusterStore, viewStore }, requests))
     }
-    return { run, send }
+    const goTo: Requester['goTo'] = (...place) => run(() => cluster.goTo(...place))
+    return { run, send, goTo }
   }, [cluster, clusterStore, viewStore, report])
   return { ...actions, isBusy: running > 0, problem }
 }

@@ -10,8 +10,8 @@ import { useHistory } from './use-history'
 
 /** What the clients of the shown branch asked, and what they were told. */
 export function HistoryView() {
-  const { cluster, debugStore } = useStores()
-  const { run } = useRequest('notice')
+  const { debugStore } = useStores()
+  const { goTo } = useRequest('notice')
   const moment = useFrameStore(debugStore, (state) => state.moment?.event)
   const [wrong] = useWrongAnswers()
   const isDiverged = useReplayWords().state === 'bad'
@@ -44,7 +44,7 @@ export function HistoryView() {
         note={range ?? hint}
         moment={moment}
         errorAt={errorAt ?? wrong?.event}
-        onJump={(event) => run(() => cluster.goTo(event))}
+        onJump={goTo}
       />
     </div>
   )

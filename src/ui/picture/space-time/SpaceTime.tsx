@@ -87,8 +87,8 @@ const firstOptions: SpaceTimeOptions = { filter: 'withoutHeartbeats', expanded: 
 
 /** Selects what is clicked in the diagram. An event that stands for several is expanded by `expand`. */
 function usePicking(model: Model, space: SpaceView, expand: (event: number) => void): Picking {
-  const { cluster, viewStore } = useStores()
-  const { run } = useRequest('notice')
+  const { viewStore } = useStores()
+  const { goTo } = useRequest('notice')
   return {
     onEvent(event) {
       const point = model.points.find((each) => each.event === event)
@@ -102,7 +102,7 @@ function usePicking(model: Model, space: SpaceView, expand: (event: number) => v
     },
     onNothing: () => select(viewStore, null),
     onEdge: (way) => space.move(model, way * space.half),
-    onGo: (event) => run(() => cluster.goTo(event)),
+    onGo: goTo,
   }
 }
 

@@ -24,8 +24,8 @@ const page = 150
 
 /** Every event since the two branches parted. Events that are not in both are marked. */
 export function CompareEvents({ compared, names, side }: CompareEventsProps) {
-  const { cluster, viewStore, debugStore } = useStores()
-  const { run: going } = useRequest('notice')
+  const { viewStore, debugStore } = useStores()
+  const { goTo } = useRequest('notice')
   const [isFiltered, setFiltered] = useState(false)
   const [most, setMost] = useState(page)
   const here = useFrameStore(debugStore, ({ moment }) => moment)
@@ -35,9 +35,9 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
   const go = useCallback(
     (event: number, branch: string) => {
       viewStore.setState({ compared: { a, b }, selection: { type: 'event', event } })
-      going(() => cluster.goTo(event, branch))
+      goTo(event, branch)
     },
-    [cluster, viewStore, going, a, b],
+    [viewStore, goTo, a, b],
   )
   function cellOf(row: ComparedRow, column: Side) {
     const step = sideOf(row, column)

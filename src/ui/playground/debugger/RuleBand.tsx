@@ -19,14 +19,14 @@ type Side = (typeof sides)[number]
 const labels: Readonly<Record<Side, string>> = { off: 'Without the rule', on: 'With the rule' }
 
 function Outcome({ opened, side }: { readonly opened: OpenedRuleRun; readonly side: Side }) {
-  const { cluster, viewStore } = useStores()
-  const { run } = useRequest('notice')
+  const { viewStore } = useStores()
+  const { goTo } = useRequest('notice')
   const isComparing = useFrameStore(viewStore, ({ stage }) => stage === 'compare')
   const { sentence } = opened[side]
   useSpoken(`${labels[side]}: ${sentence}`)
   const show = (chosen: Side) => {
     if (isComparing) viewStore.setState({ stage: 'ring' })
-    run(() => cluster.goTo(opened[chosen].event, opened[chosen].branch))
+    goTo(opened[chosen].event, opened[chosen].branch)
   }
   const compared = { a: opened.off.branch, b: opened.on.branch }
   return (

@@ -2,7 +2,6 @@ import type { Debugger } from '../../../playground/debug/debugger'
 import type { Position } from '../../../core/raft/index'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { CloseButton } from '../../parts/Icon'
-import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { addLane, type LaneProps } from '../../controls/time/ExtraLanes'
 import { xOf } from '../../controls/time/timeline-view'
@@ -19,8 +18,7 @@ export async function showFate(cluster: Debugger, entry: Position, heldAt: numbe
 }
 
 function FateLane({ view, width, tracked }: LaneProps & { readonly tracked: TrackedEntry }) {
-  const { cluster } = useStores()
-  const { run } = useRequest('notice')
+  const { goTo } = useRequest('notice')
   const { last } = useShown(250)
   return (
     <div className={styles.lane} data-fate-lane>
@@ -28,7 +26,7 @@ function FateLane({ view, width, tracked }: LaneProps & { readonly tracked: Trac
         tracked={tracked}
         scale={(event) => xOf(view, width, event) / width}
         last={last}
-        onPick={(event) => run(() => cluster.goTo(event))}
+        onPick={goTo}
       >
         <CloseButton
           className={styles.close}

@@ -121,13 +121,13 @@ interface ChainLinkProps {
 }
 
 function ChainLink({ link: { event, sentence, mistake }, isRevealed, onVisit }: ChainLinkProps) {
-  const { cluster, debugStore } = useStores()
-  const { run } = useRequest('notice')
+  const { debugStore } = useStores()
+  const { goTo } = useRequest('notice')
   const { perform, problem } = usePerform()
   const isShown = useFrameStore(debugStore, ({ moment }) => moment?.event === event)
   function goThere(): void {
     onVisit()
-    run(() => cluster.goTo(event))
+    goTo(event)
   }
   return (
     <li

@@ -23,8 +23,8 @@ const runningRestMs = 250
  * stops changing as long as the pointer or the focus is in it, so that a row can be read and clicked.
  */
 export function AllEvents() {
-  const { cluster, clusterStore, debugStore } = useStores()
-  const { run } = useRequest('notice')
+  const { clusterStore, debugStore } = useStores()
+  const { goTo } = useRequest('notice')
   const isRunning = useFrameStore(clusterStore, isTimeRunning)
   const isLive = useFrameStore(clusterStore, ({ present }) => present === null)
   const isLiveBranch = useFrameStore(debugStore, ({ shown, live }) => shown === live)
@@ -75,7 +75,7 @@ export function AllEvents() {
         isOfOne={false}
         isOldestFirst
         cursor={cursor}
-        onChoose={(event) => run(() => cluster.goTo(event))}
+        onChoose={goTo}
       />
       <LaterEventsButton end={end} />
     </div>
@@ -84,12 +84,12 @@ export function AllEvents() {
 
 /** Leads to the last event that the list covers, unless the branch ends there. */
 function LaterEventsButton({ end }: { readonly end: number }) {
-  const { cluster, debugStore } = useStores()
-  const { run } = useRequest('notice')
+  const { debugStore } = useStores()
+  const { goTo } = useRequest('notice')
   const hasLater = useFrameStore(debugStore, (state) => shownBranch(state).length > end)
   if (!hasLater) return null
   return (
-    <button type="button" className={styles.more} onClick={() => run(() => cluster.goTo(end))}>
+    <button type="button" className={styles.more} onClick={() => goTo(end)}>
       Go on to later events
     </button>
   )

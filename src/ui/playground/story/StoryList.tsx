@@ -122,8 +122,8 @@ interface RowProps {
 }
 
 const Row = memo(function Row({ step, place, event, isTabStop, isSubstep, children }: RowProps) {
-  const { cluster, viewStore } = useStores()
-  const { run } = useRequest('notice')
+  const { viewStore } = useStores()
+  const { goTo } = useRequest('notice')
   const { kind, title, sentence, votes, whyEvent = step.event } = step
   const [isOpen, setOpen] = useState(false)
   const row = useRef<HTMLLIElement>(null)
@@ -145,7 +145,7 @@ const Row = memo(function Row({ step, place, event, isTabStop, isSubstep, childr
         className={styles.title}
         title={sentence}
         tabIndex={isTabStop ? 0 : -1}
-        onClick={() => run(() => cluster.goTo(event))}
+        onClick={() => goTo(event)}
       >
         {title}
       </button>
@@ -182,8 +182,7 @@ interface SubstepsProps {
 }
 
 function Substeps({ substeps, shown }: SubstepsProps) {
-  const { cluster } = useStores()
-  const { run } = useRequest('notice')
+  const { goTo } = useRequest('notice')
   if (substeps.length < 2) return null
   return (
     <ol className={styles.substeps} aria-label="Substeps">
@@ -198,7 +197,7 @@ function Substeps({ substeps, shown }: SubstepsProps) {
             className={styles.title}
             title={sentence}
             tabIndex={-1}
-            onClick={() => run(() => cluster.goTo(event))}
+            onClick={() => goTo(event)}
           >
             {title}
           </button>

@@ -32,18 +32,13 @@ export function TimeDetails() {
 
 /** The number of the shown event. The user can type another one to go there. */
 function EventField() {
-  const { cluster } = useStores()
-  const { run } = useRequest('notice')
+  const { goTo } = useRequest('notice')
   const event = useShown(250).event
   useWantedFocus('go-to-event')
   return (
     <>
       <span className={styles.of}>event</span>
-      <NumberField
-        label="Go to event"
-        value={event}
-        onSubmit={(wanted) => run(() => cluster.goTo(wanted))}
-      />
+      <NumberField label="Go to event" value={event} onSubmit={goTo} />
     </>
   )
 }
