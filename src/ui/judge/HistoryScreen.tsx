@@ -75,7 +75,7 @@ function FirstValue({ value, onChange }: FirstValueProps) {
       className={styles.firstValue}
       action={(data) => onChange((data.get('value') as string).trim())}
     >
-      <label>
+      <label className="wrapping-row">
         First value of every key
         <input className="field" name="value" defaultValue={value} placeholder="absent" />
       </label>

@@ -62,8 +62,9 @@ export function Logo() {
 
 /** A button that shows only a cross, so its `label` must say what it closes or removes. */
 export function CloseButton({ label, ...props }: ComponentProps<'button'> & { label: string }) {
+  const className = `icon-button ${props.className ?? ''}`
   return (
-    <button type="button" aria-label={label} {...props}>
+    <button type="button" aria-label={label} {...props} className={className}>
       <Icon name="close" />
     </button>
   )

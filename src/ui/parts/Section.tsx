@@ -17,7 +17,7 @@ interface SectionProps {
 export function Section({ title, note, children }: SectionProps) {
   return (
     <section className={styles.section}>
-      <h3>
+      <h3 className="kicker">
         {title}
         {note !== undefined && <span>{note}</span>}
       </h3>

@@ -20,7 +20,7 @@ export function Variables({ cursor: { run, number, details } }: { readonly curso
       <ul>
         {[...changed, ...all.filter((each) => !isChanged(each))].map((each) => (
           <li key={each.name} data-changed={isChanged(each)}>
-            <span>{each.name}</span> {each.before ?? 'not set'}
+            <span className="muted">{each.name}</span> {each.before ?? 'not set'}
             {isChanged(each) && <b> → {each.after ?? 'not set'}</b>}
           </li>
         ))}

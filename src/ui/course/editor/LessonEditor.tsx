@@ -92,7 +92,7 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
         <Complaints title="Errors in the text" complaints={errors} editor={editor} />
         <ScenarioHelp />
       </div>
-      <section className={styles.preview} aria-label="Preview">
+      <section className="single-cell" aria-label="Preview">
         <Region key={valid?.text} name="The preview">
           {valid !== null && <Preview lesson={valid.lesson} position={position} />}
         </Region>

@@ -118,7 +118,7 @@ function ForTeachers({ seed, questions, given, onClear }: ExamOverviewProps) {
   return (
     <section className={styles.teachers}>
       <h3>For a class</h3>
-      <p>
+      <p className="muted">
         The link gives everybody these questions. On paper, the answer key has pages of its own.
       </p>
       <div className={styles.buttons}>

@@ -17,7 +17,7 @@ export function LogCells({ terms }: LogCellsProps) {
       {terms.map((term, i) => (
         <EntryCell key={i} term={term} text="" form="flat" isCommitted={false} />
       ))}
-      {terms.length === 0 && <small>empty</small>}
+      {terms.length === 0 && <small className="muted">empty</small>}
     </span>
   )
 }

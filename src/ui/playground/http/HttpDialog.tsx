@@ -68,7 +68,7 @@ export function HttpDialog({ isOpen, onClose }: DialogState) {
                 <code>
                   {endpoint.method} {endpoint.path.replace('{key}', 'KEY')}
                 </code>
-                <span>
+                <span className="muted">
                   {endpoint.does} <small>{optionsOf(endpoint)}</small>
                 </span>
               </button>

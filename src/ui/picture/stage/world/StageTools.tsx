@@ -40,7 +40,7 @@ const zoomStep = 1.5
 
 function tool(name: string, icon: ComponentProps<typeof Icon>['name'], onClick: () => void) {
   return (
-    <Tool name={name} onClick={onClick}>
+    <Tool className="icon-button" name={name} onClick={onClick}>
       <Icon name={icon} />
     </Tool>
   )
