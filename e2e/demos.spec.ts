@@ -145,6 +145,8 @@ test('a lesson’s task goes when its servers are left', async ({ raft, view }) 
     'Dismiss: Your turn. Send “put x=7”, then restart S1. When does its log get the write?',
   )
   await expect(task).toBeVisible()
+  await raft.page.evaluate(() => window.raft.fork())
+  await expect(task).toBeVisible()
   await view.pageLink('Sandbox').click()
   await expect(task).toBeHidden()
 })
@@ -206,12 +208,17 @@ for (const [place, query] of [
     await expect(view.paragraph(/its log now matches/u).first()).toBeVisible()
   })
 
-for (const [place, address, isActedIn] of [
-  ['a demo', '#/demo/split-vote', false],
-  ['a “what if”', '#/demo/split-vote', true],
-  ['a lesson', '#/learn/in-15-minutes/catch-up', false],
+for (const [place, address, way] of [
+  ['a demo', '#/demo/split-vote', 'Sandbox'],
+  ['a demo', '#/demo/split-vote', 'Live'],
+  ['a “what if”', '#/demo/split-vote', 'Sandbox'],
+  ['a “what if”', '#/demo/split-vote', 'Back'],
+  ['a lesson', '#/learn/in-15-minutes/catch-up', 'Sandbox'],
 ] as const)
-  test(`the sandbox runs on in the user’s fork after ${place}`, async ({ raft, view }) => {
+  test(`the sandbox runs on in the user’s fork after ${place}, by ${way}`, async ({
+    raft,
+    view,
+  }) => {
     await raft.openWithLeader()
     await raft.put('x', 'main')
     await raft.page.evaluate(() => window.raft.fork())
@@ -220,13 +227,14 @@ for (const [place, address, isActedIn] of [
 
     await raft.page.evaluate((hash) => (location.hash = hash), address)
     await expect(view.servers).not.toHaveCount(5)
-    if (isActedIn) {
+    if (place === 'a “what if”') {
       await view.actOn('S3', 'Crash')
       await expect(view.sentence).toHaveText(/^S3 crashes/u)
     }
     if (place === 'a lesson') await expect(view.button('Try it')).toBeEnabled()
     else await view.button('Stop presenting').click()
-    await view.pageLink('Sandbox').click()
+    if (way === 'Back') await raft.page.evaluate(() => history.go(-2))
+    else await (way === 'Live' ? view.button('Live') : view.pageLink(way)).click()
 
     await expect(view.text('leaves fork 1')).toBeVisible()
     await raft.until(({ speed }) => speed > 0)

@@ -7,7 +7,7 @@ import type {
 } from '../../runtime/cluster/cluster'
 import type { Request } from '../../core/world/request'
 import { givenName, nextName } from './branches/branch-names'
-import { sharesEventsWith } from './branches/branch-relations'
+import { isOwnWork } from './branches/branch-relations'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
 import type { Breakpoint } from '../../runtime/recording/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
@@ -285,14 +285,14 @@ async function backToOwn(parts: Parts): Promise<void> {
 
 async function backToSandbox(parts: Parts): Promise<void> {
   const { context, runs, moves } = parts
-  const isOwnWork = (shown: string) =>
-    context.tree.branch(shown).isWatched !== true &&
-    sharesEventsWith({ ...context.state(), shown }, runs.own)
-  const id = runs.all.map(({ branch }) => branch).findLast(isOwnWork) ?? runs.own
+  const state = context.state()
+  const isSandbox = (id: string) => isOwnWork(state, id) && !context.tree.branch(id).isWatched
+  const id = runs.all.map(({ branch }) => branch).findLast(isSandbox) ?? runs.own
   if (id === runs.own) return backToOwn(parts)
   const world = context.tree.last(id)
-  if (id === context.live) moves.backToPresent()
-  else await continueInBranch(context, runs, world)
+  if (id !== state.live) await continueInBranch(context, runs, world)
+  else if (state.pausedAt === null) moves.backToPresent()
+  else await moves.goTo(state.pausedAt, id)
   if (parts.held === id || world.perMille > 0) await carryOut(parts, { type: 'play' }, 'live')
 }
 

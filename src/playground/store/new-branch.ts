@@ -1,6 +1,7 @@
 import type { Request } from '../../core/world/request'
 import { modeOf } from '../../route'
 import { isPausedRequest } from '../../runtime/cluster/paused'
+import { shareEvents } from '../debug/branches/branch-relations'
 import type { Branch, Debugger } from '../debug/debugger'
 import { shownDemo } from '../demos/shown-demo'
 import { addNotice, dismissNotices, type ClusterStore } from './cluster-store'
@@ -41,14 +42,20 @@ function branchWords({ name }: Branch, isFromOwn: boolean): string {
   return `This is a new branch, ${name}. ${kept}`
 }
 
-export function showWhileLive(cluster: Debugger, store: ClusterStore, text: string): void {
+/** Shows a notice until the servers leave their branch. With `lastsInForks`, they may move among related branches. */
+export function showWhileLive(
+  cluster: Debugger,
+  store: ClusterStore,
+  text: string,
+  { lastsInForks = false } = {},
+): void {
   const { live: id } = cluster.state()
   const remove = () => dismissNotices(store, (notice) => notice.text === text)
   // Several requests may have begun the same branch.
   remove()
   addNotice(store, text, 'info')
-  const unsubscribe = cluster.watch(({ live }) => {
-    if (live === id) return
+  const unsubscribe = cluster.watch((state) => {
+    if (state.live === id || (lastsInForks && shareEvents(state, state.live, id))) return
     unsubscribe()
     remove()
   })

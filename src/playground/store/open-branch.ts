@@ -1,4 +1,4 @@
-import { lineOf } from '../debug/branches/branch-relations'
+import { findBranch, isOwnWork, lineOf } from '../debug/branches/branch-relations'
 import type { Branch, DebugState, Debugger, Point } from '../debug/debugger'
 import { restoreDemoPoint, shownDemo } from '../demos/shown-demo'
 import { firstEventOf } from '../../runtime/recording/shared-run'
@@ -88,13 +88,13 @@ type SavedBranch = { readonly id: string; readonly event: number | null }
 
 /** Shows the run of a history entry, unless it or one of its forks is shown. Null is the own cluster. */
 async function returnTo(cluster: Debugger, saved: SavedBranch | null): Promise<void> {
-  const { branches, own, live, shown } = cluster.state()
-  const rootOf = (id: string) => lineOf(branches, id).at(-1)?.branch ?? id
-  const branch = branches.find(({ id, formerIds = [] }) =>
-    [id, ...formerIds].includes(saved?.id ?? own),
-  )
-  if (branch !== undefined && rootOf(branch.id) === rootOf(shown)) return
-  if (saved === null) return cluster.backToOwn()
+  const state = cluster.state()
+  const { branches, own, live, shown } = state
+  const originOf = (id: string) => lineOf(branches, id).at(-1)?.branch ?? id
+  if (originOf(saved?.id ?? own) === originOf(shown)) return
+  if (saved === null || (saved.event === null && isOwnWork(state, saved.id)))
+    return cluster.backToSandbox()
+  const branch = findBranch(branches, saved.id)
   if (branch === undefined) return reopen(cluster, saved)
   if (branch.id === live && saved.event === null) return cluster.backToPresent()
   await cluster.goTo(saved.event ?? branch.length, branch.id)

@@ -4,7 +4,7 @@ import { breakpointText, type Breakpoint } from '../../runtime/recording/breakpo
 import type { DebugState } from '../../playground/debug/debugger'
 import { shownBranch } from '../../playground/store/debug-store'
 import type { Action } from './action'
-import { backToOwn } from '../parts/stores'
+import { leaveRun } from '../parts/stores'
 import { showBranch } from './time-actions'
 import { showPanel } from './page-actions'
 
@@ -82,7 +82,7 @@ export const branchActions = {
     searchLabel: ({ name }) => `Continue branch ${name}`,
     whyNot: ({ isLive }) => (isLive ? 'Its servers are running already.' : null),
     run: async (page, { id }) => {
-      if (id === page.debugStore.getState().own) return backToOwn(page)
+      if (id === page.debugStore.getState().own) return leaveRun(page, page.cluster.backToOwn)
       await showBranch(page, id)
       return page.cluster.fork()
     },

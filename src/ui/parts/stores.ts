@@ -36,10 +36,10 @@ export function useOpenLesson(): (name: string | null) => void {
   return (name) => navigate(viewStore, lessonPage(name))
 }
 
-/** Leads back to the user's own cluster. A lesson is left, because its words are about other servers. */
-export async function backToOwn({ cluster, viewStore }: Stores, orItsFork = false): Promise<void> {
+/** Leads back to the user's cluster. A lesson is left, because its words are about other servers. */
+export async function leaveRun({ viewStore }: Stores, goBack: () => Promise<void>): Promise<void> {
   leaveLink(viewStore)
-  await (orItsFork ? cluster.backToSandbox() : cluster.backToOwn())
+  await goBack()
   if (modeOf(viewStore.getState().route) === 'learn') navigate(viewStore, { page: 'sandbox' })
 }
 

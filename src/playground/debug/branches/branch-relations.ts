@@ -20,7 +20,7 @@ export function lineOf(
 ): readonly { readonly branch: string; readonly until: number }[] {
   const line: { branch: string; until: number }[] = []
   let next: Point | null = null
-  let branch = branches.find((each) => each.id === id)
+  let branch = findBranch(branches, id)
   while (branch !== undefined) {
     const until = Math.min(branch.length, next?.event ?? Infinity, line.at(-1)?.until ?? Infinity)
     line.push({ branch: branch.id, until })
@@ -38,12 +38,17 @@ export function rootOf(
   return lineOf(branches, id).findLast(({ until }) => until > 0)
 }
 
-/** Whether the shown branch is the own cluster's, or shares events with it. */
-export function isOwnWork(state: DebugState): boolean {
-  return sharesEventsWith(state, state.own)
+/** Whether a branch is the own cluster's, or shares events with it. */
+export function isOwnWork(state: DebugState, id = state.shown): boolean {
+  return shareEvents(state, id, state.own)
 }
 
-export function sharesEventsWith({ branches, shown }: DebugState, other: string): boolean {
-  const [a, b] = [shown, other].map((id) => rootOf(branches, id)?.branch ?? id)
+export function shareEvents({ branches }: DebugState, ...pair: [string, string]): boolean {
+  const [a, b] = pair.map((id) => rootOf(branches, id)?.branch ?? id)
   return a === b
+}
+
+/** Finds a branch by its id, or by one that it had before it was rewound. */
+export function findBranch(branches: readonly Branch[], id: string): Branch | undefined {
+  return branches.find((each) => each.id === id || each.formerIds?.includes(id))
 }

@@ -19,7 +19,7 @@ import styles from './DemosPage.module.css'
 export function DemosPage() {
   const { cluster, viewStore } = useStores()
   const { run } = useRequest('notice')
-  // The user may come from a demo. The sandbox should then open as usual, with the own cluster.
+  // The user may come from a demo. The sandbox should then open as it was left.
   useEffect(() => {
     setPresenting(viewStore, false)
     if (shownDemo(cluster.state()) !== null) run(() => cluster.backToSandbox())

@@ -140,7 +140,7 @@ export function TryItButton({
     run(async () => {
       // After Back, the step is a past moment of the lesson's run.
       if (cluster.state().moment !== null) await cluster.fork()
-      showWhileLive(cluster, clusterStore, `Your turn. ${taskIn(world)}`)
+      showWhileLive(cluster, clusterStore, `Your turn. ${taskIn(world)}`, { lastsInForks: true })
       await cluster.request({ type: 'play' })
     })
   }
