@@ -155,4 +155,7 @@ function shrinkToFit(box: HTMLElement): void {
     size = Math.max(leastFontSize, size - 2)
     box.style.fontSize = `${size}px`
   }
+  // The keyboard must reach a box that scrolls.
+  if (box.scrollHeight > box.clientHeight) box.tabIndex = 0
+  else box.removeAttribute('tabindex')
 }

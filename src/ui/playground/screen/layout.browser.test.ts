@@ -127,6 +127,22 @@ describe('a phone', () => {
     expect(edgesInView(sentence)).toEqual([true, true])
   })
 
+  it('lets the keyboard reach a sentence only while it scrolls', async () => {
+    const { cluster } = await open('sandbox', 844, 390)
+    await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+    await cluster.runUntil({ type: 'predicate', text: 'leaders == 1' })
+    const box = all('[data-testid=sentence]')[0]?.parentElement ?? expect.unreachable()
+    await patiently(() => expect(box.textContent).toContain('wins term 1'))
+    expect(box.tabIndex).toBe(-1)
+
+    box.style.width = '100px'
+    await patiently(() => expect(box.tabIndex).toBe(0))
+    expect(box.scrollHeight).toBeGreaterThan(box.clientHeight)
+
+    box.style.width = ''
+    await patiently(() => expect(box.tabIndex).toBe(-1))
+  })
+
   it('shows five rows of the story below the ring', async () => {
     await crashOften(await open('sandbox', 390, 844))
     await page.getByRole('tab', { name: 'Story' }).click()
