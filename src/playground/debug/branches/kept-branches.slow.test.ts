@@ -5,6 +5,7 @@ import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulat
 import { patiently } from '../../../core/lib/testing/patiently'
 import { serverId } from '../../../core/raft/index'
 import { hashText, worldHash } from '../../../core/world/hash'
+import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
@@ -115,6 +116,18 @@ describe('a branch that is kept', () => {
     await flush()
     await debug.pauseAt((kept[0]?.length ?? 0) - 5)
     await steps(1)
+    await flush()
+    expect(kept).toMatchObject([{ id: debug.state().live, name: 'fork 1' }])
+  })
+
+  it('is stored once, also if it is continued while a lesson’s page is open', async () => {
+    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+    await debug.fork()
+    await steps(3)
+    await flush()
+    isLesson = true
+    await debug.byLesson(() => debug.load(newWorld({ ...plainHeader, run: 'lesson' })))
+    await debug.backToSandbox()
     await flush()
     expect(kept).toMatchObject([{ id: debug.state().live, name: 'fork 1' }])
   })

@@ -59,8 +59,10 @@ export function keepBranches(
 
   cluster.watch(({ live, branches }) => {
     const current = branches.find(({ id }) => id === live)
-    if (current !== undefined && isLesson() && (ofLessons.has(live) || !written.has(live))) {
-      ofLessons.add(live)
+    // A branch gets a new id each time that it is continued.
+    const first = current?.formerIds?.[0] ?? live
+    if (current !== undefined && isLesson() && (ofLessons.has(first) || !written.has(first))) {
+      ofLessons.add(first)
       written.set(live, stamp(current))
     }
     const before = urgent
