@@ -242,6 +242,58 @@ for (const [place, address, way] of [
     await raft.audit()
   })
 
+test('Back from a lesson that is still starting continues the user’s fork once', async ({
+  raft,
+  view,
+}) => {
+  await raft.openWithLeader()
+  await raft.page.evaluate(() => window.raft.fork())
+  await raft.play()
+  await raft.put('x', 'fork')
+
+  await raft.page.evaluate(async () => {
+    const { debug } = window.raft
+    const fork = debug.state().live
+    location.hash = '#/learn/in-15-minutes/catch-up'
+    await new Promise<void>((resolve) => debug.watch(({ live }) => live !== fork && resolve()))
+    history.back()
+  })
+
+  await expect(view.text('leaves fork 1')).toBeVisible()
+  await raft.until(({ speed }) => speed > 0)
+  expect(await raft.get('x')).toMatchObject({ reply: { value: 'fork' } })
+  const { branches, live } = await raft.page.evaluate(() => {
+    const state = window.raft.debug.state()
+    const named = state.branches.map(({ id, name, formerIds }) => ({ id, name, formerIds }))
+    return { branches: named, live: state.live }
+  })
+  expect(branches.find(({ id }) => id === live)).toMatchObject({
+    name: 'fork 1',
+    formerIds: [expect.any(String)],
+  })
+})
+
+test('the sandbox runs on after Play and Pause in “what if”s of two demos', async ({
+  raft,
+  view,
+}) => {
+  await raft.openWithLeader()
+  for (const [demo, title] of [
+    ['split-vote', 'A split vote'],
+    ['election', 'An election'],
+  ] as const) {
+    await raft.page.evaluate((name) => (location.hash = `#/demo/${name}`), demo)
+    await expect(view.text(title).first()).toBeVisible()
+    await view.actOn('S3', 'Crash')
+    await expect(view.sentence).toHaveText(/^S3 crashes/u)
+    await raft.play()
+  }
+  await raft.pause()
+  await view.button('Stop presenting').click()
+  await view.pageLink('Sandbox').click()
+  await expect(view.playback).toHaveAttribute('data-state', 'playing')
+})
+
 test('the link Sandbox says where a “what if” is kept', async ({ raft, view }) => {
   await raft.visit('./#/demo/split-vote')
   await view.actOn('S3', 'Crash')

@@ -98,7 +98,7 @@ interface Parts {
   readonly moves: Moves
   /** The latest audit and storage events, for new subscribers. */
   readonly latest: Map<ClusterEvent['type'], ClusterEvent>
-  /** The branch that was paused because a run was opened, and not by the user. */
+  /** The user's branch that was paused because a run was opened, and not by the user. */
   held: string | null
   /** The number of a lesson's acts that are under way. */
   lessonActs: number
@@ -161,9 +161,10 @@ function onWorld(
   const { tree } = context
   const { world, isNewRun } = event
   if (isNewRun) {
+    const isWatched = lessonActs > 0 && !runs.isRewinding
     stopper.begin(world)
     beginRun(context, runs, world)
-    if (lessonActs > 0 && context.live !== runs.own) tree.update(context.live, { isWatched: true })
+    if (isWatched && context.live !== runs.own) tree.update(context.live, { isWatched })
   } else {
     const before = tree.last(context.live)
     tree.jump(context.live, world)
@@ -228,7 +229,7 @@ async function carryOut(parts: Parts, asked: Request, target: Target): Promise<R
   const type = asked?.type
   // Any other request continues from where time was paused, and may lead to another stop.
   if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
-  if (type === 'pause' || type === 'play') parts.held = null
+  if ((type === 'pause' || type === 'play') && parts.held === context.live) parts.held = null
   if (type === 'pause') context.change({ isPausedByMove: false })
   if (type === 'play') context.change({ pausedAt: null, isPausedByMove: false })
   if (target === 'live' || context.state().moment === null || ofThePresent.has(type))
@@ -261,7 +262,7 @@ async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
     if (parts.lessonActs > 0) tree.update(opened.branch, { isWatched: true })
     if (context.isRunning) {
       await cluster.request({ type: 'pause' })
-      parts.held = context.live
+      if (isOwnWork(context.state(), context.live)) parts.held = context.live
     }
     if (run.breakpoints.length > 0) stopper.setBreakpoints(run.breakpoints)
     await moves.goTo(run.moment, (run.beside?.isShown ? opened.beside : null) ?? opened.branch)

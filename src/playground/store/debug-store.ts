@@ -1,5 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
+import { weakMemoize } from '../../core/lib/memoize'
+import { createTaskQueue, type TaskQueue } from '../../runtime/cluster/task-queue'
 import type { Branch, DebugState, Debugger } from '../debug/debugger'
 
 /** The user's position in time and among the branches, as the debugger reports it. */
@@ -32,3 +34,6 @@ export function asInLiveBranch(
   const violations = branches.find(({ id }) => id === live)?.violations ?? []
   return violations.find(({ invariant }) => invariant === found.invariant) ?? found
 }
+
+/** Lessons use a cluster one after the other: one that was closed may still be loading its servers. */
+export const lessonQueue = weakMemoize<Debugger, TaskQueue>(() => createTaskQueue())

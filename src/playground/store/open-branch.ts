@@ -5,6 +5,7 @@ import { firstEventOf } from '../../runtime/recording/shared-run'
 import { reasonOf } from '../../core/lib/reason-of'
 import { saveInEntry, savedInEntry } from './address'
 import { addNotice, type ClusterStore } from './cluster-store'
+import { lessonQueue } from './debug-store'
 import { keptBranchesStore } from './kept-branches-store'
 import { bringsItsRun, navigate } from './navigate'
 import { debugPage, modeOf } from '../../route'
@@ -38,9 +39,10 @@ export async function keepOpenBranch(
     if (bringsItsRun(view.getState().route)) return
     // An address that was typed or clicked has a new entry, and keeps the run as a change of mode does.
     if (state === null) return save(cluster.state())
-    returnTo(cluster, savedInEntry().branch).catch((error: unknown) =>
-      addNotice(clusterStore, reasonOf(error)),
-    )
+    const { branch } = savedInEntry()
+    lessonQueue(cluster)
+      .run(() => returnTo(cluster, branch))
+      .catch((error: unknown) => addNotice(clusterStore, reasonOf(error)))
   })
   if (isRestored && before !== null && !isLesson() && !bringsItsRun(view.getState().route))
     await reopen(cluster, before)

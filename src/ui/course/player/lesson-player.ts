@@ -1,11 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import { weakMemoize } from '../../../core/lib/memoize'
-import { createTaskQueue, type TaskQueue } from '../../../runtime/cluster/task-queue'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { RequestError } from '../../../core/lib/request-error'
 import type { Debugger, Point } from '../../../playground/debug/debugger'
+import { lessonQueue } from '../../../playground/store/debug-store'
 import type { Answer, Lesson, LessonStep, Question } from '../../../course/lesson/lesson'
 import { ending } from '../../../route'
 import type { Stores } from '../../parts/stores'
@@ -343,6 +342,3 @@ export function isMoving({ phase }: Pick<Playback, 'phase'>): boolean {
 export function isPausable(playback: Pick<Playback, 'phase' | 'isAhead'>): boolean {
   return isMoving(playback) && !playback.isAhead
 }
-
-/** Lessons use a cluster one after the other: one that was closed may still be loading its servers. */
-export const lessonQueue = weakMemoize<Debugger, TaskQueue>(() => createTaskQueue())
