@@ -242,6 +242,33 @@ for (const [place, address, way] of [
     await raft.audit()
   })
 
+for (const way of ['Sandbox', 'Back'])
+  test(`a fork that is continued after reloads runs on after a demo, by ${way}`, async ({
+    raft,
+    view,
+  }) => {
+    await raft.openWithLeader()
+    await raft.page.evaluate(() => window.raft.fork())
+    await raft.play()
+    for (const value of ['first', 'second']) {
+      await raft.put('x', value)
+      await raft.page.reload()
+      await view.button('Continue where I was').click()
+      await expect(view.button('Continue where I was')).toBeHidden()
+      await raft.until(({ speed }) => speed > 0)
+    }
+    await raft.put('x', 'continued')
+
+    await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
+    await view.button('Stop presenting').click()
+    if (way === 'Back') await raft.page.goBack()
+    else await view.pageLink(way).click()
+
+    await expect(view.text(/^leaves continued/u)).toBeVisible()
+    await raft.until(({ speed }) => speed > 0)
+    expect(await raft.get('x')).toMatchObject({ reply: { value: 'continued' } })
+  })
+
 test('Back from a lesson that is still starting continues the user’s fork once', async ({
   raft,
   view,

@@ -38,6 +38,8 @@ export interface Branch extends Pick<SharedRun, 'testSteps'> {
   readonly isCompared: boolean
   /** Whether a lesson has made all of it, and the user has done nothing in it. */
   readonly isWatched?: boolean
+  /** Whether it was the own cluster's branch, or a fork of that, before a reload. */
+  readonly wasOwnWork?: boolean
   /** The branch that it repeats without an event or a mistake. That need not be its parent. */
   readonly original?: string
   /** The ids that it had before it was rewound. */
@@ -246,6 +248,8 @@ export interface Debugger extends Cluster {
   diskChanges(branch: string): readonly DiskChange[]
   /** Adds a mistake to the story and the timeline of a branch. */
   markMistake(branch: string, mistake: MistakeMark): void
+  /** Sets `wasOwnWork`, so that the sandbox returns to the forks of this branch. */
+  markOwnWork(branch: string): void
   /** Renames a branch. Rejects empty names and those of other branches. */
   rename(branch: string, name: string): void
   /** Runs what a lesson does to the cluster. A branch that begins meanwhile is only watched, until the user acts in it. */

@@ -54,6 +54,10 @@ export function openDebugger(cluster: Cluster): Debugger {
       tree.markMistake(branch, mistake)
       context.change({})
     },
+    markOwnWork(branch) {
+      tree.update(branch, { wasOwnWork: true })
+      context.change({})
+    },
     rename(branch, name) {
       tree.update(branch, { name: givenName(tree, branch, name), isWatched: false })
       context.change({})

@@ -23,6 +23,7 @@ import {
   sizeOf,
 } from '../debug/branches/kept-branches'
 import { beforeReload } from '../debug/branches/branch-names'
+import { isOwnWork } from '../debug/branches/branch-relations'
 
 /** A branch as the page left it, with the text of its run file. */
 export interface LeftRun extends KeptBranch {
@@ -31,6 +32,8 @@ export interface LeftRun extends KeptBranch {
   readonly shown?: number | undefined
   /** The branch of that event, if it is not this one. */
   readonly shownIn?: string | undefined
+  /** Whether it was the own cluster's branch, or a fork of that. */
+  readonly isOwnWork?: boolean | undefined
   /** A reproducible run is offered, but not stored. Session storage omits the flag, because a reload reopens the run from the stored branches. */
   readonly isReproducible?: boolean
 }
@@ -252,6 +255,10 @@ function leftRuns(
     const [tape, branch] = [tapes.get(id), branches.find((each) => each.id === id)]
     if (tape === undefined || branch === undefined || sizeOf(tape.last) > maxLength) return []
     const name = id === own ? beforeReload : branch.name
+    const origin = {
+      isOwnWork: isOwnWork(cluster.state(), id),
+      isReproducible: isReproducible(branch),
+    }
     for (const version of versionsOf(tape, moment?.branch === id ? moment.event : undefined)) {
       const { header, records } = version.recorded
       // The branch may also be stored with its own numbers.
@@ -259,8 +266,7 @@ function leftRuns(
       const kept = { id: keptId, name, length: firstEventOf(header) + records.length }
       const text = encodeRunFile({ ...keptRun(version.recorded, kept), breakpoints })
       const past = version.shown === undefined ? elsewhere : { shown: version.shown }
-      if (text.length <= maxLength)
-        return [{ ...kept, ...past, isReproducible: isReproducible(branch), at: Date.now(), text }]
+      if (text.length <= maxLength) return [{ ...kept, ...past, ...origin, at: Date.now(), text }]
     }
     return []
   })

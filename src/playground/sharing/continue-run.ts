@@ -21,6 +21,7 @@ export async function continueRun(cluster: Debugger, left: LeftRun): Promise<voi
   const isOpen = (wanted: string) => cluster.state().branches.some((branch) => branch.id === wanted)
   if (isOpen(id)) await cluster.goTo(moment, id)
   else await cluster.open(opened.run)
+  if (left.isOwnWork === true) cluster.markOwnWork(cluster.state().shown)
   const perMille = cluster.state().moment?.world.perMille ?? 0
   cluster.setBreakpoints(breakpoints)
   const isOwn = left.name === beforeReload && !(await hasNewerWrite(cluster))

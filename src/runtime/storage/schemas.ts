@@ -103,6 +103,7 @@ export const leftRun = v.object({
   text: v.string(),
   shown: v.optional(v.number()),
   shownIn: v.optional(v.string()),
+  isOwnWork: v.optional(v.boolean()),
 })
 
 export const linkWords = v.object({ title: v.string(), note: v.string() })

@@ -38,9 +38,10 @@ export function rootOf(
   return lineOf(branches, id).findLast(({ until }) => until > 0)
 }
 
-/** Whether a branch is the own cluster's, or shares events with it. */
+/** Whether a branch is the own cluster's, or shares events with it, or did so before a reload. */
 export function isOwnWork(state: DebugState, id = state.shown): boolean {
-  return shareEvents(state, id, state.own)
+  const root = findBranch(state.branches, rootOf(state.branches, id)?.branch ?? id)
+  return root?.wasOwnWork === true || shareEvents(state, id, state.own)
 }
 
 export function shareEvents({ branches }: DebugState, ...pair: [string, string]): boolean {
