@@ -269,6 +269,33 @@ for (const way of ['Sandbox', 'Back'])
     expect(await raft.get('x')).toMatchObject({ reply: { value: 'continued' } })
   })
 
+test('a fork in which the user acts after a reload runs on after a demo, and so does main', async ({
+  raft,
+  view,
+}) => {
+  await raft.openWithLeader()
+  await raft.page.evaluate(() => window.raft.fork())
+  await raft.play()
+  await raft.put('x', 'fork')
+  await raft.page.reload()
+  await expect(view.button('Continue where I was')).toBeEnabled()
+  await raft.page.waitForFunction(() => 'raft' in window)
+  await raft.page.evaluate(() => window.raft.fork())
+  await raft.play()
+  await raft.put('x', 'after')
+
+  await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
+  await view.button('Stop presenting').click()
+  await view.pageLink('Sandbox').click()
+  await expect(view.text(/^leaves fork/u)).toBeVisible()
+  await raft.until(({ speed }) => speed > 0)
+  expect(await raft.get('x')).toMatchObject({ reply: { value: 'after' } })
+
+  await view.button('Live').click()
+  await expect(view.text(/^leaves fork/u)).toBeHidden()
+  await expect(view.playback).toHaveAttribute('data-state', 'playing')
+})
+
 test('Back from a lesson that is still starting continues the user’s fork once', async ({
   raft,
   view,
@@ -305,12 +332,12 @@ test('the sandbox runs on after Play and Pause in “what if”s of two demos', 
   view,
 }) => {
   await raft.openWithLeader()
-  for (const [demo, title] of [
-    ['split-vote', 'A split vote'],
-    ['election', 'An election'],
+  for (const [demo, question] of [
+    ['split-vote', 'What if two servers want to lead at the same time?'],
+    ['election', 'How do equal servers choose a leader, and replace it?'],
   ] as const) {
     await raft.page.evaluate((name) => (location.hash = `#/demo/${name}`), demo)
-    await expect(view.text(title).first()).toBeVisible()
+    await expect(view.text(question)).toBeVisible()
     await view.actOn('S3', 'Crash')
     await expect(view.sentence).toHaveText(/^S3 crashes/u)
     await raft.play()

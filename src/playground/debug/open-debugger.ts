@@ -29,7 +29,7 @@ export function openDebugger(cluster: Cluster): Debugger {
   const moves = createMoves(context, runs)
   const stopper = createTimeStopper(context, moves)
   const latest: Parts['latest'] = new Map()
-  const parts: Parts = { context, runs, stopper, moves, latest, held: null, lessonActs: 0 }
+  const parts: Parts = { context, runs, stopper, moves, latest, held: new Set(), lessonActs: 0 }
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
   const { ensurePaused: _, requestInPast: __, ...publicMoves } = moves
 
@@ -102,8 +102,8 @@ interface Parts {
   readonly moves: Moves
   /** The latest audit and storage events, for new subscribers. */
   readonly latest: Map<ClusterEvent['type'], ClusterEvent>
-  /** The user's branch that was paused because a run was opened, and not by the user. */
-  held: string | null
+  /** The branches that were paused because a run was opened, and not by the user. */
+  readonly held: Set<string>
   /** The number of a lesson's acts that are under way. */
   lessonActs: number
   requestedSpeed?: number
@@ -233,7 +233,7 @@ async function carryOut(parts: Parts, asked: Request, target: Target): Promise<R
   const type = asked?.type
   // Any other request continues from where time was paused, and may lead to another stop.
   if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
-  if ((type === 'pause' || type === 'play') && parts.held === context.live) parts.held = null
+  if (type === 'pause' || type === 'play') parts.held.delete(context.live)
   if (type === 'pause') context.change({ isPausedByMove: false })
   if (type === 'play') context.change({ pausedAt: null, isPausedByMove: false })
   if (target === 'live' || context.state().moment === null || ofThePresent.has(type))
@@ -266,7 +266,7 @@ async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
     if (parts.lessonActs > 0) tree.update(opened.branch, { isWatched: true })
     if (context.isRunning) {
       await cluster.request({ type: 'pause' })
-      if (isOwnWork(context.state(), context.live)) parts.held = context.live
+      parts.held.add(context.live)
     }
     if (run.breakpoints.length > 0) stopper.setBreakpoints(run.breakpoints)
     await moves.goTo(run.moment, (run.beside?.isShown ? opened.beside : null) ?? opened.branch)
@@ -284,8 +284,7 @@ async function backToOwn(parts: Parts): Promise<void> {
   } finally {
     runs.isGoingBack = false
   }
-  if (parts.held === runs.own) await cluster.request({ type: 'play' })
-  parts.held = null
+  if (parts.held.delete(runs.own)) await cluster.request({ type: 'play' })
 }
 
 async function backToSandbox(parts: Parts): Promise<void> {
@@ -298,7 +297,7 @@ async function backToSandbox(parts: Parts): Promise<void> {
   if (id !== state.live) await continueInBranch(context, runs, world)
   else if (state.pausedAt === null) moves.backToPresent()
   else await moves.goTo(state.pausedAt, id)
-  if (parts.held === id || world.perMille > 0) await carryOut(parts, { type: 'play' }, 'live')
+  if (parts.held.has(id) || world.perMille > 0) await carryOut(parts, { type: 'play' }, 'live')
 }
 
 /**

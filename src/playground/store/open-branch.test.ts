@@ -6,6 +6,7 @@ import { scenarioRun } from '../testing/shared-runs'
 import { plainHeader } from '../../core/world/testing/header'
 import { savedInEntry } from './address'
 import { createClusterStore } from './cluster-store'
+import { lessonQueue } from './debug-store'
 import { navigate } from './navigate'
 import { keepOpenBranch } from './open-branch'
 import { debugPage, formatRoute } from '../../route'
@@ -45,7 +46,7 @@ async function openLink(link: string) {
     navigate(view, { page: 'sandbox' })
     page.dispatchEvent(Object.assign(new Event('popstate'), { state: null }))
   }
-  return { cluster, goTo, type, address: () => formatRoute(view.getState().route) }
+  return { cluster, view, goTo, type, address: () => formatRoute(view.getState().route) }
 }
 
 it('Back shows the own cluster again, and Forward the opened run', async () => {
@@ -56,6 +57,15 @@ it('Back shows the own cluster again, and Forward the opened run', async () => {
   await expect.poll(() => cluster.state()).toMatchObject({ shown: own, moment: null })
   goTo({ id: shown, event: 5 })
   await expect.poll(() => cluster.state()).toMatchObject({ shown, moment: { event: 5 } })
+})
+
+it('a Back that has waited for a lesson leaves the run of a later link alone', async () => {
+  const { cluster, view, goTo } = await openLink('#/run?v=3')
+  const { shown } = cluster.state()
+  goTo(null)
+  navigate(view, debugPage('next', '#/run?v=3'))
+  await lessonQueue(cluster).run(async () => {})
+  expect(cluster.state().shown).toBe(shown)
 })
 
 it('a new address keeps the run that is shown', async () => {

@@ -9,6 +9,7 @@ import { lessonQueue } from './debug-store'
 import { keptBranchesStore } from './kept-branches-store'
 import { bringsItsRun, navigate } from './navigate'
 import { debugPage, modeOf } from '../../route'
+import { reloadStore } from './reload-store'
 import { scenarioRunStore } from './scenario-run-store'
 import type { ViewStore } from './selection-store'
 
@@ -40,8 +41,11 @@ export async function keepOpenBranch(
     // An address that was typed or clicked has a new entry, and keeps the run as a change of mode does.
     if (state === null) return save(cluster.state())
     const { branch } = savedInEntry()
+    // A lesson that is left may still be starting its servers, and the user may go on meanwhile.
     lessonQueue(cluster)
-      .run(() => returnTo(cluster, branch))
+      .run(async () => {
+        if (!bringsItsRun(view.getState().route)) await returnTo(cluster, branch)
+      })
       .catch((error: unknown) => addNotice(clusterStore, reasonOf(error)))
   })
   if (isRestored && before !== null && !isLesson() && !bringsItsRun(view.getState().route))
@@ -121,5 +125,7 @@ async function reopen(cluster: Debugger, { id, event }: SavedBranch): Promise<vo
   // A long branch is stored without its beginning.
   const isStored = event !== null && event <= run.moment && event >= firstEventOf(run.header)
   // The run's hash is that of its own moment, and says nothing about another.
-  await cluster.open(isStored ? { ...run, moment: event, hash: NaN } : run)
+  const { branch } = await cluster.open(isStored ? { ...run, moment: event, hash: NaN } : run)
+  const { offer } = reloadStore.getState()
+  if (offer?.isOwnWork === true && offer.id.startsWith(id)) cluster.markOwnWork(branch)
 }
