@@ -2,10 +2,12 @@ import { useState } from 'react'
 
 import { grouped } from '../../core/explain/words'
 import { beforeReload } from '../../playground/debug/branches/branch-names'
+import { isBeforeReload } from '../../playground/debug/branches/kept-branches'
 import type { LeftRun } from '../../playground/sharing/before-reload'
 import { continueRun } from '../../playground/sharing/continue-run'
 import { addNotice } from '../../playground/store/cluster-store'
 import { shownBranch } from '../../playground/store/debug-store'
+import { keptBranchesStore } from '../../playground/store/kept-branches-store'
 import { reloadStore } from '../../playground/store/reload-store'
 import { CloseButton } from '../parts/Icon'
 import { useStores } from '../parts/stores'
@@ -15,13 +17,14 @@ import styles from './Notices.module.css'
 
 const dismiss = () => reloadStore.setState({ offer: null })
 
-function reloadWords({ id, name }: LeftRun, recording: string | null): string {
+function reloadWords({ id, name }: LeftRun, recording: string | null, hasForks: boolean): string {
   if (recording !== null && id.startsWith(recording))
     return 'This is a recording of your last run. Its servers don’t run.'
   if (name !== beforeReload) return 'The branch that you were in has stopped.'
   if (recording !== null)
     return 'This is a recording. Your own servers have restarted from their disks.'
-  return 'All servers have restarted from their disks, without any partition or network fault.'
+  const forks = hasForks ? ' Your other branches are under Debug, Branches.' : ''
+  return `All servers have restarted from their disks, without any partition or network fault.${forks}`
 }
 
 /** After a reload or in a new tab, offers to continue the run that was last on the screen. */
@@ -34,6 +37,9 @@ export function ReloadOffer() {
     recording: shown === live ? null : shown,
     isOwnLive: live === own,
   }))
+  const hasForks = useFrameStore(keptBranchesStore, ({ branches }) =>
+    (branches ?? []).some((branch) => !isBeforeReload(branch)),
+  )
   if (offer === null || (offer.name === beforeReload && !isOwnLive)) return null
   // The offer stays until its run is continued, so that a failure or another reload doesn't lose the run.
   const onContinue = () =>
@@ -49,7 +55,7 @@ export function ReloadOffer() {
     })
   return (
     <section className={styles.notice} aria-label="Your last run">
-      <p>{isContinuing ? 'Opening your run…' : reloadWords(offer, recording)}</p>
+      <p>{isContinuing ? 'Opening your run…' : reloadWords(offer, recording, hasForks)}</p>
       <button
         type="button"
         className="btn ink"

@@ -8,6 +8,7 @@ import { keptRun } from '../../playground/debug/branches/kept-branches'
 import { encodeRunFile } from '../../runtime/recording/run-file'
 import { addNotice } from '../../playground/store/cluster-store'
 import { shownBranch } from '../../playground/store/debug-store'
+import { keptBranchesStore } from '../../playground/store/kept-branches-store'
 import { navigate } from '../../playground/store/navigate'
 import { reloadStore } from '../../playground/store/reload-store'
 import { speak } from '../../playground/store/spoken-store'
@@ -178,6 +179,17 @@ describe('the offer after a reload', () => {
     await seesTexts('p', [])
     await app.cluster.backToOwn()
     await seesTexts('p', [restarted])
+  })
+
+  it('says where the user’s forks are, if it offers only the own cluster’s run', async () => {
+    onTestFinished(() => keptBranchesStore.setState({ branches: null }))
+    const own = { id: 'old', name: 'before reload', length: 9, at: 0 }
+    keptBranchesStore.setState({ branches: [own] })
+    reloadStore.setState({ offer: { ...own, text: '' } })
+    await open('#/sandbox')
+    await seesTexts('p', [restarted])
+    keptBranchesStore.setState({ branches: [own, { ...own, id: 'fork', name: 'fork 1' }] })
+    await seesTexts('p', [`${restarted} Your other branches are under Debug, Branches.`])
   })
 
   it('does not call a branch that runs a recording', async () => {

@@ -151,7 +151,7 @@ function originalId({ id }: KeptBranch): string {
   return id.endsWith(shortSuffix) ? id.slice(0, -shortSuffix.length) : id
 }
 
-function isBeforeReload({ name }: Pick<Branch, 'name'>): boolean {
+export function isBeforeReload({ name }: Pick<Branch, 'name'>): boolean {
   return name.replace(/ \(\d+\)$/u, '') === beforeReload
 }
 
