@@ -114,6 +114,7 @@ function isUserFork({ id, parent }: Branch): boolean {
 }
 
 async function reopen(cluster: Debugger, { id, event }: SavedBranch): Promise<void> {
+  const { offer } = reloadStore.getState()
   const text = await keptBranchesStore.getState().read(id)
   if (text === null) return
   const { openFile } = await import('../sharing/share-run')
@@ -126,6 +127,5 @@ async function reopen(cluster: Debugger, { id, event }: SavedBranch): Promise<vo
   const isStored = event !== null && event <= run.moment && event >= firstEventOf(run.header)
   // The run's hash is that of its own moment, and says nothing about another.
   const { branch } = await cluster.open(isStored ? { ...run, moment: event, hash: NaN } : run)
-  const { offer } = reloadStore.getState()
   if (offer?.isOwnWork === true && offer.id.startsWith(id)) cluster.markOwnWork(branch)
 }

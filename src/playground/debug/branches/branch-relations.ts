@@ -38,10 +38,11 @@ export function rootOf(
   return lineOf(branches, id).findLast(({ until }) => until > 0)
 }
 
-/** Whether a branch is the own cluster's, or shares events with it, or did so before a reload. */
+/** Whether a branch is the own cluster's, or shares events with it, or continues such a branch after a reload. */
 export function isOwnWork(state: DebugState, id = state.shown): boolean {
   const root = findBranch(state.branches, rootOf(state.branches, id)?.branch ?? id)
-  return root?.wasOwnWork === true || shareEvents(state, id, state.own)
+  const isContinued = root?.wasOwnWork === true && root.id !== id
+  return isContinued || shareEvents(state, id, state.own)
 }
 
 export function shareEvents({ branches }: DebugState, ...pair: [string, string]): boolean {
