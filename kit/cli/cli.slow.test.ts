@@ -49,6 +49,18 @@ describe('the exit code and the output of', () => {
     })
   })
 
+  it('two joined lessons with both recordings last', async () => {
+    const joined = readFileSync(
+      'src/runtime/scenario/testing/pasted/two-lessons-joined.raft',
+      'utf8',
+    )
+    const text = joined.replace(/^(recording .*\n)([^]*?)(?=^recording)/mu, '$2$1')
+    expect(await cli('run', file('joined.raft', text))).toMatchObject({
+      exitCode: 0,
+      stderr: expect.stringMatching(/joined\.raft:23:1: .* line 36 is not used/),
+    })
+  })
+
   it('a scenario with only a comment', async () => {
     expect((await cli('run', file('comment.raft', '# cluster S1\n'))).exitCode).toBe(1)
   })

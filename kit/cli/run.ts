@@ -12,6 +12,7 @@ import type { Scenario, ScenarioLine } from '../../src/runtime/scenario/language
 import { goalOf } from '../../src/course/lesson/lesson'
 import { progressIn } from '../../src/course/lesson/puzzle'
 import { scenarioHeader } from '../../src/runtime/scenario/run/first-world'
+import { recordingsOfEvents } from '../../src/runtime/scenario/run/recordings-of-events'
 import { runScenario, type ScenarioRun } from '../../src/runtime/scenario/run/run'
 import {
   transcriptOf,
@@ -71,6 +72,7 @@ async function scenarioReport(input: Input, isVerbose: boolean): Promise<Scenari
   const outcome = await runChecked(parsed.scenario, input)
   const { transcript, shortTranscript, failures, violations } = outcome
   const verdict = printable(verdictOf(parsed.scenario, outcome), Infinity)
+  const { warning } = recordingsOfEvents(parsed.scenario)
   return {
     // Scenarios break invariants on purpose, so only expectations and goals decide the exit code.
     exitCode: failures.length > 0 ? 1 : 0,
@@ -81,7 +83,7 @@ async function scenarioReport(input: Input, isVerbose: boolean): Promise<Scenari
       transcriptText(isVerbose ? transcript : shortTranscript),
       ...violations.map((each) => `# This scenario breaks ${shownName(each)}: ${each.detail}`),
     ],
-    errors: failures.map(located),
+    errors: (warning === null ? failures : [warning, ...failures]).map(located),
     json: { transcript, failures, violations },
   }
 }

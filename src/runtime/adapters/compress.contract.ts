@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { pack, packedLength, unpack } from './compress'
+import { pack, packedPieces, unpack } from './compress'
 
 /**
  * The tests for every platform: compressed bytes come back unchanged, and unpacking anything else stops at
@@ -26,9 +26,11 @@ export function describeCompression(platform: string): void {
       const short = new TextEncoder().encode('abc abc abc')
       for (const bytes of [new Uint8Array(), short, numbers, noise, new Uint8Array(300_000)]) {
         const text = await pack(bytes)
-        expect(packedLength(text)).toBe(text.length)
-        expect(packedLength(text + text)).toBe(text.length)
-        expect(packedLength(text.slice(0, -1))).toBeNull()
+        const [start, end] = [text.slice(0, -1), text.slice(-1)]
+        expect(packedPieces([text])).toBe(1)
+        expect(packedPieces([start, end, text])).toBe(2)
+        expect(packedPieces([start])).toBe(0)
+        expect(packedPieces([text + text])).toBe(0)
       }
     })
 

@@ -32,10 +32,13 @@ export async function unpack(text: string, maxBytes: number): Promise<Unpacked> 
   return unpacked
 }
 
-/** The number of characters that the first result of `pack` in a text takes. Null if the text begins with none. */
-export function packedLength(text: string): number | null {
-  const length = deflateLength(fromBase64(text) ?? new Uint8Array())
-  return length === null ? null : Math.ceil((length * 4) / 3)
+/** How many of the pieces the first result of `pack` among them takes. 0 if it doesn't end with a piece. */
+export function packedPieces(pieces: readonly string[]): number {
+  const bytes = deflateLength(fromBase64(pieces.join('')) ?? new Uint8Array())
+  if (bytes === null) return 0
+  const characters = Math.ceil((bytes * 4) / 3)
+  let sum = 0
+  return pieces.findIndex((piece) => (sum += piece.length) === characters) + 1
 }
 
 async function readAll(

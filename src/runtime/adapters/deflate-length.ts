@@ -1,6 +1,7 @@
 /**
  * The number of bytes that the raw deflate stream at the start of `bytes` takes (RFC 1951). Null if it is invalid, or
  * doesn't end. `DecompressionStream` can't tell this, and platforms differ in what it does with the bytes after the end.
+ * A library would have to inflate the stream, which may grow a thousandfold. This only skips its symbols.
  */
 export function deflateLength(bytes: Uint8Array): number | null {
   const bits: Bits = { bytes, taken: 0 }

@@ -1,6 +1,6 @@
 import { invisible } from '../../../core/lib/find-name'
 import { nearWord } from '../../../core/lib/near-word'
-import { packedPieces } from '../../adapters/packed-pieces'
+import { packedPieces } from '../../adapters/compress'
 import { traitsOf } from './keywords'
 import { keywordOf } from './normalize'
 

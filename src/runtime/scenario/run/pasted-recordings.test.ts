@@ -6,6 +6,7 @@ import { statementsOf } from '../language/syntax'
 import mailed from '../testing/pasted/lesson-wrapped-by-mail.raft?raw'
 import joined from '../testing/pasted/two-lessons-joined.raft?raw'
 import { lessonMoments } from './lesson-moments'
+import { recordingsOfEvents } from './recordings-of-events'
 
 // Both lessons were made by an earlier release. In the first, S1 stores three values. In the second, S2 crashes.
 const head = joined.slice(0, joined.indexOf('event'))
@@ -25,6 +26,11 @@ async function stepsOf(text: string): Promise<readonly string[]> {
     (worlds) => worlds.map((world, i) => `${sentences[i]?.text} ${worldHash(world)}`),
     (error: Error) => [error.message],
   )
+}
+
+function warningIn(text: string) {
+  const parsed = parseScenario(text)
+  return parsed.type === 'ok' ? recordingsOfEvents(parsed.scenario).warning : parsed.errors
 }
 
 const [ofFirst, ofSecond] = [await stepsOf(first), await stepsOf(second)]
@@ -112,6 +118,15 @@ describe('lessons that were joined', () => {
     ['with recordings between', head + firstSteps + firstRecording + secondRecording + secondSteps],
   ])('each show their own pictures, %s', async (_, text) => {
     expect(await stepsOf(text)).toEqual([...ofFirst, ...ofSecond])
+    expect(warningIn(text)).toBeNull()
+  })
+
+  it('get a warning if both recordings are last', () => {
+    expect(warningIn(head + firstSteps + secondSteps + firstRecording + secondRecording)).toEqual({
+      line: 23,
+      column: 1,
+      sentence: expect.stringContaining('line 36 is not used'),
+    })
   })
 
   it('may come in any order, and twice', async () => {
@@ -119,11 +134,6 @@ describe('lessons that were joined', () => {
   })
 
   it.each([
-    [
-      'both recordings are last',
-      head + firstSteps + secondSteps + firstRecording + secondRecording,
-      23,
-    ],
     [
       'the middle one has lost its recording',
       first + secondSteps + firstSteps + secondRecording,
@@ -160,6 +170,14 @@ describe('a single lesson', () => {
     ['below its steps', head + firstRecording + firstSteps + secondRecording],
   ])('ignores a leftover recording %s', async (_, text) => {
     expect(await stepsOf(text)).toEqual(ofFirst)
+    expect(warningIn(text)).toBeNull()
+  })
+
+  it.each([
+    ['below', head + firstSteps + firstSteps + firstRecording + secondRecording],
+    ['above', head + firstRecording + secondRecording + firstSteps + firstSteps],
+  ])('may go back to an earlier event, with a leftover recording %s', async (_, text) => {
+    expect(await stepsOf(text)).toEqual([...ofFirst, ...ofFirst])
   })
 
   it('may go back to an earlier event, also when it is joined to another', async () => {

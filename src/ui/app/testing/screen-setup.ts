@@ -126,9 +126,9 @@ vi.mock('../../../runtime/cluster/task-queue', async (importOriginal) => ({
 }))
 
 vi.mock('../../../runtime/adapters/compress', async (importOriginal): Promise<typeof Compress> => {
-  const { pack, packedLength, unpack } = await importOriginal<typeof Compress>()
+  const { pack, packedPieces, unpack } = await importOriginal<typeof Compress>()
   return {
-    packedLength,
+    packedPieces,
     pack: (bytes) => holdClock(pack(bytes)),
     unpack: (text, maxBytes) => holdClock(unpack(text, maxBytes)),
   }

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
 import { lessonPage, type StepLabel } from '../../../route'
+import joined from '../../../runtime/scenario/testing/pasted/two-lessons-joined.raft?raw'
 import { printedBy } from '../../app/testing/browser-outputs'
 import {
   controls,
@@ -70,6 +71,16 @@ async function showAnswer(
 }
 
 describe('a lesson', () => {
+  it('warns of steps that may be about an unused recording, until it is left', async () => {
+    const recordingsLast = joined.replace(/^(recording .*\n)([^]*?)(?=^recording)/mu, '$2$1')
+    const app = await openLesson(scenarioLink(recordingsLast))
+    await says('The run begins with 3 servers.')
+    expect(noticesOf(app)).toEqual([expect.stringMatching(/^Line 23 .* line 36 is not used/u)])
+    navigate(app.viewStore, lessonPage(link))
+    await says('All three wait.')
+    expect(noticesOf(app)).toEqual([])
+  })
+
   it('judges answers, and counts the solved questions at its end', async () => {
     const app = await openLesson(link)
     await says('All three wait.')

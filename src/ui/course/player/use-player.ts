@@ -3,10 +3,11 @@ import { useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react
 import type { Lesson } from '../../../course/lesson/lesson'
 import type { LessonPosition } from '../../../route'
 import type { Move } from '../../../playground/debug/debugger'
-import { addNotice } from '../../../playground/store/cluster-store'
+import { addNotice, dismissNotices } from '../../../playground/store/cluster-store'
 import { lessonQueue } from '../../../playground/store/debug-store'
 import { hasLesson } from '../../../playground/store/navigate'
 import { select } from '../../../playground/store/selection-store'
+import { recordingsOfEvents } from '../../../runtime/scenario/run/recordings-of-events'
 import type { Player } from '../../controls/time/player'
 import { useStores, type Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
@@ -33,7 +34,19 @@ export function usePlayer(lesson: Lesson, position: PositionStore): LessonPlayer
   useEffect(() => {
     select(viewStore, selectionOf(look, clusterStore.getState().world))
   }, [clusterStore, viewStore, look, index])
+  useRecordingWarning(lesson)
   return player
+}
+
+function useRecordingWarning({ scenario }: Lesson): void {
+  const { clusterStore } = useStores()
+  const { warning } = recordingsOfEvents(scenario)
+  const text = warning === null ? null : `Line ${warning.line} of the lesson: ${warning.sentence}`
+  useEffect(() => {
+    if (text === null) return undefined
+    addNotice(clusterStore, text)
+    return () => dismissNotices(clusterStore, (notice) => notice.text === text)
+  }, [clusterStore, text])
 }
 
 interface PlayerState extends Playback, LessonPosition {

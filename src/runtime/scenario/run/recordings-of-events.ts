@@ -1,0 +1,111 @@
+import { weakMemoize } from '../../../core/lib/memoize'
+import { packedPieces } from '../../adapters/compress'
+import type { ScenarioError } from '../language/reading'
+import type { Scenario, ScenarioLine } from '../language/syntax'
+
+/** Packed text, and the numbers of its first and last line. */
+export interface Packed {
+  readonly data: string
+  readonly first: number
+  readonly last: number
+  /** Whether the packed text ends where its last line does. */
+  readonly isWhole: boolean
+}
+
+interface Recordings {
+  /** The recording of each `event` line, by that line's number. */
+  readonly byLine: ReadonlyMap<number, Packed>
+  /** An `event` line whose recording is unclear. */
+  readonly error: ScenarioError | null
+  /** An `event` line that is shown with the first recording, although an unused one may be meant. */
+  readonly warning: ScenarioError | null
+}
+
+interface EventLine {
+  readonly line: number
+  readonly event: number
+  readonly recording: Packed
+}
+
+/** Finds the recording of each `event` line. Each `cluster` line begins a lesson of its own. */
+export const recordingsOfEvents = weakMemoize(({ lines }: Scenario): Recordings => {
+  const byLine = new Map<number, Packed>()
+  let error: ScenarioError | null = null
+  let warning: ScenarioError | null = null
+  for (const lesson of lessonsIn(lines)) {
+    const recordings = recordingsIn(lesson)
+    const events = eventsIn(lesson, recordings)
+    for (const { line, recording } of events) byLine.set(line, recording)
+    // Events that go back may be the steps of another lesson, whose recording is lost or in the wrong place.
+    const back = events.find(goesBack)
+    const other = recordings.find(({ data }) => data !== back?.recording.data)
+    if (back === undefined || other === undefined) continue
+    const place = { line: back.line, column: 1 }
+    // With one recording in use, it may as well be a lesson that goes back on purpose, and such a lesson must run.
+    const usesOne = events.every(({ recording }) => recording.data === back.recording.data)
+    if (usesOne) warning ??= { ...place, sentence: unused(other) }
+    else error ??= { ...place, sentence: unclear }
+  }
+  return { byLine, error, warning }
+})
+
+const unclear =
+  'The event numbers start again, so it is unclear which recording is meant. Give each lesson its own `cluster` line and one recording.'
+
+function unused({ first }: Packed): string {
+  return `The event numbers start again, and the recording in line ${first} is not used. If these steps are about it, their pictures are wrong: put each recording below its own steps. Otherwise delete it.`
+}
+
+function lessonsIn(lines: readonly ScenarioLine[]): readonly (readonly ScenarioLine[])[] {
+  const lessons: ScenarioLine[][] = [[]]
+  for (const line of lines) {
+    if (line.statement?.type === 'cluster') lessons.push([])
+    lessons.at(-1)?.push(line)
+  }
+  return lessons
+}
+
+/**
+ * Events stand above their recording, as in a made lesson, unless a recording precedes the first event. Then they stand
+ * below. The first events always belong to the first recording.
+ */
+function eventsIn(
+  lines: readonly ScenarioLine[],
+  recordings: readonly Packed[],
+): readonly EventLine[] {
+  const start = lines.find(({ statement }) => statement?.type === 'event')?.number ?? 0
+  const areBelow = (recordings[0]?.first ?? 0) < start
+  return lines.flatMap(({ number: line, statement }) => {
+    if (statement?.type !== 'event') return []
+    const above = recordings.findLast(({ first }) => start < first && first < line)
+    const below = areBelow ? undefined : recordings.find(({ first }) => first > line)
+    const recording = below ?? above ?? recordings[0]
+    return recording === undefined ? [] : [{ line, event: statement.event, recording }]
+  })
+}
+
+function goesBack({ event, recording }: EventLine, i: number, all: readonly EventLine[]): boolean {
+  const before = all[i - 1]
+  return before?.recording === recording && event < before.event
+}
+
+/** Packed text marks its own end, so the next line begins another recording. A damaged one ends with its block of lines. */
+function recordingsIn(lines: readonly ScenarioLine[]): readonly Packed[] {
+  let pieces = lines.flatMap(({ number, statement }) =>
+    statement?.type === 'recording' ? [{ number, data: statement.data }] : [],
+  )
+  const recordings: Packed[] = []
+  while (pieces.some(({ data }) => data !== '')) {
+    const first = pieces[0]?.number ?? 1
+    const count = packedPieces(pieces.map(({ data }) => data))
+    const isOther = ({ number, statement }: ScenarioLine) =>
+      number > first && statement !== null && statement.type !== 'recording'
+    const end = lines.find(isOther)?.number ?? Infinity
+    const own = count > 0 ? pieces.slice(0, count) : pieces.filter(({ number }) => number < end)
+    const data = own.map((piece) => piece.data).join('')
+    if (data !== '')
+      recordings.push({ data, first, last: own.at(-1)?.number ?? first, isWhole: count > 0 })
+    pieces = pieces.slice(own.length)
+  }
+  return recordings
+}
