@@ -6,7 +6,7 @@ import { bare, mendFields } from './link-white-space'
  * little code, because the first script uses it too.
  */
 
-export { possibleScenarioLinks, withoutFinalSigns } from './link-white-space'
+export { withoutFinalSigns, withWholeEscapes } from './link-white-space'
 
 /** A page, and whether it is a slide for a lecture hall (`?present`). */
 export type Route = Page & { readonly isPresenting: boolean }

@@ -1,4 +1,4 @@
-import { possibleScenarioLinks } from '../../route'
+import { withoutFinalSigns, withWholeEscapes } from '../../route'
 import { parseScenario } from '../../runtime/scenario/language/parse'
 import { parseScenarioLink, type ScenarioLink } from './scenario-link'
 
@@ -11,4 +11,36 @@ export function readScenarioLink(fragment: string): ScenarioLink | null {
   if (links.length === 1) return links[0] ?? null
   const valid = links.find((link) => link !== null && parseScenario(link.text).type === 'ok')
   return valid ?? links[0] ?? null
+}
+
+/**
+ * What a link to a scenario may have been before it was mailed, the likeliest first. The page writes the spaces of a
+ * scenario as `+` and its line breaks as `%0A`, so mail may have added any other one, but a person may also have typed
+ * it.
+ */
+function possibleScenarioLinks(fragment: string): readonly string[] {
+  const given = /(?<=[?&]text=)[^&]*/u.exec(fragment)?.[0] ?? ''
+  const written = withWholeEscapes(given)
+  const spaceless = written.replace(mayDropCrlf(given) ? /\s|%20|%0D%0A/gu : /\s|%20/gu, '')
+  // A link without `+` is not the page's, and its author may have left a `%` unescaped.
+  const first = given.includes('+') ? written : given
+  const texts = new Set([first, written, spaceless, ...[written, spaceless].map(withoutFinalSigns)])
+  return Array.from(texts, (text) => fragment.replace(`text=${given}`, () => `text=${text}`))
+}
+
+/** In characters. Mail programs break at 72 or later. */
+const narrowestMail = 60
+
+/**
+ * A scenario from Windows ends its own lines with `%0D%0A`. And without its end, a comment would hide the next line, so
+ * a break after a comment counts as mail's only if all breaks are evenly spaced.
+ */
+function mayDropCrlf(text: string): boolean {
+  const withoutCrlf = text.replace(/\s|%20/gu, '').replaceAll('%0D%0A', '')
+  if (!withoutCrlf.includes('%0A')) return false
+  const pieces = text.split('%0D%0A')
+  const [width = 0, ...others] = pieces.slice(1, -1).map(({ length }) => length)
+  const isWrapped = width >= narrowestMail && others.every((other) => other === width)
+  const endsComment = (line: string) => line.endsWith('%0D') && /%23|#|(?:%2F|\/){2}/iu.test(line)
+  return isWrapped || !text.split('%0A').some(endsComment)
 }
