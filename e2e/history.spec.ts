@@ -52,6 +52,7 @@ test('histories of files are judged beside the own cluster', async ({ raft, shar
     await history.toSandbox.click()
     await raft.screen.showView('History')
     await expect(history.operations.last()).toHaveText('C1: get x → mine')
+    await raft.audit()
   })
 
   await test.step('a history is still there after a reload', async () => {

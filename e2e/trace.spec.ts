@@ -28,6 +28,7 @@ test('traces are judged beside the own cluster', async ({ raft, page, share, vie
     const { servers } = await page.evaluate(() => window.raft.state())
     expect(servers.filter(({ status }) => status !== 'up')).toEqual([])
     expect(JSON.stringify(await page.evaluate(() => window.raft.get('x')))).toContain('mine')
+    await raft.audit()
   })
 
   await test.step('a dropped trace takes a mapping, and survives a lesson and a reload', async () => {
