@@ -57,7 +57,7 @@ describe('the exit code and the output of', () => {
     const text = joined.replace(/^(recording .*\n)([^]*?)(?=^recording)/mu, '$2$1')
     expect(await cli('run', file('joined.raft', text))).toMatchObject({
       exitCode: 0,
-      stderr: expect.stringMatching(/joined\.raft:23:1: .* line 36 is not used/),
+      stderr: expect.stringMatching(/joined\.raft:36:1: No step uses this recording/),
     })
   })
 

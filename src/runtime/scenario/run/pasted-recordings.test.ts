@@ -121,12 +121,11 @@ describe('lessons that were joined', () => {
     expect(warningIn(text)).toBeNull()
   })
 
-  it('get a warning if both recordings are last', () => {
-    expect(warningIn(head + firstSteps + secondSteps + firstRecording + secondRecording)).toEqual({
-      line: 23,
-      column: 1,
-      sentence: expect.stringContaining('line 36 is not used'),
-    })
+  it.each([
+    ['whole', firstSteps + secondSteps, 36],
+    ['cut so that the events still rise', 'event 11\nsay "One."\nevent 17\nsay "Two."\n', 12],
+  ])('get a warning if both recordings are last, %s', (_, steps, line) => {
+    expect(warningIn(head + steps + firstRecording + secondRecording)).toMatchObject({ line })
   })
 
   it('may come in any order, and twice', async () => {
@@ -168,9 +167,9 @@ describe('a single lesson', () => {
     ['that is damaged', first + secondRecording.slice(0, 200)],
     ['above its steps', head + firstRecording + secondRecording + firstSteps],
     ['below its steps', head + firstRecording + firstSteps + secondRecording],
-  ])('ignores a leftover recording %s', async (_, text) => {
+  ])('only warns of a leftover recording %s', async (_, text) => {
     expect(await stepsOf(text)).toEqual(ofFirst)
-    expect(warningIn(text)).toBeNull()
+    expect(warningIn(text)).toMatchObject({ sentence: expect.stringMatching(/^No step uses/u) })
   })
 
   it.each([

@@ -17,7 +17,7 @@ interface Recordings {
   readonly byLine: ReadonlyMap<number, Packed>
   /** An `event` line whose recording is unclear. */
   readonly error: ScenarioError | null
-  /** An `event` line that is shown with the first recording, although an unused one may be meant. */
+  /** A recording that no `event` line uses. It may be left over, or its steps may stand with another one. */
   readonly warning: ScenarioError | null
 }
 
@@ -36,15 +36,13 @@ export const recordingsOfEvents = weakMemoize(({ lines }: Scenario): Recordings 
     const recordings = recordingsIn(lesson)
     const events = eventsIn(lesson, recordings)
     for (const { line, recording } of events) byLine.set(line, recording)
+    const used = new Set(events.map(({ recording }) => recording.data))
+    const unused = recordings.find(({ data }) => !used.has(data))
     // Events that go back may be the steps of another lesson, whose recording is lost or in the wrong place.
-    const back = events.find(goesBack)
-    const other = recordings.find(({ data }) => data !== back?.recording.data)
-    if (back === undefined || other === undefined) continue
-    const place = { line: back.line, column: 1 }
-    // With one recording in use, it may as well be a lesson that goes back on purpose, and such a lesson must run.
-    const usesOne = events.every(({ recording }) => recording.data === back.recording.data)
-    if (usesOne) warning ??= { ...place, sentence: unused(other) }
-    else error ??= { ...place, sentence: unclear }
+    const back = used.size > 1 ? events.find(goesBack) : undefined
+    if (back !== undefined) error ??= { line: back.line, column: 1, sentence: unclear }
+    if (unused !== undefined && used.size > 0)
+      warning ??= { line: unused.first, column: 1, sentence: notUsed }
   }
   return { byLine, error, warning }
 })
@@ -52,9 +50,8 @@ export const recordingsOfEvents = weakMemoize(({ lines }: Scenario): Recordings 
 const unclear =
   'The event numbers start again, so it is unclear which recording is meant. Give each lesson its own `cluster` line and one recording.'
 
-function unused({ first }: Packed): string {
-  return `The event numbers start again, and the recording in line ${first} is not used. If these steps are about it, their pictures are wrong: put each recording below its own steps. Otherwise delete it.`
-}
+const notUsed =
+  'No step uses this recording. If some are about it, their pictures are wrong: put each recording below its own steps. Otherwise delete it.'
 
 function lessonsIn(lines: readonly ScenarioLine[]): readonly (readonly ScenarioLine[])[] {
   const lessons: ScenarioLine[][] = [[]]

@@ -75,7 +75,7 @@ describe('a lesson', () => {
     const recordingsLast = joined.replace(/^(recording .*\n)([^]*?)(?=^recording)/mu, '$2$1')
     const app = await openLesson(scenarioLink(recordingsLast))
     await says('The run begins with 3 servers.')
-    expect(noticesOf(app)).toEqual([expect.stringMatching(/^Line 23 .* line 36 is not used/u)])
+    expect(noticesOf(app)).toEqual([expect.stringMatching(/^Line 36 of the lesson: No step uses/u)])
     navigate(app.viewStore, lessonPage(link))
     await says('All three wait.')
     expect(noticesOf(app)).toEqual([])
