@@ -18,13 +18,20 @@ it.each([
   })
 })
 
-it('refuses a SITE_URL that is no web address', () => {
-  expect(() => previewTags('example.org/raft')).toThrow('SITE_URL must be an address')
-})
+it.each(['example.org/raft', 'localhost:8080/raft', 'https://'])(
+  'refuses the SITE_URL %s, which is no web address',
+  (site) => {
+    expect(() => previewTags(site)).toThrow('SITE_URL must be an address')
+  },
+)
 
 it('has a small preview picture of the size that the tags state', () => {
-  const { file, width, height } = previewPicture
-  const png = readFileSync(new URL(`../public/${file}`, import.meta.url))
-  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([width, height])
+  const png = readFileSync(new URL(`../public/${previewPicture.file}`, import.meta.url))
+  expect(previewTags().map(({ attrs }) => attrs)).toEqual(
+    expect.arrayContaining([
+      { property: 'og:image:width', content: String(png.readUInt32BE(16)) },
+      { property: 'og:image:height', content: String(png.readUInt32BE(20)) },
+    ]),
+  )
   expect(png.length).toBeLessThan(100_000)
 })
