@@ -133,7 +133,9 @@ describe('servers', () => {
   })
 
   it('drops the entries with a snapshot, so that a server that is behind needs it', async () => {
-    const behind = `${ledByS3}\ncrash S5\nput c1.b y=1 @S3\nsettle\nheartbeat S3\nsettle`
+    // By default, a scenario's servers keep no entries anyway.
+    const keeping = ledByS3.replace('\n', '\nopt tail=1000\n')
+    const behind = `${keeping}\ncrash S5\nput c1.b y=1 @S3\nsettle\nheartbeat S3\nsettle`
     const { choose, requests, cluster, world } = await openTools(null, behind)
     await choose('More', 'Snapshot, and drop the entries')
     await becomes(
@@ -149,7 +151,8 @@ describe('servers', () => {
       await cluster.request({ type: 'step' })
       await cluster.caughtUp()
     }
-    expect(world().servers[serverId('S5')]?.server?.raft.snapshot).toBeInstanceOf(Object)
+    // S5 began with a snapshot at index 0, which holds the scenario's sessions.
+    expect(world().servers[serverId('S5')]?.server?.raft.snapshot?.lastIncludedIndex).toBe(2)
   })
 
   it('does not offer to drop the entries if the leader would take no new snapshot', async () => {
