@@ -160,8 +160,16 @@ it('in Present: partition, a write on each side, heal, the replaced entry, and b
 it('the votes of an election in detail open in view on a small laptop', async () => {
   await openSite('#/demo/election')
   await button('Stop presenting').click()
+  const tables = () => all('[aria-label=Story] table')
   await button('Votes').first().click()
-  await isWhole(() => all('[aria-label=Story] table'))
+  await isWhole(tables)
+  await button('Votes').first().click()
+  await expect.poll(tables).toEqual([])
+
+  // At the story's lower edge, there is no room for the votes unless it scrolls.
+  button('Votes').last().element().scrollIntoView({ block: 'end' })
+  await button('Votes').last().click()
+  await isWhole(tables)
 })
 
 describe('on a phone', () => {
