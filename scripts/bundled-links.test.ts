@@ -11,7 +11,5 @@ it('the bundled reader of links mends a space inside an escape', async () => {
   })
   const reader = runInNewContext(`${code}; reader`, { URLSearchParams })
   expect(reader.mendFields('#/run?title=a%2%20Cb')).toBe('#/run?title=a%2Cb')
-  expect(reader.possibleScenarioLinks('#/scenario?text=a+b%0 Ac')[0]).toBe(
-    '#/scenario?text=a+b%0Ac',
-  )
+  expect(reader.withWholeEscapes('a+b%0 Ac')).toBe('a+b%0Ac')
 })
