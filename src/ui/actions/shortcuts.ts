@@ -37,6 +37,8 @@ export function listenForKeys({ onPress, hasKeys, talk }: KeyListener): () => vo
   let isPointerFocus = hasNoFocusRing()
   let isClickFocus = false
   let isClicking = false
+  /** What the last click has focused. A menu that closes gives the focus back to one of them. */
+  const clicked = new Set<EventTarget | null>()
   let takenKey: string | null = null
   const controller = new AbortController()
   const { signal } = controller
@@ -45,6 +47,7 @@ export function listenForKeys({ onPress, hasKeys, talk }: KeyListener): () => vo
   // A clicker's keys, and Space after a click, go to the page first, and then neither to the element's handlers nor to the browser.
   const takeFirst = (event: KeyboardEvent) => {
     const press = read(event)
+    if (press.key === 'Tab') clicked.clear()
     const isFromClicker = obeyClicker(event, press, talk())
     if (!isFromClicker && press.key === ' ' && isPointerFocus) onPress(event, press)
     takenKey = event.defaultPrevented ? press.key : null
@@ -59,11 +62,15 @@ export function listenForKeys({ onPress, hasKeys, talk }: KeyListener): () => vo
   const takeLast = (event: KeyboardEvent) => {
     if (!event.defaultPrevented) onPress(event, read(event))
   }
-  const onFocus = () => {
-    isPointerFocus = hasNoFocusRing()
-    isClickFocus = isClicking
+  const onFocus = ({ target }: FocusEvent) => {
+    if (isClicking) clicked.add(target)
+    isClickFocus = clicked.has(target)
+    isPointerFocus = isClicking ? hasNoFocusRing() : isClickFocus || hasNoFocusRing()
   }
-  const onPointerDown = () => (isPointerFocus = isClickFocus = isClicking = true)
+  const onPointerDown = () => {
+    clicked.clear()
+    isPointerFocus = isClickFocus = isClicking = true
+  }
   // The click follows in the same task, and its handler may move the focus.
   const onPointerUp = () => setTimeout(() => (isClicking = false))
   document.addEventListener('focusin', onFocus, first)

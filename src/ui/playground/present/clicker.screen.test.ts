@@ -73,6 +73,14 @@ it('a clicker turns the steps of a demo, and changes nothing else, with and with
   expect(app.requests).toEqual([])
 })
 
+it('Enter turns a demo’s step after a menu was clicked and closed', async () => {
+  const app = await openSlides('#/demo/write')
+  await app.press('Crash')
+  await one('[role=menu]')
+  await app.user.keyboard('{Escape}')
+  await turns(app, '{Enter}')
+})
+
 it('a clicker stops at the closing slide of a lesson', async () => {
   const app = await openSlides(scenarioLink(shortLesson))
   await says('All three wait.')
