@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { solutionLink } from './course/lesson/solution-link'
 import { readScenarioLink } from './playground/sharing/read-scenario-link'
 import { scenarioLink } from './playground/sharing/scenario-link'
+import { parseLink } from './runtime/recording/run-link'
 import { parseScenario } from './runtime/scenario/language/parse'
 import { formatRoute, fragmentIn, parseRoute } from './route'
 
@@ -155,4 +156,10 @@ it('keeps a bare % in a link that was written by hand', () => {
 it('opens a scenario from Windows with a space inside a line end, and another in a word', () => {
   const link = '#/scenario?text=cluster+S1+S2%0%20D%0Atime%20out+S1%0D%0Asettle'
   expect(textIn(link)).toBe('cluster S1 S2\r\ntimeout S1\r\nsettle')
+})
+
+it.each(['.', '%3E', ').'])('a run’s link keeps its breakpoints with %s after it', (sign) => {
+  const link = `${links.run}&bp=violation`
+  expect(parseLink(link)?.breakpoints).toHaveLength(1)
+  expect(parseLink(link + sign)).toEqual(parseLink(link))
 })

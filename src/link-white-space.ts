@@ -31,7 +31,7 @@ function mendText(value: string, name: string): string {
 
 /** A sentence may end right after a link. */
 export function withoutFinalSigns(value: string): string {
-  return value.replace(/[.,;:!?)]{1,9}$/u, '')
+  return value.replace(/[.,;:!?)>]{1,9}$/u, '')
 }
 
 const gap = String.raw`(?:\s|%20|%09|%C2%A0|%0D%0A)`

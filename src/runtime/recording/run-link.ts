@@ -1,4 +1,4 @@
-import { formatLink, linkQuery } from '../../route'
+import { formatLink, linkQuery, withoutFinalSigns } from '../../route'
 import { parseJson } from '../../core/lib/json'
 import { hashText, worldHash } from '../../core/world/hash'
 import type { Recorded } from '../../core/world/replay'
@@ -72,7 +72,10 @@ export function parseLink(fragment: string): RunLink | null {
   if (wanted !== '' && selection === null)
     complaints.push('What this link selects is damaged, so nothing is selected.')
   const points = decoded(fields.get('bp') ?? '')
-  const breakpoints = points === null ? null : parseBreakpoints(points)
+  const breakpoints =
+    points === null
+      ? null
+      : (parseBreakpoints(points) ?? parseBreakpoints(withoutFinalSigns(points)))
   if (breakpoints === null)
     complaints.push('The breakpoints of this link are damaged and left out.')
   return {
