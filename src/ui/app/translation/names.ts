@@ -6,6 +6,8 @@ const forms = [
   '“(?:append|ask whether|delete|get|increment|set) [^“”]*”',
   // get colour returns red. No English sentence begins in lower case.
   String.raw`^(?:get|delete) (?:“[^“”]*”|[^\s,]+)|(?<=^get \S+ returns )(?:“[^“”]*”|[^\s,]+)`,
+  // get colour (local)
+  String.raw`\bget \S+ \(\w+\)`,
   // put colour=red, colour=“dark red”, n+=1
   String.raw`(?<![^\s(“])(?:put )?(?:“[^“”]*”|[^\s(“”=]+)=(?:“[^“”]*”|[^\s”]*[^\s”.,:;?!)])`,
   // nextIndex, AppendEntries, S1.commitIndex, leader_commit

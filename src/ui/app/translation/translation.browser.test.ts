@@ -165,6 +165,7 @@ it.each([
   ['It answers with colour=“dark red”, then (size+=2).', ['colour=“dark red”', 'size+=2']],
   ['S2 commits “set city=Köln if it is absent”.', ['S2', '“set city=Köln if it is absent”']],
   ['get colour returns purple', ['get colour', 'purple']],
+  ['A client sends get x (local).', ['get x (local)']],
   ['S2 commits x=1 in term 2, and the others get a copy.', []],
 ])('the names kept in “%s” are %j', async (sentence, names) => {
   const { element, show } = openPage()

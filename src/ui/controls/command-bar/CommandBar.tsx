@@ -13,7 +13,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
 import styles from './CommandBar.module.css'
-import { commandForms, commandHint, parseCommand } from './parse-command'
+import { commandForms, commandHint, commandWords, parseCommand } from './parse-command'
 
 const historyLength = 50
 
@@ -28,6 +28,7 @@ export function CommandBar() {
       onSubmit={(event) => void onSubmit(event)}
       onBlur={forgetProblem}
       aria-label="Command line"
+      data-untranslated={JSON.stringify([...commandForms, ...commandWords])}
     >
       <input
         id="command-line"

@@ -30,7 +30,7 @@ export const commandForms = Object.values(spellings).map(
 const forms = `${commandForms.join(', ')}. End it with @S1 to ask only S1.`
 
 /** The words that begin a command. */
-const commandWords = Object.values(spellings).map(({ word }) => word)
+export const commandWords = Object.values(spellings).map(({ word }) => word)
 
 /**
  * Parses a line such as `put x 7`. Words are separated by spaces, or quoted. `@S2` sends the command to that
