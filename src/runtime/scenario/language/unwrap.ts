@@ -1,4 +1,3 @@
-import { isFilled } from './raw-line'
 import { unwrapRecordings } from './unwrap-recordings'
 import { unwrapTexts, type ValidAmong } from './unwrap-texts'
 
@@ -14,15 +13,7 @@ interface Grammar {
  * another becomes empty. A valid text is never changed.
  */
 export function unwrapLines(mailed: readonly string[], grammar: Grammar): readonly string[] {
-  const lines = unwrapTexts(unquoted(mailed), grammar.validAmong)
+  const unquoted = mailed.map((line) => line.replace(/^(?:\s*>)+ ?/u, ''))
+  const lines = unwrapTexts(unquoted, grammar.validAmong)
   return unwrapRecordings(lines, grammar.keywords)
-}
-
-/** Without the `>` signs that all lines begin with. */
-function unquoted(lines: readonly string[]): readonly string[] {
-  const depthOf = (line: string) => (/^[\s>]*/u.exec(line)?.[0] ?? '').split('>').length - 1
-  const depth = Math.min(...lines.filter(isFilled).map(depthOf))
-  if (depth === 0 || depth === Infinity) return lines
-  const prefix = new RegExp(`^(?:\\s*>){${depth}} ?`, 'u')
-  return lines.map((line) => line.replace(prefix, ''))
 }

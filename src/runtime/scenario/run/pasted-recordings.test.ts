@@ -55,6 +55,7 @@ describe('a lesson that mail has wrapped', () => {
     ['with spaces in its recording', (text) => text.replaceAll(/[\w-]{33}/gu, '$& \u00a0\t')],
     ['double-spaced', (text) => cut(60)(text).replaceAll('\n', '\n\n')],
     ['quoted', (text) => cut(60)(text).replaceAll(/^(?=[^\n])|^(?=\n)(?<!\r)/gmu, '> ')],
+    ['quoted only in part', (text) => text.replaceAll(/^(?=say|recording)/gmu, '> ')],
     ['quoted twice', (text) => text.replaceAll(/^/gmu, '> > ').replaceAll(/ $/gmu, '')],
     ['indented and double-spaced', (text) => text.replaceAll(/[\w-]{70}/gu, '$&\n\n  ')],
   ])('opens whole when it is %s', async (_, wrap) => {
@@ -128,6 +129,13 @@ describe('lessons that were joined', () => {
     expect(warningIn(head + steps + firstRecording + secondRecording)).toMatchObject({ line })
   })
 
+  it.each([
+    ['first', head + firstSteps + secondSteps + secondRecording, 23],
+    ['second', first + secondSteps, 24],
+  ])('get a warning if the %s one has lost its recording', (_, text, line) => {
+    expect(warningIn(text)).toMatchObject({ line })
+  })
+
   it('may come in any order, and twice', async () => {
     expect(await stepsOf(second + first + second)).toEqual([...ofSecond, ...ofFirst, ...ofSecond])
   })
@@ -177,6 +185,13 @@ describe('a single lesson', () => {
     ['above', head + firstRecording + secondRecording + firstSteps + firstSteps],
   ])('may go back to an earlier event, with a leftover recording %s', async (_, text) => {
     expect(await stepsOf(text)).toEqual([...ofFirst, ...ofFirst])
+  })
+
+  it.each([
+    ['to a later step than its first', `${first}event 11\nsay "Again."`],
+    ['to its start, if its recording comes first', head + firstRecording + firstSteps + firstSteps],
+  ])('goes back without a warning %s', (_, text) => {
+    expect(warningIn(text)).toBeNull()
   })
 
   it('may go back to an earlier event, also when it is joined to another', async () => {

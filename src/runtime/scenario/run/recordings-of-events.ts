@@ -17,7 +17,7 @@ interface Recordings {
   readonly byLine: ReadonlyMap<number, Packed>
   /** An `event` line whose recording is unclear. */
   readonly error: ScenarioError | null
-  /** A recording that no `event` line uses. It may be left over, or its steps may stand with another one. */
+  /** A sign that steps are shown with another lesson's recording. The lesson runs, because it may also be meant so. */
   readonly warning: ScenarioError | null
 }
 
@@ -43,6 +43,8 @@ export const recordingsOfEvents = weakMemoize(({ lines }: Scenario): Recordings 
     if (back !== undefined) error ??= { line: back.line, column: 1, sentence: unclear }
     if (unused !== undefined && used.size > 0)
       warning ??= { line: unused.first, column: 1, sentence: notUsed }
+    const restart = restartIn(events)
+    if (restart !== undefined) warning ??= { line: restart.line, column: 1, sentence: startsAgain }
   }
   return { byLine, error, warning }
 })
@@ -52,6 +54,17 @@ const unclear =
 
 const notUsed =
   'No step uses this recording. If some are about it, their pictures are wrong: put each recording below its own steps. Otherwise delete it.'
+
+const startsAgain =
+  'The event numbers start again. If these steps come from another lesson, its recording is missing and the pictures are wrong. If this is meant, put the recording above all steps.'
+
+/** Where the events return to the lesson's first step. A made lesson never does, and never has its recording first. */
+function restartIn(events: readonly EventLine[]): EventLine | undefined {
+  const [first, second] = events
+  if (first === undefined || second === undefined || first.recording.first < first.line)
+    return undefined
+  return events.find((each, i) => goesBack(each, i, events) && each.event < second.event)
+}
 
 function lessonsIn(lines: readonly ScenarioLine[]): readonly (readonly ScenarioLine[])[] {
   const lessons: ScenarioLine[][] = [[]]

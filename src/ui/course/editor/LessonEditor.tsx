@@ -8,6 +8,7 @@ import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { count } from '../../../core/explain/words'
 import { digest } from '../../../core/lib/digest'
 import { traitsOf } from '../../../runtime/scenario/language/keywords'
+import { recordingsOfEvents } from '../../../runtime/scenario/run/recordings-of-events'
 import type { ScenarioError } from '../../../runtime/scenario/language/reading'
 import { parseLesson, type Lesson } from '../../../course/lesson/lesson'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
@@ -48,6 +49,7 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
   const original = useOriginal(name)
   const [position] = useState(() => createStore(() => firstPosition))
   const { valid, errors } = useParsed(text, editor, position, step)
+  const warning = valid && recordingsOfEvents(valid.lesson.scenario).warning
   function close(): void {
     const { learn } = viewStore.getState().lastPages
     // The lesson that was open has the teacher's answers.
@@ -90,6 +92,9 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
             : `The text has ${count(errors.length, 'error')}. The preview waits.`}
         </p>
         <Complaints title="Errors in the text" complaints={errors} editor={editor} />
+        {warning !== null && errors.length === 0 && (
+          <Complaints title="Warning" complaints={[warning]} editor={editor} />
+        )}
         <ScenarioHelp />
       </div>
       <section className="single-cell" aria-label="Preview">

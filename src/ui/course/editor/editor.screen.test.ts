@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 
 import { courseText } from '../../../course/lesson/course-text'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
+import joined from '../../../runtime/scenario/testing/pasted/two-lessons-joined.raft?raw'
 import { controls, sees, textOf, waitFor } from '../../app/testing/open-app'
 import { all, arrivesAt, find } from '../../app/testing/read-page'
 import { openSlides, says, shortLesson, stepRow } from '../../app/testing/slides'
@@ -35,6 +36,13 @@ describe('the editor of lessons', () => {
     await waitFor(() => expect(editor().state.doc.toString()).toBe(courseText('one-server')))
     await app.press('Close the editor')
     await arrivesAt('#/learn/one-server/log')
+  })
+
+  it('warns of a joined lesson that has lost its recording', async () => {
+    await openSlides('#/edit/one-server/log')
+    await says(/^Client A writes x=2\./u)
+    type(joined.slice(0, joined.lastIndexOf('recording ')))
+    await sees('Line 24 The event numbers start again.')
   })
 
   it('folds a recording away until it is asked for, and shows its events', async () => {
