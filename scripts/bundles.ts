@@ -30,6 +30,8 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   debug: sandbox,
   rule: [...sandbox, ...link, 'ui/app/sharing/open-rule-run.ts'],
   file: commonPages.run,
+  opened: [...commonPages.run, 'ui/app/sharing/open-saved-page.ts'],
+  whatIf: [...commonPages.run, 'ui/app/sharing/open-saved-page.ts'],
   scenario: [...link, 'ui/app/sharing/open-scenario.ts'],
   chaos: [...sandbox, ...link, 'ui/playground/chaos/start-chaos.ts'],
   demos: ['ui/app/demos/DemosPage.tsx'],

@@ -5,14 +5,15 @@ import './ui/parts/tokens.css'
 import './ui/parts/base.css'
 import { keepOffline, loadRest, trustOwnScripts } from './hosting'
 import { reasonOf } from './core/lib/reason-of'
+import type { ServerId } from './core/raft/index'
 import { openCluster, type Opened } from './runtime/cluster/open-cluster'
 import { afterMs } from './runtime/cluster/task-queue'
-import { followAddress } from './playground/store/address'
 import { addNotice, windowsStore, type ClusterState } from './playground/store/cluster-store'
+import type { SavedSandbox } from './playground/store/saved/saved-sandbox'
 import { keepScenario } from './playground/store/scenario-store'
 import type { ViewState } from './playground/store/selection-store'
 import { until } from './playground/store/until'
-import { parseRoute, type PageName } from './route'
+import { hasOwnRun, parseRoute, sections } from './route'
 import { keepMoved, keepView, recallPage, recallView } from './playground/store/view-memory'
 import { isGreeted, nextFrame } from './ui/app/first-run/first-frame'
 import { App } from './ui/app/App'
@@ -21,7 +22,9 @@ import { PlainPage, type Way } from './ui/parts/PlainPage'
 import { loadFonts } from './ui/app/load-fonts'
 import { allowTranslation } from './ui/app/translation/translation'
 import { Region, delayLazyParts } from './ui/parts/Region'
-import { StoresContext, openStores, type Stores } from './ui/parts/stores'
+import type { Stores } from './ui/parts/stores'
+import { openPlaces, type Places } from './ui/app/places/open-places'
+import { ShownRun } from './ui/app/places/ShownRun'
 
 const address = new URL(location.href)
 /** The page that the address names, or null. */
@@ -66,41 +69,58 @@ async function openApp(): Promise<void> {
   const opened = isInOtherTab ? await openCluster(new URL(asked.ownAddress), true) : asked
   if (opened.type !== 'open') return explainRefusal(opened)
   const route = { ...recallPage(opened.site, isGreeted(address)), isPresenting }
-  const stores = openStores(opened.cluster, { ...recallView(opened.site), route })
-  const { viewStore, clusterStore } = stores
-  followAddress(viewStore, clusterStore)
+  const { promise: works, resolve: onWorking } = withResolvers()
+  const places = placesOf(opened, { ...recallView(opened.site), route }, works)
+  const { viewStore } = places.sandbox
+  places.start()
+  const shown = () => places.shown.getState().stores
   keepScenario(opened.site, opened.name)
   keepView(viewStore, opened.site)
   keepMoved(viewStore, opened.site, opened.name)
-  if (opened.problem !== null) addNotice(clusterStore, opened.problem)
+  if (opened.problem !== null) addNotice(shown().clusterStore, opened.problem)
   await page
   const drawn = nextFrame()
   delayLazyParts(drawn)
-  flushSync(() => draw(stores))
+  flushSync(() => draw(places))
   await drawn
-  if (named?.page === 'link') preloadNext(stores)
-  // A link's run is shown without threads. A request or a fork starts them by itself, and this does if the user only looks.
-  void untilOwnIsShown(stores, (shown) => shown !== 'link').then(() => opened.cluster.caughtUp())
-  if (isInOtherTab) void explainNewCluster(stores)
-  await untilPageWorks(stores)
-  startServices(stores, opened)
+  if (named?.page === 'link') preloadNext(places.sandbox)
+  if (isInOtherTab) void explainNewCluster(places.sandbox)
+  await untilPageWorks(places.sandbox)
+  onWorking()
+  startServices(places, opened)
 }
 
-/** Resolves once the user's own branch is the shown one, on a page that passes a test. */
-function untilOwnIsShown(stores: Stores, isPage: (page: PageName) => boolean): Promise<void> {
-  const { cluster, debugStore, viewStore } = stores
-  function isShown(): boolean {
-    const { shown, own } = cluster.state()
-    return shown === own && isPage(viewStore.getState().route.page)
+/** `Promise.withResolvers` is newer than the oldest browser that the page supports. */
+function withResolvers(): { readonly promise: Promise<void>; readonly resolve: () => void } {
+  let resolve = (): void => {}
+  const promise = new Promise<void>((done) => (resolve = done))
+  return { promise, resolve }
+}
+
+/** `works` resolves once the first page can be used. */
+function placesOf(opened: OpenCluster, view: Partial<ViewState>, works: Promise<void>): Places {
+  const name = `${opened.site}${opened.name}`
+  // A script that reloads the page expects its own cluster to start from the disks.
+  const isReopened = address.searchParams.get('greeting') !== 'off'
+  const mayReopen = isReopened && !opened.isNew
+  async function openSaved(sandbox: Stores): Promise<SavedSandbox> {
+    if (!mayReopen || !needsOwnCluster) await works
+    // The threads start here, unless the first page has needed them.
+    void sandbox.cluster.caughtUp()
+    const { openSavedSandbox } = await import('./playground/store/saved/saved-sandbox')
+    return openSavedSandbox(sandbox, { name, isReopened, signal: new AbortController().signal })
   }
-  return Promise.race([until(debugStore, isShown), until(viewStore, isShown)])
+  return openPlaces({ ...opened, name, openSaved, mayReopen, view })
 }
 
 /** The user learns of the new cluster only when it appears, because a lesson or a link doesn't need it. */
-async function explainNewCluster(stores: Stores): Promise<void> {
-  await untilOwnIsShown(stores, (page) => viewOf(page).needsOwnCluster === true)
+async function explainNewCluster({ viewStore, clusterStore }: Stores): Promise<void> {
+  await until(
+    viewStore,
+    ({ route }) => viewOf(route.page).needsOwnCluster === true && !hasOwnRun(route),
+  )
   const text = 'Your cluster was in use in another tab, so this tab has a new one.'
-  addNotice(stores.clusterStore, text, 'info')
+  addNotice(clusterStore, text, 'info')
 }
 
 /** Resolves once the user can act. A link may be broken and servers may not start, so these two have a time limit. */
@@ -119,20 +139,19 @@ function preloadNext({ viewStore }: Stores): void {
   for (const part of viewOf(viewStore.getState().route.page).next ?? []) void part.preload()
 }
 
-/** Starts what the page works without: the rest of the site, `window.raft`, stored branches, windows, and offline use. */
-function startServices(stores: Stores, opened: OpenCluster): void {
-  // First, because a reload loses the user's run until this has loaded.
-  keepBranches(stores, opened).catch(unlessKept)
+/** Starts what the page works without: the rest of the site, `window.raft`, windows, and offline use. */
+function startServices(places: Places, opened: OpenCluster): void {
+  const stores = places.sandbox
   preloadNext(stores)
   stores.viewStore.subscribe(() => preloadNext(stores))
   whenIdle(loadRest)
   // On a busy machine the browser may never be idle.
-  whenIdle(() => void giveApi(stores), 1000)
+  whenIdle(() => void giveApi(places), 1000)
   whenIdle(() => {
-    offerWindows(opened).catch(unlessKept)
+    offerWindows(opened, places).catch(unlessKept)
     keepOffline(() =>
       addNotice(
-        stores.clusterStore,
+        places.shown.getState().stores.clusterStore,
         'There is a new version of this page. A reload shows it, and your cluster stays.',
         'info',
       ),
@@ -158,7 +177,9 @@ function explainRefusal(opened: Exclude<Opened, OpenCluster>): void {
 /** Shows why this page has no cluster. In the console and in tests, any use of `raft` throws the same text. */
 function refuse(title: string, text: string, way: Way | null = null): void {
   document.getElementById('lesson-frame')?.remove()
-  createRoot(root).render(<PlainPage title={title} text={text} way={way} />)
+  createRoot(root).render(
+    <PlainPage title={title} text={text} way={way} sections={way === null ? {} : sections} />,
+  )
   const raft = new Proxy(
     {},
     {
@@ -176,38 +197,43 @@ function whenIdle(act: () => void, mostMs = 0): void {
   else setTimeout(act, 1000)
 }
 
-function draw(stores: Stores): void {
+function draw(places: Places): void {
   createRoot(root).render(
-    <StoresContext value={stores}>
+    <ShownRun places={places}>
       <Region name="The page">
         <App />
       </Region>
-    </StoresContext>,
+    </ShownRun>,
   )
 }
 
 /** Adds `window.raft` and the HTTP interface for the console and tests. The page doesn't wait for it. */
-async function giveApi({ cluster, clusterStore, viewStore }: Stores): Promise<void> {
+async function giveApi(places: Places): Promise<void> {
   const { serveApi } = await import('./playground/api/serve-api')
-  serveApi(cluster, clusterStore, viewStore)
+  await places.reopening()
+  serveApi(places, places.sandbox.viewStore)
 }
 
-/** Lets servers run in windows of their own. */
-async function offerWindows({ cluster, threads, site, name }: OpenCluster): Promise<void> {
+/** Lets the sandbox's servers run in windows of their own. */
+async function offerWindows(
+  { cluster, threads, site, name }: OpenCluster,
+  places: Places,
+): Promise<void> {
   const { serveWindows } = await import('./runtime/cluster/windows/serve-windows')
-  await serveWindows({ name: `${site}${name}`, cluster, threads }, (servers) =>
-    windowsStore.setState({ servers }),
-  )
+  let servers: readonly ServerId[] = []
+  function show(): void {
+    const isSandbox = places.page() === null
+    windowsStore.setState({ servers: isSandbox ? servers : [], isSandbox })
+  }
+  places.subscribe(show)
+  show()
+  await serveWindows({ name: `${site}${name}`, cluster, threads }, (moved) => {
+    servers = moved
+    show()
+  })
 }
 
 type OpenCluster = Extract<Opened, { readonly type: 'open' }>
-
-/** Shows the branch that was open before a reload, and saves branches from now on. */
-async function keepBranches(stores: Stores, { site, name }: OpenCluster): Promise<void> {
-  const { keepRuns } = await import('./playground/store/keep-runs')
-  // A script that reloads the page expects its own cluster.
-  await keepRuns(stores, `${site}${name}`, address.searchParams.get('greeting') !== 'off')
-}
 
 /** The page also works without a database, or if a file can't be loaded. It just saves less. */
 function unlessKept(): void {}

@@ -14,7 +14,7 @@ export type Route = Page & { readonly isPresenting: boolean }
 export type Page =
   /** `tour` explains what follows the visitor's first crash. It has the address of `intro`. */
   | { readonly page: 'intro' | 'tour' | 'sandbox' | 'lessons' | 'wholeCourse' | 'demos' }
-  /** `link` stays in the address while its run is shown. */
+  /** Without a `link` it shows the sandbox. With one, it shows that link's run or a “what if” of it. */
   | { readonly page: 'debug'; readonly tab: DebugTab; readonly link: string | null }
   | LessonPage
   | ExamRoute
@@ -97,7 +97,7 @@ export interface WorkshopPage {
 /** A link that is being opened. The page of its run then takes its place. */
 export interface LinkPage {
   readonly page: 'link'
-  readonly kind: 'run' | 'rule' | 'file' | 'scenario' | 'chaos' | 'demo'
+  readonly kind: 'run' | 'rule' | 'file' | 'scenario' | 'chaos' | 'demo' | 'whatIf' | 'opened'
   /** The whole fragment. `playground/debug/` reads and writes the fields of its query. */
   readonly link: string
 }
@@ -120,6 +120,8 @@ export const replacedLessons: ReadonlyMap<string, string> = new Map([
 export function parseRoute(fragment: string): Page | null {
   if (!isRouteLike(fragment)) return null
   const address = splitAddress(withoutWhiteSpace(fragment))
+  if (whatIfIn(address.fragment) !== null)
+    return { page: 'link', kind: 'whatIf', link: address.fragment }
   for (const { parse } of Object.values(pages)) {
     const page = parse(address)
     if (page !== null) return page
@@ -283,7 +285,7 @@ export const sections = {
 
 export type Section = keyof typeof sections
 
-/** The link that the header marks on a page. The introduction belongs to none. */
+/** The link that the header marks on a page. The introduction and shared runs belong to none. */
 export function sectionOf(route: Page): Section | null {
   switch (route.page) {
     case 'intro':
@@ -296,16 +298,62 @@ export function sectionOf(route: Page): Section | null {
     case 'demos':
       return 'Demos'
     case 'debug':
-      return demoIn(route.link ?? '') === null ? 'Sandbox' : 'Demos'
+      return route.link === null ? 'Sandbox' : sectionOfRun[sourceOf(route.link)]
     default:
       return modeOf(route) === 'learn' ? 'Learn' : 'Sandbox'
   }
 }
 
-/** A leading `rule` or `file` decides. Otherwise, a link with a recording has the field `d`. */
+const sectionOfRun = { demo: 'Demos', lesson: 'Learn', link: null } as const
+
+/** What a page with a run of its own shows, or what its “what if” has left. */
+export function sourceOf(link: string): keyof typeof sectionOfRun {
+  if (demoIn(link) !== null) return 'demo'
+  const isLinkedLesson = linkQuery('scenario', link) !== null && queryOf(link).has('step')
+  return isLinkedLesson || link.startsWith(`${sections.Learn}/`) ? 'lesson' : 'link'
+}
+
+/** The link of the run that a page shows. Null in the sandbox, in a lesson, and while a link is being opened. */
+export function linkOf(page: Page): string | null {
+  return page.page === 'debug' ? page.link : null
+}
+
+/** Whether a page has a run of its own. All other pages leave the sandbox's as it is. */
+export function hasOwnRun(page: Page): boolean {
+  return page.page === 'link' || page.page === 'lesson' || linkOf(page) !== null
+}
+
+/** Whether a page shows a demo as it was recorded. */
+export function watchesDemo(page: Page): boolean {
+  const link = linkOf(page)
+  return link !== null && demoIn(link) !== null && whatIfIn(link) === null
+}
+
+const whatIfField = /[?&]try=([\w.-]+)$/u
+
+/** The branch in which the user has taken over a demo, a lesson or a link, or null. */
+export function whatIfIn(link: string | null): string | null {
+  return whatIfField.exec(link ?? '')?.[1] ?? null
+}
+
+export function withoutWhatIf(link: string): string {
+  return link.replace(whatIfField, '')
+}
+
+export function withWhatIf(link: string, branch: string): string {
+  const source = withoutWhatIf(link)
+  return `${source}${source.includes('?') ? '&' : '?'}try=${branch}`
+}
+
+/** The address of a file that the user has opened, and that the browser has stored. */
+export function openedLink(id: string): string {
+  return formatLink('run', `opened=${id}`)
+}
+
+/** A leading `rule`, `file` or `opened` decides. Otherwise, a link with a recording has the field `d`. */
 function kindOfRun(query: URLSearchParams): LinkPage['kind'] {
   const [first] = query.keys()
-  if (first === 'rule' || first === 'file') return first
+  if (first === 'rule' || first === 'file' || first === 'opened') return first
   if (query.has('d')) return 'run'
   if (query.has('rule')) return 'rule'
   return query.has('file') ? 'file' : 'run'

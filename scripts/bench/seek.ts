@@ -36,7 +36,15 @@ async function* measureRun(name: string, perSecond: number): AsyncGenerator<Resu
   const run = `bench-${perSecond}`
   const { header, second, read } = openLongRun(run, perSecond)
   const tree = new BranchTree()
-  tree.add({ id: run, name: run, header, first: newWorld(header), parent: null, read })
+  tree.add({
+    origin: 'disks',
+    id: run,
+    name: run,
+    header,
+    first: newWorld(header),
+    parent: null,
+    read,
+  })
   const rows = [[name, 'events', 'checkpoints', 'seek: median', 'p95', 'heap']]
   let [seconds, medianMs] = [0, Number.NaN]
   for (const minutes of lengthsMin) {

@@ -28,12 +28,12 @@ import { createRaftApi, type RaftApi } from './window-raft'
 /** Answers a request to `api/v1/…`. Never rejects. */
 export type Http = (request: Request) => Promise<Response>
 
-export function createHttp(cluster: Debugger, store: ClusterStore): Http {
-  const raft = createRaftApi(cluster, store)
+export function createHttp(cluster: Debugger, store: ClusterStore, current = () => cluster): Http {
+  const raft = createRaftApi(cluster, store, current)
   const context = {
     raft,
     world: () => store.getState().world,
-    healths: () => healthOf(cluster).getState(),
+    healths: () => healthOf(current()).getState(),
   }
   return async (request) => {
     const response = await answer(request, context).catch((error: unknown) =>

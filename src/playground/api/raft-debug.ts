@@ -22,6 +22,7 @@ import type {
   Point,
 } from '../debug/debugger'
 import type { MistakeMark } from '../story/timeline/mark'
+import { followLastWork } from './last-work'
 import { upgradeRequest } from './legacy-requests'
 
 /**
@@ -111,6 +112,7 @@ export interface RaftDebug {
 
 /** Each function passes on only its listed parameters, so a new one of the debugger doesn't reach scripts. */
 export function raftDebug(cluster: Debugger): RaftDebug {
+  const lastWork = followLastWork(cluster)
   return {
     state: () => cluster.state(),
     watch: (listener) => cluster.watch(listener),
@@ -125,7 +127,7 @@ export function raftDebug(cluster: Debugger): RaftDebug {
     playNextStep: (to, finishesCommit) => cluster.playNextStep(to, finishesCommit),
     backToPresent: () => cluster.backToPresent(),
     backToOwn: () => cluster.backToOwn(),
-    backToSandbox: () => cluster.backToSandbox(),
+    backToSandbox: () => lastWork.backToSandbox(),
     setBreakpoints: (breakpoints) => cluster.setBreakpoints(breakpoints),
     runUntil: (breakpoint) => cluster.runUntil(breakpoint),
     runBackUntil: (breakpoint) => cluster.runBackUntil(breakpoint),
@@ -140,7 +142,7 @@ export function raftDebug(cluster: Debugger): RaftDebug {
     load: (image, isOwn) => cluster.load(image, isOwn),
     rename: (branch, name) => cluster.rename(branch, name),
     markMistake: (branch, mistake) => cluster.markMistake(branch, mistake),
-    markOwnWork: (branch) => cluster.markOwnWork(branch),
+    markOwnWork: (branch) => lastWork.markOwnWork(branch),
     byLesson: (act) => cluster.byLesson(act),
     events: (from, to, branch) => cluster.events(from, to, branch),
     recording: (until, branch, most) => cluster.recording(until, branch, most),

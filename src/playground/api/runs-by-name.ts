@@ -69,7 +69,11 @@ export interface RunsByName {
   deleteCluster(name: string): Promise<void>
 }
 
-export function runsByName(cluster: Debugger, shown: () => World): RunsByName {
+export function runsByName(
+  cluster: Debugger,
+  shown: () => World,
+  current: () => Debugger,
+): RunsByName {
   const { scenario, open } = openers(cluster)
   return {
     async address() {
@@ -95,7 +99,7 @@ export function runsByName(cluster: Debugger, shown: () => World): RunsByName {
         import('../chaos/run-chaos'),
         import('../chaos/settings'),
       ])
-      return runChaos(cluster, chaosSettings(shown(), options), chaosStoreOf(cluster))
+      return runChaos(cluster, chaosSettings(shown(), options), chaosStoreOf(current()))
     },
     async history() {
       const { historyOfRun } = await import('../sharing/run-history')

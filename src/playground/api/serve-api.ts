@@ -1,9 +1,8 @@
 import type { Route } from '../../route'
 import { acquireServerLock } from '../../runtime/adapters/lock-web'
-import type { Debugger } from '../debug/debugger'
-import type { ClusterStore } from '../store/cluster-store'
 import type { ViewStore } from '../store/selection-store'
 import { createHttp } from './http'
+import { openScriptView, type Runs } from './script-view'
 import { createRaftApi } from './window-raft'
 
 /** A request as `workers/service-worker.js` forwards it. */
@@ -32,14 +31,15 @@ function showsTrace(route: Route): boolean {
 }
 
 /** Sets `window.raft`, and answers the HTTP requests that the service worker forwards to this page. */
-export function serveApi(cluster: Debugger, store: ClusterStore, view: ViewStore): void {
-  const api = createRaftApi(cluster, store)
+export function serveApi(runs: Runs, view: ViewStore): void {
+  const { cluster, store, current } = openScriptView(runs)
+  const api = createRaftApi(cluster, store, current)
   const expose = () =>
     Object.assign(window, { raft: showsTrace(view.getState().route) ? refusal : api })
   expose()
   view.subscribe(({ route }, before) => showsTrace(route) === showsTrace(before.route) || expose())
   if (origin === 'null' || !('serviceWorker' in navigator)) return
-  const http = createHttp(cluster, store)
+  const http = createHttp(cluster, store, current)
   const answer = async ({ url, body, ...rest }: Forwarded, port: MessagePort | undefined) => {
     const request = new Request(url, { ...rest, body: body.byteLength === 0 ? null : body })
     const response = await http(request)

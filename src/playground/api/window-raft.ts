@@ -55,7 +55,13 @@ export interface RaftApi extends Commands<Done>, Actions, DebugByName, RunsByNam
   verify(): Promise<Audit>
 }
 
-export function createRaftApi(cluster: Debugger, store: ClusterStore): RaftApi {
+/** `current` returns the debugger that stands behind `given`, if that only forwards. */
+export function createRaftApi(
+  given: Debugger,
+  store: ClusterStore,
+  current = () => given,
+): RaftApi {
+  const cluster = forScripts(given)
   const state = (): RaftState => snapshotOf(store.getState(), cluster.worldNow())
   const until = createUntil(state, cluster, store)
   /** Pending while time is being resumed. */
@@ -100,7 +106,17 @@ export function createRaftApi(cluster: Debugger, store: ClusterStore): RaftApi {
     ...commandsByName(async (asked) => doneOrThrow(asked, await ask(asked, false), shown())),
     ...actionsByName(request),
     ...debugByName(cluster, shown),
-    ...runsByName(cluster, shown),
+    ...runsByName(cluster, shown, current),
     verify: () => cluster.verify(),
+  }
+}
+
+/** What a script does is no act of the user, so its forks never replace the own cluster. */
+function forScripts(cluster: Debugger): Debugger {
+  return {
+    ...cluster,
+    request: (request) => cluster.request(request, 'script'),
+    fork: () => cluster.fork('script'),
+    replayWithout: (event, mistake) => cluster.replayWithout(event, mistake, 'script'),
   }
 }

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../runtime/cluster/cluster'
+import type { Debugger } from '../debug/debugger'
 import type { Operation } from '../../core/kv/operation'
 import { createDice } from '../../core/lib/dice'
 import { clientId, type ClientId } from '../../core/server/messages'
@@ -39,7 +39,7 @@ function numberOf(client: ClientId): number {
   return chaosClients.indexOf(client) + 1
 }
 
-export function createLoad(cluster: Cluster, seed: number, now: () => number): Load {
+export function createLoad(cluster: Debugger, seed: number, now: () => number): Load {
   const workload = watchWorkload()
   const pending = new Set<{ readonly client: ClientId; readonly at: number }>()
   const senders = chaosClients.map((id) => ({ id, dice: createDice(seed, id), count: 0, due: 0 }))
@@ -51,7 +51,7 @@ export function createLoad(cluster: Cluster, seed: number, now: () => number): L
     pending.add(call)
     sent++
     // A request is refused once the run has ended.
-    const result = await cluster.request({ ...operation, ...route, as: null }).catch(() => null)
+    const result = await cluster.requestLive({ ...operation, ...route, as: null }).catch(() => null)
     pending.delete(call)
     if (result === null || result.type === 'accepted') return
     slowest = Math.max(slowest, now() - call.at)

@@ -144,11 +144,11 @@ async function start(run: Run, image: World): Promise<void> {
   await cluster.load(image)
   const { live, own, branches } = cluster.state()
   if (live === own) throw new RequestError(left)
-  cluster.rename(live, freeName({ branches: () => branches }, `chaos ${settings.seed}`))
+  cluster.label(live, { name: freeName({ branches: () => branches }, `chaos ${settings.seed}`) })
   publish(run, { branch: live })
-  await cluster.request({ type: 'play' })
+  await cluster.requestLive({ type: 'play' })
   if (run.world.perMille > 0) run.speed = run.world.perMille / 1000
-  await cluster.request({ type: 'setSpeed', speed: 1 })
+  await cluster.requestLive({ type: 'setSpeed', speed: 1 })
   await wait(run, recoveryMs, () => isOver(run) || load.workload.written() > 0)
 }
 
@@ -201,7 +201,7 @@ async function finalVerdict(run: Run, hasRecovered: boolean): Promise<ChaosVerdi
   const [wrongAppend = null] = servers.flatMap((server) => workload.verify(server) ?? [])
   await restoreSpeed(run)
   checkLive(run)
-  await cluster.request({ type: 'pause' })
+  await cluster.requestLive({ type: 'pause' })
   const audit = await cluster.verify()
   checkLive(run)
   const answers = await cluster
@@ -215,14 +215,14 @@ async function finalVerdict(run: Run, hasRecovered: boolean): Promise<ChaosVerdi
 async function restoreSpeed(run: Run): Promise<void> {
   const { cluster, speed } = run
   run.speed = null
-  if (speed !== null) await cluster.request({ type: 'setSpeed', speed })
+  if (speed !== null) await cluster.requestLive({ type: 'setSpeed', speed })
 }
 
 /** Sends requests while the clients go on. */
 async function send(run: Run, requests: readonly Request[]): Promise<void> {
   await wait(run, 0, () => true)
   let isDone = false
-  const all = Promise.allSettled(requests.map((request) => run.cluster.request(request)))
+  const all = Promise.allSettled(requests.map((request) => run.cluster.requestLive(request)))
   void all.then(() => (isDone = true))
   await wait(run, 4 * recoveryMs, () => isDone)
   if (!isDone) throw new RequestError('A server’s thread didn’t answer.')
@@ -244,7 +244,8 @@ async function wait(run: Run, ms: number, isDone: () => boolean): Promise<void> 
     run.now = Math.max(run.now, isPast ? run.world.at : cluster.worldNow())
     measure(run)
     if (isPast || run.world.perMille === 0) {
-      if (isOver(run)) await (isPast ? cluster.backToPresent() : cluster.request({ type: 'play' }))
+      if (isOver(run))
+        await (isPast ? cluster.backToPresent() : cluster.requestLive({ type: 'play' }))
     } else if (isDone() || run.now >= deadline) return
     else if (run.progress.phase !== 'healing') run.load.sendDue()
   }
@@ -290,7 +291,7 @@ async function throttle(run: Run): Promise<void> {
     const speed = [0.5, 0.2, 0.1].find((each) => each < current)
     if (speed === undefined) return
     run.speedLimit = speed
-    await run.cluster.request({ type: 'setSpeed', speed })
+    await run.cluster.requestLive({ type: 'setSpeed', speed })
   } else {
     run.isBehind = true
     await run.cluster.caughtUp()

@@ -1,4 +1,4 @@
-import type { Audit, Cluster, RecordedStep } from '../../runtime/cluster/cluster'
+import type { Audit, Cluster, RecordedStep, RequestResult } from '../../runtime/cluster/cluster'
 import type { RuleName } from '../../core/raft/rule-table'
 import type { RunHeader, WorldRecord } from '../../core/world/record'
 import type { Recorded } from '../../core/world/replay'
@@ -14,10 +14,17 @@ import type { Timeline } from '../story/timeline/timeline-data'
  * branch.
  */
 export interface Branch extends Pick<SharedRun, 'testSteps'> {
-  /** The id of its run. */
+  /** The id of its first run. It never changes. */
   readonly id: string
+  readonly origin: Origin
+  /** How often its last events were dropped. What is remembered about an event only holds for one revision. */
+  readonly revision: number
   /** The name that users see: `main`, `fork 1`, `opened 1`. */
   readonly name: string
+  /** Whether the user has given the name. */
+  readonly isNamed: boolean
+  /** What the story says before its first step. */
+  readonly preface?: string
   /** Where it left another branch; null if it began by itself. */
   readonly parent: Point | null
   /** The header of the run that it began with. A fork has that of its parent. */
@@ -36,17 +43,26 @@ export interface Branch extends Pick<SharedRun, 'testSteps'> {
   readonly divergence: { readonly event: number; readonly sentence: string } | null
   /** Whether a recorded hash of its own events was compared with the fold. */
   readonly isCompared: boolean
-  /** Whether a lesson has made all of it, and the user has done nothing in it. */
+  /** Whether `byLesson` has made all of it, and the user has done nothing in it. */
   readonly isWatched?: boolean
-  /** Whether it was opened as a finished run, as from a link or a file, and the user has not renamed it. */
-  readonly isOnlyOpened?: boolean
-  /** Whether it was the own cluster's branch, or a fork of that, before a reload. */
-  readonly wasOwnWork?: boolean
   /** The branch that it repeats without an event or a mistake. That need not be its parent. */
   readonly original?: string
-  /** The ids that it had before it was rewound. */
-  readonly formerIds?: readonly string[]
 }
+
+/** How a branch began. */
+export type Origin =
+  /** A cluster without servers, which waits for its page's run. Nobody sees it. */
+  | 'blank'
+  /** Its servers started from their disks. */
+  | 'disks'
+  /** It continues a moment of another branch. */
+  | 'fork'
+  /** It began with a declared world, as a scenario does. */
+  | 'declared'
+  /** A finished run of a demo, a link or a file. */
+  | 'opened'
+  /** A run of the user's that this browser had stored, or a copy of a “what if”. */
+  | 'stored'
 
 /** The place after an event of a branch. */
 export interface Point {
@@ -155,6 +171,8 @@ export interface DiskChange {
   readonly incarnation: number | undefined
 }
 
+export type BranchLabel = Partial<Pick<Branch, 'origin' | 'name' | 'isNamed' | 'preface'>>
+
 /** The branches made from a run that was opened. */
 export interface OpenedBranches {
   readonly branch: string
@@ -183,7 +201,10 @@ export type Move = Exclude<AnyMove, 'nextSubstep' | 'previousSubstep'>
 /** The moves that need no story. */
 export type EventMove = Exclude<Move, 'nextStep' | 'previousStep'>
 
-/** Who moves by events. The screen passes over plain disk writes and pauses. A script stops at them, and relies on that. */
+/**
+ * Who calls. Only the screen's calls count as acts of the user. And it passes over plain disk writes and pauses, at which a
+ * script relies on stopping.
+ */
 export type Audience = 'screen' | 'script'
 
 /**
@@ -192,6 +213,9 @@ export type Audience = 'screen' | 'script'
  * existing one that began with the same request.
  */
 export interface Debugger extends Cluster {
+  request(request: Request, audience?: Audience): Promise<RequestResult>
+  /** Calls the listener after the user has changed the live branch, or has begun it. Returns a function that unsubscribes. */
+  subscribeToActs(listener: () => void): () => void
   /** Carries out a request in the live branch, whatever is shown. It is for programs that run by themselves. */
   requestLive: Cluster['request']
   state(): DebugState
@@ -214,14 +238,19 @@ export interface Debugger extends Cluster {
   settled(): Promise<void>
   /** Shows the present of the live branch again. */
   backToPresent(): Promise<void>
-  /** Goes back to where the user last worked: the own cluster, or a fork of it. */
-  backToSandbox(): Promise<void>
+  /** Pauses the live branch without the user's asking, until `unsuspend` or `backToOwn`. A request to play or to pause ends that too. */
+  suspend(): Promise<void>
+  unsuspend(): Promise<void>
+  /** Whether the live branch runs, or would if it were not suspended. */
+  isPlaying(): boolean
   /** Pauses, and takes an event that has just happened in the live branch as the present: see `pausedAt`. */
   pauseAt(event: number): Promise<void>
   /** Plays on where `canResume` holds. If one of the later events hits a breakpoint, time stays paused there. */
   resume(): Promise<void>
   /** Continues the servers from the moment that is shown, in a new branch and with time paused. */
-  fork(): Promise<void>
+  fork(audience?: Audience): Promise<void>
+  /** Continues the servers from the end of a branch, in that same branch and with time paused. */
+  continueBranch(branch: string, audience?: Audience): Promise<void>
   /** Like `fork`, but the new branch becomes the user's own cluster. The former one stays as a branch. */
   forkAsOwn(): Promise<void>
   /** Moves forward event by event until the breakpoint is hit or `stopRunning` is called. */
@@ -233,7 +262,7 @@ export interface Debugger extends Cluster {
    * Forks before an event, and repeats everything that was done after it. What is no longer
    * possible is skipped and listed in the state's `report`. With a `mistake`, nothing is left out, and that is mended.
    */
-  replayWithout(event: number, mistake?: Mistake): Promise<void>
+  replayWithout(event: number, mistake?: Mistake, audience?: Audience): Promise<void>
   /** The events of a branch from `from` to `to`, both included, as far as they are kept. */
   events(from: number, to: number, branch?: string): Promise<readonly RecordedStep[]>
   /**
@@ -244,7 +273,7 @@ export interface Debugger extends Cluster {
   /**
    * Adds a run from a link or a file to the branches and shows its moment. The cluster is paused.
    */
-  open(run: SharedRun): Promise<OpenedBranches>
+  open(run: SharedRun, label?: BranchLabel): Promise<OpenedBranches>
   /** Adds a branch that continues another with these records, and returns its id. No server runs it. */
   addFork(parent: Point, name: string, records: readonly WorldRecord[]): Promise<string>
   /** The world after an event of a branch. Rejects if it is no longer kept. */
@@ -253,11 +282,15 @@ export interface Debugger extends Cluster {
   diskChanges(branch: string): readonly DiskChange[]
   /** Adds a mistake to the story and the timeline of a branch. */
   markMistake(branch: string, mistake: MistakeMark): void
-  /** Sets `wasOwnWork`, so that the sandbox returns to the forks of this branch. */
-  markOwnWork(branch: string): void
   /** Renames a branch. Rejects empty names and those of other branches. */
   rename(branch: string, name: string): void
-  /** Runs what a lesson does to the cluster. A branch that begins meanwhile is only watched, until the user acts in it. */
+  /** Changes what is said of a branch, without any check. */
+  label(branch: string, label: BranchLabel): void
+  /** Forgets a branch that is neither shown nor live, and has no forks. */
+  discard(branch: string): void
+  /** Keeps new branches from taking these ids and names, which branches elsewhere have. */
+  reserve(taken: readonly string[]): void
+  /** Runs what the introduction or a script prepares. A branch that begins meanwhile is only watched, until the user acts in it. */
   byLesson<T>(act: () => Promise<T>): Promise<T>
   setBreakpoints(breakpoints: readonly SetBreakpoint[]): void
   /** The events that a request would cause at the moment that is shown. Nothing is changed. */
@@ -279,4 +312,9 @@ export function isAtPause({ moment, live, pausedAt }: DebugState): boolean {
 /** Whether the user sees the past. A breakpoint's hit is the present, although the servers stopped a little later. */
 export function isInPast(state: DebugState): boolean {
   return state.moment !== null && !isAtPause(state)
+}
+
+/** A key for what is remembered about the events of a branch. */
+export function versionOf({ id, revision }: Pick<Branch, 'id' | 'revision'>): string {
+  return `${id} ${revision}`
 }

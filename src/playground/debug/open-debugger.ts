@@ -6,15 +6,14 @@ import type {
   RequestResult,
 } from '../../runtime/cluster/cluster'
 import type { Request } from '../../core/world/request'
+import { withActs } from './acts'
 import { givenName, nextName } from './branches/branch-names'
-import { isOwnWork } from './branches/branch-relations'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
 import type { Breakpoint } from '../../runtime/recording/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
-import type { Debugger, Moment, OpenedBranches } from './debugger'
+import type { BranchLabel, Debugger, Moment, OpenedBranches } from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
 import { createMoves, type Moves } from './moves/moves'
-import { continueInBranch } from './moves/pause-at'
 import type { SharedRun } from '../../runtime/recording/shared-run'
 
 /**
@@ -29,13 +28,26 @@ export function openDebugger(cluster: Cluster): Debugger {
   const moves = createMoves(context, runs)
   const stopper = createTimeStopper(context, moves)
   const latest: Parts['latest'] = new Map()
-  const parts: Parts = { context, runs, stopper, moves, latest, held: new Set(), lessonActs: 0 }
+  const parts: Parts = {
+    context,
+    runs,
+    stopper,
+    moves,
+    latest,
+    suspended: new Set(),
+    lessonActs: 0,
+  }
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
   const { ensurePaused: _, requestInPast: __, ...publicMoves } = moves
 
   return {
     ...publicMoves,
-    request: (asked) => carryOut(parts, asked, 'shown'),
+    ...withActs({
+      ...moves,
+      request: (asked) => carryOut(parts, asked, 'shown'),
+      state: context.state,
+    }),
+    ...branchEditing(context),
     requestLive: (asked) => carryOut(parts, asked, 'live'),
     diskChanges: (id) => tree.branch(id).diskChanges,
     state: context.state,
@@ -47,29 +59,23 @@ export function openDebugger(cluster: Cluster): Debugger {
     events: (from, to, branch = context.state().shown) => tree.events(branch, from, to),
     recording: async (until, branch = context.state().shown, most = Infinity) =>
       (await import('./branches/branch-recording')).recordingOf(tree, branch, until, most),
-    open: (run) => open(parts, run),
+    open: (run, label) => open(parts, run, label),
     addFork: (...fork) => addFork(context, ...fork),
     worldAt: (event, branch) => tree.worldAt(branch, event),
-    markMistake(branch, mistake) {
-      tree.markMistake(branch, mistake)
-      context.change({})
-    },
-    markOwnWork(branch) {
-      tree.update(branch, { wasOwnWork: true })
-      context.change({})
-    },
-    rename(branch, name) {
-      const given = givenName(tree, branch, name)
-      tree.update(branch, { name: given, isWatched: false, isOnlyOpened: false })
-      context.change({})
-    },
     byLesson: (act) => byLesson(parts, act),
     setBreakpoints: stopper.setBreakpoints,
     foresee: async (asked) =>
       (await import('./moves/foresee')).foresee(context.shownWorld(), asked),
     load: (...given) => cluster.load(...given),
     backToOwn: () => backToOwn(parts),
-    backToSandbox: () => backToSandbox(parts),
+    makeOwn: () => makeOwn(parts),
+    async forkAsOwn() {
+      await moves.fork()
+      await makeOwn(parts)
+    },
+    suspend: () => suspend(parts),
+    unsuspend: () => unsuspend(parts),
+    isPlaying: () => context.isRunning || parts.suspended.has(context.live),
     readRecords: cluster.readRecords,
     worldNow: () => timeOf(context.state().moment) ?? cluster.worldNow(),
     readDisk: cluster.readDisk,
@@ -78,6 +84,33 @@ export function openDebugger(cluster: Cluster): Debugger {
     close() {
       unsubscribe()
       return cluster.close()
+    },
+  }
+}
+
+function branchEditing({
+  tree,
+  change,
+}: DebuggerContext): Pick<Debugger, 'markMistake' | 'rename' | 'label' | 'discard' | 'reserve'> {
+  return {
+    markMistake(branch, mistake) {
+      tree.markMistake(branch, mistake)
+      change({})
+    },
+    rename(branch, name) {
+      tree.update(branch, { name: givenName(tree, branch, name), isNamed: true, isWatched: false })
+      change({})
+    },
+    label(branch, label) {
+      tree.update(branch, label)
+      change({})
+    },
+    discard(branch) {
+      tree.remove(branch)
+      change({})
+    },
+    reserve(taken) {
+      for (const each of taken) tree.reserved.add(each)
     },
   }
 }
@@ -103,8 +136,8 @@ interface Parts {
   readonly moves: Moves
   /** The latest audit and storage events, for new subscribers. */
   readonly latest: Map<ClusterEvent['type'], ClusterEvent>
-  /** The branches that were paused because a run was opened, and not by the user. */
-  readonly held: Set<string>
+  /** The branches that were paused because another run was opened, and not by the user. */
+  readonly suspended: Set<string>
   /** The number of a lesson's acts that are under way. */
   lessonActs: number
   requestedSpeed?: number
@@ -166,7 +199,7 @@ function onWorld(
   const { tree } = context
   const { world, isNewRun } = event
   if (isNewRun) {
-    const isWatched = lessonActs > 0 && !runs.isRewinding
+    const isWatched = lessonActs > 0 && runs.next !== 'rewind'
     stopper.begin(world)
     beginRun(context, runs, world)
     if (isWatched && context.live !== runs.own) tree.update(context.live, { isWatched })
@@ -186,9 +219,9 @@ function onAudit({ context, runs, stopper }: Parts, { earliest, violations }: Au
   const { tree, breakpointState } = context
   const live = context.live
   // Events before this run belong to earlier runs, which know what is still kept.
-  const base = runs.all.at(-1)?.base ?? 0
+  const { id: run = live, base = 0 } = runs.all.at(-1) ?? {}
   if (earliest - 1 > base) tree.setEarliest(live, earliest - 1)
-  for (const violation of breakpointState.newViolations(live, violations)) {
+  for (const violation of breakpointState.newViolations(run, violations)) {
     tree.violate(live, violation)
     // A run that begins in a broken state has no event to stop at.
     if (violation.event > base) stopper.violate(violation)
@@ -234,7 +267,7 @@ async function carryOut(parts: Parts, asked: Request, target: Target): Promise<R
   const type = asked?.type
   // Any other request continues from where time was paused, and may lead to another stop.
   if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
-  if (type === 'pause' || type === 'play') parts.held.delete(context.live)
+  if (type === 'pause' || type === 'play') parts.suspended.delete(context.live)
   if (type === 'pause') context.change({ isPausedByMove: false })
   if (type === 'play') context.change({ pausedAt: null, isPausedByMove: false })
   if (target === 'live' || context.state().moment === null || ofThePresent.has(type))
@@ -258,17 +291,19 @@ async function runUntil({ context, stopper, moves }: Parts, breakpoint: Breakpoi
   if (now === null || now === stop) await moves.runUntil(breakpoint)
 }
 
-async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
+async function open(
+  parts: Parts,
+  run: SharedRun,
+  label: BranchLabel = {},
+): Promise<OpenedBranches> {
   const { context, stopper, moves } = parts
-  const { cluster, tree } = context
+  const { tree } = context
   const { openRun } = await import('./branches/open-branches')
   return context.work('Opening', async (report) => {
     const opened = await openRun(tree, run, () => nextName(tree, 'opened'), report)
     if (parts.lessonActs > 0) tree.update(opened.branch, { isWatched: true })
-    if (context.isRunning) {
-      await cluster.request({ type: 'pause' })
-      parts.held.add(context.live)
-    }
+    tree.update(opened.branch, label)
+    await suspend(parts)
     if (run.breakpoints.length > 0) stopper.setBreakpoints(run.breakpoints)
     await moves.goTo(run.moment, (run.beside?.isShown ? opened.beside : null) ?? opened.branch)
     return opened
@@ -278,27 +313,30 @@ async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
 async function backToOwn(parts: Parts): Promise<void> {
   const { context, runs, moves } = parts
   const { cluster } = context
-  runs.isGoingBack = true
+  runs.next = 'return'
   try {
     if (context.live !== runs.own) await cluster.backToOwn()
     else moves.backToPresent()
   } finally {
-    runs.isGoingBack = false
+    runs.next = 'fork'
   }
-  if (parts.held.delete(runs.own)) await cluster.request({ type: 'play' })
+  await unsuspend(parts)
 }
 
-async function backToSandbox(parts: Parts): Promise<void> {
-  const { context, runs, moves } = parts
-  const state = context.state()
-  const isSandbox = (id: string) => isOwnWork(state, id) && !context.tree.branch(id).isWatched
-  const id = runs.all.map(({ branch }) => branch).findLast(isSandbox) ?? runs.own
-  if (id === runs.own) return backToOwn(parts)
-  const world = context.tree.last(id)
-  if (id !== state.live) await continueInBranch(context, runs, world)
-  else if (state.pausedAt === null) moves.backToPresent()
-  else await moves.goTo(state.pausedAt, id)
-  if (parts.held.has(id) || world.perMille > 0) await carryOut(parts, { type: 'play' }, 'live')
+async function makeOwn({ context, runs }: Parts): Promise<void> {
+  runs.own = context.live
+  context.change({ own: runs.own })
+  await context.cluster.makeOwn()
+}
+
+async function suspend({ context, suspended }: Parts): Promise<void> {
+  if (!context.isRunning) return
+  suspended.add(context.live)
+  await context.cluster.request({ type: 'pause' })
+}
+
+async function unsuspend({ context, suspended }: Parts): Promise<void> {
+  if (suspended.delete(context.live)) await context.cluster.request({ type: 'play' })
 }
 
 /**

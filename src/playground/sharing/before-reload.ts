@@ -12,18 +12,15 @@ import type { RecordedStep } from '../../core/world/recorded-step'
 import { replayFrom, type Recorded } from '../../core/world/replay'
 import { recordedFrom } from '../../runtime/recording/cut-run'
 import type { Debugger } from '../debug/debugger'
-import { firstEventOf } from '../../runtime/recording/shared-run'
 import { inSlices } from '../../runtime/recording/in-slices'
 import { encodeRunFile } from '../../runtime/recording/run-file'
 import {
-  isReproducible,
   keptRun,
   maxEvents,
-  shortSuffix,
+  maxReread,
+  maxWholeRecords,
   sizeOf,
-} from '../debug/branches/kept-branches'
-import { beforeReload } from '../debug/branches/branch-names'
-import { isOwnWork } from '../debug/branches/branch-relations'
+} from '../debug/branches/branch-file'
 
 /** A branch as the page left it, with the text of its run file. */
 export interface LeftRun extends KeptBranch {
@@ -32,9 +29,14 @@ export interface LeftRun extends KeptBranch {
   readonly shown?: number | undefined
   /** The branch of that event, if it is not this one. */
   readonly shownIn?: string | undefined
-  /** Whether it was the own cluster's branch, or a fork of that. */
-  readonly isOwnWork?: boolean | undefined
-  /** A reproducible run is offered and reopened, but doesn't become a stored branch. */
+  /** The world time of that event, because that branch may be stored with other numbers. */
+  readonly shownAt?: number | undefined
+  /** Whether it is the own cluster's branch. */
+  readonly isOwn?: boolean | undefined
+  /** Whether its time ran, and at what speed it would. */
+  readonly isPlaying?: boolean | undefined
+  readonly speed?: number | undefined
+  /** Releases up to 0.4.0 also saved a demo or a lesson, and marked it so. */
   readonly isReproducible?: boolean | undefined
 }
 
@@ -42,10 +44,6 @@ export interface LeftRun extends KeptBranch {
 const maxLength = 2_000_000
 /** How long the page must keep up before the events that it skipped are read, in milliseconds. */
 const refillDelayMs = 1000
-/** The records of a whole run are given up beyond this number, because they would not fit. */
-const maxWholeRecords = 20_000
-/** The most earlier events that are read again when a branch begins: three hours in the sandbox. */
-const maxReread = 100_000
 
 /** Records, and the world before them. */
 interface Part {
@@ -67,26 +65,16 @@ interface Tape {
 
 /**
  * Holds the latest events of the own and the live branch in memory, because a page that ends can't wait for the recorder
- * or a database. Returns a function that writes them at once: the one that is shown last, and the own one only if the user has
- * done something in it. What happens while `isScripted` is true is not the user's doing. While `isRunRemade` is true, the
- * page's address brings back what is shown, so only the own run is written.
+ * or a database. Returns a function that writes them at once, the own one first. That returns null until the events
+ * before this call have been read.
  */
-export function recordForReload(
-  cluster: Debugger,
-  isScripted: () => boolean,
-  isRunRemade: () => boolean,
-): () => readonly LeftRun[] {
+export function recordForReload(cluster: Debugger): () => readonly LeftRun[] | null {
   const tapes = new Map<string, Tape>()
-  const touched = new Set<string>()
+  let hasRead = false
   let timer: ReturnType<typeof setTimeout> | undefined
-
-  function touch(id: string, records: readonly WorldRecord[]): void {
-    if (!touched.has(id) && !isScripted() && records.some(isByUser)) touched.add(id)
-  }
 
   async function refill(id: string, tape: Tape): Promise<void> {
     tape.earlier = await readEarlier(cluster, id, tape.first, maxEvents)
-    touch(id, tape.earlier.records)
     await readWhole(cluster, id, tape, () => tapes.get(id) !== tape)
   }
 
@@ -106,7 +94,10 @@ export function recordForReload(
     tapes.set(id, tape)
     clearTimeout(timer)
     // Without the earlier events, the run begins at this world.
-    const read = () => void refill(id, tape).catch(() => undefined)
+    const read = () =>
+      void refill(id, tape)
+        .catch(() => undefined)
+        .then(() => (hasRead = true))
     if (delayMs === 0) read()
     else timer = setTimeout(read, delayMs)
   }
@@ -115,19 +106,13 @@ export function recordForReload(
     const { live } = cluster.state()
     if (event.type === 'world' && event.isNewRun) begun = event.world
     else if (event.type === 'world') start(live, event.world, refillDelayMs)
-    else if (event.type === 'records') {
-      append(tapes.get(live), event.steps, event.world)
-      touch(
-        live,
-        event.steps.map(({ record }) => record),
-      )
-    }
+    else if (event.type === 'records') append(tapes.get(live), event.steps, event.world)
   })
   cluster.watch(({ live }) => {
     if (begun !== null) start(live, begun, 0)
     begun = null
   })
-  return () => leftRuns(cluster, tapes, touched, isRunRemade())
+  return () => (hasRead ? leftRuns(cluster, tapes) : null)
 }
 
 /** At most so many events of a branch, up to the world at which its tape begins. */
@@ -192,7 +177,6 @@ function recordsOf(parts: readonly Part[]): readonly WorldRecord[] {
 interface Version {
   readonly recorded: Recorded
   readonly shown: number | undefined
-  readonly isRenumbered?: true
 }
 
 /**
@@ -211,62 +195,36 @@ function* versionsOf(tape: Tape, shown: number | undefined): Generator<Version> 
   if (whole !== null) {
     const speed = { type: 'speed', perMille: last.perMille, at: micros(0) } as const
     const recorded = { ...whole, records: [...whole.records, speed] }
-    yield { recorded, shown: shown && whole.filter.renumber(shown), isRenumbered: true }
+    yield { recorded, shown: shown && whole.filter.renumber(shown) }
   }
   if (!isComplete && hasAllParts && latest !== null) yield { recorded: latest, shown }
   for (const [i, part] of [...parts, { first: last, records: [] }].entries())
     yield { recorded: from(part.first, recordsOf(parts.slice(i))), shown }
 }
 
-/** Whether a record is a fault or a command. The page also sets the speed and pauses by itself, and a pause ends with an `advance`. */
-function isByUser(record: WorldRecord): boolean {
-  switch (record.type) {
-    case 'step':
-    case 'clientStep':
-      return record.inputs.some(({ type }) => ['ask', 'submit', 'timeout'].includes(type))
-    case 'discard':
-      return record.reason === 'byHand'
-    default:
-      return !['boot', 'clientBoot', 'hash', 'refused', 'speed', 'advance'].includes(record.type)
+function leftRuns(cluster: Debugger, tapes: ReadonlyMap<string, Tape>): readonly LeftRun[] {
+  const { own, live, moment, branches, breakpoints, speed } = cluster.state()
+  const saved = [...new Set([own, live])].flatMap((id) =>
+    branches.filter((each) => each.id === id && each.origin !== 'blank' && each.isWatched !== true),
+  )
+  const isElsewhere = moment !== null && saved.every(({ id }) => id !== moment.branch)
+  const elsewhere = isElsewhere && {
+    shown: moment.event,
+    shownIn: moment.branch,
+    shownAt: moment.world.at,
   }
-}
-
-function leftRuns(
-  cluster: Debugger,
-  tapes: ReadonlyMap<string, Tape>,
-  touched: ReadonlySet<string>,
-  isRunRemade: boolean,
-): readonly LeftRun[] {
-  const { own, live, shown, moment, branches, breakpoints } = cluster.state()
-  const world = tapes.get(own)?.last
-  const isPaused = world !== undefined && world.perMille === 0 && world.at > 0
-  const isOwnKept =
-    touched.has(own) ||
-    branches.some(({ parent, isWatched }) => parent?.branch === own && isWatched !== true) ||
-    (shown === own &&
-      (isPaused ||
-        moment !== null ||
-        breakpoints.some(({ breakpoint }) => breakpoint.type !== 'violation')))
-  const ids = [...(isOwnKept ? [own] : []), ...(isRunRemade || live === own ? [] : [live])]
-  if (shown === own) ids.reverse()
-  const isElsewhere = !isRunRemade && moment !== null && !ids.includes(moment.branch)
-  const elsewhere = isElsewhere ? { shown: moment.event, shownIn: moment.branch } : {}
-  return ids.flatMap((id) => {
-    const [tape, branch] = [tapes.get(id), branches.find((each) => each.id === id)]
-    if (tape === undefined || branch === undefined || sizeOf(tape.last) > maxLength) return []
-    const name = id === own ? beforeReload : branch.name
-    const origin = {
-      isOwnWork: isOwnWork(cluster.state(), id),
-      isReproducible: isReproducible(branch),
-    }
+  return saved.flatMap((branch) => {
+    const { id, name, isNamed } = branch
+    const tape = tapes.get(id)
+    if (tape === undefined || sizeOf(tape.last) > maxLength) return []
+    // The own cluster waits behind the introduction's copy, and runs on after it.
+    const isPlaying = id === live ? cluster.isPlaying() : saved.length === 1
+    const about = { id, name, isNamed, isOwn: id === own, isPlaying, speed, at: Date.now() }
     for (const version of versionsOf(tape, moment?.branch === id ? moment.event : undefined)) {
-      const { header, records } = version.recorded
-      // The branch may also be stored with its own numbers.
-      const keptId = version.isRenumbered ? id + shortSuffix : id
-      const kept = { id: keptId, name, length: firstEventOf(header) + records.length }
-      const text = encodeRunFile({ ...keptRun(version.recorded, kept), breakpoints })
+      const run = keptRun(version.recorded, branch)
+      const text = encodeRunFile({ ...run, breakpoints })
       const past = version.shown === undefined ? elsewhere : { shown: version.shown }
-      if (text.length <= maxLength) return [{ ...kept, ...past, ...origin, at: Date.now(), text }]
+      if (text.length <= maxLength) return [{ ...about, ...past, length: run.moment, text }]
     }
     return []
   })

@@ -1,22 +1,32 @@
 import { definitionOf } from '../../core/kv/operation'
-import { entryAt, lastIndex, logIndex, termAt, type Entry, type Log } from '../../core/raft/index'
+import { digest } from '../../core/lib/digest'
+import {
+  entryAt,
+  lastIndex,
+  logIndex,
+  termAt,
+  type Entry,
+  type Log,
+  type LogIndex,
+} from '../../core/raft/index'
 import { operationIn } from '../../core/server/execute'
 import { logOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
-import type { Debugger } from '../debug/debugger'
 
-/** Whether the own cluster holds a write or a change of members that the past moment on the screen lacks. */
-export async function hasNewerWrite(cluster: Debugger): Promise<boolean> {
-  const { own, branches, moment } = cluster.state()
-  const length = branches.find(({ id }) => id === own)?.length ?? 0
-  const shown = moment === null ? [] : logsOf(moment.world)
-  return logsOf(await cluster.worldAt(length, own)).some((log) => {
-    // Logs that hold an entry with the same index and term are identical up to there (§5.3).
+/** Whether the servers that have started from their disks hold a write or a change of members that a recording's end lacks. */
+export function hasNewerWrite(fromDisks: World, recorded: World): boolean {
+  return logsOf(fromDisks).some((log) => {
     const index = logIndex(lastWriteIn(log))
-    const holdsIt = (other: Log) =>
-      index < other.baseIndex || termAt(other, index) === termAt(log, index)
-    return index > 0 && !shown.some(holdsIt)
+    return index > 0 && !logsOf(recorded).some((other) => agreeAt(log, other, index))
   })
+}
+
+/** Index and term alone would do within one run (§5.3), but two branches may have put different entries there. */
+function agreeAt(log: Log, other: Log, index: LogIndex): boolean {
+  if (index < other.baseIndex) return true
+  const [entry, recorded] = [entryAt(log, index), entryAt(other, index)]
+  const isSame = entry === undefined || recorded === undefined || digest(entry) === digest(recorded)
+  return isSame && termAt(other, index) === termAt(log, index)
 }
 
 function logsOf({ servers }: World): readonly Log[] {

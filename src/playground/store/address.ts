@@ -1,10 +1,10 @@
 import * as v from 'valibot'
 
 import type { Request } from '../../core/world/request'
-import { addNotice, dismissNotices, type ClusterStore } from './cluster-store'
-import { hasLesson, withPage } from './navigate'
-import { formatRoute, isRouteLike, modeOf, parseRoute, type Page } from '../../route'
-import type { DialogName, ViewState, ViewStore } from './selection-store'
+import { addNotice, dismissNotices, type NoticeStore } from './cluster-store'
+import { withPage } from './navigate'
+import { formatRoute, isRouteLike, modeOf, parseRoute, whatIfIn, type Page } from '../../route'
+import { grains, type DialogName, type ViewState, type ViewStore } from './selection-store'
 
 /**
  * Opens the page that the address names, now and after the browser's Back and Forward, and writes the address of every
@@ -13,7 +13,7 @@ import type { DialogName, ViewState, ViewStore } from './selection-store'
  *
  * A frame shares its history with the page around it, so it adds no entries and saves nothing in them.
  */
-export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = false): void {
+export function followAddress(view: ViewStore, notices: NoticeStore, isFrame = false): void {
   /** The view that the current history entry stands for. */
   let written = view.getState()
   /** Whether the entry was made for a dialog. The next page or dialog takes it over, so closing needs no `back()`. */
@@ -41,7 +41,6 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
       ...(page !== null && !isSame && arrive(left, page)),
       dialog: isFirst ? null : saved.dialog,
     })
-    if (isFirst) restoreLeftLesson(view, saved)
     written = view.getState()
     // A link to a lesson finds its answers by the entry's place.
     if (!isFrame && page?.page !== 'link') save(written, location.hash)
@@ -62,12 +61,10 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
 
   function save(state: ViewState, fragment: string): void {
     const { route, dialog } = state
-    const isOutsideLesson = hasLesson(state) && modeOf(route) !== 'learn'
-    const page = isOutsideLesson ? state.lastPages.learn : route
-    const { solved = [], moves = [] } = page.page === 'lesson' ? page : {}
-    const leftLesson = isOutsideLesson ? formatRoute(page) : ''
-    const place = addressWithoutStep(route)
-    const entry = { place, solved, moves, dialog, isDialogEntry, leftLesson }
+    const { solved = [], moves = [] } = route.page === 'lesson' ? route : {}
+    // The entry of a “what if” began as a copy of its lesson's, and keeps the answers for the way back.
+    const answers = whatIfIn(formatRoute(route)) === null && { solved, moves }
+    const entry = { place: addressWithoutStep(route), ...answers, dialog, isDialogEntry }
     saveInEntry(entry, addressOf(fragment, state))
   }
 
@@ -80,21 +77,11 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
   })
 }
 
-/** After a reload, “Back to the lesson” leads to the same step, with the same answers. */
-function restoreLeftLesson(view: ViewStore, { leftLesson, solved, moves }: Entry): void {
-  const page = parseRoute(leftLesson)
-  if (page?.page !== 'lesson') return
-  view.setState(({ lastPages }) => ({
-    lastPages: { ...lastPages, learn: { ...page, solved, moves } },
-  }))
-}
-
 /** The view after Back, Forward or a new address. */
 function arrive(state: ViewState, page: Page): Partial<ViewState> {
   const { learn } = state.lastPages
   if (page.page === 'lesson' && learn.page === 'lesson' && learn.name === page.name)
     return withPage(state, { ...learn, step: page.step })
-  // Between sandbox and debugger, the servers stay those that the learner has brought from a lesson.
   const isLessonLeft = modeOf(state.route) === 'learn' && modeOf(page) !== 'learn'
   return withPage(
     isLessonLeft ? withPage(state, { page: 'lessons' }) : state,
@@ -129,6 +116,19 @@ function addressOf(fragment: string, { route }: ViewState): string {
   return address.href
 }
 
+const momentSchema = v.object({
+  /** The address that it belongs to. */
+  link: v.string(),
+  /** The position among the link's branches. Their ids may differ from one opening to the next. */
+  branch: v.number(),
+  /** An event and its world time, or null for the present. */
+  past: v.nullable(v.object({ event: v.number(), at: v.number() })),
+  isPlaying: v.boolean(),
+  speed: v.optional(v.number()),
+  grain: v.picklist(grains),
+})
+export type SavedMoment = v.InferOutput<typeof momentSchema>
+
 /** What a history entry holds besides its address. It survives a reload, and belongs to one tab. */
 const entrySchema = v.object({
   // Earlier versions named a linked lesson by its first step, and solved steps by their published numbers.
@@ -146,10 +146,11 @@ const entrySchema = v.object({
   outdatedMoves: v.fallback(v.string(), ''),
   dialog: v.fallback(v.nullable(v.custom<DialogName>((name) => typeof name === 'string')), null),
   isDialogEntry: v.fallback(v.boolean(), false),
-  /** The address of the lesson whose servers the learner has taken to this page. `solved` and `moves` are then that lesson's. */
-  leftLesson: v.fallback(v.string(), ''),
-  /** Where the user has taken over, if the shown branch continues a demo. */
-  demoPoint: v.fallback(v.nullable(v.object({ branch: v.string(), event: v.number() })), null),
+  /** The moment that a demo or a link last showed. The entry of its “what if” keeps it for the way back. */
+  moment: v.fallback(v.nullable(momentSchema), null),
+  whatIfMoment: v.fallback(v.nullable(momentSchema), null),
+  /** The title of the lesson, which its “what if” goes on showing. */
+  lessonTitle: v.fallback(v.string(), ''),
   /** The address of the test that has led to a run. */
   exam: v.fallback(v.string(), ''),
   /** How a trace is viewed. Its page validates this. */
@@ -157,7 +158,7 @@ const entrySchema = v.object({
     v.custom<object>(() => true),
     {},
   ),
-  /** The branch that is shown, unless it is the user's own cluster. A null event is its end. */
+  /** Only releases up to 0.4.0 wrote this: the branch that was shown, unless it was the own cluster. A null event is its end. */
   branch: v.fallback(v.nullable(v.object({ id: v.string(), event: v.nullable(v.number()) })), null),
 })
 type Entry = Readonly<v.InferOutput<typeof entrySchema>>
@@ -178,6 +179,6 @@ export function saveInEntry(
 }
 
 /** The page's notices are about the place that is left. The cluster's own, with positive ids, stay. */
-function clearNotices(store: ClusterStore): void {
+function clearNotices(store: NoticeStore): void {
   dismissNotices(store, ({ id }) => id <= 0)
 }

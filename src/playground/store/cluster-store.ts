@@ -49,6 +49,12 @@ const emptyScene: RecentState = { world: null, recent: [], recentBytes: 0, latel
 
 export type ClusterStore = StoreApi<ClusterState>
 
+/** What it takes to add and dismiss notices. */
+export interface NoticeStore {
+  readonly getState: () => ClusterState
+  readonly setState: (change: Partial<ClusterState>) => void
+}
+
 /** The most steps kept for the feed. */
 const maxRecent = 2000
 /** How many older turning points are kept as well. Each keeps its world in memory. */
@@ -256,12 +262,16 @@ function bytesOf(steps: readonly RecordedStep[]): number {
   return steps.reduce((sum, { record }) => sum + recordBytes(record), 0)
 }
 
-/** The servers that run in windows of their own. */
-export const windowsStore = createStore<{ readonly servers: readonly ServerId[] }>(() => ({
-  servers: [],
-}))
+interface Windows {
+  /** The servers of the shown run that are in windows of their own. */
+  readonly servers: readonly ServerId[]
+  /** Only the sandbox's servers can move into windows. */
+  readonly isSandbox: boolean
+}
 
-export function dismissNotices(store: ClusterStore, isOver: (notice: Notice) => boolean): void {
+export const windowsStore = createStore<Windows>(() => ({ servers: [], isSandbox: true }))
+
+export function dismissNotices(store: NoticeStore, isOver: (notice: Notice) => boolean): void {
   const { notices } = store.getState()
   if (notices.some(isOver)) store.setState({ notices: notices.filter((notice) => !isOver(notice)) })
 }
@@ -274,17 +284,16 @@ export function setRefusal(store: ClusterStore, text: string | null): void {
 
 /** Shows the user a message that comes from the page and not from the cluster. */
 export function addNotice(
-  store: ClusterStore,
+  store: NoticeStore,
   text: string,
   kind: Notice['kind'] = 'problem',
   details: Partial<Pick<Notice, 'server' | 'isInStory' | 'isRefusal'>> = {},
 ): void {
-  store.setState(({ notices }) => {
-    // The cluster's notices have positive ids; these have negative ones.
-    const id = Math.min(0, ...notices.map((notice) => notice.id)) - 1
-    const notice: Notice = { id, kind, text, server: null, ...details }
-    return { notices: keepLast(maxNotices, notices, [notice]) }
-  })
+  const { notices } = store.getState()
+  // The cluster's notices have positive ids; these have negative ones.
+  const id = Math.min(0, ...notices.map((notice) => notice.id)) - 1
+  const notice: Notice = { id, kind, text, server: null, ...details }
+  store.setState({ notices: keepLast(maxNotices, notices, [notice]) })
 }
 
 /** Replaces or removes the notice about servers that take long to start. Its id is 0. */

@@ -35,5 +35,10 @@ export function asInLiveBranch(
   return violations.find(({ invariant }) => invariant === found.invariant) ?? found
 }
 
-/** Lessons use a cluster one after the other: one that was closed may still be loading its servers. */
+/** Players use a cluster one after the other: in a frame or the editor, a closed one may still be loading its servers. */
 export const lessonQueue = weakMemoize<Debugger, TaskQueue>(() => createTaskQueue())
+
+/** Changes with each new cluster, and not with a fork. */
+export function firstBranchId({ branches }: DebugState): string {
+  return branches[0]?.id ?? ''
+}

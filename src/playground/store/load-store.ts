@@ -43,11 +43,9 @@ class Load {
       // The rest of a burst has waited at a breakpoint.
       if (event.type === 'records' && this.#isRunning) this.#pump()
     })
-    cluster.watch(({ live, branches }) => {
+    cluster.watch(({ live }) => {
       if (live === branch) return
-      const isRewound = branches.find(({ id }) => id === live)?.formerIds?.includes(branch) === true
       branch = live
-      if (isRewound) return
       clearInterval(this.#timer)
       if (this.store.getState().rate > 0) this.#onLeft?.()
       this.#batch = { waiting: 0, left: 0 }

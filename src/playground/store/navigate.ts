@@ -1,15 +1,9 @@
-import { debugPage, type DebugTab, type Mode, type Page } from '../../route'
+import type { DebugTab, Page } from '../../route'
 import type { DialogName, ViewState, ViewStore } from './selection-store'
 
 /** Shows a page and closes the dialog. `followAddress` gives it an address and a history entry. */
 export function navigate(view: ViewStore, page: Page): void {
   view.setState((state) => ({ ...withPage(state, page), dialog: null }))
-}
-
-/** Shows the page that the user last had in a mode. */
-export function showMode(view: ViewStore, mode: Mode): void {
-  const { route, lastPages } = view.getState()
-  if (route.page !== mode) navigate(view, lastPages[mode])
 }
 
 /** The panel that a page has in front. */
@@ -33,8 +27,6 @@ export function withPage(
 ): Pick<ViewState, 'route' | 'lastPages'> {
   const next = { ...page, isPresenting: route.isPresenting }
   switch (page.page) {
-    case 'debug':
-      return { route: next, lastPages: { ...lastPages, debug: debugPage(page.tab) } }
     case 'lesson':
       return { route: next, lastPages: { ...lastPages, learn: page, lesson: page } }
     case 'exam':
@@ -45,14 +37,4 @@ export function withPage(
     default:
       return { route: next, lastPages }
   }
-}
-
-/** Whether a lesson is open, or the learner has taken its servers to another page. */
-export function hasLesson({ lastPages }: ViewState): boolean {
-  return lastPages.learn.page === 'lesson'
-}
-
-/** Whether the page's address makes its run again after a reload. */
-export function bringsItsRun(page: Page): boolean {
-  return page.page === 'lesson' || ('link' in page && page.link !== null)
 }

@@ -1,9 +1,8 @@
 import type { Request } from '../../core/world/request'
-import { modeOf } from '../../route'
+import { hasOwnRun, modeOf } from '../../route'
 import { isPausedRequest } from '../../runtime/cluster/paused'
 import { shareEvents } from '../debug/branches/branch-relations'
 import type { Branch, Debugger } from '../debug/debugger'
-import { shownDemo } from '../demos/shown-demo'
 import { addNotice, dismissNotices, type ClusterStore } from './cluster-store'
 import type { ViewStore } from './selection-store'
 
@@ -25,21 +24,18 @@ export async function followNewBranch(
   if (before.moment === null || modeOf(viewStore.getState().route) === 'learn') return
   const isRunning = (clusterStore.getState().present?.world?.perMille ?? 0) > 0
   await cluster.settled()
-  const { branches, live, own } = cluster.state()
+  const { branches, live } = cluster.state()
   const branch = branches[before.branches.length]
   if (branch?.id !== live || branch.parent === null) return
-  // A demo has a button that leads back to it.
-  if (shownDemo(before) === null)
-    showWhileLive(cluster, clusterStore, branchWords(branch, before.shown === own))
+  // A “what if” says so itself, and has a button that leads back.
+  if (!hasOwnRun(viewStore.getState().route))
+    showWhileLive(cluster, clusterStore, branchWords(branch))
   const wantsTime = requests.length > 0 && !requests.some(isPausedRequest)
   if (wantsTime && (isRunning || before.isPausedByMove)) await cluster.request({ type: 'play' })
 }
 
-export const keptWords = 'The run that you left is kept under Branches.'
-
-function branchWords({ name }: Branch, isFromOwn: boolean): string {
-  const kept = isFromOwn ? 'Your run is kept, and Live leads back to it.' : keptWords
-  return `This is a new branch, ${name}. ${kept}`
+function branchWords({ name }: Branch): string {
+  return `This is a new branch, ${name}. The run that you left is kept under Branches.`
 }
 
 /** Shows a notice until the servers leave their branch. With `lastsInForks`, they may move among related branches. */

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import type { StageView, Selection } from '../../runtime/recording/shared-run'
-import { debugPage, type Mode, type Page, type Route } from '../../route'
+import type { Page, Route } from '../../route'
 
 export type { Selection } from '../../runtime/recording/shared-run'
 
@@ -46,8 +46,8 @@ export interface ViewState {
   readonly marked: readonly Selection[]
   /** The page that is shown. `navigate` changes it. */
   readonly route: Route
-  /** The page that each mode returns to, the page of the test that a question's run returns to, and the last lesson. */
-  readonly lastPages: Readonly<Record<Mode, Page> & { exam?: Page; lesson?: Page }>
+  /** The open lesson or else their list, the page of the test that a question's run returns to, and the last lesson. */
+  readonly lastPages: Readonly<{ learn: Page; exam?: Page; lesson?: Page }>
   readonly dialog: DialogName | null
   readonly stage: StageView
   /** The branches that are compared; null: the one that is shown and the nearest one. */
@@ -86,7 +86,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     selectionWithoutMenu: null,
     marked: [],
     route: { page: 'sandbox', isPresenting: false },
-    lastPages: { learn: { page: 'lessons' }, sandbox: { page: 'sandbox' }, debug: debugPage() },
+    lastPages: { learn: { page: 'lessons' } },
     dialog: null,
     stage: 'ring',
     compared: null,

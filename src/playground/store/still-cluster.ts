@@ -24,6 +24,7 @@ export function createStillCluster(world: World): Cluster {
     },
     load: () => Promise.resolve(),
     backToOwn: () => Promise.resolve(),
+    makeOwn: () => Promise.resolve(),
     readRecords: () => Promise.resolve([]),
     worldNow: () => world.at,
     readDisk: (server) => Promise.resolve({ name: `raft:${server}`, rows: [], bytes: 0 }),

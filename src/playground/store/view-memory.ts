@@ -1,6 +1,6 @@
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
-import { debugPage, modeOf, replacedLessons, type Page } from '../../route'
+import { debugPage, hasOwnRun, modeOf, replacedLessons, type Page } from '../../route'
 import { foldIds, grains, type ViewState, type ViewStore } from './selection-store'
 
 const preferenceNames = ['theme', 'hasKeys', 'speech'] as const
@@ -66,9 +66,10 @@ export function keepView(store: ViewStore, site: string): void {
   store.subscribe((state, before) => {
     if (isLoading) return
     const { route, lessonsDone, unfolded } = state
-    const place = { hasStarted: route.page !== 'intro', mode: modeOf(route) }
+    const mode = modeOf(route) === 'debug' && hasOwnRun(route) ? 'sandbox' : modeOf(route)
+    const place = { hasStarted: route.page !== 'intro', mode } as const
     view.write('view', { ...changedPreferences(before, state), ...place })
-    if (state.grain !== before.grain)
+    if (state.grain !== before.grain && !hasOwnRun(route))
       openStored(storageKeys.grain, site).write('chosen', state.grain)
     saveProgress(lessonsDone.filter((name) => !before.lessonsDone.includes(name)))
     for (const id of foldIds) {
@@ -83,8 +84,8 @@ export function keepMoved(store: ViewStore, site: string, cluster: string): void
   const positions = openStored(storageKeys.serverPositions, site)
   const stored = positions.read(cluster)
   if (stored !== null) store.setState({ moved: stored })
-  store.subscribe(({ moved }, before) => {
-    if (moved !== before.moved) positions.write(cluster, moved)
+  store.subscribe(({ moved, route }, before) => {
+    if (moved !== before.moved && !hasOwnRun(route)) positions.write(cluster, moved)
   })
 }
 

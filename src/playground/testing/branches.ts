@@ -6,6 +6,9 @@ import { newTimeline } from '../story/timeline/timeline'
 export function branch(id: string, length: number, parent: Branch['parent'] = null): Branch {
   return {
     id,
+    origin: parent === null ? 'disks' : 'fork',
+    revision: 0,
+    isNamed: false,
     name: id,
     parent,
     header: scenarioHeader,

@@ -85,6 +85,7 @@ export function playedCluster(header: RunHeader, recorded: readonly WorldRecord[
     worldNow: () => world.at,
     load: unused,
     backToOwn: unused,
+    makeOwn: unused,
     readDisk: unused,
     caughtUp: async () => {},
     verify: unused,

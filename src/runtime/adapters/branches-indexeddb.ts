@@ -11,6 +11,8 @@ export interface KeptBranch {
   readonly length: number
   /** When it was written, in milliseconds since 1970. */
   readonly at: number
+  /** Whether the user has given the name. Releases up to 0.4.0 didn't store this. */
+  readonly isNamed?: boolean | undefined
 }
 
 /** Keeps branches after the page has closed, each with its recording as the text of a file. */
@@ -25,20 +27,16 @@ export interface BranchStore {
 }
 
 /** Keeps what the page last showed, apart from the branches and their limits. */
-interface LastRunsStore {
+export interface LastRunsStore {
   /** Except in WebKit, the write ends even if the page closes right after this call. */
   putLastRuns(json: string): Promise<void>
   readLastRuns(): Promise<string | null>
 }
 
-/** Keeps opened runs that a reload must show again, apart from the branches and their limits. */
-export interface ShownRunsStore {
-  putShownRuns(json: string): Promise<void>
-  readShownRuns(): Promise<string | null>
-}
+/** Each kind of run has a database of its own, so that no kind displaces another. */
+export type Shelf = 'branches' | 'what-ifs' | 'files'
 
 const lastRunsKey = 'last runs'
-const shownRunsKey = 'shown runs'
 
 interface Schema extends DBSchema {
   branches: { key: string; value: KeptBranch }
@@ -48,8 +46,9 @@ interface Schema extends DBSchema {
 /** Rejects if the browser provides no database. */
 export async function openIndexedDbBranches(
   cluster: string,
-): Promise<BranchStore & LastRunsStore & ShownRunsStore> {
-  const database = await openDB<Schema>(databaseName(cluster, 'branches'), 1, {
+  shelf: Shelf = 'branches',
+): Promise<BranchStore & LastRunsStore> {
+  const database = await openDB<Schema>(databaseName(cluster, shelf), 1, {
     upgrade(created, _from, _to, transaction) {
       abortIfCached(transaction)
       created.createObjectStore('branches', { keyPath: 'id' })
@@ -88,8 +87,6 @@ export async function openIndexedDbBranches(
     read,
     putLastRuns: (json) => putAtOnce(lastRunsKey, json),
     readLastRuns: () => read(lastRunsKey),
-    putShownRuns: (json) => putAtOnce(shownRunsKey, json),
-    readShownRuns: () => read(shownRunsKey),
     close: () => database.close(),
   }
 }

@@ -97,6 +97,8 @@ export interface Cluster {
    * the latest new one. Does nothing while that cluster runs.
    */
   backToOwn(): Promise<void>
+  /** Makes the run that is under way the user's own cluster, and deletes the disks of the former one. */
+  makeOwn(): Promise<void>
   /**
    * Reads at most `count` records of one of this cluster's runs, beginning at event `first`, as far
    * as they are kept. Earlier runs are kept until a new cluster begins.

@@ -10,8 +10,14 @@ import type { Cluster } from './cluster'
 import { openLiveCluster } from './live/live-cluster'
 import { createThreads, type Threads } from './live/live-threads'
 import { keepThreadScripts } from './live/thread-scripts'
-import { openLiveDisks } from './reload/live-disks'
-import { clusterFromSettings, readSettings, defaultSettings } from './reload/settings'
+import { openLiveDisks, temporaryDisks, type LiveDisks } from './reload/live-disks'
+import {
+  clusterFromSettings,
+  defaultSettings,
+  disksOf,
+  newRunName,
+  readSettings,
+} from './reload/settings'
 import { speedFrom } from './speeds'
 
 /** The result of opening the page's cluster. */
@@ -20,6 +26,12 @@ export type Opened =
       readonly type: 'open'
       readonly cluster: Cluster
       readonly threads: Threads
+      /** Opens a cluster beside the user's own, without servers and with time paused. Only one may be open at a time. */
+      readonly openBeside: () => Cluster
+      /** Ends the threads that such clusters have left for each other. */
+      readonly endBeside: () => void
+      /** Whether this browser has never opened the cluster. */
+      readonly isNew: boolean
       readonly name: string
       /** The prefix of the names under which this site stores its data, see `nameSite`. */
       readonly site: string
@@ -99,7 +111,39 @@ export async function openCluster(address: URL, isDeferred: boolean): Promise<Op
     build: version,
     saveSettings: (changed) => settings.write(name, changed),
   })
-  return { type: 'open', cluster: opened, threads, name, site, problem: problem ?? whyNotKept }
+  const beside = clustersBeside(cluster, disks, perMille)
+  const found = { name, site, isNew, problem: problem ?? whyNotKept }
+  return { type: 'open', cluster: opened, threads, ...beside, ...found }
+}
+
+/** They share their threads, because starting a thread takes many times as long as starting a server on it. */
+function clustersBeside(
+  cluster: string,
+  ownDisks: LiveDisks | null,
+  perMille: number,
+): Pick<Extract<Opened, { type: 'open' }>, 'openBeside' | 'endBeside'> {
+  const threads = createThreads()
+  const settings = { ...defaultSettings, servers: 0, options: paperOptions }
+  return {
+    openBeside() {
+      const blank = clusterFromSettings(disksOf(cluster, newRunName()), settings)
+      return openLiveCluster({
+        cluster,
+        spill: disksOf(cluster, 'page'),
+        settings,
+        storage: ownDisks === null ? 'memory' : 'indexedDb',
+        threads,
+        keepsThreads: true,
+        disks: ownDisks && temporaryDisks(ownDisks, blank),
+        perMille,
+        isPaused: true,
+        isDeferred: true,
+        build: version,
+        saveSettings: () => {},
+      })
+    },
+    endBeside: threads.end,
+  }
 }
 
 /** The address of a cluster that does not exist yet. */

@@ -103,7 +103,11 @@ export const leftRun = v.object({
   text: v.string(),
   shown: v.optional(v.number()),
   shownIn: v.optional(v.string()),
-  isOwnWork: v.optional(v.boolean()),
+  shownAt: v.optional(v.number()),
+  isOwn: v.optional(v.boolean()),
+  isNamed: v.optional(v.boolean()),
+  isPlaying: v.optional(v.boolean()),
+  speed: v.optional(v.number()),
   isReproducible: v.optional(v.boolean()),
 })
 

@@ -7,6 +7,7 @@ import { entryAt, lastIndex, logIndex, type Log, type ServerId } from '../../cor
 import { committedLog } from '../../core/world/committed'
 import { logOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
+import { firstBranchId } from '../../playground/store/debug-store'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 
@@ -19,7 +20,7 @@ const pickStore = createStore<{ readonly server: ServerId | null; readonly own: 
 /** The server that the command line sends to, or null for any, and its setter. A new cluster begins with any. */
 export function useCommandTarget() {
   const { clusterStore, debugStore } = useStores()
-  const own = useFrameStore(debugStore, (state) => state.own)
+  const own = useFrameStore(debugStore, firstBranchId)
   const picked = useFrameStore(pickStore, (state) => (state.own === own ? state.server : null))
   const target = useFrameStore(clusterStore, ({ world }) =>
     picked !== null && world?.servers[picked] !== undefined ? picked : null,

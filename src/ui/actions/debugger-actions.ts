@@ -4,7 +4,6 @@ import { breakpointText, type Breakpoint } from '../../runtime/recording/breakpo
 import type { DebugState } from '../../playground/debug/debugger'
 import { shownBranch } from '../../playground/store/debug-store'
 import type { Action } from './action'
-import { leaveRun } from '../parts/stores'
 import { showBranch } from './time-actions'
 import { showPanel } from './page-actions'
 
@@ -82,9 +81,14 @@ export const branchActions = {
     searchLabel: ({ name }) => `Continue branch ${name}`,
     whyNot: ({ isLive }) => (isLive ? 'Its servers are running already.' : null),
     run: async (page, { id }) => {
-      if (id === page.debugStore.getState().own) return leaveRun(page, page.cluster.backToOwn)
+      const { cluster } = page
+      const { own, branches } = cluster.state()
+      if (id === own) return cluster.backToOwn()
+      // The run of a demo or a link stays as it was recorded.
+      if (branches.find((branch) => branch.id === id)?.origin !== 'opened')
+        return cluster.continueBranch(id)
       await showBranch(page, id)
-      return page.cluster.fork()
+      return cluster.fork()
     },
   },
   compare: {

@@ -15,6 +15,7 @@ const titleBar = 64
 /** Why the server can't move into a window of its own, or null if it can. */
 export function whyNoPopOut(server: ServerId): string | null {
   if (!hasWindows) return 'This browser can’t connect windows.'
+  if (!windowsStore.getState().isSandbox) return 'Only the sandbox’s servers can have windows.'
   return isOut(server) ? `${server} has a window of its own already.` : null
 }
 

@@ -1,15 +1,13 @@
-import { shownDemo } from '../../playground/demos/shown-demo'
 import { listedBranches } from '../../playground/debug/branches/branch-list'
 import { inPerMille } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import { canResume } from '../../playground/debug/debugger'
 import { firstPerMille } from '../../runtime/cluster/speeds'
-import { hasLesson } from '../../playground/store/navigate'
-import { modeOf } from '../../route'
+import { hasOwnRun, linkOf, modeOf, sourceOf, whatIfIn } from '../../route'
 import type { Stores } from '../parts/stores'
 import type { PageSubject } from './page-actions'
 import { isTimePaused } from './paused'
-import { wayToLive, type WayToLive } from './playback/live'
+import { canGoLive } from './playback/live'
 import { playbacks, type Playback } from './playback/playbacks'
 import { shownOf, type Shown } from './playback/use-shown'
 import type { ToolSubject } from './tool-actions'
@@ -21,13 +19,15 @@ export interface TimeSubject extends Shown {
   /** The speed of the current or the next play. */
   readonly perMille: number
   readonly canResume: boolean
-  readonly wayToLive: WayToLive
+  readonly canGoLive: boolean
   /** Whether the debugger is running on, or searching. */
   readonly isBusy: boolean
   readonly branches: number
   readonly isInLesson: boolean
-  readonly hasLeftLesson: boolean
-  readonly hasLeftDemo: boolean
+  /** What the user has taken over in the “what if” that is shown, or null. */
+  readonly takenOver: ReturnType<typeof sourceOf> | null
+  /** Whether the sandbox shows another branch than the one in which the user last acted. */
+  readonly isBesideOwn: boolean
 }
 
 /** The state that keys take their subjects from. No tool has a key, so a lesson doesn't load the tools. */
@@ -46,17 +46,17 @@ export function keyStateOf(stores: Stores): KeyState {
   const shown = shownOf(debug)
   const playback = playbacks.get(stores.clusterStore)?.getState()
   const isInLesson = modeOf(view.route) === 'learn'
-  const demo = shownDemo(debug)
+  const link = linkOf(view.route)
   return {
     ...shown,
     ...(playback === undefined ? beforePlayback(stores) : playbackPart(playback, shown.isPast)),
     canResume: canResume(debug),
-    wayToLive: wayToLive(debug),
+    canGoLive: canGoLive(debug),
     isBusy: debug.work !== null,
     branches: listedBranches(debug).length,
     isInLesson,
-    hasLeftLesson: hasLesson(view) && !isInLesson && demo === null,
-    hasLeftDemo: demo !== null && demo.branch !== debug.shown,
+    takenOver: link !== null && whatIfIn(link) !== null ? sourceOf(link) : null,
+    isBesideOwn: !hasOwnRun(view.route) && debug.shown !== debug.own,
     selection: view.selection,
     world: cluster.world,
     isPaused: isTimePaused(cluster),

@@ -1,10 +1,9 @@
 import { grouped } from '../../core/explain/words'
 import { listedBranches } from '../../playground/debug/branches/branch-list'
 import type { Move } from '../../playground/debug/debugger'
-import { shownDemo } from '../../playground/demos/shown-demo'
-import { navigate, showMode } from '../../playground/store/navigate'
+import { navigate } from '../../playground/store/navigate'
 import { followNewBranch } from '../../playground/store/new-branch'
-import { demoLink, pageOfRun } from '../../route'
+import { leaveWhatIf } from '../../playground/store/what-if'
 import type { Stores } from '../parts/stores'
 import { plainKey, type Action } from './action'
 import { goLive } from './playback/live'
@@ -119,30 +118,37 @@ export const timeActions = {
   live: {
     label: 'Live',
     searchLabel: 'Live: back to the present',
-    hint: ({ wayToLive }) =>
-      wayToLive === 'own'
-        ? 'Back to your own cluster. This run stays as a branch.'
-        : 'Back to the present',
+    hint: 'Back to the present',
     key: plainKey('L', 'live: back to the present'),
-    whyNot: ({ wayToLive }) => (wayToLive === null ? 'The present is shown.' : null),
+    whyNot: ({ canGoLive, isLive }) => {
+      if (canGoLive) return null
+      return isLive ? 'The present is shown.' : 'This is a recording, so it has no present.'
+    },
     run: goLive,
   },
-  backToLesson: {
-    label: 'Back to the lesson',
-    whyNot: ({ isAway, hasLeftLesson }) => (isAway && hasLeftLesson ? null : 'No lesson was left.'),
-    run: ({ viewStore }) => showMode(viewStore, 'learn'),
+  backToSource: {
+    label: ({ takenOver }) => `Back to the ${takenOver ?? 'demo'}`,
+    hint: 'Back to where you took over. The browser’s Back returns to what you did.',
+    whyNot: whyNoWhatIf,
+    run: leaveWhatIf,
   },
-  backToDemo: {
-    label: 'Back to the demo',
-    hint: 'Back to where you took over. What you did stays as a branch.',
-    whyNot: ({ hasLeftDemo }) => (hasLeftDemo ? null : 'No demo was left.'),
-    run: backToDemo,
+  copyToSandbox: {
+    label: 'Copy to my sandbox',
+    hint: 'Go on with this run in your sandbox. Its present run stays under Branches.',
+    whyNot: whyNoWhatIf,
+    run: async (page) => (await import('./copy-to-sandbox')).copyToSandbox(page),
+  },
+  backToOwn: {
+    label: 'Back to my run',
+    hint: 'Back to the branch in which you last acted. This one stays under Branches.',
+    whyNot: ({ isBesideOwn }) => (isBesideOwn ? null : 'No other branch of your sandbox is shown.'),
+    run: ({ cluster }) => cluster.backToOwn(),
   },
   allDemos: {
     label: 'All demos',
     // The search has the page by its name.
     searchLabel: null,
-    whyNot: ({ hasLeftDemo }) => (hasLeftDemo ? 'Go back to the demo first.' : null),
+    whyNot: ({ takenOver }) => (takenOver === null ? null : 'Go back to the demo first.'),
     run: ({ viewStore }) => navigate(viewStore, { page: 'demos' }),
   },
   nextBranch: {
@@ -178,17 +184,8 @@ function whyNotBack({ event, earliest }: TimeSubject): string | null {
   return event <= earliest ? 'There is no earlier event.' : null
 }
 
-async function backToDemo({ cluster, viewStore }: Stores): Promise<void> {
-  const place = shownDemo(cluster.state())
-  if (place === null) return
-  await cluster.requestLive({ type: 'pause' })
-  viewStore.setState({ selection: null })
-  const link = demoLink(place.demo.name)
-  // After a reload, the link makes the demo's run again.
-  if (!cluster.state().branches.some(({ id }) => id === place.branch))
-    return navigate(viewStore, { page: 'link', kind: 'demo', link })
-  await cluster.goTo(place.event, place.branch)
-  navigate(viewStore, pageOfRun(link))
+function whyNoWhatIf({ takenOver }: TimeSubject): string | null {
+  return takenOver === null ? 'You have not taken over a demo, a lesson or a link.' : null
 }
 
 async function showNextBranch(page: Stores): Promise<void> {

@@ -1,7 +1,7 @@
 import { useEffectEvent, useLayoutEffect } from 'react'
 
 import type { Move } from '../../playground/debug/debugger'
-import { shownDemo } from '../../playground/demos/shown-demo'
+import { demoIn, linkOf } from '../../route'
 import { setRefusal } from '../../playground/store/cluster-store'
 import { useStores, type Stores } from '../parts/stores'
 import { offerOf } from './action'
@@ -71,10 +71,11 @@ export function useShortcuts(steps?: StepKeys): void {
 function talkOf(stores: Stores, lesson: StepKeys | undefined, perform: Perform): Talk | null {
   const { route, selection } = stores.viewStore.getState()
   const { isPresenting } = route
-  const isDemo = shownDemo(stores.debugStore.getState()) !== null
+  const isDemo = demoIn(linkOf(route) ?? '') !== null
   if (lesson === undefined && !isPresenting && !isDemo) return null
   const state = keyStateOf(stores)
-  const isWatched = lesson === undefined ? isDemo && !state.hasLeftDemo : lesson.isWatched === true
+  const isWatched =
+    lesson === undefined ? isDemo && state.takenOver === null : lesson.isWatched === true
   function turn(to: Turn): void {
     setRefusal(stores.clusterStore, null)
     if (lesson !== undefined) lesson.move(to)

@@ -1,10 +1,10 @@
-import { useState } from 'react'
+import { use, useState } from 'react'
 import { useStore } from 'zustand'
 
-import { sectionOf } from '../../route'
+import { hasOwnRun, sectionOf } from '../../route'
 import type { FirstRun } from './first-run/use-first-run'
 import { Region, lazy } from '../parts/Region'
-import { useStores } from '../parts/stores'
+import { ReopeningContext, StoresContext, useStores } from '../parts/stores'
 import styles from './App.module.css'
 import { Header } from '../controls/header/Header'
 import { useSectionTitle } from '../parts/use-page-title'
@@ -22,11 +22,14 @@ const Notices = lazy(async () => (await import('./Notices')).Notices)
 
 /** The page of the place where the user is, with what all pages share. */
 export function App() {
-  const { viewStore } = useStores()
+  const stores = useStores()
+  const { viewStore, place } = stores
+  const isReopening = use(ReopeningContext)
   // Read at once, so that the next key goes to the new page.
   const route = useStore(viewStore, (state) => state.route)
   const view = viewOf(route.page)
   const isPresenting = route.isPresenting && view.canPresent === true
+  const isWaiting = isReopening && view.hasCluster === true && !hasOwnRun(route)
   const landings = useLandings(route.page === 'intro')
   const [firstPage] = useState(route.page)
   const [firstRun, setFirstRun] = useState<FirstRun | null>(null)
@@ -37,7 +40,10 @@ export function App() {
       <div className={styles.app}>
         {!isPresenting && (
           <Region name="The header" area="head">
-            <Header hasCluster={view.hasCluster === true} canPresent={view.canPresent === true} />
+            <Header
+              hasCluster={view.hasCluster === true && !isWaiting}
+              canPresent={view.canPresent === true}
+            />
           </Region>
         )}
         {(!isPresenting || view.key === 'panels') && view.hidesNotices !== true && (
@@ -46,20 +52,26 @@ export function App() {
           </Region>
         )}
         <Region
-          key={view.key ?? route.page}
+          key={`${view.key ?? route.page} ${place?.visit}`}
           name="The screen"
           area="main"
           loading={view.key !== 'panels' && <p className={styles.loading}>Loading…</p>}
         >
-          {view.draw(route, firstRun)}
+          {isWaiting ? (
+            <p className={styles.loading}>Opening your run…</p>
+          ) : (
+            view.draw(route, firstRun)
+          )}
         </Region>
       </div>
-      {landings > 0 && (
+      {landings > 0 && !isReopening && (
         <Region key={landings} name="The introduction">
-          <FirstRunProgress
-            isFirstPage={firstPage === 'intro' && landings === 1}
-            onChange={setFirstRun}
-          />
+          <StoresContext value={place?.sandbox() ?? stores}>
+            <FirstRunProgress
+              isFirstPage={firstPage === 'intro' && landings === 1}
+              onChange={setFirstRun}
+            />
+          </StoresContext>
         </Region>
       )}
       <Announcer />

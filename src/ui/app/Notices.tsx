@@ -7,12 +7,9 @@ import { speak } from '../../playground/store/spoken-store'
 import { modeOf } from '../../route'
 import type { Notice } from '../../runtime/cluster/cluster'
 import { CloseButton, Icon } from '../parts/Icon'
-import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './Notices.module.css'
-
-const ReloadOffer = lazy(async () => (await import('./ReloadOffer')).ReloadOffer)
 
 const shown = 2
 
@@ -25,7 +22,6 @@ export function Notices() {
   const notices = useFrameStore(clusterStore, (state) => state.notices)
   // The cluster's own notices, whose ids are not negative, say nothing about other servers.
   const showsOtherServers = ['trace', 'workshop', 'figure2Run'].includes(route.page)
-  const hasCluster = route.page === 'sandbox' || (route.page === 'debug' && route.link === null)
   // A notice about a server tells its present, which is not true yet at a past moment.
   const isPast = useFrameStore(clusterStore, (state) => state.present !== null)
   // The cluster's own notice about a server says why it has stopped, so it ends with that failure.
@@ -51,11 +47,6 @@ export function Notices() {
       aria-label={newest.length > 0 ? 'Notices' : undefined}
     >
       {!isLesson && !showsOtherServers && <Alarm />}
-      {hasCluster && (
-        <Region name="The offer" isSmall>
-          <ReloadOffer />
-        </Region>
-      )}
       {newest.map(({ id, kind, text }) => (
         <div key={id} className={styles.notice} data-kind={kind}>
           <Icon name={kind === 'problem' ? 'warn' : 'help'} />

@@ -7,7 +7,8 @@ import { createClusterStore } from '../../playground/store/cluster-store'
 import { createDebugStore, type DebugStore } from '../../playground/store/debug-store'
 import { navigate } from '../../playground/store/navigate'
 import type { Stores as RunStores } from '../../playground/store/new-branch'
-import { lessonPage, modeOf } from '../../route'
+import type { SavedPages } from '../../playground/store/saved/saved-pages'
+import { lessonPage } from '../../route'
 import { dropForeignSelection } from '../../playground/store/selection-of-branch'
 import {
   createViewStore,
@@ -20,7 +21,24 @@ export interface Stores extends RunStores {
   readonly debugStore: DebugStore
   /** For a still of a lesson's step: the world that its changes are marked against. */
   readonly before?: World | null
+  /** Missing where there is only one run, as in a frame or a preview. */
+  readonly place?: Place | undefined
 }
+
+/** What a run knows of the others in its tab. */
+export interface Place {
+  /** Tells this run from the earlier ones. */
+  readonly visit: number
+  readonly sandbox: () => Stores
+  /** The run that the user is in now. */
+  readonly shown: () => Stores
+  readonly savedPages: () => Promise<SavedPages>
+  /** Leaves the page, and resolves once the sandbox can be used. */
+  readonly showSandbox: () => Promise<void>
+}
+
+/** Whether the sandbox has yet to be reopened as the last page left it. */
+export const ReopeningContext = createContext(false)
 
 export const StoresContext = createContext<Stores | null>(null)
 
@@ -36,25 +54,16 @@ export function useOpenLesson(): (name: string | null) => void {
   return (name) => navigate(viewStore, lessonPage(name))
 }
 
-/** Leads back to the user's cluster. A lesson is left, because its words are about other servers. */
-export async function leaveRun({ viewStore }: Stores, goBack: () => Promise<void>): Promise<void> {
-  leaveLink(viewStore)
-  await goBack()
-  if (modeOf(viewStore.getState().route) === 'learn') navigate(viewStore, { page: 'sandbox' })
-}
-
-/** Takes a link's address and words off the page, before another run is shown. The browser's Back returns to it. */
-export function leaveLink(viewStore: ViewStore): void {
-  const { route } = viewStore.getState()
-  if (route.page === 'debug' && route.link !== null) navigate(viewStore, { page: 'sandbox' })
-}
-
 /** Creates the stores that the components read. */
 export function openStores(cluster: Cluster, view: Partial<ViewState>): Stores {
+  return openStoresIn(cluster, createViewStore(view))
+}
+
+/** The same for a run that shares its view with others. */
+export function openStoresIn(cluster: Cluster, viewStore: ViewStore): Stores {
   const opened = openDebugger(cluster)
   const clusterStore = createClusterStore(opened)
   const debugStore = createDebugStore(opened)
-  const viewStore = createViewStore(view)
   dropForeignSelection(viewStore, debugStore, clusterStore)
   return { cluster: opened, clusterStore, debugStore, viewStore }
 }

@@ -1,17 +1,15 @@
 import type { Branch, DebugState } from '../debugger'
-import { lineOf } from './branch-relations'
 
-/** The branches to offer the user. Those of a lesson that was only watched are left out once it is off the screen. */
+/** The branches to offer the user. One that was only watched is left out, unless it is in use or has a fork. */
 export function listedBranches({
   branches,
   shown,
   live,
 }: Pick<DebugState, 'branches' | 'shown' | 'live'>): readonly Branch[] {
-  if (branches.every(({ isWatched }) => isWatched !== true)) return branches
-  const rootOf = (id: string) => lineOf(branches, id).at(-1)?.branch
-  const used = branches.filter(({ isWatched }) => isWatched !== true).map(({ id }) => id)
-  const roots = new Set([shown, live, ...used].map(rootOf))
-  return branches.filter(({ id }) => roots.has(rootOf(id)))
+  const needed = new Set([shown, live, ...branches.map(({ parent }) => parent?.branch)])
+  return branches.filter(
+    ({ id, origin, isWatched }) => origin !== 'blank' && (isWatched !== true || needed.has(id)),
+  )
 }
 
 /** A branch and its forks, in the order in which they left it. */

@@ -5,6 +5,7 @@ import { readName } from '../../../runtime/recording/shared-run'
 /** The part of a branch tree that names depend on. */
 export interface Named {
   branches(): readonly Pick<Branch, 'id' | 'name'>[]
+  readonly reserved?: ReadonlySet<string>
 }
 
 /** The next free numbered name of a kind, such as `fork 3`. Renamed branches count too. */
@@ -25,8 +26,5 @@ export function givenName(tree: Named, id: string, text: string): string {
 }
 
 export function namesOf(tree: Named): ReadonlySet<string> {
-  return new Set(tree.branches().map(({ name }) => name))
+  return new Set([...tree.branches().map(({ name }) => name), ...(tree.reserved ?? [])])
 }
-
-/** The name under which the own cluster's run is stored when its page ends. */
-export const beforeReload = 'before reload'

@@ -20,7 +20,7 @@ export function lineOf(
 ): readonly { readonly branch: string; readonly until: number }[] {
   const line: { branch: string; until: number }[] = []
   let next: Point | null = null
-  let branch = findBranch(branches, id)
+  let branch = branches.find((each) => each.id === id)
   while (branch !== undefined) {
     const until = Math.min(branch.length, next?.event ?? Infinity, line.at(-1)?.until ?? Infinity)
     line.push({ branch: branch.id, until })
@@ -38,19 +38,7 @@ export function rootOf(
   return lineOf(branches, id).findLast(({ until }) => until > 0)
 }
 
-/** Whether a branch is the own cluster's, or shares events with it, or continues such a branch after a reload. */
-export function isOwnWork(state: DebugState, id = state.shown): boolean {
-  const root = findBranch(state.branches, rootOf(state.branches, id)?.branch ?? id)
-  const isContinued = root?.wasOwnWork === true && root.id !== id
-  return isContinued || shareEvents(state, id, state.own)
-}
-
 export function shareEvents({ branches }: DebugState, ...pair: [string, string]): boolean {
   const [a, b] = pair.map((id) => rootOf(branches, id)?.branch ?? id)
   return a === b
-}
-
-/** Finds a branch by its id, or by one that it had before it was rewound. */
-export function findBranch(branches: readonly Branch[], id: string): Branch | undefined {
-  return branches.find((each) => each.id === id || each.formerIds?.includes(id))
 }

@@ -29,6 +29,8 @@ import {
 export class BranchTree {
   /** By id, oldest first. */
   readonly #branches = new Map<string, StoredBranch>()
+  /** The ids and names of branches elsewhere. */
+  readonly reserved = new Set<string>()
 
   branches(): readonly Branch[] {
     return [...this.#branches.values()].map(({ branch }) => branch)
@@ -46,7 +48,7 @@ export class BranchTree {
    * Adds a branch that begins at this world. If an existing branch contains that world, it becomes
    * the parent.
    */
-  add({ id, name, header, first, parent, read, stood = [], isOnlyOpened }: AddedBranch): void {
+  add({ id, origin, name, header, first, parent, read, stood = [] }: AddedBranch): void {
     // The parent's event may belong to one of its ancestors.
     const place = parent && {
       branch: this.#owner(parent.branch, parent.event).branch.id,
@@ -55,7 +57,10 @@ export class BranchTree {
     const left = place === null ? null : this.branch(place.branch)
     const branch: Branch = {
       id,
+      origin,
+      revision: 0,
       name,
+      isNamed: false,
       parent: place,
       header: left?.header ?? header,
       base: first.count,
@@ -70,48 +75,37 @@ export class BranchTree {
       testSteps: left?.testSteps?.filter(({ event }) => event < first.count) ?? [],
       divergence: null,
       isCompared: false,
-      ...(isOnlyOpened === true && { isOnlyOpened }),
     }
     const log = createBranchLog(first, read, stood)
     this.#branches.set(id, { branch, log, read, stood })
   }
 
-  /**
-   * Drops the events of a branch after the first world of the run that continues it. The branch takes that run's id,
-   * so that nothing remembered about the dropped events is taken for the new ones. No fork may begin at those.
-   */
-  rewind(former: string, world: World, readRuns: ReadRecords): void {
-    const { branch, log, stood: stoodBefore, read: readBefore } = this.#stored(former)
-    const { count: length, header } = world
+  /** Drops the events of a branch after the first world of the run that continues it. No fork may begin at those. */
+  rewind(id: string, world: World, readRuns: ReadRecords): void {
+    const { branch, log, stood: stoodBefore, read: readBefore } = this.#stored(id)
+    const { count: length } = world
     // The earlier events may have been added, so that no run of the cluster has them.
     const read: ReadRecords = async (first, count) => {
       const records = await readRuns(first, count)
       if (records.length > 0 || first > length) return records
       return readBefore(first, Math.min(count, length - first + 1))
     }
-    const id = header.run
     const stood = [...stoodBefore, length]
     const rewound: Branch = {
       ...branch,
-      id,
+      revision: branch.revision + (length < branch.length ? 1 : 0),
       length,
       timeline: timelineUntil(branch.timeline, eventTimeOf(world)),
       violations: branch.violations.filter(({ event }) => event <= length),
       diskChanges: branch.diskChanges.filter(({ event }) => event < length),
-      formerIds: [...(branch.formerIds ?? []), former],
     }
     const shorter = createBranchLog(log.first, read, stood, log.checkpoints.before(length))
     shorter.jump(world)
-    const all = [...this.#branches.values()]
-    this.#branches.clear()
-    for (const each of all) {
-      const { parent, original } = each.branch
-      if (original === former) each.branch = { ...each.branch, original: id }
-      if (parent?.branch === former)
-        each.branch = { ...each.branch, parent: { ...parent, branch: id } }
-      if (each.branch !== branch) this.#branches.set(each.branch.id, each)
-      else this.#branches.set(id, { branch: rewound, log: shorter, read, stood })
-    }
+    this.#branches.set(id, { branch: rewound, log: shorter, read, stood })
+  }
+
+  remove(id: string): void {
+    this.#branches.delete(id)
   }
 
   clear(): void {
@@ -252,7 +246,7 @@ export class BranchTree {
   }
 }
 
-export interface AddedBranch extends Pick<Branch, 'isOnlyOpened'> {
+export interface AddedBranch extends Pick<Branch, 'origin'> {
   readonly id: string
   readonly name: string
   readonly header: RunHeader

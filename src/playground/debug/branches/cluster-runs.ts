@@ -1,6 +1,7 @@
 import { newWorld } from '../../../core/world/new-world'
 import type { WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
+import type { Origin } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { nextName } from './branch-names'
 
@@ -13,12 +14,11 @@ export interface ClusterRuns {
   all: readonly ClusterRun[]
   /** The branch of the user's own cluster. */
   own: string
-  /** The next run continues the own branch. */
-  isGoingBack: boolean
-  /** The next run continues the branch of its first world, and any events after that world are dropped. */
-  isRewinding: boolean
-  /** The next run's branch becomes that of the own cluster. */
-  isNextOwn: boolean
+  /**
+   * What the next run is to the branch of its first world: a `fork` of it, its `return` as it was left, or a `rewind`,
+   * which drops any events after that world.
+   */
+  next: 'fork' | 'return' | 'rewind'
 }
 
 interface ClusterRun {
@@ -29,20 +29,19 @@ interface ClusterRun {
 }
 
 export function newClusterRuns(): ClusterRuns {
-  return { all: [], own: '', isGoingBack: false, isRewinding: false, isNextOwn: false }
+  return { all: [], own: '', next: 'fork' }
 }
 
 /** The cluster has begun another run: one that continues from a moment, or a new one. */
 export function beginRun(context: DebuggerContext, runs: ClusterRuns, world: World): void {
   const { run: id, parent } = world.header
   const left = branchOf(runs, parent?.run ?? '')
-  if (runs.isGoingBack && left === runs.own) context.live = runs.own
-  else if (runs.isRewinding && context.tree.has(left)) rewindBranch(context, runs, left, world)
-  else beginBranch(context, runs, world)
-  if (runs.isNextOwn) runs.own = context.live
-  runs.isNextOwn = false
-  runs.isGoingBack = false
-  runs.isRewinding = false
+  if (runs.next === 'return' && left === runs.own) context.live = left
+  else if (runs.next === 'rewind' && context.tree.has(left)) {
+    context.tree.rewind(left, world, (...range) => readBranch(context, runs, left, ...range))
+    context.live = left
+  } else beginBranch(context, runs, world)
+  runs.next = 'fork'
   const base = parent === null ? 0 : world.count
   runs.all = [...runs.all, { branch: context.live, id, base }]
 }
@@ -62,6 +61,7 @@ function beginBranch(context: DebuggerContext, runs: ClusterRuns, world: World):
   context.live = header.run
   tree.add({
     id: header.run,
+    origin: originOf(world, isFork),
     name: from === null ? 'main' : nextName(tree, isFork ? 'fork' : 'run'),
     header: { ...header, image: from === null ? null : world },
     first,
@@ -72,17 +72,9 @@ function beginBranch(context: DebuggerContext, runs: ClusterRuns, world: World):
   if (world.count > first.count) tree.jump(header.run, world)
 }
 
-function rewindBranch(
-  context: DebuggerContext,
-  runs: ClusterRuns,
-  former: string,
-  world: World,
-): void {
-  const id = world.header.run
-  context.tree.rewind(former, world, (event, count) => readBranch(context, runs, id, event, count))
-  runs.all = runs.all.map((run) => (run.branch === former ? { ...run, branch: id } : run))
-  if (runs.own === former) runs.own = id
-  context.live = id
+function originOf({ header }: World, isFork: boolean): Origin {
+  if (header.parent !== null) return isFork ? 'fork' : 'declared'
+  return header.servers.length === 0 ? 'blank' : 'disks'
 }
 
 /** Most branches have the id of their only run. */

@@ -27,7 +27,7 @@ export async function openRun(
   const branch = freeId(tree, header.run)
   const known = { ...header, run: branch }
   const main = { ...run, id: branch, name: nameOf(run.name), header: known, parent: null }
-  await add(tree, newWorld(known), { ...main, isOnlyOpened: true }, (done) => report(done, whole))
+  await add(tree, newWorld(known), { ...main, origin: 'opened' }, (done) => report(done, whole))
   if (run.testSteps !== undefined) tree.update(branch, { testSteps: run.testSteps })
   const compare = async (id: string, isShown: boolean) => {
     const [event, hash] = isShown ? [run.moment, run.hash] : [tree.branch(id).length, beside?.hash]
@@ -41,7 +41,7 @@ export async function openRun(
   const parent = { branch, event: parting }
   const other = { ...beside, id, name: nameOf(beside.name), header: { ...known, run: id }, parent }
   const first = { ...pausedIfForked(left, beside.stood), header: { ...left.header, run: id } }
-  await add(tree, first, { ...other, isOnlyOpened: true }, (done) =>
+  await add(tree, first, { ...other, origin: 'opened' }, (done) =>
     report(run.records.length + done, whole),
   )
   await compare(id, beside.isShown)
@@ -60,11 +60,11 @@ export async function addFork(
   const id = `future-${Math.random().toString(36).slice(2, 10)}`
   const header = { ...left.header, run: id }
   const fork = { id, name: freeName(tree, name), header, parent, records, stood: [] }
-  await add(tree, { ...left, header }, fork, () => {})
+  await add(tree, { ...left, header }, { ...fork, origin: 'fork' }, () => {})
   return id
 }
 
-type Added = Pick<AddedBranch, 'id' | 'name' | 'header' | 'parent' | 'isOnlyOpened'> &
+type Added = Pick<AddedBranch, 'id' | 'name' | 'header' | 'parent' | 'origin'> &
   Pick<SharedRun, 'records' | 'stood'>
 
 async function add(
@@ -88,10 +88,9 @@ async function add(
   for (const violation of fold.violations()) tree.violate(id, violation)
 }
 
-/** A run of this page may come back by a link, so its id may be taken, also by a branch before it was rewound. */
+/** A run of this page may come back by a link, so its id may be taken. */
 function freeId(tree: BranchTree, run: string): string {
-  const taken = new Set(tree.branches().flatMap(({ id, formerIds = [] }) => [id, ...formerIds]))
   let id = run
-  for (let i = 2; taken.has(id); i++) id = `${run}.${i}`
+  for (let i = 2; tree.has(id) || tree.reserved.has(id); i++) id = `${run}.${i}`
   return id
 }

@@ -84,9 +84,9 @@ function happenedIn(tree: BranchTree, id: string, event: number): string {
 }
 
 /** Continues the servers from the moment that is shown, in a new branch. */
-export async function fork(context: DebuggerContext, travel: Travel, isOwn = false): Promise<void> {
+export async function fork(context: DebuggerContext, travel: Travel): Promise<void> {
   await goToStarted(context, travel)
-  await context.cluster.load(context.shownWorld(), isOwn)
+  await context.cluster.load(context.shownWorld())
 }
 
 /**

@@ -5,7 +5,7 @@ import type { AnyMove, Audience, Debugger } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { actInPast, fork, move } from './act-in-past'
 import { createTravel, type Travel } from './go-to'
-import { pauseAt, rewindIfAtPause } from './pause-at'
+import { continueInBranch, pauseAt, rewindIfAtPause } from './pause-at'
 import { runBackUntil } from './run-back'
 import { resume, runUntil } from './run-until'
 import { nextStep, previousStep, type NextOptions, type Playing } from './story-moves'
@@ -19,7 +19,7 @@ export interface Moves
       | 'move'
       | 'playNextStep'
       | 'fork'
-      | 'forkAsOwn'
+      | 'continueBranch'
       | 'replayWithout'
       | 'runUntil'
       | 'runBackUntil'
@@ -85,10 +85,11 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
       return done
     },
     fork: () => run(() => fork(context, travel)),
-    forkAsOwn: () => run(() => forkAsOwn(context, runs, travel)),
-    replayWithout: (...given) =>
+    continueBranch: (branch) =>
+      run(() => continueInBranch(context, runs, context.tree.last(branch))),
+    replayWithout: (event, mistake) =>
       run(async () =>
-        (await import('./fork-without')).forkWithout(context, runs, travel, ...given),
+        (await import('./fork-without')).forkWithout(context, runs, travel, event, mistake),
       ),
     async requestInPast(request) {
       const { answer } = await run(async () => {
@@ -103,13 +104,4 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     runUntil: (breakpoint) => run(() => runUntil(context, travel, breakpoint)),
     runBackUntil: (breakpoint) => run(() => runBackUntil(context, travel, breakpoint)),
   }
-}
-
-async function forkAsOwn(
-  context: DebuggerContext,
-  runs: ClusterRuns,
-  travel: Travel,
-): Promise<void> {
-  runs.isNextOwn = true
-  await fork(context, travel, true).finally(() => (runs.isNextOwn = false))
 }

@@ -48,10 +48,10 @@ export async function continueInBranch(
   world: World,
   isOwn = false,
 ): Promise<void> {
-  runs.isRewinding = true
+  runs.next = 'rewind'
   try {
     await cluster.load(world, isOwn)
   } finally {
-    runs.isRewinding = false
+    runs.next = 'fork'
   }
 }

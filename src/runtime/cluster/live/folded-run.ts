@@ -30,7 +30,7 @@ export interface FoldedRun {
 }
 
 export interface FoldedRunPorts {
-  readonly opened: Pick<ClusterStorageOptions, 'cluster' | 'storage'>
+  readonly opened: Pick<ClusterStorageOptions, 'cluster' | 'storage' | 'spill'>
   readonly clusterStorage: ClusterStorage
   readonly threads: Threads
   readonly subscribers: Subscribers
@@ -44,7 +44,7 @@ export function startFoldedRun(
   let world = newWorld(header)
   /** For servers of the image that have not started in this run. */
   const starts = header.image === null ? new Map() : startsOf(world, clusterStorage)
-  const { cluster: spill, storage } = opened
+  const { spill = opened.cluster, storage } = opened
   const cluster = clusterStorage.living.disks
   const run = new LiveRun({ header, cluster, spill, storage, perMille, threads, onFailure })
   const waits = createFoldWaits(run, () => world)

@@ -15,6 +15,8 @@ import { createThreads, type Threads } from './live-threads'
 export interface LiveClusterOptions extends ClusterStorageOptions {
   /** Threads that were started before. */
   readonly threads?: Threads
+  /** Whether the threads stay for another cluster when this one is closed. */
+  readonly keepsThreads?: boolean
   /** The initial speed: world time per real time, in thousandths. */
   readonly perMille: number
   /** Whether the cluster starts with paused time. */
@@ -39,8 +41,11 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
   const pausedBeforeStart: ClusterEvent = { type: 'records', steps: [], world }
   let startsPaused = opened.isPaused === true
   let state: State | null = null
-  const started = (): State =>
-    (state ??= start({ opened, clusterStorage, threads, subscribers }, header, startsPaused))
+  let isClosed = false
+  function started(): State {
+    if (state === null && isClosed) throw new RequestError(closed)
+    return (state ??= start({ opened, clusterStorage, threads, subscribers }, header, startsPaused))
+  }
   if (opened.isDeferred !== true) started()
   return {
     async request(asked) {
@@ -67,6 +72,10 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       await continueFromImage(cluster, image, () => clusterStorage.returnToOwn())
       if (!wasPaused) await request(cluster, { type: 'play' })
     },
+    async makeOwn() {
+      await started().settled
+      await clusterStorage.makeOwn()
+    },
     async readRecords(name, first, count) {
       const text = await state?.current.run.recorder.ask((worker) =>
         worker.read(name, first, count),
@@ -81,11 +90,13 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       return readDatabase(clusterStorage.living.disks, server)
     },
     // A subscriber to a run that has ended gets the next run's first world instead.
-    caughtUp: () => started().current.waits.caughtUp().catch(ignoreEndedRun),
-    verify: () => verify(started()),
+    caughtUp: async () => started().current.waits.caughtUp().catch(ignoreEndedRun),
+    verify: async () => verify(started()),
     async close() {
-      end(started(), 'The cluster is closed.')
-      threads.end()
+      const { keepsThreads = false } = opened
+      if (state !== null) end(state, closed, keepsThreads)
+      isClosed = true
+      if (!keepsThreads) threads.end()
       clusterStorage.close()
     },
   }
@@ -109,6 +120,7 @@ interface State extends FoldedRunPorts {
   left: { readonly world: World; readonly wasPaused: boolean } | null
 }
 
+const closed = 'The cluster is closed.'
 const startingOver = 'The cluster is starting over.'
 
 /** Starts the threads of the first run. */

@@ -69,7 +69,10 @@ export function createThreads(): Threads {
       if (startElsewhere === null) moved.delete(id)
       else moved.set(id, startElsewhere)
     },
-    keep: (name, thread) => void kept.set(name, thread),
+    keep(name, thread) {
+      discard(name)
+      kept.set(name, thread)
+    },
     end: () => kept.forEach((_, name) => discard(name)),
   }
 }

@@ -21,6 +21,8 @@ export interface ClusterStorageOptions {
   /** For a new cluster, and for this one if no note of it exists. */
   readonly settings: ClusterSettings
   readonly storage: StorageKind
+  /** The name under which older records are kept, if it is not `cluster`. */
+  readonly spill?: string
   /** The stored note of this cluster; null or missing for a new one. */
   readonly disks?: LiveDisks | null
   readonly saveSettings: (settings: ClusterSettings) => void

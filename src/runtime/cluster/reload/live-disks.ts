@@ -119,3 +119,26 @@ function createLiveDisks(
 
 /** If deleting fails, the next page that opens the cluster tries again. */
 export function ignoreStorageError(): void {}
+
+/**
+ * The databases of a cluster beside the user's own. They are listed with the own cluster's, so that a later page deletes
+ * them, but a reload never brings them back. `close` deletes them.
+ */
+export function temporaryDisks(own: LiveDisks, first: StoredCluster): LiveDisks {
+  const announced = new Set<string>()
+  function remove(left: readonly string[]): Promise<void> {
+    return own.remove(left.filter((disks) => announced.delete(disks)))
+  }
+  return {
+    own: () => first,
+    announce(disks) {
+      announced.add(disks)
+      own.announce(disks)
+    },
+    keep: () => Promise.resolve(),
+    remove,
+    sweep: () => Promise.resolve(),
+    makeRoomFor: () => Promise.resolve(),
+    close: () => void remove([...announced]).catch(ignoreStorageError),
+  }
+}

@@ -54,6 +54,9 @@ export function openSimulatedCluster(header: RunHeader): Cluster {
       begin(left)
       left = null
     },
+    async makeOwn() {
+      left = null
+    },
     readRecords: async (run, first, count) => (await tapes.get(run)?.read(first, count)) ?? [],
     worldNow: () => current.now(),
     readDisk: async (id) => current.readDisk(id),

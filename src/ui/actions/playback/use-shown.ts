@@ -13,8 +13,6 @@ export interface Shown {
   readonly isPast: boolean
   /** Whether the servers of the shown branch are running. */
   readonly isLive: boolean
-  /** Whether a branch other than the user's own cluster runs or is shown. */
-  readonly isAway: boolean
   /** The first violation or divergence of the branch, or null if there is none. */
   readonly firstError: number | null
 }
@@ -34,7 +32,6 @@ export function shownOf(state: DebugState): Shown {
     earliest,
     isPast: isInPast(state),
     isLive: state.shown === state.live,
-    isAway: state.shown !== state.own || state.live !== state.own,
     firstError: Number.isFinite(firstError) ? firstError : null,
   }
 }

@@ -3,7 +3,6 @@ import { useEffect, useState } from 'react'
 import type { World } from '../../../core/world/world'
 import { demos, type Demo } from '../../../playground/demos/demos'
 import { recordDemo } from '../../../playground/demos/record-demo'
-import { shownDemo } from '../../../playground/demos/shown-demo'
 import { setPresenting } from '../../../playground/store/navigate'
 import { demoLink, lessonLink } from '../../../route'
 import { Card, ListPage } from '../../course/pages/CourseList'
@@ -17,13 +16,9 @@ import styles from './DemosPage.module.css'
 
 /** The list of the demos, each with its lesson, its handout and the code to embed it. */
 export function DemosPage() {
-  const { cluster, viewStore } = useStores()
-  const { run } = useRequest('notice')
-  // The user may come from a demo. The sandbox should then open as it was left.
-  useEffect(() => {
-    setPresenting(viewStore, false)
-    if (shownDemo(cluster.state()) !== null) run(() => cluster.backToSandbox())
-  }, [cluster, viewStore, run])
+  const { viewStore } = useStores()
+  // The user may come from a demo, which has begun Present by itself.
+  useEffect(() => setPresenting(viewStore, false), [viewStore])
   return (
     <ListPage>
       <h1>Demos</h1>

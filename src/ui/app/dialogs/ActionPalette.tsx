@@ -4,6 +4,7 @@ import { flushSync } from 'react-dom'
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { count } from '../../../core/explain/words'
 import { navigate } from '../../../playground/store/navigate'
+import { takeOverLesson } from '../../../playground/store/what-if'
 import { branchSubjectOf } from '../../actions/debugger-actions'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { keyStateOf } from '../../actions/subjects'
@@ -24,8 +25,9 @@ export const ActionPalette = dialogOf('Search actions and pages', Search)
 
 /** A text field above the actions that match. The focus stays in the field, arrows move through the list. */
 function Search({ onClose }: FormProps) {
-  const { perform } = usePerform('notice')
-  const { viewStore } = useStores()
+  const { perform, run } = usePerform('notice')
+  const stores = useStores()
+  const { viewStore } = stores
   const [text, setText] = useState('')
   const [at, setAt] = useState(0)
   const id = useId()
@@ -39,8 +41,10 @@ function Search({ onClose }: FormProps) {
     // The action may open a dialog or move the focus, so this dialog has to be closed before.
     flushSync(onClose)
     const { page } = viewStore.getState().route
-    if (action.worksOn !== 'any' && !action.worksOn.includes(page))
-      navigate(viewStore, { page: 'sandbox' })
+    if (action.worksOn === 'any' || action.worksOn.includes(page)) return perform(action)
+    // The action is about the servers that the lesson shows.
+    if (page === 'lesson') return run(() => takeOverLesson(stores).then(() => perform(action)))
+    navigate(viewStore, { page: 'sandbox' })
     perform(action)
   }
 

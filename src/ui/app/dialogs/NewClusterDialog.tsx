@@ -4,6 +4,7 @@ import { serversOf } from '../../../core/world/queries'
 import { loadOf } from '../../../playground/store/load-store'
 import { dialogOf, type FormProps } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
+import { hasOwnRun } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 
@@ -29,7 +30,9 @@ function NewClusterForm({ onClose }: FormProps) {
   return (
     <form onSubmit={onSubmit}>
       <p className={styles.text}>
-        This deletes your cluster with all its data. The new one keeps your options and rules.
+        {hasOwnRun(viewStore.getState().route)
+          ? 'This begins a new cluster on this page. Your sandbox stays as it is.'
+          : 'This deletes your cluster with all its data. The new one keeps your options and rules.'}
       </p>
       <div className={styles.row}>
         <label htmlFor="new-servers">Servers, 1 to 9</label>

@@ -13,7 +13,7 @@ export const searchWords = {
     slower: 'speed',
     faster: 'speed',
     start: 'beginning rewind',
-    live: 'my own cluster',
+    backToOwn: 'my own cluster',
     firstError: 'violation broken safety invariant',
   },
   page: {

@@ -31,7 +31,7 @@ export interface FirstRunCluster {
   request(...requests: readonly Request[]): Promise<void>
   /** Sends a put to one server, and doesn't wait for the answer. */
   write(put: Request): Promise<void>
-  /** Takes no more requests, and goes back to the user's own cluster unless another run is being opened. */
+  /** Takes no more requests, and goes back to the user's own cluster if `goesBack`. */
   end(goesBack: boolean): Promise<void>
 }
 
@@ -66,8 +66,8 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
 
   async function loadNew(): Promise<void> {
     await load(newWorld(newHeader('', 'introduction', clusterFromSettings('', usual))))
-    await cluster.request(usualSpeed)
-    await cluster.request(play)
+    await cluster.requestLive(usualSpeed)
+    await cluster.requestLive(play)
   }
 
   async function goBack(): Promise<void> {
@@ -75,7 +75,7 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
     if (copy === null || cluster.state().shown !== copy.branch) return
     // Play resumes at the speed that was set last.
     try {
-      await cluster.request({ type: 'setSpeed', speed: copy.speedBefore })
+      await cluster.requestLive({ type: 'setSpeed', speed: copy.speedBefore })
     } finally {
       await cluster.backToOwn()
     }
@@ -93,13 +93,13 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
     request: (...requests) =>
       inTurn(async () => {
         await leaveOwn()
-        for (const request of requests) await cluster.request(request)
+        for (const request of requests) await cluster.requestLive(request)
       }),
     write: (put) =>
       inTurn(async () => {
         await leaveOwn()
         // The caption tells what became of it.
-        cluster.request(put).catch(() => undefined)
+        cluster.requestLive(put).catch(() => undefined)
       }),
     end(goesBack) {
       isOver = true

@@ -4,7 +4,7 @@ import type { SnapshotFrom } from 'xstate'
 
 import { serverId } from '../../../core/raft/index'
 import { addNotice } from '../../../playground/store/cluster-store'
-import { bringsItsRun, navigate } from '../../../playground/store/navigate'
+import { navigate } from '../../../playground/store/navigate'
 import type { ViewState } from '../../../playground/store/selection-store'
 import { useStores, type Stores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -102,7 +102,7 @@ function machineOn(servers: FirstRunCluster, stores: Stores) {
       slowDown: () => run(servers.request({ type: 'setSpeed', speed: votingSpeed })),
       runOn: () => run(servers.request(usualSpeed)),
       finish: () => {
-        const ended = reported(servers.end(!bringsItsRun(viewStore.getState().route)), stores)
+        const ended = reported(servers.end(true), stores)
         void ended.then(() => {
           if (isIntroduction(viewStore.getState())) navigate(viewStore, { page: 'sandbox' })
         })

@@ -1,17 +1,24 @@
 import { RequestError } from '../../../core/lib/request-error'
-import { shownDemo } from '../../../playground/demos/shown-demo'
 import { wordsIn } from '../../../playground/sharing/scenario-link'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { restoreMoment, savedMomentOf } from '../../../playground/store/page-moment'
 import { grains } from '../../../playground/store/selection-store'
-import { until } from '../../../playground/store/until'
-import { debugPage, fieldOf, pageOfRun, type LinkPage, type Page } from '../../../route'
+import {
+  debugPage,
+  fieldOf,
+  pageOfRun,
+  sourceOf,
+  withWhatIf,
+  type LinkPage,
+  type Page,
+} from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { showRun } from '../../playground/sharing/show-run'
 import { openAnyFile } from './open-any-file'
 
 /**
- * Makes the run of a link ready, then shows its page. The user's own cluster waits meanwhile. Rejects with a sentence
+ * Makes the run of a link ready, then shows its page. Rejects with a sentence
  * if the link is broken. `onProgress` gets a number from 0 to 1.
  */
 export async function openLink(
@@ -19,32 +26,29 @@ export async function openLink(
   stores: Stores,
   onProgress: (done: number) => void,
 ): Promise<void> {
-  const { cluster, clusterStore, viewStore } = stores
-  const page = await load(route, stores, onProgress)
-  const { route: now } = viewStore.getState()
-  if (now.page === 'link' && now.link === route.link) {
-    navigate(viewStore, page)
-    if (route.kind === 'demo') presentInDetail(stores)
-    const grain = grains.find((each) => each === fieldOf(route.link, 'by'))
-    if (grain !== undefined) viewStore.setState({ grain })
-    const { title, note } = wordsIn(route.link)
-    const words = [title, note].filter((text) => text !== null).join(': ')
-    // A page that keeps the link's address shows these words itself, in `LinkTitle`.
-    const isKept = page.page === 'debug' && page.link !== null
-    if (words !== '' && !isKept) addNotice(clusterStore, words, 'info')
+  const { viewStore } = stores
+  const { kind, link } = route
+  // The user may go elsewhere meanwhile.
+  function isWanted(): boolean {
+    const { route: now } = viewStore.getState()
+    return now.page === 'link' && now.link === link
   }
-  // The user has gone elsewhere meanwhile.
-  else if (now.page !== 'link' && now.page !== 'lesson') await cluster.backToSandbox()
-}
-
-/** The user's own grain returns when the demo is left, unless they have chosen another. */
-function presentInDetail({ debugStore, viewStore }: Stores): void {
-  const { grain } = viewStore.getState()
-  setPresenting(viewStore, true)
-  viewStore.setState({ grain: 'substep' })
-  void until(debugStore, (state) => shownDemo(state) === null).then(() => {
-    if (viewStore.getState().grain === 'substep') viewStore.setState({ grain })
-  })
+  const page = await load(route, stores, onProgress)
+  if (!isWanted()) return
+  const isDemo = sourceOf(link) === 'demo'
+  const grain = grains.find((each) => each === fieldOf(link, 'by'))
+  if (grain !== undefined || isDemo) viewStore.setState({ grain: grain ?? 'substep' })
+  const moment = page.page === 'debug' ? savedMomentOf(link) : null
+  if (moment !== null) await restoreMoment(stores, moment)
+  if (!isWanted()) return
+  navigate(viewStore, page)
+  // A “what if” that is reopened stays in Present or out of it, as its address says.
+  if (kind === 'demo') setPresenting(viewStore, true)
+  const { title, note } = wordsIn(link)
+  const words = [title, note].filter((text) => text !== null).join(': ')
+  // A page that keeps the link's address shows these words itself, in `LinkTitle`.
+  if (words !== '' && page.page === 'lesson')
+    addNotice((stores.place?.shown() ?? stores).clusterStore, words, 'info')
 }
 
 async function load(
@@ -70,8 +74,12 @@ async function load(
       return (await import('./open-scenario')).openScenarioLink(link, stores)
     case 'chaos':
       await (await import('../../playground/chaos/start-chaos')).openChaosLink(link, stores)
-      // Without the link, because a reload or the Back button must not start it again.
-      return debugPage('chaos')
+      // With its branch, because a reload or the Back button must not start it again.
+      return debugPage('chaos', withWhatIf(link, stores.cluster.state().live))
+    case 'whatIf':
+      return (await import('./open-saved-page')).openWhatIf(link, stores)
+    case 'opened':
+      return (await import('./open-saved-page')).openSavedFile(link, stores, onProgress)
     case 'run': {
       const { openLink: readLink } = await import('../../../playground/sharing/share-run')
       // The run is read, then folded. Each takes about half of the time.

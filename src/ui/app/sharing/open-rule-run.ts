@@ -5,7 +5,7 @@ import { stopScenario } from '../../../playground/store/scenario-run-store'
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
 import type { Stores } from '../../parts/stores'
 
-/** Shows what breaks without a rule, at the deciding event. The user's own cluster waits meanwhile. */
+/** Shows what breaks without a rule, at the deciding event. */
 export async function openRuleRun(name: string, { cluster, viewStore }: Stores): Promise<void> {
   const rule = ruleNames.find((each) => each.toLowerCase() === name.toLowerCase())
   if (rule === undefined)

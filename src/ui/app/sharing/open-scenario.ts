@@ -1,5 +1,4 @@
 import { RequestError } from '../../../core/lib/request-error'
-import type { Debugger } from '../../../playground/debug/debugger'
 import { readScenarioLink } from '../../../playground/sharing/read-scenario-link'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { isTooLong } from '../../../runtime/scenario/language/words'
@@ -7,6 +6,7 @@ import { isLesson } from '../../../course/lesson/lesson'
 import { withSavedAnswers } from '../../../playground/store/address'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { debugPage, lessonPage, parseStepLabel, type Page } from '../../../route'
+import { savedMomentOf } from '../../../playground/store/page-moment'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
 import { openScenario, tooLong } from '../../../playground/store/scenario-store'
 import { until } from '../../../playground/store/until'
@@ -33,27 +33,22 @@ export async function openScenarioLink(fragment: string, stores: Stores): Promis
       clusterStore,
       `The scenario of this link has an error in line ${line}, column ${column}: ${shortened(sentence)}`,
     )
+    // The page needs servers to draw. A frame shows only the error.
+    if (stores.place !== undefined) await cluster.requestLive({ type: 'newCluster', servers: 5 })
     return page
   }
   const { clearScenarioRun, runScenarioHere } =
     await import('../../playground/scenarios/scenario-run')
   clearScenarioRun()
   const before = cluster.state().live
-  runScenarioHere('run', { parsed: parsed.scenario, text }, onlyWatched(cluster))
-  // The scenario's own cluster replaces the user's.
+  runScenarioHere('run', { parsed: parsed.scenario, text }, cluster)
+  // A saved moment can only be shown once the scenario has got there.
+  const needsEnd = savedMomentOf(fragment)?.past != null
   await until(scenarioRunStore, ({ run, branch, problem }) => {
-    return problem !== null || (run !== null && (branch !== before || run.status !== 'running'))
+    const hasServers = branch !== before && !needsEnd
+    return problem !== null || (run !== null && (hasServers || run.status !== 'running'))
   })
   return page
-}
-
-/** The link runs the scenario, and not the user. So its branch is stored only once the user acts in it. */
-function onlyWatched(cluster: Debugger): Debugger {
-  return {
-    ...cluster,
-    load: (image) => cluster.byLesson(() => cluster.load(image)),
-    requestLive: (request) => cluster.byLesson(() => cluster.requestLive(request)),
-  }
 }
 
 /** Without most of a long list of words. The editor offers all of them. */

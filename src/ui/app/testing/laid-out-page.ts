@@ -9,13 +9,15 @@ import { cdp, page, type Locator } from 'vitest/browser'
 
 import { patiently } from '../../../core/lib/testing/patiently'
 import { sampleHeader } from '../../../core/world/testing/sample-world'
-import { followAddress } from '../../../playground/store/address'
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { StoresContext, openStores, type Stores } from '../../parts/stores'
+import type { Stores } from '../../parts/stores'
 import { App } from '../App'
 import { loadFonts } from '../load-fonts'
+import type { Places } from '../places/open-places'
+import { ShownRun } from '../places/ShownRun'
 import { listenersOf } from './listeners'
+import { simulatedPlaces, withShownStores } from './simulated-places'
 
 export type Size = readonly [width: number, height: number]
 
@@ -38,29 +40,27 @@ export async function drawPage(
   size: Size,
   cluster: Cluster,
   root: ReactNode = createElement(App),
-): Promise<Stores> {
+): Promise<Stores & { readonly places: Places }> {
   await resize(size)
   const { href } = location
   history.replaceState(null, '', address)
   const isPresenting = new URLSearchParams(location.search).has('present')
   const route = { page: 'sandbox', isPresenting } as const
-  const stores = openStores(cluster, { route })
-  const removeListeners = listenersOf(() =>
-    followAddress(stores.viewStore, stores.clusterStore, true),
-  )
+  const places = simulatedPlaces(cluster, { view: { route }, isFrame: true })
+  const removeListeners = listenersOf(places.start)
   const element = document.body.appendChild(document.createElement('div'))
   element.id = 'root'
   const drawn = createRoot(element)
-  drawn.render(createElement(StoresContext, { value: stores }, root))
+  drawn.render(createElement(ShownRun, { places, children: root }))
   onTestFinished(async () => {
     drawn.unmount()
     element.remove()
     removeListeners()
     history.replaceState(null, '', href)
     localStorage.clear()
-    await stores.cluster.close()
+    await places.close()
   })
-  return stores
+  return withShownStores(places, { places })
 }
 
 export async function resize(size: Size): Promise<void> {

@@ -16,11 +16,14 @@ import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulat
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
-import { StoresContext, openStores, type Stores } from '../../parts/stores'
+import { StoresContext, type Stores } from '../../parts/stores'
 import { App } from '../App'
+import type { Places } from '../places/open-places'
+import { ShownRun } from '../places/ShownRun'
 import { drawn } from './clock'
 import { listenersOf } from './listeners'
 import { withOwnStores } from './module-stores'
+import { simulatedPlaces, withShownStores } from './simulated-places'
 
 export { screen, waitFor }
 
@@ -39,9 +42,15 @@ interface AppOptions {
   readonly size?: { readonly width: number; readonly height: number }
   /** What is drawn instead of the whole app. One panel draws much faster. */
   readonly only?: ReactNode
+  /** Whether the page has one run for all its addresses, as a frame has. */
+  readonly isFrame?: boolean
+  /** The name under which the sandbox is saved and reopened. */
+  readonly savedAs?: string
 }
 
+/** Its stores are those of the run that is shown when they are read. */
 export interface OpenedApp extends Stores {
+  readonly places: Places
   readonly user: UserEvent
   /** What the page has asked of the cluster. */
   readonly requests: readonly Request[]
@@ -59,20 +68,35 @@ export async function openApp(address: string, options: AppOptions = {}): Promis
   history.replaceState(null, '', `/${address}`)
   const requests: Request[] = []
   const cluster = recording(clusterFor(options), requests)
-  const stores = withOwnStores(() => openStores(cluster, options.view ?? {}))
-  if (options.scenario !== undefined) await play(options.scenario, stores.cluster)
+  const wrap = (each: Cluster) => recording(each, requests)
+  const places = withOwnStores(() => simulatedPlaces(cluster, { ...options, wrap }))
+  const { sandbox } = places
+  if (options.scenario !== undefined) {
+    await play(options.scenario, { ...sandbox.cluster, request: sandbox.cluster.requestLive })
+  }
   requests.length = 0
-  const removeListeners = listenersOf(() => followAddress(stores.viewStore, stores.clusterStore))
+  // A frame has one run for all its addresses.
+  const framed = options.isFrame === true ? { ...sandbox, place: undefined } : null
+  const removeListeners = listenersOf(() =>
+    framed === null
+      ? withOwnStores(places.start)
+      : followAddress(framed.viewStore, framed.clusterStore),
+  )
   const element = document.body.appendChild(document.createElement('div'))
   const root = createRoot(element)
-  root.render(createElement(StoresContext, { value: stores }, options.only ?? createElement(App)))
+  const page = options.only ?? createElement(App)
+  root.render(
+    framed === null
+      ? createElement(ShownRun, { places, children: page })
+      : createElement(StoresContext, { value: framed }, page),
+  )
 
   function close(): void {
     if (!element.isConnected) return
     root.unmount()
     element.remove()
     removeListeners()
-    void stores.cluster.close()
+    void places.close()
   }
   onTestFinished(close)
   await drawn()
@@ -83,7 +107,7 @@ export async function openApp(address: string, options: AppOptions = {}): Promis
     // The page has been drawn again since the control was found.
     await user.click(enabledControl(name, inside))
   }
-  return { ...stores, user, requests, press, close }
+  return withShownStores(places, { places, user, requests, press, close })
 }
 
 /** The text of an element as one line, with a space between the texts of its parts. */

@@ -7,10 +7,12 @@ import { page, type Locator } from 'vitest/browser'
 import { paperOptions } from '../../../core/raft/index'
 import { plainHeader } from '../../../core/world/testing/header'
 import { sampleHeader } from '../../../core/world/testing/sample-world'
+import { openScriptView } from '../../../playground/api/script-view'
 import { createRaftApi, type RaftApi } from '../../../playground/api/window-raft'
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import type { Stores } from '../../parts/stores'
+import { withShownStores } from './simulated-places'
 
 export { button }
 
@@ -32,9 +34,10 @@ export async function openSite(address: string, options: SiteOptions = {}): Prom
   const cluster =
     options.cluster ??
     openSimulatedCluster({ ...plainHeader, servers: sampleHeader.servers, options: paperOptions })
-  const stores = await drawPage(address, options.size ?? [1280, 720], cluster)
+  const { places } = await drawPage(address, options.size ?? [1280, 720], cluster)
   await expect.element(server('S1')).toBeVisible()
-  return { ...stores, raft: createRaftApi(stores.cluster, stores.clusterStore) }
+  const { cluster: joined, store, current } = openScriptView(places)
+  return withShownStores(places, { raft: createRaftApi(joined, store, current) })
 }
 
 /** The servers on the stage, or the one with this name. */

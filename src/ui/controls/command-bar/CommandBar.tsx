@@ -2,6 +2,7 @@ import { useRef, useState, type FormEvent, type KeyboardEvent, type MouseEvent }
 
 import { describeResult } from '../../../core/explain/operation-words'
 import { serversOf } from '../../../core/world/queries'
+import { firstBranchId } from '../../../playground/store/debug-store'
 import { followNewBranch } from '../../../playground/store/new-branch'
 import { keyOf } from '../../parts/pressed-key'
 import { useCommandRows } from '../../picture/commands/use-command-rows'
@@ -79,7 +80,7 @@ function useCommandLine() {
   const [target] = useCommandTarget()
   // An empty field shows this command, and sends it.
   const example = useFrameStore(clusterStore, ({ world }) => `put x=${nextValue(world)}`, logRestMs)
-  const own = useFrameStore(debugStore, (state) => state.own)
+  const own = useFrameStore(debugStore, firstBranchId)
   const [refusal, setRefusal] = useState<{ readonly own: string; readonly text: string } | null>(
     null,
   )

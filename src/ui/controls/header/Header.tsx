@@ -1,15 +1,12 @@
-import { useRef, type MouseEvent } from 'react'
+import { useRef } from 'react'
 
-import { isOwnWork } from '../../../playground/debug/branches/branch-relations'
 import { setPresenting } from '../../../playground/store/navigate'
-import { keptWords, showWhileLive } from '../../../playground/store/new-branch'
-import { formatRoute, modeOf, sectionOf, sections, type Section } from '../../../route'
+import { sectionOf, sections } from '../../../route'
 import { Icon, Logo } from '../../parts/Icon'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useIsPhone } from '../../parts/use-media'
-import { useRequest } from '../../parts/use-request'
 import styles from './Header.module.css'
 import { Popover } from '../../parts/menu/Popover'
 
@@ -25,7 +22,7 @@ interface HeaderProps {
 
 /** The top of every page: the site's sections, and what applies to the page. A phone has its buttons in the menu. */
 export function Header({ hasCluster, canPresent }: HeaderProps) {
-  const { viewStore } = useStores()
+  const { viewStore, place } = useStores()
   const isPhone = useIsPhone()
   const menu = useRef<HTMLDivElement>(null)
   const showsPresent = canPresent && !isPhone
@@ -38,7 +35,7 @@ export function Header({ hasCluster, canPresent }: HeaderProps) {
       </div>
       <Sections />
       {hasCluster && (
-        <Region name="The verdict" isSmall>
+        <Region key={place?.visit} name="The verdict" isSmall>
           <Verdicts />
         </Region>
       )}
@@ -65,36 +62,11 @@ export function Header({ hasCluster, canPresent }: HeaderProps) {
 }
 
 function Sections() {
-  const { cluster, clusterStore, viewStore } = useStores()
-  const { run } = useRequest('notice')
-  const { current, learn } = useFrameStore(viewStore, ({ route, lastPages }) => ({
-    current: sectionOf(route),
-    // A learner who took a lesson's servers to the sandbox gets back to that lesson.
-    learn: modeOf(route) === 'learn' ? sections.Learn : formatRoute(lastPages.learn),
-  }))
-  const addresses: Readonly<Record<Section, string>> = { ...sections, Learn: learn }
-  // Demos, shared runs and scenarios use the sandbox's page too, so its address alone would not leave them.
-  function showOwnCluster({ ctrlKey, metaKey, shiftKey }: MouseEvent): void {
-    if (ctrlKey || metaKey || shiftKey) return
-    // A lesson gives the cluster back when it is left.
-    if (viewStore.getState().route.page === 'lesson' || isOwnWork(cluster.state())) return
-    const { branches, shown, live } = cluster.state()
-    const isChanged =
-      shown === live && branches.some(({ id, isWatched }) => id === live && !isWatched)
-    run(async () => {
-      await cluster.backToSandbox()
-      if (isChanged) showWhileLive(cluster, clusterStore, keptWords)
-    })
-  }
+  const current = useFrameStore(useStores().viewStore, ({ route }) => sectionOf(route))
   return (
     <nav className={styles.sections} aria-label="Site">
-      {Object.entries(addresses).map(([name, address]) => (
-        <a
-          key={name}
-          href={address}
-          aria-current={name === current ? 'page' : undefined}
-          onClick={name === 'Sandbox' ? showOwnCluster : undefined}
-        >
+      {Object.entries(sections).map(([name, address]) => (
+        <a key={name} href={address} aria-current={name === current ? 'page' : undefined}>
           {name}
         </a>
       ))}

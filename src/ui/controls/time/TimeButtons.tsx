@@ -1,15 +1,14 @@
 import type { ComponentProps } from 'react'
 
 import { speed } from '../../../core/explain/words'
-import { isOwnWork } from '../../../playground/debug/branches/branch-relations'
 import { isInPast, type DebugState } from '../../../playground/debug/debugger'
-import { shownDemo } from '../../../playground/demos/shown-demo'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { grains, type Grain } from '../../../playground/store/selection-store'
 import { inDetail, storyOf } from '../../../playground/story/story'
+import { hasOwnRun, watchesDemo } from '../../../route'
 import { ActionButton } from '../../actions/ActionButton'
 import type { Action } from '../../actions/action'
-import { wayToLive } from '../../actions/playback/live'
+import { canGoLive } from '../../actions/playback/live'
 import { speeds } from '../../actions/playback/playbacks'
 import { useMove } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
@@ -58,10 +57,7 @@ export function PlayButton() {
   }))
   const { isPlaying } = playbackPart(usePlayback(), isPast)
   // In a demo, Space is the next step.
-  const hasKey = useFrameStore(
-    useStores().debugStore,
-    (state) => shownDemo(state)?.branch !== state.shown,
-  )
+  const hasKey = useFrameStore(useStores().viewStore, ({ route }) => !watchesDemo(route))
   const shown = hasKey ? offer : { ...offer, key: timeActions.toggleMotion.key }
   return (
     <ActionButton id="play" className={styles.play} offer={shown} perform={perform}>
@@ -126,40 +122,36 @@ export function SpeedMenu() {
   )
 }
 
-/** The one way back. Where there is none to go, it says whether time runs. */
+/** The way from the past to the present. Where there is none to go, it says whether time runs. */
 export function LiveButton() {
+  const { debugStore, viewStore } = useStores()
   const { state, isReplaying } = usePlayback()
-  const { way, work, isPast, note } = useFrameStore(useStores().debugStore, placeOf)
+  const { hasWay, work, isPast, name } = useFrameStore(debugStore, placeOf)
+  const isSandbox = useFrameStore(viewStore, ({ route }) => !hasOwnRun(route))
   const status = work !== null ? 'working' : !isPast ? state : isReplaying ? 'replaying' : 'past'
+  const words = work !== null ? `${work}…` : isPast ? 'Recording' : stateWords[state]
   return (
     <div className={styles.live} data-testid="playback" data-state={status}>
-      {way === null || work !== null ? (
-        <span className={styles.status}>{work === null ? stateWords[state] : `${work}…`}</span>
-      ) : (
-        <WayButton action={timeActions.live} className={styles.toLive} data-way={way}>
+      {hasWay && work === null ? (
+        <WayButton action={timeActions.live} className={styles.toLive} data-way="present">
           {timeActions.live.label} <Icon name="nextStep" />
         </WayButton>
+      ) : (
+        <span className={styles.status}>{words}</span>
       )}
-      {note !== null && <small title={note}>{note}</small>}
+      {isSandbox && name !== null && <small title={name}>{name}</small>}
     </div>
   )
 }
 
 function placeOf(state: DebugState) {
   return {
-    way: wayToLive(state),
+    hasWay: canGoLive(state),
     work: state.work?.what ?? null,
     isPast: isInPast(state),
-    note: noteOf(state),
+    // Nothing else on the screen names a branch that is only looked at.
+    name: state.shown === state.own ? null : shownBranch(state).name,
   }
-}
-
-/** Names a branch that the user has made, because nothing else on the screen does. */
-function noteOf(state: DebugState): string | null {
-  if (state.shown === state.own) return null
-  const { name } = shownBranch(state)
-  if (wayToLive(state) !== 'own') return name
-  return isOwnWork(state) ? `leaves ${name}` : 'to my cluster'
 }
 
 const stateWords = {

@@ -6,6 +6,7 @@ import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { at } from '../../../core/lib/persistent-list'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { watchesDemo } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useMedia } from '../../parts/use-media'
 import { problemText } from '../../parts/use-request'
@@ -19,7 +20,7 @@ const calmMs = 250
 
 /** Plays the past at the chosen speed, until its end or until the user goes elsewhere. It rests at each step, for its sentence. */
 export function useReplay({ isReplaying, perMille, stopReplay }: Playback): void {
-  const { cluster, clusterStore, debugStore } = useStores()
+  const { cluster, clusterStore, debugStore, viewStore } = useStores()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   const { steps } = useStoryInGrain()
   const stepAfter = useEffectEvent((event: number) => steps.find((step) => step.event > event))
@@ -42,7 +43,7 @@ export function useReplay({ isReplaying, perMille, stopReplay }: Playback): void
         return
       }
       if (now - last < restMs) return
-      const { timeline, isWatched } = shownBranch(debugStore.getState())
+      const { timeline } = shownBranch(debugStore.getState())
       const before: Pace = pace ?? { event: moment.event, at: moment.world.at, shownMs: 0 }
       const paced = paceOn(before, timeline, now - last, rate)
       const step = stepAfter(moment.event)
@@ -62,13 +63,14 @@ export function useReplay({ isReplaying, perMille, stopReplay }: Playback): void
         })
         .finally(() => {
           isGoing = false
-          // A run that is only watched ends with its last sentence, and not with the replies after it.
-          if (isAtStep && isWatched === true && stepAfter(next.event) === undefined) stop()
+          const isDemo = watchesDemo(viewStore.getState().route)
+          // A demo ends with its last sentence, and not with the replies after it.
+          if (isAtStep && isDemo && stepAfter(next.event) === undefined) stop()
         })
     }
     frame = requestAnimationFrame(tick)
     return () => cancelAnimationFrame(frame)
-  }, [isReplaying, cluster, clusterStore, debugStore])
+  }, [isReplaying, cluster, clusterStore, debugStore, viewStore])
 }
 
 /** The position of a replay: an event, and the world time, which also advances between events. */

@@ -4,8 +4,9 @@ import { count } from '../../../core/explain/words'
 import type { World } from '../../../core/world/world'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { kindOf, outline } from '../../../course/lesson/outline'
-import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { setPresenting } from '../../../playground/store/navigate'
 import { showWhileLive } from '../../../playground/store/new-branch'
+import { takeOverLesson } from '../../../playground/store/what-if'
 import { sections } from '../../../route'
 import { Source } from './Glossary'
 import { useStores } from '../../parts/stores'
@@ -120,7 +121,7 @@ export function EndingButtons({ player, label = 'More lessons', onNext }: Ending
   )
 }
 
-/** Takes the servers to the sandbox, from where “Back to the lesson” leads to the same step. A puzzle begins again. */
+/** Begins a “what if”, from where “Back to the lesson” leads to the same step. A puzzle begins again. */
 export function TryItButton({
   player,
   label,
@@ -128,18 +129,16 @@ export function TryItButton({
   readonly player: LessonPlayer
   readonly label: string
 }) {
-  const { cluster, clusterStore, viewStore } = useStores()
+  const stores = useStores()
+  const { cluster, clusterStore, viewStore } = stores
   const { run } = useRequest('notice')
   const { phase } = usePlayerState(player)
   function tryIt(): void {
     const { world } = clusterStore.getState()
     if (player.lesson.goal !== null || world === null) return player.goTo(1)
-    navigate(viewStore, { page: 'sandbox' })
-    setPresenting(viewStore, false)
-    viewStore.setState({ selection: null })
     run(async () => {
-      // After Back, the step is a past moment of the lesson's run.
-      if (cluster.state().moment !== null) await cluster.fork()
+      await takeOverLesson(stores)
+      setPresenting(viewStore, false)
       showWhileLive(cluster, clusterStore, `Your turn. ${taskIn(world)}`, { lastsInForks: true })
       await cluster.request({ type: 'play' })
     })

@@ -26,7 +26,7 @@ import type { LessonPlayer } from '../player/lesson-player'
 import { earlyText } from './early-text'
 import { usePosition } from '../player/position'
 import { useLessonSlide } from './use-lesson-slide'
-import { returnToOwnAfterLessons, usePlayer, usePlayerState } from '../player/use-player'
+import { usePlayer, usePlayerState } from '../player/use-player'
 import { useLessonProgress } from './course-progress'
 
 /** Finds a lesson's text by its name. */
@@ -121,7 +121,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
   const isLooking = puzzle !== null && puzzle.shown !== 'attempt'
   const isPuzzleSolved = puzzle?.state === 'solved'
   const solved = useLessonProgress(name, lesson, { step, solved: solvedNow, isPuzzleSolved })
-  useEffect(() => returnToOwnAfterLessons(stores), [stores])
+  useEffect(() => saveInEntry({ lessonTitle: lesson.title }), [lesson.title])
   const closing = step === ending && {
     text: (
       <EndingText

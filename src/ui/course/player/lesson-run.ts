@@ -161,7 +161,7 @@ async function showEvent(run: Run, recording: Recorded, { count: event }: World)
   const { cluster, motion, recorded: from } = run
   const { framesBetween } = await import('./recorded-motion')
   throwIfClosed(run)
-  const branch = await cluster.byLesson(() => openRecording(cluster, recording))
+  const branch = await openRecording(cluster, recording)
   const isPlayed = motion !== null && from?.branch === branch && from.event < event
   for (const frame of isPlayed ? await framesBetween(cluster, branch, from.event, event) : []) {
     const keyframe = { ...frame, branch, request: { type: 'step' } } as const
@@ -182,7 +182,7 @@ function pacedCluster(run: Run): Cluster {
     ...cluster,
     load(image) {
       run.recorded = null
-      return cluster.byLesson(() => cluster.load(image))
+      return cluster.load(image)
     },
     async request(request) {
       const motion = movesPicture(request) ? run.motion : null
@@ -190,7 +190,7 @@ function pacedCluster(run: Run): Cluster {
       await motion?.pacer?.before(request)
       throwIfClosed(run)
       await showPresent(cluster)
-      return cluster.byLesson(() => cluster.request(request))
+      return cluster.request(request)
     },
   }
 }

@@ -4,13 +4,10 @@ import type { Lesson } from '../../../course/lesson/lesson'
 import type { LessonPosition } from '../../../route'
 import type { Move } from '../../../playground/debug/debugger'
 import { addNotice, dismissNotices } from '../../../playground/store/cluster-store'
-import { lessonQueue } from '../../../playground/store/debug-store'
-import { hasLesson } from '../../../playground/store/navigate'
 import { select } from '../../../playground/store/selection-store'
 import { recordingsOfEvents } from '../../../runtime/scenario/run/recordings-of-events'
 import type { Player } from '../../controls/time/player'
-import { useStores, type Stores } from '../../parts/stores'
-import { problemText } from '../../parts/use-request'
+import { useStores } from '../../parts/stores'
 import { LessonPlayer, type Playable, type Playback } from './lesson-player'
 import { startLessonRun } from './lesson-run'
 import type { PositionStore } from './position'
@@ -83,22 +80,4 @@ export function playerOf(player: LessonPlayer<Playable>, next: () => void): Play
     move: (to) => moves[to]?.(),
     toggleMotion: () => player.toggleMotion(),
   }
-}
-
-let unsubscribe = (): void => {}
-
-/**
- * Brings the user's sandbox back once no lesson is open. This outlives the lesson's page, because the learner may
- * take its servers to the sandbox or the debugger first.
- */
-export function returnToOwnAfterLessons({ cluster, clusterStore, viewStore }: Stores): void {
-  unsubscribe()
-  unsubscribe = viewStore.subscribe((view) => {
-    if (hasLesson(view)) return
-    unsubscribe()
-    select(viewStore, null)
-    lessonQueue(cluster)
-      .run(() => cluster.backToSandbox())
-      .catch((error: unknown) => addNotice(clusterStore, problemText(error)))
-  })
 }

@@ -2,28 +2,24 @@ import { useCallback, useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
 import { useStore } from 'zustand'
-import { count, grouped } from '../../../core/explain/words'
+import { count } from '../../../core/explain/words'
+import { RequestError } from '../../../core/lib/request-error'
 import {
   listedBranches,
   treeOf,
   type BranchNode,
 } from '../../../playground/debug/branches/branch-list'
-import { beforeReload } from '../../../playground/debug/branches/branch-names'
 import { withFreeNames } from '../../../playground/debug/branches/free-names'
-import {
-  isStoredAs,
-  maxBranches,
-  maxEvents,
-} from '../../../playground/debug/branches/kept-branches'
+import { maxBranches } from '../../../playground/debug/branches/kept-branches'
 import type { Branch } from '../../../playground/debug/debugger'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
+import { hasOwnRun } from '../../../route'
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
 import { maxNameLength } from '../../../runtime/recording/shared-run'
 import { ActionButton } from '../../actions/ActionButton'
 import { offerOf } from '../../actions/action'
 import { branchActions, branchSubjectOf, debuggerActions } from '../../actions/debugger-actions'
-import { showPanel } from '../../actions/page-actions'
 import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { keyOf } from '../../parts/pressed-key'
@@ -31,9 +27,7 @@ import { Section } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { problemText } from '../../parts/use-request'
-import { openRunFile } from '../sharing/show-run'
-import { useOpenRun } from '../sharing/use-open-run'
+import { problemText, useRequest } from '../../parts/use-request'
 import styles from './BranchesSection.module.css'
 
 /** How often the lengths of branches are updated, in milliseconds. */
@@ -58,6 +52,9 @@ export function BranchesSection() {
   const branches = useDataStore(debugStore, (state) => listedBranches(state).map(outlineOf))
   const shown = useFrameStore(debugStore, (state) => state.shown)
   const live = useFrameStore(debugStore, (state) => state.live)
+  const isSandbox = useFrameStore(viewStore, ({ route }) => !hasOwnRun(route))
+  const own = useFrameStore(debugStore, (state) => (isSandbox ? state.own : null))
+  const earlier = useEarlierBranches(isSandbox)
 
   /** Moves the focus back to the branch after its renaming. */
   function endNaming(id: string, isByKey: boolean): void {
@@ -71,6 +68,7 @@ export function BranchesSection() {
     renamed,
     shown,
     live,
+    own,
     onOpen: setChosen,
     onRename: setRenamed,
     onRenamed: endNaming,
@@ -78,7 +76,10 @@ export function BranchesSection() {
   return (
     <div>
       <ReplayReportSection />
-      <Section title="Branches" note={count(branches.length, 'branch', 'branches')}>
+      <Section
+        title="Branches"
+        note={count(branches.length + earlier.length, 'branch', 'branches')}
+      >
         <ul
           ref={list}
           className={styles.tree}
@@ -88,9 +89,9 @@ export function BranchesSection() {
           {treeOf(branches).map((node) => (
             <BranchItem key={node.branch.id} node={node} tree={tree} />
           ))}
-          <KeptBranches />
+          <EarlierBranches branches={earlier} />
         </ul>
-        <KeptLimit />
+        {isSandbox && <KeptLimit />}
       </Section>
       <div className={controls.row}>
         <ActionButton
@@ -115,6 +116,8 @@ interface Tree {
   readonly renamed: string | null
   readonly shown: string
   readonly live: string
+  /** The branch in which the user last acted. Only the sandbox has one. */
+  readonly own: string | null
   readonly onOpen: (id: string) => void
   readonly onRename: (id: string) => void
   readonly onRenamed: (id: string, isByKey: boolean) => void
@@ -179,7 +182,7 @@ function BranchButton({ branch, tree }: BranchButtonProps) {
         <BranchLength id={id} />
       </span>
       {id === tree.shown && <em>shown</em>}
-      {id === tree.live && <em>active</em>}
+      {id === tree.own ? <em>your run</em> : id === tree.live && <em>active</em>}
     </button>
   )
 }
@@ -237,49 +240,67 @@ function ReplayReportSection() {
   )
 }
 
-/** Stored branches of earlier visits. Each is a button that opens the branch at its end. */
-function KeptBranches() {
-  const { clusterStore, debugStore, viewStore } = useStores()
-  const { open, opening } = useOpenRun(openRunFile)
-  const kept = useFrameStore(keptBranchesStore, ({ branches }) => branches ?? [])
+/** The sandbox's stored branches that this page has not opened. */
+function useEarlierBranches(isSandbox: boolean): readonly KeptBranch[] {
+  const { debugStore } = useStores()
+  const kept = useFrameStore(keptBranchesStore, ({ branches }) => (isSandbox && branches) || [])
   const notHere = useFrameStore(debugStore, ({ branches }) =>
-    kept.filter((each) => !branches.some((branch) => isStoredAs(branch, each))),
+    kept.filter((each) => !branches.some(({ id }) => id === each.id)),
   )
   const names = useFrameStore(debugStore, ({ branches }) => branches.map(({ name }) => name))
+  return withFreeNames(names, notHere)
+}
 
-  async function openKept({ id, name }: KeptBranch): Promise<void> {
-    const text = await keptBranchesStore.getState().read(id)
-    if (text === null) addNotice(clusterStore, `${name} is no longer stored.`)
-    else if (await open(new File([text], name))) showPanel(viewStore, 'branches')
+/** Each is a button that opens the branch at its end. */
+function EarlierBranches({ branches }: { readonly branches: readonly KeptBranch[] }) {
+  const { cluster } = useStores()
+  const { run } = useRequest('notice')
+  const [isOpening, setOpening] = useState(false)
+
+  async function open(kept: KeptBranch): Promise<void> {
+    setOpening(true)
+    try {
+      const text = await keptBranchesStore.getState().read(kept.id)
+      if (text === null) throw new RequestError(`${kept.name} is no longer stored.`)
+      const { openSaved } = await import('../../../playground/store/saved/open-saved')
+      await openSaved(cluster, kept, text)
+    } finally {
+      setOpening(false)
+    }
   }
 
-  return withFreeNames(names, notHere).map((branch) => (
+  return branches.map((branch) => (
     <li key={branch.id} data-branch={branch.id}>
       <button
         type="button"
         className={styles.branch}
         tabIndex={-1}
         title="Open"
-        disabled={opening !== null}
-        onClick={() => void openKept(branch)}
+        disabled={isOpening}
+        onClick={() => run(() => open(branch))}
       >
         <span className={styles.dot} data-live={false} aria-hidden="true" />
         <b translate="no">{branch.name}</b>
-        <span>{count(branch.length, 'event')}, from before</span>
+        <span>
+          {count(branch.length, 'event')}, saved {savedAt(branch.at)}
+        </span>
       </button>
     </li>
   ))
 }
 
-/** Says how many branches are stored, and how much of each. Empty if branches can't be stored. */
+function savedAt(at: number): string {
+  return new Date(at).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
+}
+
+/** Says how many branches are stored. Empty if branches can't be stored. */
 function KeptLimit() {
   const isKept = useFrameStore(keptBranchesStore, ({ branches }) => branches !== null)
   if (!isKept) return null
   return (
     <p className="kicker">
-      {maxBranches} of your own branches survive a reload, named ones first, each with its last{' '}
-      {grouped(maxEvents)} events. Your cluster’s run is kept as “{beforeReload}”. Quitting the
-      browser, or closing the tab in Safari, can lose it.
+      “Your run” is the branch in which you last acted, and a reload reopens it. The browser also
+      keeps {maxBranches} branches, named ones first.
     </p>
   )
 }

@@ -1,9 +1,8 @@
-import { wordsIn } from '../../../playground/sharing/scenario-link'
-import { fieldOf, parseRoute, type Page } from '../../../route'
-import { readName } from '../../../runtime/recording/shared-run'
+import { whatIfIn, type Page } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { usePageTitle } from '../../parts/use-page-title'
+import { titleOfRun } from '../sharing/title-of-run'
 
 /** Names the browser's tab after the demo or the link that the screen shows. */
 export function ScreenTitle() {
@@ -15,13 +14,7 @@ export function ScreenTitle() {
 /** Null for the sandbox itself. */
 function titleOf(route: Page): string | null {
   if (route.page !== 'debug') return null
-  const page = parseRoute(route.link ?? '')
-  if (page?.page !== 'link') return `Debug: ${route.tab}`
-  const { kind, link } = page
-  const { title } = wordsIn(link)
-  if (title !== null) return title
-  if (kind === 'rule') return `Without the rule ${fieldOf(link, 'rule')}`
-  if (kind === 'scenario') return 'A shared scenario'
-  const name = readName(fieldOf(link, 'name'))
-  return name === null ? 'A shared run' : `A shared run: ${name}`
+  if (route.link === null) return `Debug: ${route.tab}`
+  const title = titleOfRun(route.link)
+  return whatIfIn(route.link) === null ? title : `What if: ${title}`
 }

@@ -1,21 +1,30 @@
 import { findDemo } from '../../../playground/demos/demos'
 import { wordsIn } from '../../../playground/sharing/scenario-link'
-import { demoIn, lessonLink } from '../../../route'
+import { demoIn, lessonLink, linkOf, whatIfIn } from '../../../route'
+import { timeActions } from '../../actions/time-actions'
+import { WayButton } from '../../controls/time/TimeButtons'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LinkTitle.module.css'
+import { titleOfRun } from './title-of-run'
 
-/** The title and the note of the link whose run is shown. They leave with the link's address. */
+/** The title and the note of the link whose run is shown. A “what if” says so, and can be copied from here. */
 export function LinkTitle({ className }: { readonly className?: string | undefined }) {
-  const link = useFrameStore(useStores().viewStore, ({ route }) =>
-    route.page === 'debug' ? route.link : null,
-  )
-  const { title, note } = wordsIn(link ?? '')
+  const link = useFrameStore(useStores().viewStore, ({ route }) => linkOf(route))
+  if (link === null) return null
+  const isWhatIf = whatIfIn(link) !== null
+  const { title, note } = isWhatIf ? { title: titleOfRun(link), note: null } : wordsIn(link)
   if (title === null && note === null) return null
   return (
     <p className={`${styles.title} ${className ?? ''}`} data-link-title>
       {title !== null && <b>{title} </b>}
       {note}
+      {isWhatIf && (
+        <>
+          <span className={styles.whatIf}>What if…</span>{' '}
+          <WayButton action={timeActions.copyToSandbox} />
+        </>
+      )}
     </p>
   )
 }

@@ -1,4 +1,7 @@
 import { RequestError } from '../../../core/lib/request-error'
+import { openedLink } from '../../../route'
+import { newRunName } from '../../../runtime/cluster/reload/settings'
+import { inSlices } from '../../../runtime/recording/in-slices'
 import type { Opened } from '../../../runtime/recording/shared-run'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
@@ -6,15 +9,14 @@ import { stopScenario } from '../../../playground/store/scenario-run-store'
 import type { Stores } from '../../parts/stores'
 
 /** Shows a run from a link or a file as it was shared. Rejects with the reason if it was refused. */
-export async function showRun(
-  opened: Opened,
-  { cluster, clusterStore, viewStore }: Stores,
-): Promise<void> {
+export async function showRun(opened: Opened, stores: Stores): Promise<void> {
+  const { cluster, clusterStore, viewStore, place } = stores
   if (opened.type === 'refused') throw new RequestError(opened.refusal)
   const { run, complaints } = opened
   // Its next line would bring the present back.
   stopScenario()
   const { branch, beside } = await cluster.open(run)
+  if (place !== undefined && place.shown() !== stores) return
   const compared = beside === null ? null : { a: branch, b: beside }
   // Compare needs a second branch, which this run doesn't have.
   const stage = run.stage === 'compare' && compared === null ? 'ring' : run.stage
@@ -28,18 +30,36 @@ export async function showRun(
   for (const complaint of complaints.concat(run.failure ?? [])) addNotice(clusterStore, complaint)
 }
 
-/** Opens a file that holds a run, and shows it with its story. Rejects with the reason if it can't. */
+/** Opens a file that holds a run, and shows it on a page of its own. Rejects with the reason if it can't. */
 export async function openRunFile(
   file: File,
   stores: Stores,
   onProgress: (done: number) => void,
 ): Promise<void> {
-  const { viewStore } = stores
+  const { viewStore, place } = stores
   const { openFile } = await import('../../../playground/sharing/share-run')
   const opened = await openFile(file, onProgress)
   const { route } = viewStore.getState()
-  // The history entry that is left must keep the cluster that it showed. A link shows only progress meanwhile.
-  if (opened.type !== 'refused' && route.page !== 'link') navigate(viewStore, { page: 'sandbox' })
-  await showRun(opened, stores)
-  if (route.page === 'link' && route.kind !== 'file') navigate(viewStore, { page: 'sandbox' })
+  const isLinked = route.page === 'link' && route.kind === 'file'
+  if (opened.type === 'refused' || isLinked) return showRun(opened, stores)
+  if (place === undefined) {
+    navigate(viewStore, { page: 'sandbox' })
+    return showRun(opened, stores)
+  }
+  const id = newRunName()
+  latest = { id, opened }
+  navigate(viewStore, { page: 'link', kind: 'opened', link: openedLink(id) })
+  const { writeRunFile } = await import('../../../runtime/recording/run-file')
+  const text = (await inSlices(writeRunFile(opened.run))).join('')
+  const saved = await place.savedPages()
+  saved.putFile({ id, name: file.name, isNamed: false, at: Date.now(), text })
+}
+
+/** The file that was just read, until its page takes it. */
+let latest: { readonly id: string; readonly opened: Opened } | null = null
+
+export function takeOpenedFile(id: string): Opened | null {
+  const opened = latest?.id === id ? latest.opened : null
+  latest = null
+  return opened
 }

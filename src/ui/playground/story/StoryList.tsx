@@ -1,8 +1,11 @@
 import { Fragment, memo, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 
 import { grouped } from '../../../core/explain/words'
+import { lineOf } from '../../../playground/debug/branches/branch-relations'
+import type { DebugState } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { lookAtEvent } from '../../../playground/store/selection-store'
+import { storyOf } from '../../../playground/story/story'
 import type { StoryStep, TermVotes } from '../../../playground/story/story-step'
 import { useIsDetailed, useStory, useStoryInGrain } from '../../actions/playback/use-story'
 import { rove } from '../../parts/roving'
@@ -60,19 +63,17 @@ function Steps({ end }: { readonly end: ReactNode }) {
   const told = shown.steps[shown.current]
   const current = rows.findIndex(({ parts }) => parts.some(({ key }) => key === told?.key))
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
-  const earliest = useFrameStore(useStores().debugStore, (state) => shownBranch(state).earliest)
+  const preface = useFrameStore(useStores().debugStore, prefaceOf)
   const { paneProps } = useFollow(isLive, isLive ? steps : told?.key)
   return (
     <div className={styles.pane} {...paneProps}>
       {steps.length === 0 ? (
         <p className={styles.empty}>
-          {earliest > 0
-            ? `The story before event ${grouped(earliest)} is no longer stored.`
-            : 'Nothing has happened yet.'}{' '}
-          Send a command, or crash a server.
+          {preface ?? 'Nothing has happened yet.'} Send a command, or crash a server.
         </p>
       ) : (
         <ol aria-label="Story" onKeyDown={(pressed) => rove(pressed, pressed.currentTarget)}>
+          {preface !== null && <li className={styles.empty}>{preface}</li>}
           {rows.map(({ step, parts, owner }, i) => (
             <Fragment key={step.key}>
               <TestSteps from={moments[i - 1] ?? 0} before={moments[i] ?? 0} />
@@ -96,6 +97,17 @@ function Steps({ end }: { readonly end: ReactNode }) {
       {end}
     </div>
   )
+}
+
+/** What the story says before its first step, or null. A link or a scenario begins where its author wanted it to. */
+function prefaceOf(state: DebugState): string | null {
+  const { earliest, timeline } = shownBranch(state)
+  const first = lineOf(state.branches, state.shown).at(-1)?.branch
+  const { origin, preface = null } = state.branches.find(({ id }) => id === first) ?? {}
+  const isOwn = origin === 'stored' || origin === 'disks' || storyOf(timeline).length === 0
+  return earliest > 0 && isOwn
+    ? `The story before event ${grouped(earliest)} is no longer stored.`
+    : preface
 }
 
 /** In the run of a test: the lines of the test that began between two steps. */

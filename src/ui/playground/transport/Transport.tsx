@@ -1,6 +1,6 @@
 import { count } from '../../../core/explain/words'
-import { shownDemo } from '../../../playground/demos/shown-demo'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { watchesDemo } from '../../../route'
 import { busyStoreOf } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { timeActions } from '../../actions/time-actions'
@@ -56,13 +56,13 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
   )
 }
 
-/** A class that watches a demo needs no way to the teacher's own cluster. */
+/** In Present, a demo has no header, so it needs a way on. */
 function Ways({ isPresenting }: { readonly isPresenting: boolean }) {
-  const isDemo = useFrameStore(useStores().debugStore, (state) => shownDemo(state) !== null)
+  const isDemo = useFrameStore(useStores().viewStore, ({ route }) => watchesDemo(route))
   return (
     <>
-      <WayButton action={timeActions.backToLesson} data-way="lesson" />
-      <WayButton action={timeActions.backToDemo} />
+      <WayButton action={timeActions.backToSource} data-way="back" />
+      <WayButton action={timeActions.backToOwn} data-way="back" />
       {isDemo && isPresenting ? <WayButton action={timeActions.allDemos} /> : <LiveButton />}
     </>
   )

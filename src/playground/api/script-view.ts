@@ -1,0 +1,210 @@
+// Scripts see one cluster with all its branches, on whichever page they run. This file hides from them that a demo, a lesson
+// or a link has a cluster of its own.
+import { createStore } from 'zustand/vanilla'
+
+import type { Request } from '../../core/world/request'
+import type { DebugState, Debugger } from '../debug/debugger'
+import type { ClusterStore } from '../store/cluster-store'
+import type { Stores } from '../store/new-branch'
+
+type Run = Pick<Stores, 'cluster' | 'clusterStore'>
+
+/** The sandbox, and the page that may be open beside it. */
+export interface Runs {
+  readonly sandbox: Run
+  page(): Run | null
+  /** Calls the listener when a page is opened or closed. */
+  subscribe(listener: () => void): () => void
+  /** Closes the page, and resolves once the sandbox is shown. Its time stays suspended. */
+  showSandbox(): Promise<void>
+  /** Null unless the sandbox is shown and is still being reopened. */
+  reopening(): Promise<void> | null
+}
+
+export interface ScriptView {
+  readonly cluster: Debugger
+  readonly store: ClusterStore
+  /** The debugger that stands behind `cluster` now. */
+  readonly current: () => Debugger
+}
+
+export function openScriptView(runs: Runs): ScriptView {
+  const shownRun = createStore<Run>(() => runs.sandbox)
+  let stopWatching = (): void => {}
+  const update = () => shownRun.setState(pageIf(runs, 'shown') ?? runs.sandbox, true)
+  function onPage(): void {
+    stopWatching()
+    stopWatching = runs.page()?.cluster.watch(update) ?? (() => {})
+    update()
+  }
+  runs.subscribe(onPage)
+  onPage()
+
+  /** Subscribes to the shown run, and to each one that takes its place. */
+  function follow(subscribe: (run: Run, isLater: boolean) => () => void): () => void {
+    let unsubscribe = subscribe(shownRun.getState(), false)
+    const stopFollowing = shownRun.subscribe((run) => {
+      unsubscribe()
+      unsubscribe = subscribe(run, true)
+    })
+    return () => {
+      stopFollowing()
+      unsubscribe()
+    }
+  }
+
+  const shown = () => shownRun.getState()
+  const state = () => joinedState(runs.sandbox.cluster.state(), pageIf(runs, 'shown'))
+  const store: ClusterStore = {
+    getState: () => shown().clusterStore.getState(),
+    getInitialState: () => shown().clusterStore.getInitialState(),
+    setState: (change) => shown().clusterStore.setState(change),
+    subscribe: (listener) =>
+      follow(({ clusterStore }, isLater) => {
+        if (isLater) listener(clusterStore.getState(), clusterStore.getState())
+        return clusterStore.subscribe(listener)
+      }),
+  }
+  const cluster: Debugger = {
+    ...forwarded(runs, () => shown().cluster),
+    state,
+    watch: (listener) => follow((run) => run.cluster.watch(() => listener(state()))),
+    subscribe: (listener) => follow((run) => run.cluster.subscribe(listener)),
+  }
+  return { cluster, store, current: () => (runs.page() ?? runs.sandbox).cluster }
+}
+
+/** The page, unless its shown or its live branch is still the blank one. */
+function pageIf(runs: Runs, which: 'shown' | 'live'): Run | null {
+  const page = runs.page()
+  const state = page?.cluster.state()
+  const branch = state?.branches.find(({ id }) => id === state[which])
+  return branch === undefined || branch.origin === 'blank' ? null : page
+}
+
+function joinedState(sandbox: DebugState, page: Run | null): DebugState {
+  if (page === null) return sandbox
+  const state = page.cluster.state()
+  const branches = state.branches.filter(({ origin }) => origin !== 'blank')
+  const live = branches.some(({ id }) => id === state.live) ? state.live : sandbox.live
+  return { ...state, branches: [...sandbox.branches, ...branches], own: sandbox.own, live }
+}
+
+type Forwarded = Omit<Debugger, 'state' | 'watch' | 'subscribe'>
+type AsyncName = {
+  [Name in keyof Forwarded]: ReturnType<Forwarded[Name]> extends Promise<unknown> ? Name : never
+}[keyof Forwarded]
+
+/** These apply to the servers that run, also while a recording is shown. */
+const aboutTime: ReadonlySet<Request['type']> = new Set(['play', 'pause', 'setSpeed'])
+
+function forwarded(runs: Runs, shown: () => Debugger): Forwarded {
+  const sandbox = runs.sandbox.cluster
+  const live = () => pageIf(runs, 'live')?.cluster ?? sandbox
+  const current = () => runs.page()?.cluster ?? sandbox
+  const has = (cluster: Debugger, id?: string) =>
+    cluster.state().branches.some((branch) => branch.id === id)
+  const owner = (id?: string) => (has(sandbox, id) && !has(shown(), id) ? sandbox : shown())
+
+  /** Calls at once if it can, so that calls keep their order. `isShown` brings the sandbox back if the call goes there. */
+  function call<T>(pick: () => Debugger, act: (to: Debugger) => Promise<T>, isShown = false) {
+    const isAway = isShown && pick() === sandbox && runs.page() !== null
+    const waiting = isAway ? runs.showSandbox() : runs.reopening()
+    return waiting === null ? act(pick()) : waiting.then(() => act(pick()))
+  }
+
+  function to<Name extends AsyncName>(pick: () => Debugger, name: Name, isShown = false) {
+    const method = (...given: unknown[]) =>
+      call(pick, (cluster) => Reflect.apply(cluster[name], cluster, given), isShown)
+    return method as Debugger[Name]
+  }
+
+  function targetOf(request: Request, usual: () => Debugger): () => Debugger {
+    if (request?.type === 'newCluster') return () => sandbox
+    return aboutTime.has(request?.type) ? live : usual
+  }
+
+  const ofBranch = <T>(id: string | undefined, act: (to: Debugger) => Promise<T>) =>
+    call(() => owner(id), act)
+
+  return {
+    request: (request, audience) =>
+      call(
+        targetOf(request, shown),
+        (cluster) => cluster.request(request, audience),
+        request?.type === 'newCluster',
+      ),
+    requestLive: (request) =>
+      call(
+        targetOf(request, live),
+        (cluster) => cluster.requestLive(request),
+        request?.type === 'newCluster',
+      ),
+    goTo: (event, id, now) =>
+      call(
+        () => owner(id),
+        (cluster) => cluster.goTo(event, id, now),
+        id !== undefined,
+      ),
+    continueBranch: (id, audience) =>
+      call(
+        () => owner(id),
+        (cluster) => cluster.continueBranch(id, audience),
+        true,
+      ),
+    backToPresent: to(live, 'backToPresent', true),
+    backToOwn: to(() => sandbox, 'backToOwn', true),
+    async forkAsOwn() {
+      const { moment, shown: id, branches } = shown().state()
+      if (shown() === sandbox) return call(shown, (cluster) => cluster.forkAsOwn())
+      const last = branches.find((branch) => branch.id === id)?.length ?? 0
+      const world = await shown().worldAt(moment?.event ?? last, id)
+      await runs.showSandbox()
+      await sandbox.load(world)
+      await sandbox.makeOwn()
+    },
+    load: (image, isOwn) =>
+      call(isOwn === true ? () => sandbox : current, (to) => to.load(image, isOwn), isOwn),
+    open: to(current, 'open'),
+    move: to(shown, 'move'),
+    playNextStep: to(shown, 'playNextStep'),
+    settled: to(shown, 'settled'),
+    pauseAt: to(shown, 'pauseAt'),
+    resume: to(shown, 'resume'),
+    fork: to(shown, 'fork'),
+    runUntil: to(shown, 'runUntil'),
+    runBackUntil: to(shown, 'runBackUntil'),
+    replayWithout: to(shown, 'replayWithout'),
+    foresee: to(shown, 'foresee'),
+    makeOwn: to(() => sandbox, 'makeOwn'),
+    suspend: to(live, 'suspend'),
+    unsuspend: to(live, 'unsuspend'),
+    caughtUp: to(live, 'caughtUp'),
+    verify: to(live, 'verify'),
+    readDisk: to(live, 'readDisk'),
+    async readRecords(...range) {
+      const records = await live().readRecords(...range)
+      return records.length > 0 ? records : sandbox.readRecords(...range)
+    },
+    events: (from, until, id) => ofBranch(id, (cluster) => cluster.events(from, until, id)),
+    recording: (until, id, most) => ofBranch(id, (cluster) => cluster.recording(until, id, most)),
+    worldAt: (event, id) => ofBranch(id, (cluster) => cluster.worldAt(event, id)),
+    addFork: (parent, ...rest) => ofBranch(parent.branch, (to) => to.addFork(parent, ...rest)),
+    diskChanges: (id) => owner(id).diskChanges(id),
+    markMistake: (id, mistake) => owner(id).markMistake(id, mistake),
+    rename: (id, name) => owner(id).rename(id, name),
+    label: (id, label) => owner(id).label(id, label),
+    discard: (id) => owner(id).discard(id),
+    reserve: (taken) => current().reserve(taken),
+    byLesson: (act) => current().byLesson(act),
+    subscribeToActs: (listener) => current().subscribeToActs(listener),
+    setBreakpoints: (breakpoints) => current().setBreakpoints(breakpoints),
+    stopRunning: () => shown().stopRunning(),
+    isPlaying: () => live().isPlaying(),
+    worldNow: () => shown().worldNow(),
+    async close() {
+      await runs.page()?.cluster.close()
+      await sandbox.close()
+    },
+  }
+}

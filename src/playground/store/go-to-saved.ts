@@ -1,0 +1,21 @@
+import type { Debugger } from '../debug/debugger'
+import { eventAt } from '../story/timeline/milestones'
+
+/** A saved moment. Without its world time, the number is taken as it is. */
+export interface SavedEvent {
+  readonly event: number
+  readonly at?: number | undefined
+}
+
+/** Shows a saved moment. If the branch has lost its quiet stretches since, its events have other numbers, and the time decides. */
+export async function goToSaved(
+  cluster: Debugger,
+  id: string,
+  { event, at }: SavedEvent,
+): Promise<void> {
+  const branch = cluster.state().branches.find((each) => each.id === id)
+  if (branch === undefined) return
+  const isThere = branch.earliest <= event && event <= branch.length
+  const isSame = at === undefined || (isThere && (await cluster.worldAt(event, id)).at === at)
+  await cluster.goTo(isSame ? event : eventAt(branch.timeline, at), id)
+}

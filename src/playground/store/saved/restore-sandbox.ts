@@ -1,0 +1,112 @@
+import type { World } from '../../../core/world/world'
+import type { BranchStore } from '../../../runtime/adapters/branches-indexeddb'
+import { maxNameLength } from '../../../runtime/recording/shared-run'
+import { formerOwnName, isNamed } from '../../debug/branches/earlier-releases'
+import type { Branch, Debugger } from '../../debug/debugger'
+import type { LeftRun } from '../../sharing/before-reload'
+import { hasNewerWrite } from '../../sharing/newer-write'
+import { goToSaved, type SavedEvent } from '../go-to-saved'
+import { openSaved } from './open-saved'
+
+const disksAreNewer =
+  'The servers have restarted from their disks, which were newer than the recording. The earlier story is under Branches.'
+
+export function isOwn(run: LeftRun): boolean {
+  return run.isOwn ?? run.name === formerOwnName
+}
+
+/** The own cluster's last run as a branch like any other, because the cluster goes on without it. */
+export function asEarlierRun(run: LeftRun, ownName: string): LeftRun {
+  const suffix = ', earlier'
+  const name = ownName.slice(0, maxNameLength - suffix.length) + suffix
+  return { ...run, name, isNamed: isNamed(run) }
+}
+
+/**
+ * Continues the runs that the last page has left, and shows the moment that it showed. The cluster's servers have just
+ * started from their disks.
+ */
+export async function restoreSandbox(
+  cluster: Debugger,
+  runs: readonly LeftRun[],
+  store: BranchStore | null,
+): Promise<void> {
+  const ids = new Map<string, string>()
+  const own = runs.find(isOwn)
+  if (own !== undefined) {
+    const id = await restoreOwn(cluster, own)
+    if (id === null) return
+    ids.set(own.id, id)
+  }
+  const other = runs.find((run) => !isOwn(run))
+  if (other !== undefined) {
+    const id = await openSaved(cluster, other, other.text)
+    await cluster.continueBranch(id, 'script')
+    ids.set(other.id, id)
+  }
+  const live = other ?? own
+  if (live === undefined) return
+  const { perMille } = await cluster.worldAt(live.length, ids.get(live.id) ?? '')
+  const speed = live.speed ?? perMille / 1000
+  if (speed > 0) await cluster.requestLive({ type: 'setSpeed', speed })
+  const past = runs.find(({ shown }) => shown !== undefined)
+  if (past?.shown !== undefined) {
+    const id = past.shownIn ?? past.id
+    await showStored(cluster, store, ids.get(id) ?? id, { event: past.shown, at: past.shownAt })
+  } else if (live.isPlaying ?? perMille > 0) await cluster.requestLive({ type: 'play' })
+}
+
+/** Resolves with the id of the own branch. If that would delete a newer write, the servers stay as they are, and it is null. */
+async function restoreOwn(cluster: Debugger, run: LeftRun): Promise<string | null> {
+  const fromDisks = ownBranch(cluster)
+  const earlier = asEarlierRun(run, fromDisks.name)
+  const id = await openSaved(cluster, earlier, run.text)
+  const recorded = await cluster.worldAt(run.length, id)
+  if (hasNewerWrite(await untilStarted(cluster), recorded)) {
+    cluster.label(fromDisks.id, { preface: disksAreNewer })
+    await cluster.backToOwn()
+    return null
+  }
+  await cluster.continueBranch(id, 'script')
+  cluster.label(id, { name: fromDisks.name, isNamed: run.isNamed ?? fromDisks.isNamed })
+  await cluster.makeOwn()
+  cluster.discard(fromDisks.id)
+  return id
+}
+
+/** Shows a moment of a branch, which is read from the store if the page doesn't have it. */
+export async function showStored(
+  cluster: Debugger,
+  store: BranchStore | null,
+  id: string,
+  moment: SavedEvent,
+): Promise<void> {
+  if (!cluster.state().branches.some((branch) => branch.id === id)) {
+    const kept = (await store?.list())?.find((each) => each.id === id)
+    const text = (await store?.read(id)) ?? null
+    if (kept === undefined || text === null) return
+    await openSaved(cluster, kept, text)
+  }
+  await goToSaved(cluster, id, moment)
+}
+
+function ownBranch(cluster: Debugger): Branch {
+  const { branches, own } = cluster.state()
+  const branch = branches.find(({ id }) => id === own)
+  if (branch === undefined) throw new Error('the own branch is there')
+  return branch
+}
+
+/** The live world, once every server has read its disk or has failed to. */
+async function untilStarted(cluster: Debugger): Promise<World> {
+  let unsubscribe = (): void => {}
+  const world = await new Promise<World>((resolve) => {
+    unsubscribe = cluster.subscribe((event) => {
+      if (event.type !== 'world' && event.type !== 'records') return
+      const servers = Object.values(event.world.servers)
+      if (servers.every(({ status }) => status !== 'starting')) resolve(event.world)
+    })
+  })
+  unsubscribe()
+  return world
+}

@@ -1,0 +1,79 @@
+import {
+  openIndexedDbBranches,
+  type BranchStore,
+} from '../../../runtime/adapters/branches-indexeddb'
+import { createTaskQueue } from '../../../runtime/cluster/task-queue'
+import { storageKeys } from '../../../runtime/storage/keys'
+import { openStored } from '../../../runtime/storage/stored'
+import { keepBranches, putBranch, type BranchKeeper } from '../../debug/branches/kept-branches'
+import type { Debugger } from '../../debug/debugger'
+import { recordForReload, type LeftRun } from '../../sharing/before-reload'
+import { onHidden } from './on-hidden'
+
+/** What an address can't hold: the user's “what ifs” and opened files. They never displace the sandbox's branches. */
+export interface SavedPages {
+  /**
+   * Saves the branches of a page that `isWhatIf` names, from now on. Call `signal`'s abort before the cluster is closed:
+   * that saves the live one a last time.
+   */
+  keepWhatIfs(cluster: Debugger, isWhatIf: (id: string) => boolean, signal: AbortSignal): void
+  /** Null if it is not stored. */
+  readWhatIf(id: string): Promise<SavedRun | null>
+  putFile(file: SavedRun): void
+  readFile(id: string): Promise<SavedRun | null>
+}
+
+export type SavedRun = Pick<LeftRun, 'id' | 'name' | 'isNamed' | 'at' | 'text'>
+
+/** `name` is the cluster's, with its site. Without a database, only the latest “what if” is kept, and only in this tab. */
+export function openSavedPages(name: string): SavedPages {
+  const whatIfs = openIndexedDbBranches(name, 'what-ifs').catch(() => null)
+  const files = openIndexedDbBranches(name, 'files').catch(() => null)
+  const session = openStored(storageKeys.runsBeforeReload)
+  const sessionName = `${name} what if`
+  /** A run may be asked for again while it is still being written. */
+  const queue = createTaskQueue()
+
+  function put(store: BranchStore | null, { text, ...run }: SavedRun & { length: number }) {
+    const { id, name, isNamed, length, at } = run
+    // The disk may be full.
+    return store && putBranch(store, { id, name, isNamed, length, at }, text).catch(() => null)
+  }
+
+  return {
+    keepWhatIfs(cluster, isWhatIf, signal) {
+      const current = recordForReload(cluster)
+      const isKept = ({ id }: { id: string }) => isWhatIf(id) && !signal.aborted
+      const keeper: Promise<BranchKeeper | null> = whatIfs.then(
+        (store) => store && keepBranches(cluster, store, { isKept }),
+      )
+      function saveLive(): void {
+        const run = current()?.findLast(({ id }) => isWhatIf(id))
+        if (run === undefined) return
+        session.write(sessionName, [run])
+        void queue.run(async () => {
+          // A write that is under way is older.
+          await (await keeper)?.flush()
+          await put(await whatIfs, run)
+        })
+      }
+      addEventListener('pagehide', saveLive, { signal })
+      onHidden(saveLive, signal)
+      signal.addEventListener('abort', saveLive)
+    },
+    readWhatIf: (id) =>
+      queue.run(async () => {
+        const stored = await read(await whatIfs, id)
+        const ofTab = session.read(sessionName)?.find((run) => run.id === id)
+        return ofTab !== undefined && ofTab.at >= (stored?.at ?? 0) ? ofTab : stored
+      }),
+    putFile: (file) => void queue.run(async () => put(await files, { ...file, length: 0 })),
+    readFile: (id) => queue.run(async () => read(await files, id)),
+  }
+}
+
+async function read(store: BranchStore | null, id: string): Promise<SavedRun | null> {
+  const kept = (await store?.list())?.find((each) => each.id === id)
+  const text = (await store?.read(id)) ?? null
+  return kept === undefined || text === null ? null : { ...kept, text }
+}

@@ -1,0 +1,187 @@
+import { reasonOf } from '../../../core/lib/reason-of'
+import {
+  openIndexedDbBranches,
+  type BranchStore,
+  type KeptBranch,
+  type LastRunsStore,
+} from '../../../runtime/adapters/branches-indexeddb'
+import { isGiven, readName } from '../../../runtime/recording/shared-run'
+import { storageKeys } from '../../../runtime/storage/keys'
+import { openStored } from '../../../runtime/storage/stored'
+import { keepBranches, maxBranches, putBranch } from '../../debug/branches/kept-branches'
+import type { Debugger } from '../../debug/debugger'
+import { recordForReload, type LeftRun } from '../../sharing/before-reload'
+import { saveInEntry, savedInEntry } from '../address'
+import { addNotice } from '../cluster-store'
+import { keptBranchesStore } from '../kept-branches-store'
+import type { Stores } from '../new-branch'
+import { onHidden } from './on-hidden'
+import { asEarlierRun, isOwn, restoreSandbox, showStored } from './restore-sandbox'
+
+type Store = BranchStore & LastRunsStore
+
+export interface SavedSandbox {
+  /** Makes the live branch the own cluster, once the former own branch is stored. */
+  followUser(): Promise<void>
+}
+
+export interface SavingOptions {
+  /** The cluster's name, with its site. */
+  readonly name: string
+  /** Whether a reload reopens the run. A script's cluster starts from its disks instead. */
+  readonly isReopened: boolean
+  /** Removes the page's listeners. */
+  readonly signal: AbortSignal
+}
+
+/** Reopens what the sandbox last showed, and saves its run and its branches from now on. It also works without a database. */
+export async function openSavedSandbox(
+  stores: Stores,
+  options: SavingOptions,
+): Promise<SavedSandbox> {
+  const { cluster, clusterStore } = stores
+  const { name, isReopened } = options
+  keepOwnName(cluster, name)
+  const store = await openIndexedDbBranches(name).catch(() => null)
+  const lastRuns = openLastRuns(name, store)
+  const left = await lastRuns.read()
+
+  async function onWritten(deleted: readonly KeptBranch[]): Promise<void> {
+    if (store !== null)
+      keptBranchesStore.setState({ branches: await store.list(), read: store.read })
+    if (deleted.length > 0) addNotice(clusterStore, deletedWords(deleted), 'info')
+  }
+
+  /** Keeps the last runs as branches, because the cluster doesn't go on from them. */
+  async function setAside(): Promise<void> {
+    if (store === null) return
+    for (const run of left) {
+      const { id, name, isNamed, length, at } = isOwn(run)
+        ? asEarlierRun(run, ownName(cluster))
+        : run
+      await onWritten(await putBranch(store, { id, name, isNamed, length, at }, run.text))
+    }
+    lastRuns.clear()
+  }
+
+  if (!isReopened) await setAside().catch(ignoreStorageError)
+  else
+    await restoreSandbox(cluster, left, store).catch(async (error: unknown) => {
+      addNotice(clusterStore, `Your last run could not be reopened. ${reasonOf(error)}`)
+      await cluster.backToOwn()
+      await setAside().catch(ignoreStorageError)
+    })
+  await onWritten([]).catch(ignoreStorageError)
+  const keeper =
+    store &&
+    keepBranches(cluster, store, {
+      isKept: ({ id, origin, isNamed, isWatched }) =>
+        id !== cluster.state().own && isWatched !== true && (origin !== 'opened' || isNamed),
+      onWritten,
+    })
+  onHidden(() => void keeper?.flush(), options.signal)
+  if (isReopened) {
+    cluster.reserve(keptBranchesStore.getState().branches?.map((each) => each.name) ?? [])
+    saveLastRuns(cluster, lastRuns, options)
+    await showEarlierEntry(cluster, store)
+    addEventListener('popstate', () => void showEarlierEntry(cluster, store), options)
+  }
+  return {
+    async followUser() {
+      const { own, live } = cluster.state()
+      if (live === own) return
+      const isStored = (await keeper?.save(own)) ?? true
+      if (!isStored) addNotice(clusterStore, notStoredWords(ownName(cluster)))
+      // The user may have gone on meanwhile.
+      else if (cluster.state().live === live) await cluster.makeOwn()
+    },
+  }
+}
+
+function deletedWords(deleted: readonly KeptBranch[]): string {
+  const names = deleted.map(({ name }) => `“${name}”`).join(', ')
+  return `The browser keeps ${maxBranches} branches, so it no longer stores ${names}.`
+}
+
+function notStoredWords(name: string): string {
+  return `The browser could not store “${name}”, so that branch keeps the disks, and this one may be lost in a crash.`
+}
+
+interface LastRuns {
+  read(): Promise<readonly LeftRun[]>
+  /** Only session storage can be written while a page ends. Only the database outlasts the tab. */
+  writeForTab(runs: readonly LeftRun[]): void
+  writeForBrowser(runs: readonly LeftRun[]): void
+  clear(): void
+}
+
+function openLastRuns(name: string, store: Store | null): LastRuns {
+  const session = openStored(storageKeys.runsBeforeReload)
+  const lastRuns: LastRuns = {
+    async read() {
+      const ofTab = session.read(name) ?? []
+      const json = await store?.readLastRuns().catch(() => null)
+      const ofBrowser = JSON.parse(json ?? '[]') as readonly LeftRun[]
+      const newest = (ofTab[0]?.at ?? 0) >= (ofBrowser[0]?.at ?? 0) ? ofTab : ofBrowser
+      return newest.filter(({ isReproducible }) => isReproducible !== true)
+    },
+    writeForTab(runs) {
+      // If the new runs don't fit, the next page must not take the old ones instead.
+      session.remove(name)
+      if (runs.length > 0) session.write(name, runs)
+    },
+    writeForBrowser: (runs) =>
+      void store?.putLastRuns(JSON.stringify(runs)).catch(ignoreStorageError),
+    clear() {
+      lastRuns.writeForTab([])
+      lastRuns.writeForBrowser([])
+    },
+  }
+  return lastRuns
+}
+
+function saveLastRuns(cluster: Debugger, lastRuns: LastRuns, options: SavingOptions): void {
+  const current = recordForReload(cluster)
+  function save(write: (runs: readonly LeftRun[]) => void): void {
+    const runs = current()
+    if (runs !== null) write(runs)
+  }
+  addEventListener('pagehide', () => save(lastRuns.writeForTab), options)
+  onHidden(() => save(lastRuns.writeForBrowser), options.signal)
+  // After a crash, the run of a former own cluster must not take the place of this one's disks.
+  let { own } = cluster.state()
+  cluster.watch((state) => {
+    if (state.own !== own) lastRuns.clear()
+    own = state.own
+  })
+}
+
+/** The history entries of releases up to 0.4.0 name the branch that the sandbox showed. */
+async function showEarlierEntry(cluster: Debugger, store: Store | null): Promise<void> {
+  const { branch, place } = savedInEntry()
+  if (branch === null || !/^#\/(sandbox|debug)/u.test(place)) return
+  saveInEntry({ branch: null })
+  await showStored(cluster, store, branch.id, { event: branch.event ?? Infinity }).catch(
+    ignoreStorageError,
+  )
+}
+
+function ownName(cluster: Debugger): string {
+  const { branches, own } = cluster.state()
+  return branches.find(({ id }) => id === own)?.name ?? 'main'
+}
+
+/** Gives the own cluster's branch the name that it had on an earlier page, and stores each new one. */
+function keepOwnName(cluster: Debugger, name: string): void {
+  const stored = openStored(storageKeys.branchName)
+  let last = readName(stored.read(name))
+  if (last !== null) cluster.label(cluster.state().own, { name: last, isNamed: isGiven(last) })
+  cluster.watch(() => {
+    if (ownName(cluster) === last) return
+    last = ownName(cluster)
+    stored.write(name, last)
+  })
+}
+
+/** The disk may be full. The page then saves less. */
+function ignoreStorageError(): void {}

@@ -1,0 +1,59 @@
+import {
+  debugPage,
+  formatRoute,
+  isLinked,
+  linkOf,
+  parseRoute,
+  sourceOf,
+  withoutWhatIf,
+  withWhatIf,
+  type DebugTab,
+  type Page,
+} from '../../route'
+import { rootOf } from '../debug/branches/branch-relations'
+import { savedInEntry } from './address'
+import { navigate, panelOf, withPage } from './navigate'
+import type { Stores } from './new-branch'
+
+/** Gives the live branch of a demo, a lesson or a link an address of its own. The page keeps its servers and its dialog. */
+export function showWhatIf({ cluster, viewStore }: Stores, tab?: DebugTab): void {
+  const { route } = viewStore.getState()
+  const page = debugPage(tab ?? panelOf(route), withWhatIf(sourceLink(route), cluster.state().live))
+  viewStore.setState((state) => withPage(state, page))
+}
+
+/** A linked lesson always names its step, which tells it from a scenario's link. */
+function sourceLink(page: Page): string {
+  if (page.page !== 'lesson') return linkOf(page) ?? ''
+  return formatRoute({ ...page, step: page.step ?? (isLinked(page.name) ? 1 : null) })
+}
+
+/** Hands the servers of a lesson's step to the learner. */
+export async function takeOverLesson(stores: Stores, tab: DebugTab = 'story'): Promise<void> {
+  const { cluster, viewStore } = stores
+  // After Back, the step is a past moment of the lesson's run.
+  if (cluster.state().moment !== null) await cluster.fork()
+  viewStore.setState({ selection: null })
+  if (viewStore.getState().route.page === 'lesson') showWhatIf(stores, tab)
+}
+
+/** Goes from a “what if” back to where the user took over. */
+export async function leaveWhatIf({ cluster, viewStore }: Stores): Promise<void> {
+  const { route, lastPages } = viewStore.getState()
+  const link = withoutWhatIf(linkOf(route) ?? '')
+  const { branches, shown } = cluster.state()
+  const root = rootOf(branches, shown)
+  const isOpen = branches.find(({ id }) => id === root?.branch)?.origin === 'opened'
+  viewStore.setState({ selection: null })
+  if (root !== undefined && isOpen && sourceOf(link) !== 'lesson') {
+    await cluster.requestLive({ type: 'pause' })
+    await cluster.goTo(root.until, root.branch)
+    return navigate(viewStore, debugPage(panelOf(route), link))
+  }
+  const { lesson } = lastPages
+  if (lesson !== undefined && sourceLink(lesson) === link) return navigate(viewStore, lesson)
+  // The page was reloaded, so the address has to make its run again.
+  const page = parseRoute(link) ?? { page: 'sandbox' }
+  const { solved, moves } = savedInEntry()
+  navigate(viewStore, page.page === 'lesson' ? { ...page, solved, moves } : page)
+}

@@ -1,0 +1,29 @@
+import { keptRun, maxReread } from '../../playground/debug/branches/branch-file'
+import { freeName } from '../../playground/debug/branches/free-names'
+import { shownBranch } from '../../playground/store/debug-store'
+import { setPresenting } from '../../playground/store/navigate'
+import { linkOf } from '../../route'
+import { newRunName } from '../../runtime/cluster/reload/settings'
+import { readName } from '../../runtime/recording/shared-run'
+import type { Stores } from '../parts/stores'
+import { titleOfRun } from '../playground/sharing/title-of-run'
+
+/** Continues the shown “what if” in the sandbox, as an act of the user there. */
+export async function copyToSandbox({ cluster, viewStore, place }: Stores): Promise<void> {
+  if (place === undefined) return
+  const title = titleOfRun(linkOf(viewStore.getState().route) ?? '')
+  const wasPlaying = cluster.isPlaying()
+  await cluster.requestLive({ type: 'pause' })
+  await cluster.caughtUp()
+  const { id, length } = shownBranch(cluster.state())
+  const recorded = await cluster.recording(length, id, maxReread)
+  setPresenting(viewStore, false)
+  await place.showSandbox()
+  const sandbox = place.sandbox().cluster
+  const { branches } = sandbox.state()
+  const name = freeName({ branches: () => branches }, readName(`What if: ${title}`) ?? 'What if')
+  const run = keptRun(recorded, { id: newRunName(), name })
+  const { branch } = await sandbox.open(run, { origin: 'stored' })
+  await sandbox.continueBranch(branch)
+  if (wasPlaying) await sandbox.request({ type: 'play' })
+}

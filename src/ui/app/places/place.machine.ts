@@ -1,0 +1,95 @@
+import { assign, setup } from 'xstate'
+
+import { hasOwnRun, linkOf, whatIfIn, type Page } from '../../../route'
+
+export type PlaceEvent =
+  /** A link, a button, the browser's Back or a reload has led to a page. */
+  | { readonly type: 'page'; readonly page: Page }
+  /** The user has changed the live branch of the run that is shown, or has begun that branch. */
+  | { readonly type: 'act' }
+  /** The sandbox is as the last page left it. */
+  | { readonly type: 'reopened' }
+
+function pageOf(event: PlaceEvent): Page | null {
+  return event.type === 'page' ? event.page : null
+}
+
+/** What tells one lesson, or one link that is being opened, from the next. */
+function nameOf(page: Page | null): string | null {
+  if (page?.page === 'lesson') return page.name
+  return page?.page === 'link' ? page.link : null
+}
+
+/**
+ * Which run the user is in. The sandbox lives as long as the tab, and is suspended while a page with a run of its own is
+ * open. Such a page gets a new cluster when it is entered, and closes it when it is left.
+ */
+export const placeMachine = setup({
+  types: {} as {
+    context: { readonly isReopened: boolean; readonly name: string | null }
+    input: { readonly isReopened: boolean }
+    events: PlaceEvent
+  },
+  guards: {
+    isReopened: ({ context }) => context.isReopened,
+    isSandbox: ({ event }) => event.type === 'page' && !hasOwnRun(event.page),
+    isLink: ({ event }) => pageOf(event)?.page === 'link',
+    isLesson: ({ event }) => pageOf(event)?.page === 'lesson',
+    isSame: ({ context, event }) => nameOf(pageOf(event)) === context.name,
+    showsRun: ({ event }) => event.type === 'page' && linkOf(event.page) !== null,
+    showsWhatIf: ({ event }) => event.type === 'page' && whatIfIn(linkOf(event.page)) !== null,
+  },
+  actions: {
+    showSandbox: () => undefined,
+    /** The branch in which the user has acted gets the disks. */
+    followUser: () => undefined,
+    openPage: () => undefined,
+    closePage: () => undefined,
+    /** Gives the live branch an address, which leads to the next `page` event. */
+    takeOver: () => undefined,
+    keepWhatIf: () => undefined,
+    noteName: assign({ name: ({ event }) => nameOf(pageOf(event)) }),
+  },
+}).createMachine({
+  id: 'place',
+  context: ({ input }) => ({ isReopened: input.isReopened, name: null }),
+  initial: 'starting',
+  on: {
+    reopened: { actions: assign({ isReopened: true }) },
+    page: [
+      { guard: 'isSandbox', target: '.sandbox' },
+      { guard: 'isLink', target: '.page.opening' },
+      { guard: 'isLesson', target: '.page.lesson' },
+    ],
+  },
+  states: {
+    starting: {},
+    sandbox: {
+      entry: 'showSandbox',
+      initial: 'reopening',
+      on: { page: { guard: 'isSandbox' } },
+      states: {
+        reopening: { always: { guard: 'isReopened', target: 'shown' } },
+        shown: { on: { act: { actions: 'followUser' } } },
+      },
+    },
+    page: {
+      entry: ['noteName', 'openPage'],
+      exit: 'closePage',
+      initial: 'opening',
+      on: {
+        page: [
+          { guard: 'showsWhatIf', target: '.whatIf' },
+          { guard: 'showsRun', target: '.watching' },
+        ],
+      },
+      states: {
+        opening: { on: { page: { guard: 'isSame' } } },
+        /** What the learner does here belongs to the lesson, as a puzzle's moves do. */
+        lesson: { on: { page: { guard: 'isSame' } } },
+        watching: { on: { act: { actions: 'takeOver' } } },
+        whatIf: { entry: 'keepWhatIf', on: { act: { actions: 'takeOver' } } },
+      },
+    },
+  },
+})

@@ -1,0 +1,51 @@
+import { openSavedSandbox } from '../../../playground/store/saved/saved-sandbox'
+import type { ViewState } from '../../../playground/store/selection-store'
+import type { Cluster } from '../../../runtime/cluster/cluster'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import type { Stores } from '../../parts/stores'
+import { openPlaces, type Places } from '../places/open-places'
+
+export interface SimulatedPlacesOptions {
+  readonly view?: Partial<ViewState> | undefined
+  /** The name under which the sandbox's run is saved and reopened. Without it, it is as with `greeting=off`. */
+  readonly savedAs?: string | undefined
+  /** Wraps the cluster of each page. */
+  readonly wrap?: (cluster: Cluster) => Cluster
+  readonly isFrame?: boolean
+}
+
+/** The places of a tab around this sandbox. Pages get simulated clusters. */
+export function simulatedPlaces(cluster: Cluster, options: SimulatedPlacesOptions): Places {
+  const { view = {}, savedAs, wrap = (each) => each, isFrame = false } = options
+  const name = savedAs ?? `test-${Math.random().toString(36).slice(2)}`
+  const isReopened = savedAs !== undefined
+  const controller = new AbortController()
+  const places = openPlaces({
+    cluster,
+    openBeside: () => wrap(openSimulatedCluster({ ...emptyHeader, servers: [] })),
+    endBeside: () => {},
+    name,
+    openSaved: (sandbox) =>
+      openSavedSandbox(sandbox, { name, isReopened, signal: controller.signal }),
+    mayReopen: isReopened,
+    view,
+    isFrame,
+  })
+  return {
+    ...places,
+    close() {
+      controller.abort()
+      return places.close()
+    },
+  }
+}
+
+/** Adds the stores of whichever run is shown to an object. They are looked up at each use, so don't spread the result. */
+export function withShownStores<T extends object>(places: Places, rest: T): T & Stores {
+  const shown = () => places.shown.getState().stores
+  const names = ['cluster', 'clusterStore', 'debugStore', 'viewStore', 'place'] as const
+  for (const name of names)
+    Object.defineProperty(rest, name, { enumerable: true, get: () => shown()[name] })
+  return rest as T & Stores
+}
