@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { weakMemoize } from '../../core/lib/memoize'
 import { createTaskQueue, type TaskQueue } from '../../runtime/cluster/task-queue'
-import type { Branch, DebugState, Debugger } from '../debug/debugger'
+import { versionOf, type Branch, type DebugState, type Debugger } from '../debug/debugger'
 
 /** The user's position in time and among the branches, as the debugger reports it. */
 export type DebugStore = StoreApi<DebugState>
@@ -17,6 +17,11 @@ export function shownBranch({ branches, shown }: DebugState): Branch {
   const found = branches.find(({ id }) => id === shown)
   if (found === undefined) throw new Error('the branch that is shown is there')
   return found
+}
+
+/** A key for what is remembered about the events of the shown branch. */
+export function shownVersion(state: DebugState): string {
+  return versionOf(shownBranch(state))
 }
 
 export type FoundViolation = Branch['violations'][number]

@@ -52,4 +52,14 @@ describe('what is selected', () => {
     await debug.backToOwn()
     expect(view.getState().selection).toBeNull()
   })
+
+  it.each([
+    { selected: 10, isKept: true },
+    { selected: 11, isKept: false },
+  ])('after a rewind to event 10, event $selected', async ({ selected, isKept }) => {
+    select(view, event(selected))
+    await debug.pauseAt(10)
+    await debug.request({ type: 'crash', server: s1, fault: null })
+    expect(view.getState().selection).toEqual(isKept ? event(selected) : null)
+  })
 })

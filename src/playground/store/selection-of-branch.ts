@@ -2,7 +2,7 @@ import { partingOf } from '../debug/branches/branch-relations'
 import type { DebugState } from '../debug/debugger'
 import type { World } from '../../core/world/world'
 import type { ClusterStore } from './cluster-store'
-import type { DebugStore } from './debug-store'
+import { shownVersion, type DebugStore } from './debug-store'
 import { select, type Selection, type ViewStore } from './selection-store'
 
 /** From now on, clears the selection whenever the branch that is shown does not contain it. */
@@ -13,7 +13,7 @@ export function dropForeignSelection(
 ): void {
   debugStore.subscribe((now, before) => {
     const { selection } = viewStore.getState()
-    if (selection === null || now.shown === before.shown) return
+    if (selection === null || shownVersion(now) === shownVersion(before)) return
     const world = now.moment?.world ?? clusterStore.getState().world
     if (!isIn(selection, now, before.shown, world)) select(viewStore, null)
   })

@@ -23,6 +23,10 @@ export function createTravel(context: DebuggerContext): Travel {
   /** Incremented by each move, so that a slower earlier one does not replace a later one. */
   let going = 0
 
+  function liveRun(): string {
+    return tree.last(context.live).header.run
+  }
+
   function backToPresent(): void {
     going++
     context.show(null)
@@ -32,8 +36,9 @@ export function createTravel(context: DebuggerContext): Travel {
     if (Number.isNaN(event)) throw new RequestError('Enter the number of an event.')
     const mine = ++going
     const live = context.live
-    // If another run begins in the meantime, the view stays there.
-    const isOver = () => mine !== going || live !== context.live
+    const run = liveRun()
+    // If another run begins in the meantime, the view stays there. That may be in the same branch.
+    const isOver = () => mine !== going || run !== liveRun()
     try {
       const found = await lookUp(event, branch)
       if (isOver()) return

@@ -7,13 +7,14 @@ import {
 import { afterMs } from '../../../runtime/cluster/task-queue'
 import { at } from '../../../core/lib/persistent-list'
 import { newWorld } from '../../../core/world/new-world'
-import type { Branch, Debugger } from '../debugger'
+import { versionOf, type Branch, type Debugger } from '../debugger'
 import { firstEventOf } from '../../../runtime/recording/shared-run'
 import { countThrough } from '../../story/timeline/event-list'
 
 /** The client history around one event of a branch. */
 export interface RecentHistory {
-  readonly branch: string
+  /** The branch's version. */
+  readonly version: string
   /** The last event that was read. */
   readonly cursor: number
   readonly history: ClientHistory
@@ -48,7 +49,8 @@ export async function readRecentHistory(
     focus - maxEvents,
     request - 1,
   )
-  const isUsable = known?.branch === branch.id && startOf(known) < focus && known.cursor >= from
+  const isUsable =
+    known?.version === versionOf(branch) && startOf(known) < focus && known.cursor >= from
   let { cursor, history, successor, successorSize } = isUsable
     ? known
     : await begin(cluster, branch, from)
@@ -72,14 +74,14 @@ export async function readRecentHistory(
     // Leaves time for drawing.
     if (cursor < end) await afterMs(0)
   }
-  return { branch: branch.id, cursor, history, successor, successorSize }
+  return { version: versionOf(branch), cursor, history, successor, successorSize }
 }
 
 const notStored = 'These events are no longer stored.'
 
 async function begin(cluster: Source, branch: Branch, cursor: number): Promise<RecentHistory> {
   const history = clientHistoryFrom(await readWorld(cluster, branch, cursor))
-  return { branch: branch.id, cursor, history, successor: history, successorSize: 0 }
+  return { version: versionOf(branch), cursor, history, successor: history, successorSize: 0 }
 }
 
 /** The world after an event, in which a history can begin. Rejects if it is no longer stored. */

@@ -62,6 +62,17 @@ describe('the verdict on what clients saw', () => {
     expect(step?.applied.sent).toMatchObject([{ from: 'S3', to: 'B' }])
   })
 
+  it('forgets an answer that a rewind has dropped', async () => {
+    const cluster = openEmpty()
+    const verdict = watch(cluster)
+    await play(cluster, lagging + staleRead)
+    const { shown } = cluster.state()
+    await cluster.pauseAt(((await verdict()).wrong[0]?.event ?? NaN) - 1)
+    await cluster.request({ type: 'crash', server: serverId('S3'), fault: null })
+    expect(cluster.state().shown).toBe(shown)
+    expect(await verdict()).toEqual(holds)
+  })
+
   it('belongs to the branch that is shown, with its parent up to the fork', async () => {
     const cluster = openEmpty()
     const verdict = watch(cluster)

@@ -3,7 +3,7 @@ import { flatHistory, type HistoryOperation } from '../../../judge/linearizabili
 import type { AnswerCheck } from '../../../judge/linearizability/wrong-answers'
 import { afterMs } from '../../../runtime/cluster/task-queue'
 import { reasonOf } from '../../../core/lib/reason-of'
-import type { Branch, Debugger } from '../debugger'
+import { versionOf, type Branch, type Debugger } from '../debugger'
 import { firstEventOf } from '../../../runtime/recording/shared-run'
 import {
   addStep,
@@ -31,8 +31,9 @@ interface WatchPorts {
 }
 
 interface Watcher extends WatchPorts {
+  /** By the branch's version. */
   readonly byBranch: Map<string, HistoryWindows>
-  /** The branch that was last read and checked to its end, unless the watcher has fallen behind since. */
+  /** The version that was last read and checked to its end, unless the watcher has fallen behind since. */
   caughtUp: string | null
   isReading: boolean
   isChecking: boolean
@@ -60,9 +61,10 @@ export function watchClients(ports: WatchPorts): () => void {
     isChecking: false,
   }
   return ports.cluster.watch(({ branches, shown }) => {
+    const branch = branches.find(({ id }) => id === shown)
     for (const known of watcher.byBranch.keys())
-      if (!branches.some(({ id }) => id === known)) watcher.byBranch.delete(known)
-    if (shown !== watcher.caughtUp) publish(watcher)
+      if (!branches.some((each) => versionOf(each) === known)) watcher.byBranch.delete(known)
+    if (branch === undefined || versionOf(branch) !== watcher.caughtUp) publish(watcher)
     if (!watcher.isReading) void readAll(watcher)
   })
 }
@@ -71,13 +73,14 @@ function shownOf({ cluster, byBranch }: Watcher): { branch: Branch; all: History
   const { branches, shown } = cluster.state()
   const branch = branches.find(({ id }) => id === shown)
   if (branch === undefined) return null
-  const parent = branch.parent && byBranch.get(branch.parent.branch)
+  const left = branches.find(({ id }) => id === branch.parent?.branch)
+  const parent = left && byBranch.get(versionOf(left))
   const all =
-    byBranch.get(shown) ??
+    byBranch.get(versionOf(branch)) ??
     (parent
       ? windowsUntil(parent, branch.base)
       : { cursor: firstEventOf(branch.header), windows: [] })
-  byBranch.set(shown, all)
+  byBranch.set(versionOf(branch), all)
   return { branch, all }
 }
 
@@ -86,8 +89,8 @@ function publish(watcher: Watcher): void {
   if (shown === null) return watcher.onVerdict({ ...nothingWrong, progress: 'behind' })
   const { branch, all } = shown
   const isCurrent = all.cursor >= branch.length && !all.windows.some(({ isDirty }) => isDirty)
-  if (isCurrent) watcher.caughtUp = branch.id
-  else if (watcher.caughtUp !== branch.id || branch.length - all.cursor > readSlice)
+  if (isCurrent) watcher.caughtUp = versionOf(branch)
+  else if (watcher.caughtUp !== versionOf(branch) || branch.length - all.cursor > readSlice)
     watcher.caughtUp = null
   const progress = isCurrent ? 'current' : watcher.caughtUp === null ? 'behind' : 'recent'
   watcher.onVerdict({ ...resultOf(all), progress })
@@ -148,7 +151,7 @@ async function checkAll(watcher: Watcher): Promise<void> {
       publish(watcher)
       await checked
     }
-    if (isRead) watcher.caughtUp = branch.id
+    if (isRead) watcher.caughtUp = versionOf(branch)
     publish(watcher)
     // An open window is checked again and again, so a large one less often.
     await afterMs(Math.min(slowMs / 2, dirty[0]?.size ?? 0))

@@ -1,15 +1,15 @@
-import type { Branch, Debugger } from '../debugger'
+import { versionOf, type Branch, type Debugger } from '../debugger'
 import { chainOf, type Link } from './chain'
 import type { Symptom } from './mistake'
 
 type Chain = Promise<readonly Link[]>
 
-/** For each debugger, the chains of symptoms by branch and event, because a search can take seconds. */
+/** For each debugger, the chains of symptoms by a branch's version and event, because a search can take seconds. */
 const chainCaches = new WeakMap<Debugger, Map<string, Chain>>()
 
 /**
  * The chain of a symptom in the shown branch. Its mistake is marked in that branch's story. Rejects if the user goes to
- * another branch before the search has ended.
+ * another branch, or this one is rewound, before the search has ended.
  */
 export function markMistake(
   cluster: Debugger,
@@ -19,10 +19,14 @@ export function markMistake(
 ): Chain {
   const chains = chainCaches.get(cluster) ?? new Map<string, Chain>()
   chainCaches.set(cluster, chains)
-  const key = `${branch.id} ${event}`
+  const key = `${versionOf(branch)} ${event}`
 
   function stopIfLeft(): void {
-    if (cluster.state().shown !== branch.id) throw new Error('Another branch is shown.')
+    const { branches, shown } = cluster.state()
+    const isShown = branches.some(
+      (each) => each.id === shown && versionOf(each) === versionOf(branch),
+    )
+    if (!isShown) throw new Error('Another branch is shown.')
   }
 
   async function search(): Chain {

@@ -1,5 +1,5 @@
 import type { Client, ClientResult } from '../../../core/client/client'
-import type { Debugger } from '../../../playground/debug/debugger'
+import { versionOf, type Debugger } from '../../../playground/debug/debugger'
 import { between, countThrough } from '../../../playground/story/timeline/event-list'
 import { eventAt } from '../../../playground/story/timeline/milestones'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
@@ -58,10 +58,11 @@ export function finalReplacement(command: SentCommand, world: World): EntryPlace
 type Run = Pick<Debugger, 'state' | 'events' | 'worldAt'>
 type Found = Omit<SentCommand, 'firstAsked' | 'replaced'>
 
-/** One branch of a run, with what was read of it before. Events never change, so the cache is never wrong. */
+/** One branch of a run, with what was read of it before. The events of one version never change. */
 interface Source {
   readonly run: Run
   readonly branch: string
+  readonly version: string
   readonly cache: Map<string, Promise<unknown>>
 }
 
@@ -77,10 +78,15 @@ const maxTruncations = 18
 export function commandReader(run: Run) {
   const cache: Source['cache'] = new Map()
   return async (branch: string, world: World, most: number): Promise<readonly SentCommand[]> => {
-    const timeline = run.state().branches.find(({ id }) => id === branch)?.timeline
-    if (timeline === undefined) return []
+    const found = run.state().branches.find(({ id }) => id === branch)
+    if (found === undefined) return []
     if (cache.size > maxCached) cache.clear()
-    return readCommands({ run, branch, cache }, timeline, world, most)
+    return readCommands(
+      { run, branch, version: versionOf(found), cache },
+      found.timeline,
+      world,
+      most,
+    )
   }
 }
 
@@ -120,8 +126,8 @@ async function readCommands(source: Source, timeline: Timeline, world: World, mo
   })
 }
 
-function cached<T>({ branch, cache }: Source, name: string, read: () => Promise<T>): Promise<T> {
-  const key = `${branch} ${name}`
+function cached<T>({ version, cache }: Source, name: string, read: () => Promise<T>): Promise<T> {
+  const key = `${version} ${name}`
   if (!cache.has(key)) cache.set(key, read())
   return cache.get(key) as Promise<T>
 }

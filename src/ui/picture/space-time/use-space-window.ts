@@ -5,7 +5,7 @@ import {
   lastMarkedEvent,
   nearestShownEvent,
 } from '../../../playground/story/timeline/quiet'
-import { shownBranch } from '../../../playground/store/debug-store'
+import { shownBranch, shownVersion } from '../../../playground/store/debug-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { useStores } from '../../parts/stores'
 import { useLastLoaded } from '../../parts/use-async'
@@ -17,6 +17,7 @@ import { columnsOf } from './space-time-layout'
 /** The shown moment, and the first and last event of the branch. */
 interface BranchPosition {
   readonly branch: string
+  readonly version: string
   /** The event at which the diagram opens: the shown moment, or the nearest event that is more than a heartbeat. */
   readonly news: number
   /** The last event that was more than a heartbeat. */
@@ -38,6 +39,7 @@ export function usePlace(): BranchPosition {
     const news = Math.max(earliest + 1, nearestShownEvent(timeline, moment ?? timeline.last.event))
     return {
       branch: id,
+      version: shownVersion(state),
       moment,
       news,
       latest: lastMarkedEvent(timeline),
@@ -61,25 +63,25 @@ const noSteps: readonly RecordedStep[] = []
  * ones have been read.
  */
 export function useSpaceWindow(
-  { branch, first, last }: BranchPosition,
+  { branch, version, first, last }: BranchPosition,
   centre: number,
   span: number,
 ): readonly RecordedStep[] {
   const { cluster } = useStores()
-  const held = useRef({ branch, steps: noSteps })
+  const held = useRef({ version, steps: noSteps })
   // The range moves by a quarter at a time, so that small moves read nothing.
   const quarter = Math.floor(span / 4)
   const middle = Math.ceil(centre / quarter) * quarter
   const to = Math.min(last, middle + quarter)
   const from = Math.max(first, to - span + 1)
-  const loaded = useLastLoaded([cluster, branch, from, to], async (signal) => {
-    const old = held.current.branch === branch ? held.current.steps : []
+  const loaded = useLastLoaded([cluster, version, from, to], async (signal) => {
+    const old = held.current.version === version ? held.current.steps : []
     const [begin, end] = [old[0]?.event ?? Infinity, old.at(-1)?.event ?? -1]
     const goesOn = begin <= from && end >= from && end <= to
     const kept = goesOn ? old.filter(({ event }) => event >= from) : []
     const wanted = goesOn ? end + 1 : from
     const read = wanted > to ? [] : await cluster.events(wanted, to, branch).catch(() => null)
-    if (read !== null && !signal.aborted) held.current = { branch, steps: [...kept, ...read] }
+    if (read !== null && !signal.aborted) held.current = { version, steps: [...kept, ...read] }
     return held.current.steps
   })
   return loaded?.value ?? noSteps

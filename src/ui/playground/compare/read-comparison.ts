@@ -3,7 +3,7 @@ import { worldHash } from '../../../core/world/hash'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { partingOf } from '../../../playground/debug/branches/branch-relations'
-import type { Branch, Debugger } from '../../../playground/debug/debugger'
+import { versionOf, type Branch, type Debugger } from '../../../playground/debug/debugger'
 import { bisectAsync } from '../../parts/bisect-async'
 import { compare, type Both, type Comparison, type Side } from './differences'
 import { stateDifferences, type ServerDifference } from './differences-state'
@@ -57,7 +57,10 @@ export function comparisonReader(
   wantsEnds = false,
 ): () => Promise<Compared> {
   let start: Start | null = null
+  let versions = ''
   return async () => {
+    if (versions !== versionsOf(cluster, ids)) start = null
+    versions = versionsOf(cluster, ids)
     start ??= await startOf(cluster, ids)
     const { partedAt, parting, reads } = start
     const isAtEnds = wantsEnds || partedAt === null
@@ -85,6 +88,11 @@ export function comparisonReader(
       },
     }
   }
+}
+
+/** Changes when one of the branches is rewound. */
+export function versionsOf(cluster: Debugger, { a, b }: Both<string>): string {
+  return [a, b].map((id) => versionOf(branchOf(cluster, id))).join(' ')
 }
 
 /** The last event of a branch that the user knows of. Threads stop a few events after a breakpoint. */

@@ -7,7 +7,7 @@ import { followCluster } from '../../parts/follow-cluster'
 import { useStores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
 import type { Both } from './differences'
-import { comparisonReader, endOf, type Compared } from './read-comparison'
+import { comparisonReader, endOf, versionsOf, type Compared } from './read-comparison'
 
 /** How often a growing branch is compared again, in milliseconds. */
 const restMs = 1000
@@ -21,7 +21,7 @@ export function useComparison(a: string, b: string, wantsEnds: boolean): Compare
     let ends = ''
     async function readIfGrown(): Promise<Compared | null> {
       const before = ends
-      ends = `${endOf(cluster, a)} ${endOf(cluster, b)}`
+      ends = `${versionsOf(cluster, { a, b })} ${endOf(cluster, a)} ${endOf(cluster, b)}`
       return ends === before ? null : read()
     }
     const look = () => readIfGrown().catch(problemText)

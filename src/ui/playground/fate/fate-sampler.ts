@@ -1,7 +1,7 @@
 import { openFateThreads } from '../../../runtime/cluster/live/fate-threads'
-import type { Debugger } from '../../../playground/debug/debugger'
+import { versionOf, type Debugger } from '../../../playground/debug/debugger'
 import type { Tally } from '../../../runtime/sim/fate/futures'
-import { shownBranch } from '../../../playground/store/debug-store'
+import { shownBranch, shownVersion } from '../../../playground/store/debug-store'
 import { worldHash } from '../../../core/world/hash'
 import type { World } from '../../../core/world/world'
 import { chooseMoments, findDecision, isCompacted, type TrackedEntry } from './moments'
@@ -26,16 +26,23 @@ export function openFateSampler(cluster: Debugger, tracked: TrackedEntry) {
   const { entry, createdAt, hash } = tracked
   const threads = openFateThreads()
   const tallyCache = new Map<string, Promise<Tally | null>>()
-  /** Has every branch that is known to have the entry. */
+  /** Has every version of a branch that is known to have the entry. */
   const decisions = new Map<string, number | null>()
   const openedLosses = new Map<string, string>()
   const tallyOf = (world: World) =>
     isCompacted(world, entry) ? null : threads.run((worker) => worker.sampleFutures(world, entry))
 
+  const branchOf = (id: string) => cluster.state().branches.find((each) => each.id === id)
+
+  function keyOf(id: string, event: number): string {
+    const branch = branchOf(id)
+    return `${branch === undefined ? id : versionOf(branch)} ${event}`
+  }
+
   async function sampleAt(branch: string, event: number): Promise<Sample> {
-    const { parent } = cluster.state().branches.find(({ id }) => id === branch) ?? {}
+    const { parent } = branchOf(branch) ?? {}
     if (parent != null && event <= parent.event) return sampleAt(parent.branch, event)
-    const key = `${branch} ${event}`
+    const key = keyOf(branch, event)
     const tally = tallyCache.get(key) ?? cluster.worldAt(event, branch).then(tallyOf)
     tallyCache.set(key, tally)
     return { event, tally: await tally }
@@ -46,12 +53,13 @@ export function openFateSampler(cluster: Debugger, tracked: TrackedEntry) {
     async sample(onPreview: (preview: Samples) => void): Promise<Samples> {
       const state = cluster.state()
       const { id: branch, earliest, length } = shownBranch(state)
+      const version = shownVersion(state)
       const worldAt = (event: number) => cluster.worldAt(event, branch)
       const isInRange = earliest <= createdAt && createdAt <= length
-      if (!isInRange || (!decisions.has(branch) && worldHash(await worldAt(createdAt)) !== hash))
+      if (!isInRange || (!decisions.has(version) && worldHash(await worldAt(createdAt)) !== hash))
         return { branch, samples: [] }
-      const decidedAt = decisions.get(branch) ?? (await findDecision(worldAt, tracked, length))
-      decisions.set(branch, decidedAt)
+      const decidedAt = decisions.get(version) ?? (await findDecision(worldAt, tracked, length))
+      decisions.set(version, decidedAt)
       const events = new Set(chooseMoments(createdAt, decidedAt, length))
       if (state.moment !== null) events.add(Math.max(createdAt, state.moment.event))
       if (branch !== state.live || (await worldAt(length)).perMille === 0) events.add(length)
@@ -68,7 +76,7 @@ export function openFateSampler(cluster: Debugger, tracked: TrackedEntry) {
     },
     /** Adds the future with this seed as a branch, and shows its end. */
     async openLoss(branch: string, event: number, seed: number): Promise<void> {
-      const key = `${branch} ${event}`
+      const key = keyOf(branch, event)
       let opened = openedLosses.get(key)
       if (opened === undefined) {
         const world = await cluster.worldAt(event, branch)

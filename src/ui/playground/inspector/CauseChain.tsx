@@ -6,8 +6,7 @@ import { chainOf, type Link } from '../../../playground/debug/why/chain'
 import { effectOf, type Effect } from '../../../playground/debug/why/effect'
 import { markMistake } from '../../../playground/debug/why/mark-mistake'
 import type { Symptom } from '../../../playground/debug/why/mistake'
-import type { Branch } from '../../../playground/debug/debugger'
-import { shownBranch } from '../../../playground/store/debug-store'
+import { shownBranch, shownVersion } from '../../../playground/store/debug-store'
 import { lookAtEvent, type Selection } from '../../../playground/store/selection-store'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
@@ -27,7 +26,7 @@ const restMs = 250
 
 /** The chain in which the user has clicked. It stays on the screen while one of its events is shown. */
 interface Visit {
-  readonly branch: Branch['id']
+  readonly version: string
   readonly effect: Effect | null
   readonly links: readonly Link[]
 }
@@ -39,10 +38,11 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
   const effect = useFrameStore(
     debugStore,
     (state) => {
-      const { id, timeline } = shownBranch(state)
+      const { timeline } = shownBranch(state)
       const { world } = clusterStore.getState()
       const at = selection.type === 'event' ? selection.event : world?.count
-      const isVisiting = visit?.branch === id && visit.links.some((link) => link.event === at)
+      const isVisiting =
+        visit?.version === shownVersion(state) && visit.links.some((link) => link.event === at)
       return isVisiting ? visit.effect : effectOf(selection, timeline, world)
     },
     restMs,
@@ -78,7 +78,7 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
               key={link.event}
               link={link}
               isRevealed={isRevealed && link.mistake !== undefined}
-              onVisit={() => setVisit({ branch: cluster.state().shown, effect, links })}
+              onVisit={() => setVisit({ version: shownVersion(cluster.state()), effect, links })}
             />
           ))}
         </ol>

@@ -1,5 +1,5 @@
 import type { Debugger } from '../../../playground/debug/debugger'
-import { shownBranch } from '../../../playground/store/debug-store'
+import { shownBranch, shownVersion } from '../../../playground/store/debug-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
@@ -22,15 +22,15 @@ export function useEvent(event: number): SeenEvent | null | undefined {
 }
 
 /**
- * Calls `read` again for each key and each branch that is shown, but not for a null key. Undefined until it has
- * answered, null if it has failed.
+ * Calls `read` again for each key and each version of a branch that is shown, but not for a null key. Undefined until it
+ * has answered, null if it has failed.
  */
 export function useReadInBranch<T>(
   key: string | null,
   read: () => Promise<T | null>,
 ): T | null | undefined {
-  const branch = useFrameStore(useStores().debugStore, (state) => state.shown)
-  return useAsync(key === null ? null : [branch, key], () => read().catch(() => null))
+  const version = useFrameStore(useStores().debugStore, shownVersion)
+  return useAsync(key === null ? null : [version, key], () => read().catch(() => null))
 }
 
 async function readEvent(cluster: Debugger, event: number): Promise<SeenEvent | null> {

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react'
 
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { isWorthASentence, type ClusterState } from '../../../playground/store/cluster-store'
-import { shownBranch } from '../../../playground/store/debug-store'
+import { shownBranch, shownVersion } from '../../../playground/store/debug-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
@@ -108,7 +108,7 @@ const aroundEvents = 400
 const olderEvents = 2000
 
 interface Read {
-  readonly id: string
+  readonly version: string
   /** Whether the steps end at the present, so that those of running time follow without a gap. */
   readonly isLive: boolean
   readonly steps: readonly RecordedStep[]
@@ -124,9 +124,9 @@ interface Recorded {
 /** The steps around the shown event that are worth a sentence, from the recording and without a gap. */
 function useRecorded(cursor: number | null, isLive: boolean): Recorded {
   const { cluster, debugStore } = useStores()
-  const { id, earliest } = useFrameStore(debugStore, (state) => {
+  const { id, version, earliest } = useFrameStore(debugStore, (state) => {
     const branch = shownBranch(state)
-    return { id: branch.id, earliest: branch.earliest }
+    return { id: branch.id, version: shownVersion(state), earliest: branch.earliest }
   })
   const [older, setOlder] = useState({ cursor, events: 0 })
   const more = older.cursor === cursor ? older.events : 0
@@ -137,15 +137,15 @@ function useRecorded(cursor: number | null, isLive: boolean): Recorded {
     if (cursor === null) return
     let isWanted = true
     const keep = (steps: readonly RecordedStep[]) =>
-      isWanted && setRead({ id, isLive, steps: steps.filter(isWorthASentence) })
+      isWanted && setRead({ version, isLive, steps: steps.filter(isWorthASentence) })
     // Old events may no longer be stored. Then the list has only those that the page has seen.
     cluster.events(first, cursor + aroundEvents, id).then(keep, () => keep([]))
     return () => {
       isWanted = false
     }
-  }, [cluster, id, first, cursor, isLive])
+  }, [cluster, id, version, first, cursor, isLive])
   return {
-    steps: read?.id === id ? read.steps : null,
+    steps: read?.version === version ? read.steps : null,
     readOlder: first > earliest + 1 ? () => setOlder({ cursor, events: more + olderEvents }) : null,
   }
 }

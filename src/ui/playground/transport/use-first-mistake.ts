@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 
-import { shownBranch } from '../../../playground/store/debug-store'
+import { shownBranch, shownVersion } from '../../../playground/store/debug-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useWrongAnswers } from '../../picture/verdicts/use-client-verdict'
@@ -8,7 +8,7 @@ import { useWrongAnswers } from '../../picture/verdicts/use-client-verdict'
 /** Searches the mistake behind the first violation of the shown branch, or else behind its first wrong answer. */
 export function useFirstMistake(): void {
   const { cluster, debugStore } = useStores()
-  const shown = useFrameStore(debugStore, (state) => state.shown)
+  const version = useFrameStore(debugStore, shownVersion)
   const violation = useFrameStore(debugStore, (state) => shownBranch(state).violations[0])
   const [wrong] = useWrongAnswers()
   const symptom = violation ?? wrong
@@ -21,5 +21,5 @@ export function useFirstMistake(): void {
       .then(({ markMistake }) => markMistake(cluster, branch, symptom.event, symptom))
       // The story is true without the mark, and *Why* searches again.
       .catch(() => undefined)
-  }, [cluster, shown, symptom])
+  }, [cluster, version, symptom])
 }

@@ -1,5 +1,5 @@
 import type { World } from '../../../../core/world/world'
-import { shownBranch } from '../../../../playground/store/debug-store'
+import { shownBranch, shownVersion } from '../../../../playground/store/debug-store'
 import { useStoryInGrain } from '../../../actions/playback/use-story'
 import { useStores } from '../../../parts/stores'
 import { useAsync } from '../../../parts/use-async'
@@ -12,8 +12,9 @@ import { useFrameStore } from '../../../parts/use-frame-store'
 export function useWorldBefore(): World | null | undefined {
   const { cluster, debugStore } = useStores()
   const { steps, current } = useStoryInGrain()
-  const { branch, run } = useFrameStore(debugStore, (state) => ({
+  const { branch, version, run } = useFrameStore(debugStore, (state) => ({
     branch: state.shown,
+    version: shownVersion(state),
     run: shownBranch(state).header.run,
   }))
   const step = steps[current]
@@ -25,7 +26,7 @@ export function useWorldBefore(): World | null | undefined {
   })?.applied.world
   const isLoading = event >= 0 && near?.count !== event
   // An old world may no longer be stored. Then nothing is marked.
-  const loaded = useAsync(isLoading ? [cluster, run, branch, event] : null, () =>
+  const loaded = useAsync(isLoading ? [cluster, run, version, event] : null, () =>
     cluster.worldAt(event, branch).catch(() => null),
   )
   if (event < 0) return null
