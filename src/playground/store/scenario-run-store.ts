@@ -29,11 +29,15 @@ export const scenarioRunStore = createStore<ScenarioRunState>(() => ({
  * false if there is no such scenario.
  */
 export function moveScenario(how: 'step' | 'goOn', live: string): boolean {
+  if (!isScenarioUnderWay(live)) return false
+  scenarioRunStore.getState().current?.[how]()
+  return true
+}
+
+export function isScenarioUnderWay(live: string): boolean {
   const { run, current, branch } = scenarioRunStore.getState()
   const isUnderWay = run?.status === 'waiting' || run?.status === 'running'
-  if (current === null || !isUnderWay || branch !== live) return false
-  current[how]()
-  return true
+  return current !== null && isUnderWay && branch === live
 }
 
 export function stopScenario(): void {

@@ -65,7 +65,7 @@ describe('time as a person moves it', () => {
     actor.send({ type: 'faster' })
     actor.send({ type: 'world', perMille: 500 })
     expect(asked).toEqual(['speed 100', 'speed 200', 'speed 500'])
-    expect(actor.getSnapshot().context).toEqual({ perMille: 500, asked: [] })
+    expect(actor.getSnapshot().context).toMatchObject({ perMille: 500, asked: [] })
   })
 
   it('a speed that somebody else chose is taken over', () => {
@@ -73,7 +73,7 @@ describe('time as a person moves it', () => {
     actor.send({ type: 'world', perMille: 50 })
     actor.send({ type: 'faster' })
     actor.send({ type: 'world', perMille: 125 })
-    expect(actor.getSnapshot().context).toEqual({ perMille: 125, asked: [] })
+    expect(actor.getSnapshot().context).toMatchObject({ perMille: 125, asked: [] })
   })
 
   it('remembers the speed while time is paused', () => {

@@ -2,8 +2,18 @@ import { assign, setup } from 'xstate'
 
 import { stepSpeed, type PlaybackEvent } from './playbacks'
 
+/** Play and Pause are one button. It applies to whatever moves the picture, and only then to the cluster's time. */
+const toggleOther = [
+  { guard: 'isWorking', actions: 'stopWork' },
+  { guard: 'isPlayingStep', actions: 'finishStep' },
+  { guard: 'isReplaying', actions: 'stopReplay' },
+  { guard: 'canResume', actions: 'resume' },
+  { guard: 'showsPast', actions: 'startReplay' },
+  { guard: 'hasScenario', actions: 'continueScenario' },
+] as const
+
 /**
- * Play, pause and speed. A button only sends a request, and the state changes when the world reports its new
+ * Whether the time of one run passes, and how fast. A button only sends a request, and the state changes when the world reports its new
  * speed. If there is no report within a second, the state is `late`.
  */
 export const playbackMachine = setup({
@@ -16,10 +26,26 @@ export const playbackMachine = setup({
        * request.
        */
       readonly asked: readonly number[]
+      /** Whether the past is being played. The cluster's time may run meanwhile. */
+      readonly isReplaying: boolean
     }
     events: PlaybackEvent
   },
+  guards: {
+    isWorking: () => false,
+    isPlayingStep: () => false,
+    isReplaying: ({ context }) => context.isReplaying,
+    canResume: () => false,
+    showsPast: () => false,
+    hasScenario: () => false,
+  },
   actions: {
+    stopWork: () => undefined,
+    finishStep: () => undefined,
+    resume: () => undefined,
+    continueScenario: () => undefined,
+    startReplay: assign({ isReplaying: true }),
+    stopReplay: assign({ isReplaying: false }),
     askPlay: () => undefined,
     askPause: () => undefined,
     /** Requests the speed in the context. */
@@ -36,9 +62,11 @@ export const playbackMachine = setup({
   delays: { lateMs: 1000 },
 }).createMachine({
   id: 'playback',
-  context: { perMille: 50, asked: [] },
+  context: { perMille: 50, asked: [], isReplaying: false },
   initial: 'waiting',
   on: {
+    toggle: toggleOther,
+    stopReplay: { actions: 'stopReplay' },
     world: [
       {
         guard: ({ event }) => event.perMille > 0,
@@ -65,11 +93,11 @@ export const playbackMachine = setup({
   states: {
     /** The world has not reported its speed yet. */
     waiting: {},
-    playing: { on: { toggle: { target: 'pausing', actions: 'askPause' } } },
-    paused: { on: { toggle: { target: 'resuming', actions: 'askPlay' } } },
+    playing: { on: { toggle: [...toggleOther, { target: 'pausing', actions: 'askPause' }] } },
+    paused: { on: { toggle: [...toggleOther, { target: 'resuming', actions: 'askPlay' }] } },
     pausing: { after: { lateMs: 'late' } },
     resuming: { after: { lateMs: 'late' } },
     /** There was no answer in time. The next press of the button asks again. */
-    late: { on: { toggle: { target: 'resuming', actions: 'askPlay' } } },
+    late: { on: { toggle: [...toggleOther, { target: 'resuming', actions: 'askPlay' }] } },
   },
 })

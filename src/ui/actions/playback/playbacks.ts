@@ -4,7 +4,7 @@ import type { Stores } from '../../parts/stores'
 
 /*
  * A lesson has the keys of playback, but doesn't show it. This file lets the keys work without importing the state
- * machine, so that a lesson is drawn without waiting for xstate.
+ * machine, so that a lesson is drawn without waiting for it.
  */
 
 export type PlaybackEvent =
@@ -13,6 +13,7 @@ export type PlaybackEvent =
   /** The cluster has accepted a speed, perhaps while it is paused. */
   | { readonly type: 'speed'; readonly perMille: number }
   | { readonly type: 'toggle' }
+  | { readonly type: 'stopReplay' }
   /** The user has chosen a speed. */
   | { readonly type: 'choose'; readonly perMille: number }
   | { readonly type: 'faster' }

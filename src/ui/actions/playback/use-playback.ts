@@ -4,7 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { canResume, isInPast } from '../../../playground/debug/debugger'
 import { addNotice, setRefusal, type ClusterState } from '../../../playground/store/cluster-store'
-import { moveScenario } from '../../../playground/store/scenario-run-store'
+import { isScenarioUnderWay, moveScenario } from '../../../playground/store/scenario-run-store'
 import { inPerMille, type Request } from '../../../core/world/request'
 import { useStores, type Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
@@ -28,9 +28,21 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
   const ask = (request: Request) => {
     cluster.request(request).catch(showProblem)
   }
+  const state = debugStore.getState
   const actor = createActor(
     playbackMachine.provide({
+      guards: {
+        isWorking: () => state().work !== null,
+        isPlayingStep: () => state().playingTo !== null,
+        canResume: () => canResume(state()),
+        showsPast: () => state().moment !== null,
+        hasScenario: () => isScenarioUnderWay(state().live),
+      },
       actions: {
+        stopWork: () => cluster.stopRunning(),
+        finishStep: () => void cluster.goTo(state().playingTo ?? Infinity).catch(showProblem),
+        resume: () => void cluster.resume().catch(showProblem),
+        continueScenario: () => void moveScenario('goOn', state().live),
         askPlay: () => ask({ type: 'play' }),
         askPause: () => ask({ type: 'pause' }),
         askSpeed: ({ context }) => ask({ type: 'setSpeed', speed: context.perMille / 1000 }),
@@ -47,8 +59,8 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
   })
 
   let heard: number | null = null
-  const hear = (state: ClusterState) => {
-    const perMille = presentSpeed(state)
+  const hear = (shown: ClusterState) => {
+    const perMille = presentSpeed(shown)
     if (perMille === null || perMille === heard) return
     heard = perMille
     actor.send({ type: 'world', perMille })
@@ -57,27 +69,22 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
   clusterStore.subscribe(hear)
 
   const { value, context } = actor.getSnapshot()
-  const playback = createStore<Playback>((set, get) => ({
+  const playback = createStore<Playback>(() => ({
     state: value,
     perMille: context.perMille,
     isReplaying: false,
-    stopReplay: () => set({ isReplaying: false }),
+    stopReplay: () => actor.send({ type: 'stopReplay' }),
     send(event) {
       setRefusal(clusterStore, null)
-      const { moment, live, work, playingTo } = debugStore.getState()
-      const isToggle = event.type === 'toggle'
-      if (isToggle && work !== null) cluster.stopRunning()
-      else if (isToggle && playingTo !== null) cluster.goTo(playingTo).catch(showProblem)
-      else if (isToggle && get().isReplaying) get().stopReplay()
-      else if (isToggle && canResume(debugStore.getState())) cluster.resume().catch(showProblem)
-      else if (isToggle && moment !== null) set({ isReplaying: true })
-      else if (!isToggle || !moveScenario('goOn', live)) actor.send(event)
+      actor.send(event)
     },
   }))
-  actor.subscribe((now) => playback.setState({ state: now.value, perMille: now.context.perMille }))
-  debugStore.subscribe((state) => {
+  actor.subscribe(({ value: now, context: { perMille, isReplaying } }) =>
+    playback.setState({ state: now, perMille, isReplaying }),
+  )
+  debugStore.subscribe((now) => {
     const { isReplaying, stopReplay } = playback.getState()
-    if (isReplaying && !isInPast(state)) stopReplay()
+    if (isReplaying && !isInPast(now)) stopReplay()
   })
   return playback
 }
