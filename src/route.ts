@@ -329,11 +329,11 @@ export function watchesDemo(page: Page): boolean {
   return link !== null && demoIn(link) !== null && whatIfIn(link) === null
 }
 
-const whatIfField = /[?&]try=([\w.-]+)$/u
+const whatIfField = /[?&]try=[\w.%-]+$/u
 
 /** The branch in which the user has taken over a demo, a lesson or a link, or null. */
 export function whatIfIn(link: string | null): string | null {
-  return whatIfField.exec(link ?? '')?.[1] ?? null
+  return new URLSearchParams(whatIfField.exec(link ?? '')?.[0].slice(1)).get('try')
 }
 
 export function withoutWhatIf(link: string): string {
@@ -342,7 +342,7 @@ export function withoutWhatIf(link: string): string {
 
 export function withWhatIf(link: string, branch: string): string {
   const source = withoutWhatIf(link)
-  return `${source}${source.includes('?') ? '&' : '?'}try=${branch}`
+  return `${source}${source.includes('?') ? '&' : '?'}try=${encodeURIComponent(branch)}`
 }
 
 /** The address of a file that the user has opened, and that the browser has stored. */

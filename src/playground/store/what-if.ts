@@ -46,7 +46,7 @@ export async function leaveWhatIf({ cluster, viewStore }: Stores): Promise<void>
   const isOpen = branches.find(({ id }) => id === root?.branch)?.origin === 'opened'
   viewStore.setState({ selection: null })
   if (root !== undefined && isOpen && sourceOf(link) !== 'lesson') {
-    await cluster.requestLive({ type: 'pause' })
+    await cluster.suspend()
     await cluster.goTo(root.until, root.branch)
     return navigate(viewStore, debugPage(panelOf(route), link))
   }

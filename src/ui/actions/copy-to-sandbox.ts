@@ -13,7 +13,7 @@ export async function copyToSandbox({ cluster, viewStore, place }: Stores): Prom
   if (place === undefined) return
   const title = titleOfRun(linkOf(viewStore.getState().route) ?? '')
   const wasPlaying = cluster.isPlaying()
-  await cluster.requestLive({ type: 'pause' })
+  if (wasPlaying) await cluster.requestLive({ type: 'pause' })
   await cluster.caughtUp()
   const { id, length } = shownBranch(cluster.state())
   const recorded = await cluster.recording(length, id, maxReread)

@@ -78,6 +78,7 @@ export function openPlaces(options: PlacesOptions): Places {
   /** How the sandbox was looked at, while a page has the screen. */
   let sandboxView: ViewOfRun | null = null
   let staysSuspended = false
+  let unsubscribe = (): void => {}
 
   const report = (task: Promise<unknown>) =>
     void task.catch((error: unknown) => addNotice(notices, problemText(error)))
@@ -174,11 +175,12 @@ export function openPlaces(options: PlacesOptions): Places {
     start() {
       followAddress(viewStore, notices, options.isFrame)
       actor.start().send({ type: 'page', page: viewStore.getState().route })
-      viewStore.subscribe(({ route }, before) => {
+      unsubscribe = viewStore.subscribe(({ route }, before) => {
         if (route !== before.route) actor.send({ type: 'page', page: route })
       })
     },
     async close() {
+      unsubscribe()
       actor.stop()
       closePage()
       await sandbox.cluster.close()

@@ -16,8 +16,8 @@ function pageOf(event: PlaceEvent): Page | null {
 
 /** What tells one lesson, or one link that is being opened, from the next. */
 function nameOf(page: Page | null): string | null {
-  if (page?.page === 'lesson') return page.name
-  return page?.page === 'link' ? page.link : null
+  if (page?.page === 'lesson') return `lesson ${page.name}`
+  return page?.page === 'link' ? `link ${page.link}` : null
 }
 
 /**

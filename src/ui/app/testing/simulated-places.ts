@@ -1,6 +1,7 @@
 import { openSavedSandbox } from '../../../playground/store/saved/saved-sandbox'
 import type { ViewState } from '../../../playground/store/selection-store'
 import type { Cluster } from '../../../runtime/cluster/cluster'
+import { newRunName } from '../../../runtime/cluster/reload/settings'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import type { Stores } from '../../parts/stores'
@@ -23,7 +24,8 @@ export function simulatedPlaces(cluster: Cluster, options: SimulatedPlacesOption
   const controller = new AbortController()
   const places = openPlaces({
     cluster,
-    openBeside: () => wrap(openSimulatedCluster({ ...emptyHeader, servers: [] })),
+    openBeside: () =>
+      wrap(openSimulatedCluster({ ...emptyHeader, run: newRunName(), servers: [] })),
     endBeside: () => {},
     name,
     openSaved: (sandbox) =>
