@@ -28,11 +28,28 @@ export interface ScriptView {
   readonly current: () => Debugger
 }
 
+/** Which run a script looks at. It may look at the sandbox's branches while the page stays open, and come back. */
+interface Sight {
+  shown(): Debugger
+  lookAt(cluster: Debugger): void
+}
+
 export function openScriptView(runs: Runs): ScriptView {
   const shownRun = createStore<Run>(() => runs.sandbox)
   let stopWatching = (): void => {}
-  const update = () => shownRun.setState(pageIf(runs, 'shown') ?? runs.sandbox, true)
+  /** What the page showed when the script turned to the sandbox. The script follows the page again once that changes. */
+  let left: DebugState | null = null
+  function update(): void {
+    const now = runs.page()?.cluster.state()
+    if (now?.shown !== left?.shown || now?.moment !== left?.moment) left = null
+    shownRun.setState((left === null ? pageIf(runs, 'shown') : null) ?? runs.sandbox, true)
+  }
+  function lookAt(cluster: Debugger): void {
+    left = cluster === runs.sandbox.cluster ? (runs.page()?.cluster.state() ?? null) : null
+    update()
+  }
   function onPage(): void {
+    left = null
     stopWatching()
     stopWatching = runs.page()?.cluster.watch(update) ?? (() => {})
     update()
@@ -54,7 +71,7 @@ export function openScriptView(runs: Runs): ScriptView {
   }
 
   const shown = () => shownRun.getState()
-  const state = () => joinedState(runs.sandbox.cluster.state(), pageIf(runs, 'shown'))
+  const state = () => joinedState(runs, shown())
   const store: ClusterStore = {
     getState: () => shown().clusterStore.getState(),
     getInitialState: () => shown().clusterStore.getInitialState(),
@@ -66,7 +83,7 @@ export function openScriptView(runs: Runs): ScriptView {
       }),
   }
   const cluster: Debugger = {
-    ...forwarded(runs, () => shown().cluster),
+    ...forwarded(runs, { shown: () => shown().cluster, lookAt }),
     state,
     watch: (listener) => follow((run) => run.cluster.watch(() => listener(state()))),
     subscribe: (listener) => follow((run) => run.cluster.subscribe(listener)),
@@ -82,12 +99,18 @@ function pageIf(runs: Runs, which: 'shown' | 'live'): Run | null {
   return branch === undefined || branch.origin === 'blank' ? null : page
 }
 
-function joinedState(sandbox: DebugState, page: Run | null): DebugState {
-  if (page === null) return sandbox
-  const state = page.cluster.state()
+function joinedState(runs: Runs, shown: Run): DebugState {
+  const sandbox = runs.sandbox.cluster.state()
+  const state = pageIf(runs, 'shown')?.cluster.state()
+  if (state === undefined) return sandbox
   const branches = state.branches.filter(({ origin }) => origin !== 'blank')
   const live = branches.some(({ id }) => id === state.live) ? state.live : sandbox.live
-  return { ...state, branches: [...sandbox.branches, ...branches], own: sandbox.own, live }
+  return {
+    ...shown.cluster.state(),
+    branches: [...sandbox.branches, ...branches],
+    own: sandbox.own,
+    live,
+  }
 }
 
 type Forwarded = Omit<Debugger, 'state' | 'watch' | 'subscribe'>
@@ -98,13 +121,16 @@ type AsyncName = {
 /** These apply to the servers that run, also while a recording is shown. */
 const aboutTime: ReadonlySet<Request['type']> = new Set(['play', 'pause', 'setSpeed'])
 
-function forwarded(runs: Runs, shown: () => Debugger): Forwarded {
+function forwarded(runs: Runs, { shown, lookAt }: Sight): Forwarded {
   const sandbox = runs.sandbox.cluster
   const live = () => pageIf(runs, 'live')?.cluster ?? sandbox
   const current = () => runs.page()?.cluster ?? sandbox
   const has = (cluster: Debugger, id?: string) =>
     cluster.state().branches.some((branch) => branch.id === id)
-  const owner = (id?: string) => (has(sandbox, id) && !has(shown(), id) ? sandbox : shown())
+  const owner = (id?: string) =>
+    [shown(), current(), sandbox].find((each) => has(each, id)) ?? shown()
+  /** The script has turned from the page to the sandbox, so what it does next is meant for the sandbox. */
+  const isTurned = () => shown() === sandbox && pageIf(runs, 'shown') !== null
 
   /** Calls at once if it can, so that calls keep their order. `isShown` brings the sandbox back if the call goes there. */
   function call<T>(pick: () => Debugger, act: (to: Debugger) => Promise<T>, isShown = false) {
@@ -124,6 +150,13 @@ function forwarded(runs: Runs, shown: () => Debugger): Forwarded {
     return aboutTime.has(request?.type) ? live : usual
   }
 
+  /** Moves in a run, and looks at it from then on. */
+  const look = (pick: () => Debugger, move: (to: Debugger) => Promise<void>) =>
+    call(pick, async (cluster) => {
+      await Promise.all([cluster === live() ? null : live().suspend(), move(cluster)])
+      lookAt(cluster)
+    })
+
   const ofBranch = <T>(id: string | undefined, act: (to: Debugger) => Promise<T>) =>
     call(() => owner(id), act)
 
@@ -132,7 +165,7 @@ function forwarded(runs: Runs, shown: () => Debugger): Forwarded {
       call(
         targetOf(request, shown),
         (cluster) => cluster.request(request, audience),
-        request?.type === 'newCluster',
+        request?.type === 'newCluster' || (isTurned() && request?.type !== 'pause'),
       ),
     requestLive: (request) =>
       call(
@@ -141,10 +174,9 @@ function forwarded(runs: Runs, shown: () => Debugger): Forwarded {
         request?.type === 'newCluster',
       ),
     goTo: (event, id, now) =>
-      call(
+      look(
         () => owner(id),
         (cluster) => cluster.goTo(event, id, now),
-        id !== undefined,
       ),
     continueBranch: (id, audience) =>
       call(
@@ -152,11 +184,11 @@ function forwarded(runs: Runs, shown: () => Debugger): Forwarded {
         (cluster) => cluster.continueBranch(id, audience),
         true,
       ),
-    backToPresent: to(live, 'backToPresent', true),
+    backToPresent: () => look(live, (cluster) => cluster.backToPresent()),
     backToOwn: to(() => sandbox, 'backToOwn', true),
     async forkAsOwn() {
       const { moment, shown: id, branches } = shown().state()
-      if (shown() === sandbox) return call(shown, (cluster) => cluster.forkAsOwn())
+      if (shown() === sandbox) return call(shown, (cluster) => cluster.forkAsOwn(), true)
       const last = branches.find((branch) => branch.id === id)?.length ?? 0
       const world = await shown().worldAt(moment?.event ?? last, id)
       await runs.showSandbox()
@@ -169,12 +201,12 @@ function forwarded(runs: Runs, shown: () => Debugger): Forwarded {
     move: to(shown, 'move'),
     playNextStep: to(shown, 'playNextStep'),
     settled: to(shown, 'settled'),
-    pauseAt: to(shown, 'pauseAt'),
-    resume: to(shown, 'resume'),
-    fork: to(shown, 'fork'),
-    runUntil: to(shown, 'runUntil'),
+    pauseAt: to(shown, 'pauseAt', true),
+    resume: to(shown, 'resume', true),
+    fork: to(shown, 'fork', true),
+    runUntil: to(shown, 'runUntil', true),
     runBackUntil: to(shown, 'runBackUntil'),
-    replayWithout: to(shown, 'replayWithout'),
+    replayWithout: to(shown, 'replayWithout', true),
     foresee: to(shown, 'foresee'),
     makeOwn: to(() => sandbox, 'makeOwn'),
     suspend: to(live, 'suspend'),
