@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 
+import type { RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
 
 test.describe('a new visitor', () => {
@@ -50,35 +51,36 @@ test('“Try it yourself” gives a task and running servers, and Back leads to 
   await learn.expectStep('The end.')
 })
 
-test('a reload restarts the servers, and one button continues the scene, also after more reloads and a lesson', async ({
+test('a reload reopens the scene, also after more reloads and a lesson', async ({
   raft,
   view,
+  learn,
 }) => {
   await raft.openWithLeader()
   await raft.partition(['S1', 'S2'], ['S3', 'S4', 'S5'])
   await raft.pause()
   await raft.crash('S5')
-  await raft.reload()
-  await expect(view.server('S5')).not.toHaveAttribute('data-role', 'down')
-  await expect(view.button('Continue where I was')).toBeVisible()
-  await raft.reload()
-  await expect(view.button('Continue where I was')).toBeEnabled()
+  for (let reloads = 0; reloads < 2; reloads++) {
+    await raft.reloadToBranch()
+    await expectScene(raft)
+  }
   await raft.page.evaluate(() => (location.hash = '#/learn/first-leader'))
-  await raft.page.waitForFunction(() => {
-    const { live, own } = window.raft.debug.state()
-    return live !== own
-  })
+  await expect(learn.text).toBeVisible()
+  await raft.reloadToBranch()
   await view.pageLink('Sandbox').click()
-  await raft.until(({ mode }) => mode === 'live')
-  await raft.reload()
-  await view.button('Continue where I was').click()
-  const { links } = await raft.until(
-    ({ mode, servers }) => mode === 'paused' && servers[4]?.status === 'down',
-  )
-  expect(links.cuts).not.toEqual([])
-  await expect(view.server('S5')).toHaveAttribute('data-role', 'down')
-  await expect(view.button('Continue where I was')).toBeHidden()
+  await expectScene(raft)
+  await raft.reloadToBranch()
+  await expectScene(raft)
 })
+
+/** Expects a paused cluster with a partition, in which S5 is down. */
+async function expectScene(raft: RaftPage): Promise<void> {
+  await expect(raft.screen.server('S5')).toHaveAttribute('data-role', 'down')
+  await expect(raft.screen.playback).toHaveText(/^Paused/u)
+  const { mode, links } = await raft.state()
+  expect(mode).toBe('paused')
+  expect(links.cuts).not.toEqual([])
+}
 
 for (const run of ['own run', 'branch'])
   test(`a new tab continues the ${run} of a closed one`, async ({ raft, otherTab, opened }) => {
@@ -91,15 +93,10 @@ for (const run of ['own run', 'branch'])
     opened.splice(opened.indexOf(otherTab), 1)
     await otherTab.page.close()
 
-    await raft.open({ speed: 0 })
-    await expect(raft.screen.button('Continue where I was')).toBeEnabled()
+    await raft.visit()
+    await raft.untilApi()
+    await expectScene(raft)
     expect(await raft.screen.axe()).toEqual([])
-    await raft.screen.button('Continue where I was').click()
-    const { links } = await raft.until(
-      ({ mode, servers }) => mode === 'paused' && servers[4]?.status === 'down',
-    )
-    expect(links.cuts).not.toEqual([])
-    await expect(raft.screen.button('Continue where I was')).toBeHidden()
   })
 
 test('a reload shows the branch that was open', async ({ raft, debug, view }) => {
@@ -108,6 +105,7 @@ test('a reload shows the branch that was open', async ({ raft, debug, view }) =>
   await raft.untilConverged()
   const past = (await debug.where()).event
   await raft.put('x', 'of my cluster')
+  await raft.untilConverged()
   await raft.pause()
   await debug.goTo(past)
   await debug.pressInDetails('Branch here')
@@ -115,13 +113,14 @@ test('a reload shows the branch that was open', async ({ raft, debug, view }) =>
   await raft.crash('S2')
   await debug.openBranches()
   await debug.rename('fork 1', 'mine')
-  await raft.disks.untilKept('mine')
+  await raft.disks.untilKept('main')
   await raft.reloadToBranch()
   await expect(view.server('S2')).toHaveAttribute('data-role', 'down')
+  await expect(debug.branch('mine')).toBeVisible()
   expect((await raft.server('S1')).values).toEqual({ x: 'before the fork' })
   await debug.goTo(1)
   expect((await debug.where()).event).toBe(1)
-  await debug.liveToOwn.click()
+  await debug.branch('main').click()
   await raft.until(({ servers }) => servers.every(({ values }) => values['x'] === 'of my cluster'))
 })
 
@@ -134,17 +133,17 @@ test('a reload shows the fork of a linked run, and Back leads to the link', asyn
   await raft.visit(`./${link.slice(link.indexOf('#'))}`)
   await raft.untilApi()
   await debug.pressInDetails('Branch here')
-  await expect(raft.page).toHaveURL(/#\/sandbox$/)
+  await expect(raft.page).toHaveURL(/#\/run\?.*try=/)
   await debug.untilPresent()
   await raft.crash('S2')
   await debug.openBranches()
   await debug.rename('fork 1', 'mine')
-  await raft.disks.untilKept('mine')
   await raft.reloadToBranch()
   await expect(view.server('S2')).toHaveAttribute('data-role', 'down')
-  for (const place of [/#\/debug$/, /#\/sandbox$/, /#\/run\?/]) {
-    await raft.page.goBack()
-    await expect(raft.page).toHaveURL(place)
-  }
+  await debug.openBranches()
+  await expect(debug.branch('mine')).toBeVisible()
+  await raft.page.goBack()
+  await expect(raft.page).toHaveURL(/#\/run\?(?!.*try=)/)
+  await expect(raft.share.review).toBeVisible()
   await expect(view.server('S2')).not.toHaveAttribute('data-role', 'down')
 })

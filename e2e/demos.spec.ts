@@ -1,5 +1,8 @@
 import { Article } from './pages/article'
+import type { RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
+
+const whatIf = /#\/demo\/split-vote\?.*try=/u
 
 test('a clicker goes through a demo, and one button returns from a “what if”', async ({
   raft,
@@ -52,60 +55,71 @@ test('a demo keeps its step through a reload and the browser’s Back', async ({
   await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
   await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
   await view.press('PageDown')
-  await raft.page.waitForFunction(() => history.state.branch?.event === 8)
+  await raft.page.waitForFunction(() => history.state.moment?.past?.event === 8)
   await raft.page.reload()
   await expect(view.sentence).toHaveText(second)
   await view.actOn('S3', 'Crash')
-  await expect(raft.page).toHaveURL(/#\/sandbox$/u)
+  await expect(raft.page).toHaveURL(whatIf)
   await raft.page.goBack()
   await expect(view.sentence).toHaveText(second)
   await raft.page.goBack()
   await expect(view.button('Present')).toBeVisible()
 })
 
-test('the way back from a “what if” survives reloads, also while it is being continued', async ({
+test('the way back from a “what if” survives reloads, also while it is being reopened', async ({
   raft,
   view,
 }) => {
   await raft.visit('./#/demo/split-vote')
   await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
   await view.press('PageDown')
-  await raft.page.waitForFunction(() => history.state.branch?.event === 8)
+  await raft.page.waitForFunction(() => history.state.moment?.past?.event === 8)
   await view.actOn('S3', 'Crash')
-  await expect(raft.page).toHaveURL(/#\/sandbox$/u)
+  await expect(raft.page).toHaveURL(whatIf)
+  const address = raft.page.url()
   for (let reloads = 0; reloads < 2; reloads++) {
-    await expect(view.button('Back to the demo')).toBeVisible()
-    await expect(view.server('S3')).toHaveAttribute('data-role', 'down')
-    const left = await raft.page.evaluate(() => history.state.branch.id)
     if (reloads === 0) {
-      // Continuing needs this file, which never arrives.
-      await view.holdBack('newer-write-')
+      // Reopening needs this file, which never arrives.
+      const asked = raft.page.waitForRequest('**/open-saved-page*.js')
+      await view.holdBack('open-saved-page')
       await raft.page.reload({ waitUntil: 'commit' })
-      await view.button('Continue where I was').click()
+      await asked
     }
     await raft.page.reload({ waitUntil: 'commit' })
-    await view.button('Continue where I was').click()
-    await expect(view.button('Continue where I was')).toBeHidden()
-    await raft.page.waitForFunction((id) => (history.state.branch?.id ?? id) !== id, left)
+    await expect(view.server('S3')).toHaveAttribute('data-role', 'down')
+    await expect(raft.page).toHaveURL(address)
   }
   await view.button('Back to the demo').click()
   await expect(view.sentence).toHaveText('S1 and S3 ask the other servers for their votes.')
   await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
 })
 
-test('a new “what if” ends the offer to continue an earlier one', async ({ raft, view }) => {
+test('each “what if” has an address, and Back and a reload show the one that it names', async ({
+  raft,
+  view,
+}) => {
+  async function expectOnlyDown(server: string): Promise<void> {
+    await expect(view.server(server)).toHaveAttribute('data-role', 'down')
+    await expect(view.servers.and(raft.page.locator('[data-role="down"]'))).toHaveCount(1)
+    await expect(raft.page).toHaveURL(whatIf)
+  }
   await raft.visit('./#/demo/split-vote')
   await view.actOn('S3', 'Crash')
-  await expect(view.sentence).toHaveText(/^S3 crashes/u)
-  await expect(raft.page).toHaveURL(/#\/sandbox$/u)
+  await expectOnlyDown('S3')
+  const first = raft.page.url()
   await raft.page.reload()
-  await expect(view.button('Continue where I was')).toBeVisible()
+  await expectOnlyDown('S3')
   await view.button('Back to the demo').click()
   await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
   await view.actOn('S2', 'Crash')
-  await expect(view.sentence).toHaveText(/^S2 crashes/u)
-  await expect(raft.page).toHaveURL(/#\/sandbox$/u)
-  await expect(view.button('Continue where I was')).toBeHidden()
+  await expectOnlyDown('S2')
+  expect(raft.page.url()).not.toBe(first)
+  await raft.page.reload()
+  await expectOnlyDown('S2')
+
+  await raft.page.evaluate(() => history.go(-2))
+  await expect(raft.page).toHaveURL(first)
+  await expectOnlyDown('S3')
 })
 
 test('an embedded demo begins at its first substep', async ({ page }) => {
@@ -118,21 +132,18 @@ test('an embedded demo begins at its first substep', async ({ page }) => {
   expect(article.problems).toEqual([])
 })
 
-test('a fork that is continued after reloads runs on after a demo, by Sandbox and by Back', async ({
+test('a fork that is reopened by reloads runs on after a demo, by Sandbox and by Back', async ({
   raft,
   view,
 }) => {
   await raft.openWithLeader()
-  await raft.page.evaluate(() => window.raft.fork())
-  await raft.play()
+  const fork = await forkByScript(raft)
   for (const value of ['first', 'second']) {
     await raft.put('x', value)
-    await raft.page.reload()
-    await view.button('Continue where I was').click()
-    await expect(view.button('Continue where I was')).toBeHidden()
-    await raft.until(({ speed }) => speed > 0)
+    await raft.reload()
+    await expectRunning(raft, fork, value)
   }
-  await raft.put('x', 'continued')
+  await raft.put('x', 'third')
 
   for (const way of ['Sandbox', 'Back'])
     await test.step(way, async () => {
@@ -141,68 +152,52 @@ test('a fork that is continued after reloads runs on after a demo, by Sandbox an
       if (way === 'Back') await raft.page.goBack()
       else await view.pageLink(way).click()
 
-      await expect(view.text(/^leaves continued/u)).toBeVisible()
-      await raft.until(({ speed }) => speed > 0)
-      expect(await raft.get('x')).toMatchObject({ reply: { value: 'continued' } })
+      await expectRunning(raft, fork, 'third')
     })
 })
 
-test('a fork in which the user acts after a reload runs on after a demo, and so does main', async ({
+test('a fork that is made after a reload runs on after a demo, and so does main', async ({
   raft,
   view,
 }) => {
   await raft.openWithLeader()
-  await raft.page.evaluate(() => window.raft.fork())
-  await raft.play()
+  await raft.put('x', 'main')
+  const { branch: main } = await raft.debug.where()
+  await forkByScript(raft)
   await raft.put('x', 'fork')
-  await raft.page.reload()
-  await expect(view.button('Continue where I was')).toBeEnabled()
-  await raft.page.waitForFunction(() => 'raft' in window)
-  await raft.page.evaluate(() => window.raft.fork())
-  await raft.play()
+  await raft.reload()
+  const second = await forkByScript(raft)
   await raft.put('x', 'after')
 
   await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
   await view.button('Stop presenting').click()
   await view.pageLink('Sandbox').click()
-  await expect(view.text(/^leaves fork/u)).toBeVisible()
-  await raft.until(({ speed }) => speed > 0)
-  expect(await raft.get('x')).toMatchObject({ reply: { value: 'after' } })
+  await expectRunning(raft, second, 'after')
 
-  await view.button('Live').click()
-  await expect(view.text(/^leaves fork/u)).toBeHidden()
-  await expect(view.playback).toHaveAttribute('data-state', 'playing')
+  await view.button('Back to my run').click()
+  await expect(view.button('Back to my run')).toBeHidden()
+  await expectRunning(raft, main, 'main')
 })
 
-test('Back from a lesson that is still starting continues the user’s fork once, and so does Back from a “what if”', async ({
+test('Back from a lesson that is still starting finds the fork as it was, and so does Back from a “what if”', async ({
   raft,
   view,
 }) => {
+  const branches = async () => (await raft.debug.where()).branches.map(({ id }) => id)
   await raft.openWithLeader()
-  await raft.page.evaluate(() => window.raft.fork())
-  await raft.play()
+  const fork = await forkByScript(raft)
   await raft.put('x', 'fork')
+  const before = await branches()
 
-  await raft.page.evaluate(async () => {
+  await raft.page.evaluate(async (id) => {
     const { debug } = window.raft
-    const fork = debug.state().live
     location.hash = '#/learn/in-15-minutes/catch-up'
-    await new Promise<void>((resolve) => debug.watch(({ live }) => live !== fork && resolve()))
+    await new Promise<void>((resolve) => debug.watch(({ live }) => live !== id && resolve()))
     history.back()
-  })
+  }, fork)
 
-  await expect(view.text('leaves fork 1')).toBeVisible()
-  await raft.until(({ speed }) => speed > 0)
-  expect(await raft.get('x')).toMatchObject({ reply: { value: 'fork' } })
-  const { branches, live } = await raft.page.evaluate(() => {
-    const state = window.raft.debug.state()
-    const named = state.branches.map(({ id, name, formerIds }) => ({ id, name, formerIds }))
-    return { branches: named, live: state.live }
-  })
-  expect(branches.find(({ id }) => id === live)).toMatchObject({
-    name: 'fork 1',
-    formerIds: [expect.any(String)],
-  })
+  await expectRunning(raft, fork, 'fork')
+  expect(await branches()).toEqual(before)
 
   await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
   await expect(view.servers).toHaveCount(4)
@@ -210,7 +205,20 @@ test('Back from a lesson that is still starting continues the user’s fork once
   await expect(view.sentence).toHaveText(/^S3 crashes/u)
   await view.button('Stop presenting').click()
   await raft.page.evaluate(() => history.go(-2))
-  await expect(view.text('leaves fork 1')).toBeVisible()
-  await raft.until(({ speed }) => speed > 0)
-  expect(await raft.get('x')).toMatchObject({ reply: { value: 'fork' } })
+  await expectRunning(raft, fork, 'fork')
+  expect(await branches()).toEqual(before)
 })
+
+/** Begins a branch beside the own cluster, lets its time run, and returns its id. */
+async function forkByScript(raft: RaftPage): Promise<string> {
+  await raft.page.evaluate(() => window.raft.fork())
+  await raft.play()
+  return (await raft.debug.where()).branch
+}
+
+/** Expects that this branch is shown, that its time runs, and that it has this value of x. */
+async function expectRunning(raft: RaftPage, branch: string, x: string): Promise<void> {
+  await expect.poll(() => raft.debug.where()).toMatchObject({ branch, isPast: false })
+  await expect(raft.screen.playback).toHaveAttribute('data-state', 'playing')
+  expect(await raft.get('x')).toMatchObject({ reply: { value: x } })
+}

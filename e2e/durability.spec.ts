@@ -56,7 +56,8 @@ test('the disks outlast the page and the browser', async ({ raft, restartBrowser
     const before = await raft.untilConverged()
 
     const again = await restartBrowser()
-    await again.openWithLeader()
+    await again.visit('./?speed=1&greeting=off')
+    await again.openedWithLeader()
 
     const { servers } = await again.untilConverged()
     expect(servers.map(({ values }) => values)).toEqual(before.servers.map(({ values }) => values))
@@ -66,42 +67,73 @@ test('the disks outlast the page and the browser', async ({ raft, restartBrowser
   })
 })
 
-test('a person leaves their cluster for a fork, and comes back to it by a button', async ({
+test('a person leaves their cluster for a fork, and comes back to it under Branches', async ({
   raft,
   debug,
+  view,
 }) => {
   await raft.openWithLeader()
   await raft.put('x', 'before the fork')
   const past = (await debug.where()).event
   await raft.put('x', 'of my cluster')
-  await expect(debug.liveToOwn).toBeHidden()
   await forkAt(past, raft, debug)
   expect(await raft.put('y', 'of the fork')).toMatchObject({ type: 'done' })
   await raft.untilConverged()
+  await expect(view.playback).toHaveText('Live')
+  await expect(view.button('Back to my run')).toBeHidden()
 
-  await debug.liveToOwn.click()
-  await raft.until(({ servers }) => servers[0]?.values['x'] === 'of my cluster')
+  await debug.openBranches()
+  await debug.branch('main').click()
+  await debug.action('Continue').click()
+  await debug.untilPresent()
+  await raft.until(({ servers }) => servers.some(({ values }) => values['x'] === 'of my cluster'))
   // Time was still paused.
   await raft.play()
   expect(await raft.put('z', 'after it')).toMatchObject({ type: 'done' })
   const { servers } = await raft.untilConverged()
   const mine = { x: 'of my cluster', z: 'after it' }
   expect(servers.map(({ values }) => values)).toEqual(Array(5).fill(mine))
-  await debug.openBranches()
   await debug.rename('fork 1', 'another way')
   await raft.disks.untilKept('another way')
 
   await raft.reload()
   await debug.openBranches()
   await debug.branch('another way').click()
-  await debug.pressInDetails('Branch here')
-  await debug.untilPresent()
+  await raft.until(({ mode }) => mode === 'review')
   expect((await raft.server('S1')).values).toEqual({ x: 'before the fork', y: 'of the fork' })
-  await debug.liveToOwn.click()
+  await view.button('Back to my run').click()
   await raft.until(({ servers }) => servers.every(({ values }) => values['z'] === 'after it'))
 })
 
-test('the own cluster comes back after the end of the browser, and not the fork that ran', async ({
+test('a person’s fork comes back after the end of the browser, and the old future is a branch', async ({
+  raft,
+  debug,
+  restartBrowser,
+}) => {
+  await raft.openWithLeader()
+  await raft.put('x', 'before the fork')
+  await raft.untilConverged()
+  const past = (await debug.where()).event
+  await raft.put('x', 'of the old future')
+  await raft.untilConverged()
+  await forkAt(past, raft, debug)
+  await raft.untilLeader()
+  expect(await raft.put('y', 'of the fork')).toMatchObject({ type: 'done' })
+
+  const again = await restartBrowser()
+  await again.openWithLeader()
+  await again.put('z', 'after it')
+
+  const { servers } = await again.untilConverged()
+  const mine = { x: 'before the fork', y: 'of the fork', z: 'after it' }
+  expect(servers.map(({ values }) => values)).toEqual(Array(5).fill(mine))
+  await expect.poll(() => again.disks.runs()).toHaveLength(1)
+  await again.debug.openBranches()
+  await again.debug.branch('main').click()
+  await again.until((state) => state.servers[0]?.values['x'] === 'of the old future')
+})
+
+test('a script’s own cluster comes back after the end of the browser, and not the fork that ran', async ({
   raft,
   debug,
   restartBrowser,
@@ -113,12 +145,15 @@ test('the own cluster comes back after the end of the browser, and not the fork 
   await raft.crash(down)
   const { log } = await raft.server(down)
   await raft.put('x', 'of my cluster')
-  await forkAt(past, raft, debug)
+  await debug.goTo(past)
+  await raft.page.evaluate(() => window.raft.fork())
+  await raft.play()
   await raft.untilLeader()
   expect(await raft.put('y', 'of the fork')).toMatchObject({ type: 'done' })
 
   const again = await restartBrowser()
-  await again.open({ speed: 0 })
+  await again.visit('./?speed=0&greeting=off')
+  await again.ready()
 
   expect((await again.server(down)).log).toEqual(log)
   await playFromStop(again)
@@ -147,7 +182,7 @@ async function forkAt(event: number, raft: RaftPage, debug: Debug): Promise<void
 async function reloadSame(raft: RaftPage) {
   await raft.pause()
   const before = await raft.stateOnceSettled()
-  await raft.reload()
+  await raft.reloadFromDisks()
   const reloaded = await raft.state()
   expect(reloaded.servers.map(persistent)).toEqual(before.servers.map(persistent))
   await playFromStop(raft)

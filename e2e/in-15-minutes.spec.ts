@@ -86,17 +86,15 @@ test('“Try it” runs the servers of a step, and leads back to it', async ({ r
     await view.button('Try it').press('Enter')
     await view.command('put x 7')
     await expect(view.commandResult).toContainText('committed')
-    await raft.page.waitForFunction(() => history.state.branch)
-    await raft.page.reload()
-    await view.button('Continue where I was').click()
+    await raft.reloadToBranch()
     await expect(view.button('Pause')).toBeVisible()
-    await expect(view.button('Continue where I was')).toBeHidden()
+    expect(await raft.get('x')).toMatchObject({ reply: { value: '7' } })
     await view.button('Back to the lesson').press('Enter')
     await learn.expectStep(story.say(step))
   })
 })
 
-test('a lesson’s answers survive a reload in the sandbox', async ({ raft, learn, view }) => {
+test('a lesson’s answers survive a reload in its “what if”', async ({ raft, learn, view }) => {
   const lesson = lessonFile('first-leader')
   const solved = () => raft.page.evaluate(() => history.state.solved)
   await raft.visit('./?speed=1#/learn/first-leader/one-vote')

@@ -15,7 +15,6 @@ test('a scenario written into an address runs, and the own cluster waits', async
   raft,
   elsewhere,
   scenario,
-  debug,
   view,
   share,
 }) => {
@@ -30,7 +29,7 @@ test('a scenario written into an address runs, and the own cluster waits', async
   await elsewhere.share.openAt(link)
   await elsewhere.until(({ servers }) => servers.length === 4 && servers[1]?.term === 1, null)
 
-  await debug.liveToOwn.click()
+  await view.pageLink('Sandbox').click()
   await raft.until(({ servers }) => servers.some(({ values }) => values['mine'] === '1'), null)
 })
 
@@ -77,11 +76,12 @@ async function serverThreads({ page }: RaftPage): Promise<number> {
   return (await Promise.all(names)).filter((name) => name.startsWith('raft-server')).length
 }
 
-test('a link’s run is shown without servers, which start when the visitor takes over or goes to Live', async ({
+test('a link’s run is shown without servers, which start when the visitor takes over or goes to the sandbox', async ({
   raft,
   otherTab,
   hosting,
   debug,
+  view,
 }) => {
   async function expectOwnCluster(): Promise<void> {
     await raft.setSpeed(1)
@@ -108,13 +108,13 @@ test('a link’s run is shown without servers, which start when the visitor take
       await expectOwnCluster()
     })
 
-  await test.step('Live leads to the own cluster, which no other tab has taken meanwhile', async () => {
+  await test.step('Sandbox leads to the own cluster, which no other tab has taken meanwhile', async () => {
     await openAnew(raft, hosting, shownRuns['a shared run'])
     await otherTab.visit()
     await expect(otherTab.screen.text('This cluster runs in another tab.')).toBeVisible()
     await otherTab.close()
 
-    await debug.liveToOwn.click()
+    await view.pageLink('Sandbox').click()
     await raft.until(({ mode, servers }) => mode === 'live' && servers.every(({ isUp }) => isUp))
     await expectOwnCluster()
   })

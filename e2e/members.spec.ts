@@ -29,10 +29,12 @@ test('a server that was added is there after a reload', async ({ raft, view }) =
   await raft.until(({ servers }) => servers[5]?.membership === 'learner')
   await expect(view.server('S6')).toHaveAttribute('data-role', 'learner')
 
-  await raft.reload()
-  await raft.untilLeader()
-  await expect(view.servers).toHaveCount(6)
-  await expect(view.server('S6')).toHaveAttribute('data-role', 'learner')
+  for (const reload of ['reload', 'reloadFromDisks'] as const) {
+    await raft[reload]()
+    await raft.untilLeader()
+    await expect(view.servers).toHaveCount(6)
+    await expect(view.server('S6')).toHaveAttribute('data-role', 'learner')
+  }
 })
 
 test('voters change at once by joint consensus, and both majorities are drawn meanwhile', async ({

@@ -1,6 +1,9 @@
 import { expect, test } from './pages/test'
 
-test('without IndexedDB a crash loses nothing, and a reload everything', async ({ raft, view }) => {
+test('without IndexedDB a crash and a reload lose nothing, and a start from the disks everything', async ({
+  raft,
+  view,
+}) => {
   await raft.storm.withoutIndexedDb()
   await raft.openWithLeader()
   await expect(view.verdicts).toContainText('not saved')
@@ -14,6 +17,9 @@ test('without IndexedDB a crash loses nothing, and a reload everything', async (
   await load.expectExactlyOnce(servers)
 
   await raft.reload()
+  await load.expectExactlyOnce((await raft.untilConverged()).servers)
+
+  await raft.reloadFromDisks()
   await raft.untilLeader()
   expect(await raft.get('key-0')).toMatchObject({ reply: { value: null } })
 })

@@ -14,7 +14,7 @@ test('a last record that is one byte short is dropped with a notice', async ({ r
   await raft.crash('S1')
   await page.evaluate(cutLastRecord)
 
-  await raft.reload()
+  await raft.reloadFromDisks()
   await raft.untilLeader()
 
   expect(await raft.get('x')).toMatchObject({ reply: { value: '4' } })
@@ -32,7 +32,7 @@ test('a cluster of the first release keeps pre-vote and check quorum', async ({ 
   await page.evaluate(() => localStorage.clear())
 
   for (let reloads = 0; reloads < 2; reloads++) {
-    await raft.reload()
+    await raft.reloadFromDisks()
     expect((await raft.state()).options).toMatchObject({ preVote: true, checkQuorum: true })
   }
 })

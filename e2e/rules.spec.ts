@@ -3,7 +3,6 @@ import { expect, test } from './pages/test'
 
 test('Show what breaks opens both runs of a rule, and leaves the own cluster alone', async ({
   raft,
-  debug,
   share,
 }) => {
   const { page, screen } = raft
@@ -20,14 +19,14 @@ test('Show what breaks opens both runs of a rule, and leaves the own cluster alo
   await expect(run.firstCompared).toHaveText('rule off')
 
   await page.goBack()
-  await expect(debug.liveToOwn).toBeHidden()
+  await expect(band).toBeHidden()
   await raft.until(({ mode, servers }) => mode === 'live' && servers[0]?.values['x'] === 'mine')
   await page.goForward()
   await expect(band).toContainText('term 1 has two leaders')
 
   await raft.reloadToBranch()
   await expect(band).toContainText('term 1 has two leaders')
-  await debug.liveToOwn.click()
+  await screen.pageLink('Sandbox').click()
   await expect(band).toBeHidden()
   await raft.until(({ mode }) => mode === 'live')
   expect(await raft.get('x')).toMatchObject({ reply: { value: 'mine' } })

@@ -3,7 +3,7 @@ import { expect, test } from './pages/test'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
-test('by mouse: put on both sides of a partition, heal, go back to the replacement, reload and continue', async ({
+test('by mouse: put on both sides of a partition, heal, go back to the replacement, and reload', async ({
   raft,
   view,
 }) => {
@@ -48,8 +48,10 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await expect(lost).toBeInViewport()
   await expect(replacement).toBeVisible()
 
+  const sentence = await view.sentence.innerText()
   await raft.reload()
-  await view.button('Continue where I was').click()
+  await expect(view.sentence).toHaveText(sentence)
+  await expect(lost).toBeInViewport()
   await expect(replacement).toBeVisible()
   await expect(commands).toHaveCount(3)
 

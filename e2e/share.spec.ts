@@ -25,7 +25,7 @@ test('a link and a file from here show the same moment elsewhere, in review, pau
   expect(await elsewhere.debug.where()).toMatchObject({ event: 60, isPast: true, hash: here.hash })
   await expect(elsewhere.screen.server('S3')).toHaveAttribute('aria-pressed', 'true')
   await expect(elsewhere.screen.notices).toHaveCount(0)
-  await elsewhere.debug.liveToOwn.click()
+  await elsewhere.screen.pageLink('Sandbox').click()
   await elsewhere.until(({ mode }) => mode === 'live')
 
   await test.step('the whole run goes along from a moment of its past', async () => {
@@ -44,6 +44,7 @@ test('a link and a file from here show the same moment elsewhere, in review, pau
 
   await test.step('a picture opens by a button, and a scenario goes into its editor', async () => {
     await share.pick(await share.download('Download as SVG'))
+    await expect(raft.page).toHaveURL(/#\/run\?opened=/u)
     await expect.poll(async () => (await debug.where()).branches.length).toBe(2)
     const text = 'cluster S1 S2 S3\nready\ntimeout S2\n'
     await share.drop({ name: 'mine.raft', text })

@@ -13,8 +13,6 @@ test('a server stays where it is dragged, until all are arranged as a ring, and 
   await expect(view.server('S2')).toHaveAttribute('aria-pressed', 'false')
 
   await raft.reload()
-  // Its band takes room from the picture.
-  await view.button('Dismiss the offer to continue').click()
   await stage.expectAt('S2', place)
   await view.server('S2').focus()
   await view.press('a', 'w')

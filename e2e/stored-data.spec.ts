@@ -111,8 +111,8 @@ test('two tabs keep each other’s settings, folds, scenarios, branches and trac
       await tab.crash('S3')
       await tab.debug.openBranches()
       await tab.debug.rename('fork 1', `fork of ${cluster}`)
-      await tab.disks.untilKept(`fork of ${cluster}`, cluster)
-      await tab.debug.liveToOwn.click()
+      await tab.debug.rename('main', `future of ${cluster}`)
+      await tab.disks.untilKept(`future of ${cluster}`, cluster)
     }
   })
 
@@ -141,7 +141,9 @@ test('two tabs keep each other’s settings, folds, scenarios, branches and trac
     await scenarioA.button('My draft of scenario').click()
     await scenarioA.expectText('# typed in A')
     await a.debug.openBranches()
-    await expect(a.debug.branch('fork of main')).toBeVisible()
-    await expect(a.debug.branch('fork of second')).toHaveCount(0)
+    for (const branch of ['fork', 'future']) {
+      await expect(a.debug.branch(`${branch} of main`)).toBeVisible()
+      await expect(a.debug.branch(`${branch} of second`)).toHaveCount(0)
+    }
   })
 })

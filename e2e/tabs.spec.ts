@@ -1,5 +1,5 @@
-import { Debug } from './pages/debug'
 import { Learn } from './pages/learn'
+import type { RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
 
 test('one tab at a time runs the cluster', async ({ raft, otherTab, view }) => {
@@ -41,6 +41,28 @@ test('one tab at a time runs the cluster', async ({ raft, otherTab, view }) => {
 test('a second tab opens lessons and links', async ({ raft, otherTab }) => {
   await raft.open({ speed: 0 })
 
+  await test.step('a tab that was refused the cluster has the site’s navigation', async () => {
+    const { page, screen } = otherTab
+    const links = ({ page: tab }: RaftPage) =>
+      tab.getByRole('navigation', { name: 'Site' }).getByRole('link')
+    for (const [section, card] of [
+      ['Learn', 'One server'],
+      ['Demos', 'A split vote'],
+    ] as const) {
+      await page.goto('about:blank')
+      await otherTab.visit('./?speed=0#/sandbox')
+      await expect(screen.text('This cluster runs in another tab.')).toBeVisible()
+      await expect(links(otherTab)).toHaveText(await links(raft).allTextContents())
+
+      await screen.pageLink(section).click()
+
+      await expect(screen.text(card).first()).toBeVisible()
+    }
+    await screen.text('A split vote').click()
+    await expect(screen.sentence).toHaveText(/^S1 and S3 time out/u)
+    await page.goto('about:blank')
+  })
+
   await test.step('a tab that was refused the cluster opens a lesson', async () => {
     await otherTab.visit('./?speed=0#/sandbox')
     await expect(otherTab.screen.text('This cluster runs in another tab.')).toBeVisible()
@@ -56,11 +78,10 @@ test('a second tab opens lessons and links', async ({ raft, otherTab }) => {
     // Otherwise only the hash would change, and the page would not start again.
     await otherTab.page.goto('about:blank')
     await otherTab.visit('./?speed=0#/run?rule=oneVotePerTerm')
-    const { liveToOwn } = new Debug(otherTab.page)
-    await expect(liveToOwn).toBeVisible()
+    await expect(otherTab.share.review).toBeVisible()
     await expect(otherTab.screen.infos).toHaveCount(0)
 
-    await liveToOwn.click()
+    await otherTab.screen.pageLink('Sandbox').click()
 
     await expect(otherTab.screen.infos).toHaveText(
       'Your cluster was in use in another tab, so this tab has a new one.',

@@ -8,7 +8,7 @@ test('values from before a reload are judged, and a stale read turns the header 
   const verdict = new SafetyVerdict(raft.page)
   await raft.openWithLeader()
   await raft.put('x', 'old')
-  await raft.reload()
+  await raft.reloadFromDisks()
   const [alone = ''] = await raft.othersThan((await raft.untilLeader()).id)
   await raft.page.evaluate(() => window.raft.get('x'))
   await verdict.expect('Safe so far')

@@ -20,8 +20,6 @@ export class Debug {
   readonly firstName: Locator
   readonly secondName: Locator
   readonly differencesOnly: Locator
-  /** *Live*, where it leads from another branch to the own cluster. */
-  readonly liveToOwn: Locator
   private readonly page: Page
 
   constructor(page: Page) {
@@ -33,7 +31,6 @@ export class Debug {
     this.firstName = this.first.locator('option:checked')
     this.secondName = this.second.locator('option:checked')
     this.differencesOnly = this.compare.getByRole('button', { name: 'Differences only' })
-    this.liveToOwn = page.locator('button[data-way="own"]')
   }
 
   /** Presses a button of the time bar's details, and closes them again. */

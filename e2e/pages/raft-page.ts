@@ -87,7 +87,7 @@ export class RaftPage {
     )
   }
 
-  /** Reloads the page. Audits it first, because the recorded run ends here. */
+  /** Reloads the page. Audits it first, because the next page may keep only a part of the run. */
   async reload(): Promise<void> {
     await this.reloadToBranch()
     await this.ready()
@@ -98,6 +98,16 @@ export class RaftPage {
     await this.audit()
     await this.page.reload()
     await this.untilApi()
+  }
+
+  /** Reloads the page with `greeting=off`, so that the servers start from their disks and no recording is reopened. */
+  async reloadFromDisks(): Promise<void> {
+    await this.page.evaluate(() => {
+      const address = new URL(location.href)
+      address.searchParams.set('greeting', 'off')
+      history.replaceState(history.state, '', address)
+    })
+    await this.reload()
   }
 
   async openWithLeader(): Promise<ServerState> {
