@@ -66,14 +66,39 @@ describe('raft.debug', () => {
     expect(Object.keys(debug).toSorted()).toEqual(Object.keys(parameterCounts))
   })
 
-  it.each(Object.entries(parameterCounts))(
+  // The debugger has no counterpart of these two.
+  const ownFunctions = ['backToSandbox', 'markOwnWork']
+  it.each(Object.entries(parameterCounts).filter(([name]) => !ownFunctions.includes(name)))(
     '%s forwards its %i parameters and its result',
     (name, count) => {
-      const echo = { [name]: (...given: unknown[]) => given } as unknown as Debugger
+      const echo = { watch() {}, [name]: (...given: unknown[]) => given } as unknown as Debugger
       const forward: (...given: unknown[]) => unknown = Reflect.get(raftDebug(echo), name)
       const given = [{ type: 'pause' }, 'second', 'third', 'fourth']
       const added = name === 'move' ? ['script'] : []
       expect(forward(...given)).toEqual([...given.slice(0, count), ...added])
+    },
+  )
+
+  it('backToSandbox continues the latest fork of the own cluster, past a scenario', async () => {
+    const { raft } = openRaft()
+    await raft.debug.request({ type: 'step' })
+    await raft.debug.fork()
+    const { live } = raft.debug.state()
+    await raft.scenario('cluster S1')
+    await raft.debug.backToSandbox()
+    expect(raft.debug.state()).toMatchObject({ live, shown: live, moment: null })
+  })
+
+  it.each([true, false])(
+    'backToSandbox goes to a fork of another run only after markOwnWork: %s',
+    async (isMarked) => {
+      const { raft } = openRaft()
+      await raft.scenario('cluster S1\ntimeout S1\nsettle')
+      if (isMarked) raft.debug.markOwnWork(raft.debug.state().live)
+      await raft.debug.fork()
+      const { live, own } = raft.debug.state()
+      await raft.debug.backToSandbox()
+      expect(raft.debug.state().live).toBe(isMarked ? live : own)
     },
   )
 

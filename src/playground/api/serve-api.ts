@@ -2,7 +2,7 @@ import type { Route } from '../../route'
 import { acquireServerLock } from '../../runtime/adapters/lock-web'
 import type { ViewStore } from '../store/selection-store'
 import { createHttp } from './http'
-import { openScriptView, type Runs } from './script-view'
+import { openScriptView, type Runs } from '../store/script-view'
 import { createRaftApi } from './window-raft'
 
 /** A request as `workers/service-worker.js` forwards it. */

@@ -287,11 +287,11 @@ describe('the user’s fork', () => {
   it('is not marked as watched when it is continued during a lesson’s act', async () => {
     await debug.request(timeout)
     await debug.fork()
+    const { live: left } = debug.state()
     await debug.byLesson(async () => {
       await debug.load(newWorld({ ...plainHeader, run: 'lesson' }))
-      await debug.backToSandbox()
+      await debug.continueBranch(left)
     })
-    await debug.backToSandbox()
     const { branches, live } = debug.state()
     const fork = branches.find(({ id }) => id === live)
     expect(fork?.name).toBe('fork 1')

@@ -1,20 +1,16 @@
 import { expect, it } from 'vitest'
 
-import { hasLesson, navigate, setPresenting, showMode } from './navigate'
+import { navigate, setPresenting } from './navigate'
 import { debugPage, lessonPage } from '../../route'
 import { createViewStore } from './selection-store'
 
-it('returns to the last page of each mode, without its link', () => {
+it('remembers the lesson that was left, until the list of lessons is shown', () => {
   const view = createViewStore({})
   navigate(view, { page: 'lesson', name: 'short', step: 2, solved: [1], moves: [] })
   navigate(view, debugPage('branches', '#/run?v=3'))
-  expect(hasLesson(view.getState())).toBe(true)
-  showMode(view, 'learn')
-  expect(view.getState().route).toMatchObject({ name: 'short', step: 2, solved: [1] })
+  expect(view.getState().lastPages.learn).toMatchObject({ name: 'short', step: 2, solved: [1] })
   navigate(view, lessonPage(null))
-  expect(hasLesson(view.getState())).toBe(false)
-  showMode(view, 'debug')
-  expect(view.getState().route).toMatchObject(debugPage('branches'))
+  expect(view.getState().lastPages.learn).toEqual({ page: 'lessons' })
 })
 
 it('goes on presenting on the next page', () => {

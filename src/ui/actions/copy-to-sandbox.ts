@@ -2,11 +2,11 @@ import { keptRun, maxReread } from '../../playground/debug/branches/branch-file'
 import { freeName } from '../../playground/debug/branches/free-names'
 import { shownBranch } from '../../playground/store/debug-store'
 import { setPresenting } from '../../playground/store/navigate'
+import { titleOfRun } from '../../playground/store/title-of-run'
 import { linkOf } from '../../route'
 import { newRunName } from '../../runtime/cluster/reload/settings'
 import { readName } from '../../runtime/recording/shared-run'
 import type { Stores } from '../parts/stores'
-import { titleOfRun } from '../playground/sharing/title-of-run'
 
 /** Continues the shown “what if” in the sandbox, as an act of the user there. */
 export async function copyToSandbox({ cluster, viewStore, place }: Stores): Promise<void> {

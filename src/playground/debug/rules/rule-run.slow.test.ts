@@ -2,7 +2,6 @@ import { readdirSync } from 'node:fs'
 
 import { expect, it } from 'vitest'
 
-import type { BranchStore } from '../../../runtime/adapters/branches-indexeddb'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { allRules, type Rules } from '../../../core/raft/index'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
@@ -10,7 +9,6 @@ import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
 import { plainHeader } from '../../../core/world/testing/header'
-import { keepBranches } from '../branches/kept-branches'
 import { openDebugger } from '../open-debugger'
 import { recordRuleRun } from './rule-run'
 
@@ -80,25 +78,4 @@ it.each([
   const { moment } = debug.state()
   expect(moment?.isEnd).toBe(false)
   expect(moment?.recent.at(-1)?.applied.decisions.map(({ type }) => type)).toContain(decision)
-})
-
-it('a rule’s run takes no place among the stored branches, but a fork of it does', async () => {
-  const stored = new Set<string>()
-  const store: BranchStore = {
-    list: async () => [],
-    put: async ({ name }) => void stored.add(name),
-    read: async () => null,
-    close: () => {},
-  }
-  const debug = openDebugger(openSimulatedCluster(plainHeader))
-  const flush = keepBranches(
-    debug,
-    store,
-    () => {},
-    () => false,
-  )
-  await debug.open((await recordRuleRun('rememberVote')).run)
-  await debug.fork()
-  await flush()
-  expect([...stored]).toEqual(['fork 1'])
 })

@@ -1,4 +1,5 @@
 import { reasonOf } from '../../../core/lib/reason-of'
+import { parseRoute } from '../../../route'
 import {
   openIndexedDbBranches,
   type BranchStore,
@@ -159,7 +160,8 @@ function saveLastRuns(cluster: Debugger, lastRuns: LastRuns, options: SavingOpti
 /** The history entries of releases up to 0.4.0 name the branch that the sandbox showed. */
 async function showEarlierEntry(cluster: Debugger, store: Store | null): Promise<void> {
   const { branch, place } = savedInEntry()
-  if (branch === null || !/^#\/(sandbox|debug)/u.test(place)) return
+  const { page } = parseRoute(place) ?? {}
+  if (branch === null || (page !== 'sandbox' && page !== 'debug')) return
   saveInEntry({ branch: null })
   await showStored(cluster, store, branch.id, { event: branch.event ?? Infinity }).catch(
     ignoreStorageError,

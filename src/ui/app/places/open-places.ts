@@ -1,7 +1,6 @@
-import { createActor } from 'xstate'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import type { Runs } from '../../../playground/api/script-view'
+import type { Runs } from '../../../playground/store/script-view'
 import { followAddress } from '../../../playground/store/address'
 import { addNotice, type NoticeStore } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
@@ -16,7 +15,7 @@ import type { Cluster } from '../../../runtime/cluster/cluster'
 import { loadOnce } from '../../../runtime/cluster/task-queue'
 import { openStoresIn, type Place, type Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
-import { placeMachine } from './place.machine'
+import { createPlaceActor } from './place.machine'
 
 export interface PlacesOptions {
   /** The user's own cluster. */
@@ -156,7 +155,7 @@ export function openPlaces(options: PlacesOptions): Places {
     keepWhatIf,
   }
   const input = { isReopened: !options.mayReopen }
-  const actor = createActor(placeMachine.provide({ actions }), { input })
+  const actor = createPlaceActor({ actions }, input)
   const notices = shownClusterStore(shown)
   actor.subscribe(({ context }) => shown.setState({ isReopening: !context.isReopened }))
   followActs(sandbox)

@@ -1,4 +1,4 @@
-import { assign, setup } from 'xstate'
+import { assign, createActor, setup, type Actor, type InputFrom } from 'xstate'
 
 import { hasOwnRun, linkOf, whatIfIn, type Page } from '../../../route'
 
@@ -93,3 +93,10 @@ export const placeMachine = setup({
     },
   },
 })
+
+export function createPlaceActor(
+  provided: Parameters<typeof placeMachine.provide>[0],
+  input: InputFrom<typeof placeMachine>,
+): Actor<typeof placeMachine> {
+  return createActor(placeMachine.provide(provided), { input })
+}

@@ -2,7 +2,7 @@ import { whatIfIn, type Page } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { usePageTitle } from '../../parts/use-page-title'
-import { titleOfRun } from '../sharing/title-of-run'
+import { titleOfRun } from '../../../playground/store/title-of-run'
 
 /** Names the browser's tab after the demo or the link that the screen shows. */
 export function ScreenTitle() {

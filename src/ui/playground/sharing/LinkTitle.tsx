@@ -6,7 +6,7 @@ import { WayButton } from '../../controls/time/TimeButtons'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LinkTitle.module.css'
-import { titleOfRun } from './title-of-run'
+import { titleOfRun } from '../../../playground/store/title-of-run'
 
 /** The title and the note of the link whose run is shown. A “what if” says so, and can be copied from here. */
 export function LinkTitle({ className }: { readonly className?: string | undefined }) {

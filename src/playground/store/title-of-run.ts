@@ -1,7 +1,7 @@
-import { wordsIn } from '../../../playground/sharing/scenario-link'
-import { savedInEntry } from '../../../playground/store/address'
-import { fieldOf, parseRoute, sourceOf, withoutWhatIf } from '../../../route'
-import { readName } from '../../../runtime/recording/shared-run'
+import { fieldOf, parseRoute, sourceOf, withoutWhatIf } from '../../route'
+import { readName } from '../../runtime/recording/shared-run'
+import { wordsIn } from '../sharing/scenario-link'
+import { savedInEntry } from './address'
 
 /** The title of the demo, lesson or link whose run a page shows, or whose “what if”. */
 export function titleOfRun(address: string): string {

@@ -4,8 +4,8 @@ import { createStore } from 'zustand/vanilla'
 
 import type { Request } from '../../core/world/request'
 import type { DebugState, Debugger } from '../debug/debugger'
-import type { ClusterStore } from '../store/cluster-store'
-import type { Stores } from '../store/new-branch'
+import type { ClusterStore } from './cluster-store'
+import type { Stores } from './new-branch'
 
 type Run = Pick<Stores, 'cluster' | 'clusterStore'>
 
