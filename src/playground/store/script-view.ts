@@ -121,82 +121,15 @@ type AsyncName = {
 /** These apply to the servers that run, also while a recording is shown. */
 const aboutTime: ReadonlySet<Request['type']> = new Set(['play', 'pause', 'setSpeed'])
 
-function forwarded(runs: Runs, { shown, lookAt }: Sight): Forwarded {
-  const sandbox = runs.sandbox.cluster
-  const live = () => pageIf(runs, 'live')?.cluster ?? sandbox
-  const current = () => runs.page()?.cluster ?? sandbox
-  const has = (cluster: Debugger, id?: string) =>
-    cluster.state().branches.some((branch) => branch.id === id)
-  const owner = (id?: string) =>
-    [shown(), current(), sandbox].find((each) => has(each, id)) ?? shown()
-  /** The script has turned from the page to the sandbox, so what it does next is meant for the sandbox. */
-  const isTurned = () => shown() === sandbox && pageIf(runs, 'shown') !== null
-
-  /** Calls at once if it can, so that calls keep their order. `isShown` brings the sandbox back if the call goes there. */
-  function call<T>(pick: () => Debugger, act: (to: Debugger) => Promise<T>, isShown = false) {
-    const isAway = isShown && pick() === sandbox && runs.page() !== null
-    const waiting = isAway ? runs.showSandbox() : runs.reopening()
-    return waiting === null ? act(pick()) : waiting.then(() => act(pick()))
-  }
-
-  function to<Name extends AsyncName>(pick: () => Debugger, name: Name, isShown = false) {
-    const method = (...given: unknown[]) =>
-      call(pick, (cluster) => Reflect.apply(cluster[name], cluster, given), isShown)
-    return method as Debugger[Name]
-  }
-
-  function targetOf(request: Request, usual: () => Debugger): () => Debugger {
-    if (request?.type === 'newCluster') return () => sandbox
-    return aboutTime.has(request?.type) ? live : usual
-  }
-
-  /** Moves in a run, and looks at it from then on. */
-  const look = (pick: () => Debugger, move: (to: Debugger) => Promise<void>) =>
-    call(pick, async (cluster) => {
-      await Promise.all([cluster === live() ? null : live().suspend(), move(cluster)])
-      lookAt(cluster)
-    })
-
+function forwarded(runs: Runs, sight: Sight): Forwarded {
+  const router = createRouter(runs, sight)
+  const { sandbox, shown, live, current, owner, call, to } = router
   const ofBranch = <T>(id: string | undefined, act: (to: Debugger) => Promise<T>) =>
     call(() => owner(id), act)
 
   return {
-    request: (request, audience) =>
-      call(
-        targetOf(request, shown),
-        (cluster) => cluster.request(request, audience),
-        request?.type === 'newCluster' || (isTurned() && request?.type !== 'pause'),
-      ),
-    requestLive: (request) =>
-      call(
-        targetOf(request, live),
-        (cluster) => cluster.requestLive(request),
-        request?.type === 'newCluster',
-      ),
-    goTo: (event, id, now) =>
-      look(
-        () => owner(id),
-        (cluster) => cluster.goTo(event, id, now),
-      ),
-    continueBranch: (id, audience) =>
-      call(
-        () => owner(id),
-        (cluster) => cluster.continueBranch(id, audience),
-        true,
-      ),
-    backToPresent: () => look(live, (cluster) => cluster.backToPresent()),
-    backToOwn: to(() => sandbox, 'backToOwn', true),
-    async forkAsOwn() {
-      const { moment, shown: id, branches } = shown().state()
-      if (shown() === sandbox) return call(shown, (cluster) => cluster.forkAsOwn(), true)
-      const last = branches.find((branch) => branch.id === id)?.length ?? 0
-      const world = await shown().worldAt(moment?.event ?? last, id)
-      await runs.showSandbox()
-      await sandbox.load(world)
-      await sandbox.makeOwn()
-    },
-    load: (image, isOwn) =>
-      call(isOwn === true ? () => sandbox : current, (to) => to.load(image, isOwn), isOwn),
+    ...requests(router),
+    ...changesOfRun(runs, router),
     open: to(current, 'open'),
     move: to(shown, 'move'),
     playNextStep: to(shown, 'playNextStep'),
@@ -238,5 +171,97 @@ function forwarded(runs: Runs, { shown, lookAt }: Sight): Forwarded {
       await runs.page()?.cluster.close()
       await sandbox.close()
     },
+  }
+}
+
+type Router = ReturnType<typeof createRouter>
+
+/** The debuggers that a call may go to, and the ways to call them. */
+function createRouter(runs: Runs, { shown, lookAt }: Sight) {
+  const sandbox = runs.sandbox.cluster
+  const live = () => pageIf(runs, 'live')?.cluster ?? sandbox
+  const current = () => runs.page()?.cluster ?? sandbox
+  const has = (cluster: Debugger, id?: string) =>
+    cluster.state().branches.some((branch) => branch.id === id)
+  const owner = (id?: string) =>
+    [shown(), current(), sandbox].find((each) => has(each, id)) ?? shown()
+  /** The script has turned from the page to the sandbox, so what it does next is meant for the sandbox. */
+  const isTurned = () => shown() === sandbox && pageIf(runs, 'shown') !== null
+
+  /** Calls at once if it can, so that calls keep their order. `isShown` brings the sandbox back if the call goes there. */
+  function call<T>(pick: () => Debugger, act: (to: Debugger) => Promise<T>, isShown = false) {
+    const isAway = isShown && pick() === sandbox && runs.page() !== null
+    const waiting = isAway ? runs.showSandbox() : runs.reopening()
+    return waiting === null ? act(pick()) : waiting.then(() => act(pick()))
+  }
+
+  function to<Name extends AsyncName>(pick: () => Debugger, name: Name, isShown = false) {
+    const method = (...given: unknown[]) =>
+      call(pick, (cluster) => Reflect.apply(cluster[name], cluster, given), isShown)
+    return method as Debugger[Name]
+  }
+
+  /** Moves in a run, and looks at it from then on. */
+  const look = (pick: () => Debugger, move: (to: Debugger) => Promise<void>) =>
+    call(pick, async (cluster) => {
+      await Promise.all([cluster === live() ? null : live().suspend(), move(cluster)])
+      lookAt(cluster)
+    })
+
+  return { sandbox, shown, live, current, owner, isTurned, call, to, look }
+}
+
+function requests(router: Router): Pick<Debugger, 'request' | 'requestLive'> {
+  const { sandbox, shown, live, isTurned, call } = router
+  function targetOf(request: Request, usual: () => Debugger): () => Debugger {
+    if (request?.type === 'newCluster') return () => sandbox
+    return aboutTime.has(request?.type) ? live : usual
+  }
+  return {
+    request: (request, audience) =>
+      call(
+        targetOf(request, shown),
+        (cluster) => cluster.request(request, audience),
+        request?.type === 'newCluster' || (isTurned() && request?.type !== 'pause'),
+      ),
+    requestLive: (request) =>
+      call(
+        targetOf(request, live),
+        (cluster) => cluster.requestLive(request),
+        request?.type === 'newCluster',
+      ),
+  }
+}
+
+type ChangeOfRun = 'goTo' | 'continueBranch' | 'backToPresent' | 'backToOwn' | 'forkAsOwn' | 'load'
+
+/** The calls that may lead from the page's run to the sandbox. */
+function changesOfRun(runs: Runs, router: Router): Pick<Debugger, ChangeOfRun> {
+  const { sandbox, shown, live, current, owner, call, to, look } = router
+  return {
+    goTo: (event, id, now) =>
+      look(
+        () => owner(id),
+        (cluster) => cluster.goTo(event, id, now),
+      ),
+    continueBranch: (id, audience) =>
+      call(
+        () => owner(id),
+        (cluster) => cluster.continueBranch(id, audience),
+        true,
+      ),
+    backToPresent: () => look(live, (cluster) => cluster.backToPresent()),
+    backToOwn: to(() => sandbox, 'backToOwn', true),
+    async forkAsOwn() {
+      const { moment, shown: id, branches } = shown().state()
+      if (shown() === sandbox) return call(shown, (cluster) => cluster.forkAsOwn(), true)
+      const last = branches.find((branch) => branch.id === id)?.length ?? 0
+      const world = await shown().worldAt(moment?.event ?? last, id)
+      await runs.showSandbox()
+      await sandbox.load(world)
+      await sandbox.makeOwn()
+    },
+    load: (image, isOwn) =>
+      call(isOwn === true ? () => sandbox : current, (into) => into.load(image, isOwn), isOwn),
   }
 }
