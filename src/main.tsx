@@ -72,11 +72,12 @@ async function openApp(): Promise<void> {
   const { promise: works, resolve: onWorking } = withResolvers()
   const places = placesOf(opened, { ...recallView(opened.site), route }, works)
   const { viewStore } = places.sandbox
-  places.start()
   const shown = () => places.shown.getState().stores
   keepScenario(opened.site, opened.name)
   keepView(viewStore, opened.site)
   keepMoved(viewStore, opened.site, opened.name)
+  // After these, so that a page finds the sandbox's view whole.
+  places.start()
   if (opened.problem !== null) addNotice(shown().clusterStore, opened.problem)
   await page
   const drawn = nextFrame()
@@ -108,9 +109,21 @@ function placesOf(opened: OpenCluster, view: Partial<ViewState>, works: Promise<
     // The threads start here, unless the first page has needed them.
     void sandbox.cluster.caughtUp()
     const { openSavedSandbox } = await import('./playground/store/saved/saved-sandbox')
-    return openSavedSandbox(sandbox, { name, isReopened, signal: new AbortController().signal })
+    return openSavedSandbox(sandbox, {
+      name,
+      isReopened,
+      isNew: opened.isNew,
+      keepsSpeed: asksForSpeed(),
+      signal: new AbortController().signal,
+    })
   }
   return openPlaces({ ...opened, name, openSaved, mayReopen, view })
+}
+
+/** After a reload, the user may have changed the speed that the address has asked for. */
+function asksForSpeed(): boolean {
+  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  return address.searchParams.has('speed') && visit?.type !== 'reload'
 }
 
 /** The user learns of the new cluster only when it appears, because a lesson or a link doesn't need it. */

@@ -254,7 +254,8 @@ async function wait(run: Run, ms: number, isDone: () => boolean): Promise<void> 
 const left = 'The run was left before it could be checked.'
 
 function checkLive({ cluster, progress }: Run): void {
-  if (cluster.state().live !== progress.branch) throw new RequestError(left)
+  const { live, isClosed = false } = cluster.state()
+  if (live !== progress.branch || isClosed) throw new RequestError(left)
 }
 
 function isOver(run: Run): boolean {

@@ -157,6 +157,8 @@ export interface DebugState {
   readonly isJustPaused: boolean
   /** Where the latest request or step has led while time was paused. Looking at another moment doesn't change it. */
   readonly actedTo?: Point
+  /** Whether the debugger was closed, so that whatever runs by itself on it must end. */
+  readonly isClosed?: boolean
   readonly work: Work | null
   readonly report: (ReplayReport & { readonly branch: string }) | null
 }

@@ -83,6 +83,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     verify: async () => withReplayed(parts, await cluster.verify()),
     close() {
       unsubscribe()
+      context.change({ isClosed: true })
       return cluster.close()
     },
   }
@@ -323,10 +324,12 @@ async function backToOwn(parts: Parts): Promise<void> {
   await unsuspend(parts)
 }
 
-async function makeOwn({ context, runs }: Parts): Promise<void> {
-  runs.own = context.live
-  context.change({ own: runs.own })
+async function makeOwn({ context, runs, suspended }: Parts): Promise<void> {
+  const { live } = context
   await context.cluster.makeOwn()
+  if (runs.own !== live) suspended.delete(runs.own)
+  runs.own = live
+  context.change({ own: live })
 }
 
 async function suspend({ context, suspended }: Parts): Promise<void> {

@@ -33,6 +33,8 @@ export interface LeftRun extends KeptBranch {
   readonly shownAt?: number | undefined
   /** Whether it is the own cluster's branch. */
   readonly isOwn?: boolean | undefined
+  /** Whether the user has acted in it, so that it was about to become the own one. */
+  readonly isActedIn?: boolean | undefined
   /** Whether its time ran, and at what speed it would. */
   readonly isPlaying?: boolean | undefined
   readonly speed?: number | undefined
@@ -61,6 +63,10 @@ interface Tape {
   /** All events without the quiet stretches, once the earlier ones are read, and as long as they fit. */
   whole: Shortened | null
   last: World
+  /** Whether the earlier events have been read, as far as they can be. */
+  isRead: boolean
+  /** Until then: the last tape of the same branch that was read. It lacks the newest events, but has the story. */
+  former: Tape | null
 }
 
 /**
@@ -83,12 +89,15 @@ export function recordForReload(cluster: Debugger): () => readonly LeftRun[] | n
 
   function start(id: string, world: World, delayMs: number): void {
     const parts = [{ first: world, records: [] }]
+    const before = tapes.get(id)
     const tape: Tape = {
       first: world,
       earlier: null,
       parts,
       whole: null,
       last: world,
+      isRead: false,
+      former: (before?.isRead === true ? before : before?.former) ?? null,
     }
     for (const other of tapes.keys()) if (other !== cluster.state().own) tapes.delete(other)
     tapes.set(id, tape)
@@ -97,7 +106,10 @@ export function recordForReload(cluster: Debugger): () => readonly LeftRun[] | n
     const read = () =>
       void refill(id, tape)
         .catch(() => undefined)
-        .then(() => (hasRead = true))
+        .then(() => {
+          hasRead = tape.isRead = true
+          tape.former = null
+        })
     if (delayMs === 0) read()
     else timer = setTimeout(read, delayMs)
   }
@@ -207,6 +219,8 @@ function leftRuns(cluster: Debugger, tapes: ReadonlyMap<string, Tape>): readonly
   const saved = [...new Set([own, live])].flatMap((id) =>
     branches.filter((each) => each.id === id && each.origin !== 'blank' && each.isWatched !== true),
   )
+  // The introduction sets speeds that the user has not chosen.
+  const hasOwnSpeed = saved.some(({ id }) => id === live)
   const isElsewhere = moment !== null && saved.every(({ id }) => id !== moment.branch)
   const elsewhere = isElsewhere && {
     shown: moment.event,
@@ -215,11 +229,19 @@ function leftRuns(cluster: Debugger, tapes: ReadonlyMap<string, Tape>): readonly
   }
   return saved.flatMap((branch) => {
     const { id, name, isNamed } = branch
-    const tape = tapes.get(id)
+    const tape = tapes.get(id)?.former ?? tapes.get(id)
     if (tape === undefined || sizeOf(tape.last) > maxLength) return []
     // The own cluster waits behind the introduction's copy, and runs on after it.
     const isPlaying = id === live ? cluster.isPlaying() : saved.length === 1
-    const about = { id, name, isNamed, isOwn: id === own, isPlaying, speed, at: Date.now() }
+    const about = {
+      id,
+      name,
+      isNamed,
+      isOwn: id === own,
+      isPlaying,
+      ...(hasOwnSpeed && { speed }),
+      at: Date.now(),
+    }
     for (const version of versionsOf(tape, moment?.branch === id ? moment.event : undefined)) {
       const run = keptRun(version.recorded, branch)
       const text = encodeRunFile({ ...run, breakpoints })

@@ -43,7 +43,8 @@ class Load {
       // The rest of a burst has waited at a breakpoint.
       if (event.type === 'records' && this.#isRunning) this.#pump()
     })
-    cluster.watch(({ live }) => {
+    cluster.watch(({ live, isClosed = false }) => {
+      if (isClosed) clearInterval(this.#timer)
       if (live === branch) return
       branch = live
       clearInterval(this.#timer)

@@ -56,6 +56,17 @@ export function openScenario(text: string, name: string): void {
   scenarioStore.setState({ text, name: nameOf(name), isTyped: false, drafts: draftsNow() })
 }
 
+/** The name of a text that a link has put into the editor. */
+export const linkedName = 'linked'
+
+/** Puts back the text that a link's has replaced, unless the user has typed in that one. */
+export function replaceLinked({ text, name, isTyped }: ScenarioText): void {
+  const now = scenarioStore.getState()
+  if (now.name !== nameOf(linkedName) || now.isTyped || now.text === text) return
+  const drafts = now.drafts.filter((each) => each.text !== text)
+  scenarioStore.setState({ text, name, isTyped, drafts })
+}
+
 /** The error for a text that is longer than a scenario may be. */
 export const tooLong = 'This text is too long: a scenario has at most 256 KiB and 5,000 lines.'
 

@@ -97,7 +97,7 @@ export interface Cluster {
    * the latest new one. Does nothing while that cluster runs.
    */
   backToOwn(): Promise<void>
-  /** Makes the run that is under way the user's own cluster, and deletes the disks of the former one. */
+  /** Makes the run that is under way the user's own cluster, and deletes the disks of the former one. Rejects if its own are not whole. */
   makeOwn(): Promise<void>
   /**
    * Reads at most `count` records of one of this cluster's runs, beginning at event `first`, as far

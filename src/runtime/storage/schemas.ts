@@ -105,6 +105,7 @@ export const leftRun = v.object({
   shownIn: v.optional(v.string()),
   shownAt: v.optional(v.number()),
   isOwn: v.optional(v.boolean()),
+  isActedIn: v.optional(v.boolean()),
   isNamed: v.optional(v.boolean()),
   isPlaying: v.optional(v.boolean()),
   speed: v.optional(v.number()),

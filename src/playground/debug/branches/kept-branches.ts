@@ -47,8 +47,9 @@ export function keepBranches(
     const before = urgent
     urgent = [live, own, ...branches.map(({ name, origin }) => `${origin} ${name}`)].join('\n')
     if (changed().length === 0) return
-    if (urgent !== before) void flush()
-    else timer ??= setTimeout(() => void flush(), restMs)
+    // A new live branch can wait: it may be about to become the own one, which needs the former one stored first.
+    if (urgent !== before) void writeChanged(({ id, isNamed: isGiven }) => id !== live || isGiven)
+    timer ??= setTimeout(() => void flush(), restMs)
   })
 
   function hasChanged(branch: Branch): boolean {
@@ -62,9 +63,13 @@ export function keepBranches(
   function flush(): Promise<void> {
     if (timer !== null) clearTimeout(timer)
     timer = null
+    return writeChanged(() => true)
+  }
+
+  function writeChanged(isDue: (branch: Branch) => boolean): Promise<void> {
     return queue.run(async () => {
       const began = performance.now()
-      for (const branch of changed()) await write(branch)
+      for (const branch of changed().filter(isDue)) await write(branch)
       restMs = Math.max(usualRestMs, restPerWork * (performance.now() - began))
     })
   }

@@ -11,6 +11,13 @@ import { openSaved } from './open-saved'
 const disksAreNewer =
   'The servers have restarted from their disks, which were newer than the recording. The earlier story is under Branches.'
 
+const disksAreUnknown =
+  'The servers have restarted from their disks, which may be newer than the recording. The earlier story is under Branches.'
+const storyIsLost =
+  'The servers have restarted from their disks. The browser has not stored the story before that.'
+/** How long a server may take to read its disk before the page goes on without knowing it, in milliseconds. */
+const patienceMs = 30_000
+
 export function isOwn(run: LeftRun): boolean {
   return run.isOwn ?? run.name === formerOwnName
 }
@@ -30,14 +37,16 @@ export async function restoreSandbox(
   cluster: Debugger,
   runs: readonly LeftRun[],
   store: BranchStore | null,
+  keepsSpeed = false,
 ): Promise<void> {
+  const wasPlaying = cluster.isPlaying()
   const ids = new Map<string, string>()
   const own = runs.find(isOwn)
   if (own !== undefined) {
     const id = await restoreOwn(cluster, own)
     if (id === null) return
     ids.set(own.id, id)
-  }
+  } else void explainRestart(cluster)
   const other = runs.find((run) => !isOwn(run))
   if (other !== undefined) {
     const id = await openSaved(cluster, other, other.text)
@@ -48,12 +57,21 @@ export async function restoreSandbox(
   if (live === undefined) return
   const { perMille } = await cluster.worldAt(live.length, ids.get(live.id) ?? '')
   const speed = live.speed ?? perMille / 1000
-  if (speed > 0) await cluster.requestLive({ type: 'setSpeed', speed })
+  if (speed > 0 && !keepsSpeed) await cluster.requestLive({ type: 'setSpeed', speed })
   const past = runs.find(({ shown }) => shown !== undefined)
   if (past?.shown !== undefined) {
     const id = past.shownIn ?? past.id
     await showStored(cluster, store, ids.get(id) ?? id, { event: past.shown, at: past.shownAt })
-  } else if (live.isPlaying ?? perMille > 0) await cluster.requestLive({ type: 'play' })
+  } else if (keepsSpeed ? wasPlaying : (live.isPlaying ?? perMille > 0))
+    await cluster.requestLive({ type: 'play' })
+}
+
+/** If the disks have a past that no recording tells, the story says so. */
+async function explainRestart(cluster: Debugger): Promise<void> {
+  const { own } = cluster.state()
+  const world = await untilStarted(cluster)
+  const isUsed = world !== null && hasNewerWrite(world, { ...world, servers: {} })
+  if (isUsed && cluster.state().own === own) cluster.label(own, { preface: storyIsLost })
 }
 
 /** Resolves with the id of the own branch. If that would delete a newer write, the servers stay as they are, and it is null. */
@@ -62,8 +80,9 @@ async function restoreOwn(cluster: Debugger, run: LeftRun): Promise<string | nul
   const earlier = asEarlierRun(run, fromDisks.name)
   const id = await openSaved(cluster, earlier, run.text)
   const recorded = await cluster.worldAt(run.length, id)
-  if (hasNewerWrite(await untilStarted(cluster), recorded)) {
-    cluster.label(fromDisks.id, { preface: disksAreNewer })
+  const started = await untilStarted(cluster)
+  if (started === null || hasNewerWrite(started, recorded)) {
+    cluster.label(fromDisks.id, { preface: started === null ? disksAreUnknown : disksAreNewer })
     await cluster.backToOwn()
     return null
   }
@@ -97,10 +116,12 @@ function ownBranch(cluster: Debugger): Branch {
   return branch
 }
 
-/** The live world, once every server has read its disk or has failed to. */
-async function untilStarted(cluster: Debugger): Promise<World> {
+/** The live world, once every server has read its disk or has failed to. Null if that takes too long. */
+async function untilStarted(cluster: Debugger): Promise<World | null> {
   let unsubscribe = (): void => {}
-  const world = await new Promise<World>((resolve) => {
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const world = await new Promise<World | null>((resolve) => {
+    timer = setTimeout(() => resolve(null), patienceMs)
     unsubscribe = cluster.subscribe((event) => {
       if (event.type !== 'world' && event.type !== 'records') return
       const servers = Object.values(event.world.servers)
@@ -108,5 +129,6 @@ async function untilStarted(cluster: Debugger): Promise<World> {
     })
   })
   unsubscribe()
+  clearTimeout(timer)
   return world
 }

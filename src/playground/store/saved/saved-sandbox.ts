@@ -31,6 +31,10 @@ export interface SavingOptions {
   readonly name: string
   /** Whether a reload reopens the run. A script's cluster starts from its disks instead. */
   readonly isReopened: boolean
+  /** Whether the browser has never had this cluster, or has deleted it. Then a run that the tab still holds is not its run. */
+  readonly isNew?: boolean
+  /** Whether the speed and the pause that the address asks for count more than the saved ones. */
+  readonly keepsSpeed?: boolean
   /** Removes the page's listeners. */
   readonly signal: AbortSignal
 }
@@ -41,11 +45,13 @@ export async function openSavedSandbox(
   options: SavingOptions,
 ): Promise<SavedSandbox> {
   const { cluster, clusterStore } = stores
-  const { name, isReopened } = options
+  const { name, isReopened, isNew = false, keepsSpeed = false } = options
   keepOwnName(cluster, name)
   const store = await openIndexedDbBranches(name).catch(() => null)
   const lastRuns = openLastRuns(name, store)
-  const left = await lastRuns.read()
+  const left = isNew ? [] : await lastRuns.read()
+  /** The branch in which the user last acted. It becomes the own one a moment later. */
+  let actedIn = ''
 
   async function onWritten(deleted: readonly KeptBranch[]): Promise<void> {
     if (store !== null)
@@ -67,7 +73,7 @@ export async function openSavedSandbox(
 
   if (!isReopened) await setAside().catch(ignoreStorageError)
   else
-    await restoreSandbox(cluster, left, store).catch(async (error: unknown) => {
+    await restoreSandbox(cluster, left, store, keepsSpeed).catch(async (error: unknown) => {
       addNotice(clusterStore, `Your last run could not be reopened. ${reasonOf(error)}`)
       await cluster.backToOwn()
       await setAside().catch(ignoreStorageError)
@@ -83,20 +89,23 @@ export async function openSavedSandbox(
   onHidden(() => void keeper?.flush(), options.signal)
   if (isReopened) {
     cluster.reserve(keptBranchesStore.getState().branches?.map((each) => each.name) ?? [])
-    saveLastRuns(cluster, lastRuns, options)
+    saveLastRuns(cluster, lastRuns, () => actedIn, options)
     await showEarlierEntry(cluster, store)
     addEventListener('popstate', () => void showEarlierEntry(cluster, store), options)
   }
-  return {
-    async followUser() {
-      const { own, live } = cluster.state()
-      if (live === own) return
-      const isStored = (await keeper?.save(own)) ?? true
-      if (!isStored) addNotice(clusterStore, notStoredWords(ownName(cluster)))
-      // The user may have gone on meanwhile.
-      else if (cluster.state().live === live) await cluster.makeOwn()
-    },
+
+  async function followUser(): Promise<void> {
+    const { own, live } = cluster.state()
+    actedIn = live
+    if (live === own) return
+    const isStored = (await keeper?.save(own)) ?? true
+    if (!isStored) addNotice(clusterStore, notStoredWords(ownName(cluster)))
+    // The user may have gone on meanwhile.
+    else if (cluster.state().live === live) await cluster.makeOwn()
   }
+
+  if (isReopened && left.at(-1)?.isActedIn === true) await followUser()
+  return { followUser }
 }
 
 function deletedWords(deleted: readonly KeptBranch[]): string {
@@ -141,11 +150,16 @@ function openLastRuns(name: string, store: Store | null): LastRuns {
   return lastRuns
 }
 
-function saveLastRuns(cluster: Debugger, lastRuns: LastRuns, options: SavingOptions): void {
+function saveLastRuns(
+  cluster: Debugger,
+  lastRuns: LastRuns,
+  actedIn: () => string,
+  options: SavingOptions,
+): void {
   const current = recordForReload(cluster)
   function save(write: (runs: readonly LeftRun[]) => void): void {
     const runs = current()
-    if (runs !== null) write(runs)
+    if (runs !== null) write(runs.map((run) => ({ ...run, isActedIn: run.id === actedIn() })))
   }
   addEventListener('pagehide', () => save(lastRuns.writeForTab), options)
   onHidden(() => save(lastRuns.writeForBrowser), options.signal)

@@ -72,10 +72,7 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       await continueFromImage(cluster, image, () => clusterStorage.returnToOwn())
       if (!wasPaused) await request(cluster, { type: 'play' })
     },
-    async makeOwn() {
-      await started().settled
-      await clusterStorage.makeOwn()
-    },
+    makeOwn: () => makeOwn(started()),
     async readRecords(name, first, count) {
       const text = await state?.current.run.recorder.ask((worker) =>
         worker.read(name, first, count),
@@ -112,6 +109,8 @@ interface State extends FoldedRunPorts {
   isPaused: boolean
   /** Pending while the servers of an image start. */
   settled: Promise<void>
+  /** Whether a disk of the current run lacks what its image had, as when the browser's storage is full. */
+  lacksDisk: boolean
   /** Pending until a new cluster has been noted and begins. */
   begun: Promise<unknown>
   /** Why this cluster takes no requests now; null while it runs. */
@@ -136,6 +135,7 @@ function start(
     playPerMille: perMille,
     isPaused,
     settled: Promise.resolve(),
+    lacksDisk: false,
     begun: Promise.resolve(),
     whyClosed: null,
     left: null,
@@ -150,6 +150,7 @@ function begin(cluster: State, header: RunHeader): void {
   cluster.isPaused = isPaused
   cluster.whyClosed = null
   cluster.settled = Promise.resolve()
+  cluster.lacksDisk = false
   cluster.current = startFoldedRun(header, isPaused ? 0 : cluster.playPerMille, cluster)
   cluster.subscribers.tell({ type: 'world', world: cluster.current.world(), isNewRun: true })
   cluster.current.open()
@@ -184,6 +185,18 @@ async function request(cluster: State, asked: Request): Promise<RequestResult> {
     keepOptions: (changed) => clusterStorage.change(changed),
     startOver: (servers) => startOver(cluster, servers),
   })
+}
+
+/** The former disks are deleted, so the new ones must be whole. */
+async function makeOwn(cluster: State): Promise<void> {
+  const { current } = cluster
+  await cluster.settled
+  if (cluster.current !== current) throw new RequestError('Another run has begun meanwhile.')
+  if (cluster.lacksDisk)
+    throw new RequestError(
+      'The browser could not store the disks of this run, so the earlier ones stay.',
+    )
+  await cluster.clusterStorage.makeOwn()
 }
 
 /** A server that is starting has no hash yet, so it is awaited. If the run is replaced meanwhile, the next one is verified. */
@@ -274,8 +287,12 @@ async function settle(cluster: State, image: World): Promise<void> {
     await clusterStorage.settle(image, (id) => run.ready(id))
     const isComing = ({ id, status }: ServerSlot) => status === 'starting' && run.live(id) !== null
     await waits.until(({ servers }) => !Object.values(servers).some(isComing))
+    const { servers } = current.world()
+    const isLost = ({ id, status }: ServerSlot) => status === 'up' && servers[id]?.status !== 'up'
+    cluster.lacksDisk = Object.values(image.servers).some(isLost)
   } catch (error) {
     if (cluster.current !== current) throw error
+    cluster.lacksDisk = true
     subscribers.warn(null, `The disks of crashed servers could not be restored. ${reasonOf(error)}`)
   }
 }

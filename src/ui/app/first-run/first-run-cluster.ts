@@ -71,7 +71,7 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
   }
 
   async function goBack(): Promise<void> {
-    // A file that was opened meanwhile stays.
+    // A run that a script has opened meanwhile stays.
     if (copy === null || cluster.state().shown !== copy.branch) return
     // Play resumes at the speed that was set last.
     try {

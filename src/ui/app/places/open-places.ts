@@ -7,6 +7,11 @@ import { navigate } from '../../../playground/store/navigate'
 import { keepMoment } from '../../../playground/store/page-moment'
 import type { SavedSandbox } from '../../../playground/store/saved/saved-sandbox'
 import { stopScenario } from '../../../playground/store/scenario-run-store'
+import {
+  replaceLinked,
+  scenarioStore,
+  type ScenarioText,
+} from '../../../playground/store/scenario-store'
 import { createViewStore, type ViewState } from '../../../playground/store/selection-store'
 import { until } from '../../../playground/store/until'
 import { showWhatIf } from '../../../playground/store/what-if'
@@ -76,7 +81,9 @@ export function openPlaces(options: PlacesOptions): Places {
   let page: PageRun | null = null
   /** How the sandbox was looked at, while a page has the screen. */
   let sandboxView: ViewOfRun | null = null
+  let sandboxScenario: ScenarioText | null = null
   let staysSuspended = false
+  let isEntered = false
   let unsubscribe = (): void => {}
 
   const report = (task: Promise<unknown>) =>
@@ -88,14 +95,28 @@ export function openPlaces(options: PlacesOptions): Places {
       options.endBeside()
       shown.setState({ stores: sandbox })
       viewStore.setState(sandboxView)
+      if (sandboxScenario !== null) replaceLinked(sandboxScenario)
       sandboxView = null
       if (!staysSuspended) report(sandbox.cluster.unsuspend())
     }
-    report(savedSandbox().finally(() => actor.send({ type: 'reopened' })))
+    if (isEntered) return
+    isEntered = true
+    report(savedSandbox().finally(onReopened))
+  }
+
+  function onReopened(): void {
+    actor.send({ type: 'reopened' })
+    suspendIfLeft()
+  }
+
+  /** A task of the sandbox may still start its time after the user has left it. */
+  function suspendIfLeft(): void {
+    if (page !== null) report(sandbox.cluster.suspend())
   }
 
   function openPage(): void {
     stopScenario()
+    if (sandboxView === null) sandboxScenario = scenarioStore.getState()
     sandboxView ??= viewOfRun(viewStore.getState())
     const stores = { ...openStoresIn(options.openBeside(), viewStore), place: placeOf() }
     const controller = new AbortController()
@@ -103,7 +124,9 @@ export function openPlaces(options: PlacesOptions): Places {
     page = { stores, whatIfs: new Set(), saveMoment, controller }
     // Scripts see the branches of both runs in one list.
     stores.cluster.reserve(sandbox.cluster.state().branches.map(({ id }) => id))
-    followActs(stores)
+    stores.cluster.subscribeToActs(() => {
+      if (page?.stores === stores) actor.send({ type: 'act' })
+    })
     report(sandbox.cluster.suspend())
     shown.setState({ stores })
     viewStore.setState({ ...sandboxView, ...nothingSelected })
@@ -133,12 +156,6 @@ export function openPlaces(options: PlacesOptions): Places {
     )
   }
 
-  function followActs(stores: Stores): void {
-    stores.cluster.subscribeToActs(() => {
-      if (shown.getState().stores === stores) actor.send({ type: 'act' })
-    })
-  }
-
   async function showSandbox(isSuspended = false): Promise<void> {
     staysSuspended = isSuspended
     if (page !== null) navigate(viewStore, { page: 'sandbox' })
@@ -158,11 +175,8 @@ export function openPlaces(options: PlacesOptions): Places {
   const actor = createPlaceActor({ actions }, input)
   const notices = shownClusterStore(shown)
   actor.subscribe(({ context }) => shown.setState({ isReopening: !context.isReopened }))
-  followActs(sandbox)
-  // A task of the sandbox may still start its time after it was left.
-  sandbox.cluster.subscribe((event) => {
-    if (page !== null && event.type === 'records') report(sandbox.cluster.suspend())
-  })
+  sandbox.cluster.subscribeToActs(() => actor.send({ type: 'actInSandbox' }))
+  whenRunBegins(sandbox.cluster, suspendIfLeft)
 
   return {
     sandbox,
@@ -185,6 +199,17 @@ export function openPlaces(options: PlacesOptions): Places {
       await sandbox.cluster.close()
     },
   }
+}
+
+/** Calls the listener when the time of a new run first passes. */
+function whenRunBegins(cluster: Cluster, listener: () => void): void {
+  let isNew = false
+  cluster.subscribe((event) => {
+    isNew ||= event.type === 'world' && event.isNewRun && event.world.count > 0
+    if (!isNew || event.type !== 'records' || event.world.perMille === 0) return
+    isNew = false
+    listener()
+  })
 }
 
 /** The part of the view that belongs to one run. */

@@ -5,8 +5,10 @@ import { hasOwnRun, linkOf, whatIfIn, type Page } from '../../../route'
 export type PlaceEvent =
   /** A link, a button, the browser's Back or a reload has led to a page. */
   | { readonly type: 'page'; readonly page: Page }
-  /** The user has changed the live branch of the run that is shown, or has begun that branch. */
+  /** The user has changed the live branch of a page, or has begun that branch. */
   | { readonly type: 'act' }
+  /** The same in the sandbox. The user may have left it before the branch has begun. */
+  | { readonly type: 'actInSandbox' }
   /** The sandbox is as the last page left it. */
   | { readonly type: 'reopened' }
 
@@ -55,6 +57,7 @@ export const placeMachine = setup({
   context: ({ input }) => ({ isReopened: input.isReopened, name: null }),
   initial: 'starting',
   on: {
+    actInSandbox: { actions: 'followUser' },
     reopened: { actions: assign({ isReopened: true }) },
     page: [
       { guard: 'isSandbox', target: '.sandbox' },
@@ -70,7 +73,7 @@ export const placeMachine = setup({
       on: { page: { guard: 'isSandbox' } },
       states: {
         reopening: { always: { guard: 'isReopened', target: 'shown' } },
-        shown: { on: { act: { actions: 'followUser' } } },
+        shown: {},
       },
     },
     page: {

@@ -8,7 +8,7 @@ import { addNotice } from '../../../playground/store/cluster-store'
 import { debugPage, lessonPage, parseStepLabel, type Page } from '../../../route'
 import { savedMomentOf } from '../../../playground/store/page-moment'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
-import { openScenario, tooLong } from '../../../playground/store/scenario-store'
+import { linkedName, openScenario, tooLong } from '../../../playground/store/scenario-store'
 import { until } from '../../../playground/store/until'
 import type { Stores } from '../../parts/stores'
 
@@ -25,7 +25,7 @@ export async function openScenarioLink(fragment: string, stores: Stores): Promis
   const parsed = parseScenario(text)
   if (parsed.type === 'ok' && isLesson(parsed.scenario))
     return withSavedAnswers(lessonPage(whole, parseStepLabel(step)))
-  openScenario(text, 'linked')
+  openScenario(text, linkedName)
   const page = debugPage('scenario', fragment)
   if (parsed.type === 'bad') {
     const [{ line, column, sentence } = { line: 1, column: 1, sentence: '' }] = parsed.errors
