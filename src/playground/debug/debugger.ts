@@ -134,7 +134,7 @@ export interface DebugState {
   readonly moment: Moment | null
   readonly stop: Stop | null
   /**
-   * Threads stop a few events after a breakpoint's hit, and Next may run past a substep. This is the event of the live branch that counts as the
+   * Threads stop a few events after a breakpoint's hit, and a write may end after a substep. This is the event of the live branch that counts as the
    * present then; null at other times. A request there drops the later events instead of forking.
    */
   readonly pausedAt: number | null

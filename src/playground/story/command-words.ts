@@ -6,7 +6,7 @@ import { spellingOf } from '../../core/kv/spelling'
 import { majority } from '../../core/raft/index'
 import { isStale } from './facts/causes'
 import { detailsIn, serversOf } from './facts/details'
-import type { Command, Copies, Counted, ReadBasis } from './facts/fact'
+import type { Command, Copies, Counted, Counts, ReadBasis } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords, Words } from './story-step'
@@ -50,7 +50,7 @@ function inQuotes(operation: Operation): string {
 }
 
 /** Whether a write has left the store as it was. */
-function changesNothing({ type }: Operation, reply: Reply): boolean {
+export function changesNothing({ type }: Operation, reply: Reply): boolean {
   if (reply.type === 'ok') return type === 'delete' && reply.value === null
   return reply.type === 'mismatch' || reply.type === 'notANumber' || reply.type === 'tooLong'
 }
@@ -329,6 +329,17 @@ const countedWords = {
   changes: ['change', 'of members or options'],
 } as const satisfies Record<Exclude<Counted, 'skipped'>, readonly [string, string]>
 
+/** A sum's title has room for this many counts. */
+const maxLeadingCounts = 3
+
+/** The counts that a sum is known by. */
+export function leadingCounts(counts: Counts): readonly (readonly [string, number])[] {
+  return Object.keys(countedWords)
+    .map((what) => [what, counts[what as Counted] ?? 0] as const)
+    .filter(([, n]) => n > 0)
+    .slice(0, maxLeadingCounts)
+}
+
 /** A load, endless elections or the early part of a long run, in numbers. */
 export function sumWords({ counts }: EpisodeOf<'sum'>): StepWords {
   const { skipped = 0, writes = 0 } = counts
@@ -346,7 +357,7 @@ export function sumWords({ counts }: EpisodeOf<'sum'>): StepWords {
       title: 'Many commands are sent',
       sentence: 'Many commands are sent at once, so the story only counts them.',
     }
-  const title = `${skipped > 0 ? 'At least ' : ''}${parts.slice(0, 3).join(', ')}`
+  const title = `${skipped > 0 ? 'At least ' : ''}${parts.slice(0, maxLeadingCounts).join(', ')}`
   const isOnlyWrites = parts.length === 1 && writes > 0 && skipped === 0
   const sentence = isOnlyWrites
     ? `Under load, ${count(writes, 'write is', 'writes are')} committed.`

@@ -42,11 +42,18 @@ function outsidersText({ term, shown, end }: Election): string {
   return `${doing(servers, 'is not a member', 'are not members')}. `
 }
 
-function momentWords(election: Election): Words {
-  const { term, end, candidacies, deposed } = election
+/** The running candidates of an election's term, or if there are none, the servers that ask for pre-votes. */
+export function askersOf(election: Election): readonly Candidacy[] {
+  const { term, candidacies } = election
   const latest = candidacies.filter((each) => each.term === term && isUp(each.server, election))
   const isPreVote = latest.every((each) => each.isPreVote)
-  const askers = latest.filter((each) => each.isPreVote === isPreVote)
+  return latest.filter((each) => each.isPreVote === isPreVote)
+}
+
+function momentWords(election: Election): Words {
+  const { term, end, deposed } = election
+  const askers = askersOf(election)
+  const isPreVote = askers.every((each) => each.isPreVote)
   const servers = askers.map(({ server }) => server)
   const terms = termsText(term - (askers[0]?.tries ?? 1) + 1, term)
   const wanted = `for ${isPreVote ? 'pre-votes for' : 'votes in'} ${terms}`
@@ -200,7 +207,7 @@ function lossText(rivals: readonly Candidacy[]): string {
 }
 
 /** Whether a majority has voted, and no candidate could win even with its lost votes and the undecided voters. */
-function isSplitVote(rivals: readonly Candidacy[]): boolean {
+export function isSplitVote(rivals: readonly Candidacy[]): boolean {
   const byRival = rivals.map((each) => Object.entries(each.ballots))
   const half = new Set(byRival.flat().map(([voter]) => voter)).size / 2
   const cast = byRival.flat().filter(([, ballot]) => isYes(ballot) || ballot.type === 'voted')
@@ -227,7 +234,7 @@ function votesText({ votes, voters }: Win): string {
  * The handover that asked one of these servers to campaign for the election's term. It `isLate` if the leader has given
  * up, or has chosen another successor, by the election's moment.
  */
-function handOverTo({ shown, term, successors }: Election, servers: readonly string[]) {
+export function handOverTo({ shown, term, successors }: Election, servers: readonly string[]) {
   const asked = shown.filter((each) => each.term === term && each.askedBy !== null)
   const { server, askedBy } = asked.findLast((each) => servers.includes(each.server)) ?? {}
   if (askedBy == null) return undefined

@@ -5,6 +5,10 @@ import type { Candidacy, Command } from './facts/fact'
 export interface StoryStep {
   /** Stays the same while the step grows. */
   readonly key: string
+  /** How far the step has come. Moves compare it, and never the words. Missing if the step can't grow. */
+  readonly stage?: string | undefined
+  /** Changes when the step has more to tell within its stage. */
+  readonly extent?: string
   readonly kind:
     | 'election'
     | 'command'
@@ -63,7 +67,7 @@ export type Subject = { readonly from: number } & (
 
 /** A real moment of a step. Its sentence doesn't give away what comes later. */
 export type Substep = Pick<StoryStep, 'event' | 'title' | 'sentence' | 'subject'> &
-  Partial<Pick<StoryStep, 'kind'>>
+  Partial<Pick<StoryStep, 'kind' | 'stage'>>
 
 export type Words = Pick<StoryStep, 'title' | 'sentence'>
 

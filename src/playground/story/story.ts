@@ -1,6 +1,7 @@
 import { count } from '../../core/explain/words'
 import { weakMemoize } from '../../core/lib/memoize'
 import type { Episode, EpisodeOf, Episodes } from './plot/episodes'
+import { lastRealEvent, type Forecast } from './timeline/forecast'
 import { lastPlot } from './timeline/plot-versions'
 import type { Violation } from './timeline/mark'
 import type { Timeline } from './timeline/timeline-data'
@@ -10,6 +11,7 @@ import { entryWords } from './entry-words'
 import { faultWords } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
 import { withMistake } from './mistake-steps'
+import { extentOf, stageOf } from './stages'
 import type { StepWords, StoryStep } from './story-step'
 import { isUnderWay, subjectOf, substepsOf } from './substeps'
 import { violationWords } from './violation-words'
@@ -23,15 +25,36 @@ interface Told {
   readonly steps: readonly StoryStep[]
 }
 
+type Story = readonly StoryStep[]
+type Sources = Pick<Timeline, 'plot' | 'violations' | 'mistakes' | 'forecast'>
+
 const stories = new WeakMap<Episodes, Told>()
 const toldEpisodes = new WeakMap<Episode, StoryStep>()
+const storiesWith = weakMemoize<Forecast, WeakMap<Story, Story>>(() => new WeakMap())
+/** The substeps of a story that has a forecast. */
+const foreseenSubsteps = new WeakMap<Story, Story>()
 
-/** The steps of a run, oldest first. It is the same array while only heartbeats are added. */
-export function storyOf({
-  plot,
-  violations,
-  mistakes,
-}: Pick<Timeline, 'plot' | 'violations' | 'mistakes'>): readonly StoryStep[] {
+/**
+ * The steps of a run, oldest first. It is the same array while only heartbeats are added. A substep is known only after
+ * later events, so with a forecast, `inDetail` tells those that have happened as they will be told then.
+ */
+export function storyOf(sources: Sources): readonly StoryStep[] {
+  const { forecast } = sources
+  const steps = stepsSoFar(sources)
+  if (forecast === undefined) return steps
+  const cached = storiesWith(forecast).get(steps)
+  if (cached !== undefined) return cached
+  const story = [...steps]
+  const substeps = inDetail(stepsSoFar({ ...sources, plot: forecast.plot }))
+  foreseenSubsteps.set(
+    story,
+    substeps.filter(({ event }) => event <= lastRealEvent(forecast)),
+  )
+  storiesWith(forecast).set(steps, story)
+  return story
+}
+
+function stepsSoFar({ plot, violations, mistakes }: Sources): Story {
   const { episodes } = lastPlot(plot)
   const cached = stories.get(episodes)
   if (cached?.violations === violations && cached.mistakes === mistakes) return cached.steps
@@ -53,6 +76,8 @@ export function storyOf({
 
 /** The substeps of all steps, in the order of their events. Their keys begin with that of their step. */
 export const inDetail = weakMemoize((story: readonly StoryStep[]): readonly StoryStep[] => {
+  const foreseen = foreseenSubsteps.get(story)
+  if (foreseen !== undefined) return foreseen
   const parts = story.flatMap(partsOf)
   const moments = new Set(story.map(({ key, event }) => `${key}/${event}`))
   // Only one is told at an event: a step's own moment, or else the one with the newest subject.
@@ -79,9 +104,19 @@ function partsOf(step: StoryStep): readonly StoryStep[] {
   if (substeps.length === 0) return [{ ...step, ...faults, key: `${key}/${step.event}` }]
   const from = Math.min(step.from, ...substeps.map(({ event, subject }) => subject?.from ?? event))
   return (step.isUnderWay ? substeps : [step, ...substeps]).map(
-    ({ kind = step.kind, subject, event, title, sentence }) => {
+    ({ kind = step.kind, stage, subject, event, title, sentence }) => {
       const marks = event === step.event && { isMistake, changesFrom }
-      return { key: `${key}/${event}`, kind, subject, from, event, title, sentence, ...marks }
+      return {
+        key: `${key}/${event}`,
+        kind,
+        stage,
+        subject,
+        from,
+        event,
+        title,
+        sentence,
+        ...marks,
+      }
     },
   )
 }
@@ -116,7 +151,8 @@ function withHeals(episodes: Episodes, violations: readonly StoryStep[]): readon
 
 /** In detail, the heal and the step-down keep their own moments. */
 function healedStep(heal: StoryStep, end: StoryStep, words: StepWords): StoryStep {
-  return { ...heal, ...words, event: end.event, substeps: [...(heal.substeps ?? []), heal, end] }
+  const substeps = [...(heal.substeps ?? []), heal, end]
+  return { ...heal, ...words, stage: end.key, event: end.event, substeps }
 }
 
 function stepsOf(episodes: Episodes): readonly StoryStep[] {
@@ -145,7 +181,8 @@ function stepOf(episode: Episode, all: Episodes): StoryStep {
   const detail = { subject, substeps, isUnderWay: isUnderWay(episode) && hasStandIn }
   // The compiler doesn't see that the episode fits the function under its own type.
   const words = episodeWords[episode.type](episode as never)
-  const step = { ...words, key, from, event, ...detail }
+  const growth = { stage: stageOf(episode), extent: extentOf(episode) }
+  const step = { ...words, key, from, event, ...growth, ...detail }
   toldEpisodes.set(episode, step)
   return step
 }
@@ -193,6 +230,7 @@ function joined(steps: readonly StoryStep[]): StoryStep {
         .filter(({ event }) => event !== step.event),
       subject: step.subject ?? before.subject,
       key: before.key,
+      stage: `${before.stage}; ${step.stage}`,
       from: Math.min(before.from, step.from),
       title:
         i < 3

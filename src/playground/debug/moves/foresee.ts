@@ -1,7 +1,8 @@
-import type { RecordedStep } from '../../../runtime/cluster/cluster'
+import type { Audit, RecordedStep } from '../../../runtime/cluster/cluster'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { yieldToBrowser } from '../../../runtime/cluster/task-queue'
 import { replay } from '../../../core/world/replay'
+import { recordedStep } from '../../../core/world/recorded-step'
 import { isSubmitted, type Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 
@@ -24,6 +25,40 @@ export async function foresee(world: World, request: Request): Promise<readonly 
     )
   } finally {
     await cluster.close()
+  }
+}
+
+/** A simulated copy of a paused cluster. */
+export interface ClusterCopy {
+  /** Makes the earliest possible event happen. The events have the numbers that the original would give them. */
+  step(): Promise<readonly RecordedStep[]>
+  /** The invariants that its steps have broken. It doesn't know the history before its first world. */
+  violations(): Audit['violations']
+  close(): Promise<void>
+}
+
+export async function openClusterCopy(first: World): Promise<ClusterCopy> {
+  const cluster = openSimulatedCluster({ ...first.header, image: { ...first, perMille: 0 } })
+  let world = first
+  let violations: Audit['violations'] = []
+  const opening = await cluster.readRecords(first.header.run, first.count + 1, Infinity)
+  // The copy's servers start with a hash, which the original's don't report.
+  const records = opening.filter(({ type }) => type !== 'hash')
+  cluster.subscribe((event) => {
+    if (event.type === 'audit') violations = event.audit.violations
+    if (event.type === 'records') records.push(...event.steps.map(({ record }) => record))
+  })
+  return {
+    async step() {
+      await cluster.request({ type: 'step' })
+      return records.splice(0).map((record) => {
+        const step = recordedStep(world, record)
+        world = step.applied.world
+        return step
+      })
+    },
+    violations: () => violations,
+    close: cluster.close,
   }
 }
 

@@ -7,8 +7,6 @@ export interface Travel {
   /** `now` is a world time between this event and the next. */
   goTo(event: number, branch?: string, now?: number): Promise<void>
   backToPresent(): void
-  /** Keeps the present in view as a moment, whatever the servers do next. */
-  hold(): Promise<void>
   /** From here on, world time is paused in the view. */
   ensurePaused(): Promise<void>
 }
@@ -42,8 +40,10 @@ export function createTravel(context: DebuggerContext): Travel {
     try {
       const found = await lookUp(event, branch)
       if (isOver()) return
-      if (branch === live && found.event === tree.last(live).count && !context.isRunning)
-        return backToPresent()
+      const isLast = branch === live && found.event === tree.last(live).count
+      // A step may be played from the present on.
+      const isPlayed = now !== undefined && context.state().playingTo !== null
+      if (isLast && !context.isRunning && !isPlayed) return backToPresent()
       const isEnd = found.event === tree.branch(branch).length
       const ahead = found.event - context.shownWorld().count
       const isJump = context.state().playingTo === null && (ahead < 0 || ahead > nearEvents)
@@ -69,12 +69,6 @@ export function createTravel(context: DebuggerContext): Travel {
   return {
     goTo,
     backToPresent,
-    async hold() {
-      const branch = context.live
-      const found = await lookUp(Infinity, branch)
-      context.change({ pausedAt: found.event })
-      context.show({ branch, ...found, isEnd: true })
-    },
     async ensurePaused() {
       if (context.state().moment === null && context.isRunning)
         await cluster.request({ type: 'pause' })

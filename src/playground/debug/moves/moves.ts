@@ -13,7 +13,7 @@ import { nextStep, previousStep, type NextOptions, type Playing } from './story-
 /** All moves through time. */
 export interface Moves
   extends
-    Omit<Travel, 'hold'>,
+    Travel,
     Pick<
       Debugger,
       | 'move'

@@ -31,7 +31,10 @@ export async function runUntil(
       await stepWhile(
         context,
         () => true,
-        () => report(context.shownWorld().count - first, null),
+        async () => {
+          await context.cluster.request({ type: 'step' })
+          report(context.shownWorld().count - first, null)
+        },
       )
     })
   } finally {
@@ -39,18 +42,17 @@ export async function runUntil(
   }
 }
 
-/** Makes the earliest possible event happen again and again, until `goesOn` is false or something stops it. */
+/** Calls `step` again and again, until `goesOn` is false or something stops it. */
 export async function stepWhile(
   context: DebuggerContext,
   goesOn: () => boolean,
-  onStep: () => void,
+  step: () => Promise<void>,
 ): Promise<void> {
   const live = context.live
   const view = context.state().moment?.event
   let began = performance.now()
   while (shouldContinue(context, live, view) && goesOn()) {
-    await context.cluster.request({ type: 'step' })
-    onStep()
+    await step()
     if (performance.now() - began < sliceMs) continue
     // A simulated cluster never gives the thread back to the page by itself.
     await new Promise((resolve) => setTimeout(resolve))
@@ -78,7 +80,11 @@ export function whyNever(breakpoint: Breakpoint): string | null {
  * Whether to go on: the breakpoint was not hit, and the user has not resumed time, left the
  * event in `view`, which is none for the present, or begun a new run.
  */
-function shouldContinue(context: DebuggerContext, live: string, view: number | undefined): boolean {
+export function shouldContinue(
+  context: DebuggerContext,
+  live: string,
+  view: number | undefined,
+): boolean {
   const { stop, moment } = context.state()
   const isElsewhere = moment?.event !== view || context.isRunning || context.live !== live
   return !context.isAborted() && stop === null && !isElsewhere

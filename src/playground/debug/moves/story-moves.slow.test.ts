@@ -100,11 +100,29 @@ describe('after the last step', () => {
       expect(debug.state().branches).toHaveLength(1)
     })
 
-    it('runs on for only two rounds of heartbeats after the last substep', async () => {
+    it('looks ahead for only two rounds of heartbeats after the last substep', async () => {
       await debug.request(request)
       for (let presses = 0; presses < substeps; presses++) await debug.move('nextSubstep')
-      expect(branch().length - shown()).toBeLessThan(30)
+      expect(branch().timeline.forecast?.records.length).toBeLessThan(30)
     })
+
+    it.each(['move', 'playNextStep'] as const)(
+      'lets the servers go no further than the end of a substep’s write, with %s',
+      async (method) => {
+        await debug.request(request)
+        for (let presses = 0; presses < substeps; presses++) {
+          await debug[method]('nextSubstep')
+          const later = await debug.events(shown() + 1, Infinity)
+          for (const { record } of later)
+            if (record.type !== 'hash')
+              expect(record).toMatchObject({ inputs: [{ type: 'stored' }] })
+          expect(debug.state()).toMatchObject({
+            pausedAt: later.length === 0 ? null : shown(),
+            playingTo: null,
+          })
+        }
+      },
+    )
   })
 
   it('does not run on when Next only returns to a substep', async () => {
@@ -158,19 +176,23 @@ describe('after the last step', () => {
       expect(debug.state().branches).toHaveLength(1)
     })
 
-    it('does not run ahead of them while a breakpoint is on', async () => {
+    it('does not look beyond their step while a breakpoint is on', async () => {
       debug.setBreakpoints([
         { id: 1, breakpoint: { type: 'overwritten', server: null }, isOn: true },
       ])
       await debug.move('nextSubstep')
+      const foreseenEnd = branch().timeline.forecast?.world.count
+      await debug.move('nextStep')
       // The follower's disk write is a part of the same request.
-      expect(branch().length).toBe((story().at(-1)?.event ?? 0) + 1)
+      expect(foreseenEnd).toBe((story().at(-1)?.event ?? 0) + 1)
     })
 
-    it('takes a request at a substep in the same branch, and drops the rest', async () => {
+    it('takes a request at a substep in the same run, and forgets the rest', async () => {
+      const { live } = debug.state()
       await debug.move('nextSubstep')
       await debug.request({ type: 'crash', server: s1, fault: null })
-      expect(debug.state()).toMatchObject({ moment: null, branches: [{}] })
+      expect(debug.state()).toMatchObject({ moment: null, branches: [{ id: live }] })
+      expect((await debug.worldAt(shown(), live)).header.run).toBe(plainHeader.run)
       expect(story().slice(-2)).toMatchObject([
         { title: 'S2 restarts' },
         { title: 'The leader S1 crashes' },

@@ -1,18 +1,18 @@
-import { obeysAll } from '../../../core/raft/index'
 import { nextEvent } from '../../../core/world/next-events'
 import type { World } from '../../../core/world/world'
-import { queueOf } from '../../../runtime/cluster/paused'
 import { afterMs, frameMs } from '../../../runtime/cluster/task-queue'
 import { isAtPause } from '../debugger'
-import type { DebuggerContext } from '../debugger-context'
-import { inDetail, isPartOf, stepAt, storyOf } from '../../story/story'
-import type { StoryStep, Subject } from '../../story/story-step'
+import type { DebuggerContext, ReportProgress } from '../debugger-context'
+import { inDetail, stepAt, storyOf } from '../../story/story'
+import type { StoryStep } from '../../story/story-step'
 import { lastPlot } from '../../story/timeline/plot-versions'
 import { eventTimeOf } from '../../story/timeline/timeline'
 import { eventBetweenSteps } from './between-steps'
 import { isCommitSpreading } from './commit-spreading'
 import type { Travel } from './go-to'
-import { stepWhile } from './run-until'
+import { hasForecast, knownRun, lookAhead } from './look-ahead'
+import { hasGrown, hasNewStep, isWithinLimits, mayStillGrow, type KnownRun } from './next-stop'
+import { shouldContinue, stepWhile } from './run-until'
 import { paceOf } from './step-pace'
 
 /** The playing of one step. Another move cuts it short: it jumps to the step, or leaves the view where it is. */
@@ -25,17 +25,8 @@ export interface NextOptions {
   readonly finishesCommit: boolean | undefined
 }
 
-const limits = {
-  /** Only the last events before a step are played. */
-  playedEvents: 300,
-  /** Running on gives up after this many of the longest election timeout, or this many events. */
-  timeouts: 4,
-  events: 5000,
-  /** About two rounds of heartbeats. */
-  quietEventsPerServer: 8,
-  /** Enough for the leader to reach another follower with the same entries. */
-  repairEventsPerServer: 16,
-}
+/** Only the last events before a step are played. */
+const playedEvents = 300
 /** Enough events to hold a change of links, and nine servers and their clients that apply it. */
 const recentEvents = 32
 
@@ -52,60 +43,108 @@ export async function nextStep(
   if (step === undefined && isLive) travel.backToPresent()
   // If time goes on, the user has only looked back.
   const canRunOn = isLive && !context.isRunning
+  if (!canRunOn) return step && goToStep(context, travel, step, playing)
+  if (step === undefined && !isDetailed) return runOn(context, finishesCommit)
+  if (step === undefined) return runOnTo(context, travel, knownRun(context).world, true, playing)
   // A user who has gone back only returns. At a pause, what follows has not been shown yet.
-  const isOpen = step === undefined || (isAtPause(context.state()) && mayStillGrow(context, count))
-  if (canRunOn && isDetailed && isOpen) await runOnToSubstep(context, travel, playing)
-  else if (step !== undefined) await goToStep(context, travel, step, playing)
-  else if (canRunOn) await runOn(context, false, finishesCommit)
+  const isOpen = isDetailed && isAtPause(context.state()) && isGrowing(context, count)
+  if (isOpen || step.event > presentOf(context).count)
+    return runOnTo(context, travel, context.shownWorld(), isDetailed, playing)
+  return goToStep(context, travel, step, playing)
 }
 
 /**
- * Whether the first substep after an event may still grow: more voters may answer, or the next heartbeat may bring the
- * commit to the followers. That of a command is complete once the command has a later one. The servers stop there,
- * because a script might otherwise get a reply whose events the next request drops.
+ * Goes to the first step or substep after `start`, which may not have happened yet. A substep is complete only once the
+ * next one has begun, and those of a repair are known only with their step. So a simulated copy looks ahead, and the
+ * servers follow only as far as the substep. If they do something else, the copy begins again from there.
  */
-function mayStillGrow(context: DebuggerContext, after: number): boolean {
-  const [next, ...later] = shownStory(context, true).filter(({ event }) => event > after)
-  const step = next && shownStory(context, false).findLast((each) => isPartOf(next, each))
-  if (next === undefined || step === undefined) return false
-  const { count, servers, rules } = context.tree.last(context.live)
-  // A breakpoint's hit or a violation on the way would skip the substeps before it.
-  const mayStop = context.breakpointState.isLooking() || !obeysAll(rules)
-  if (mayStop && later.length > 0) return false
-  const isCommand = step.kind === 'command' || step.kind === 'outcome'
-  const { loose } = lastPlot(context.tree.branch(context.live).timeline.plot)
-  const hasRepairBegun = loose.some(({ event }) => after < event && event < next.event)
-  // A command may go on in another step, whose subject has the same start.
-  const isOwn = (each: StoryStep) =>
-    isPartOf(each, step) || each.subject?.from === (next.subject ?? step).from
-  if (isCommand && !hasRepairBegun && later.some(isOwn)) return false
-  const perServer =
-    step.kind === 'replacement' ? limits.repairEventsPerServer : limits.quietEventsPerServer
-  const isRecent = count - next.event < perServer * Object.keys(servers).length
-  return isRecent || (later.length === 0 && step.isUnderWay === true)
-}
-
-/**
- * A substep is complete only once the next one has begun, and those of a repair are known only with their step. So the
- * view stays while the servers run on, and then goes to the first new one. A request there drops the events after it.
- */
-async function runOnToSubstep(
+async function runOnTo(
   context: DebuggerContext,
   travel: Travel,
+  start: World,
+  isDetailed: boolean,
   playing: Playing | null,
 ): Promise<void> {
-  if (context.state().moment === null) await travel.hold()
-  const { count } = context.shownWorld()
-  await runOn(context, true)
-  const { moment, stop } = context.state()
-  if (moment?.event !== count) return
-  const next = shownStory(context, true).find(({ event }) =>
-    stop === null ? event > count : event === stop.event,
-  )
-  // The events after a violation are evidence, so no request may drop them.
-  if (next !== undefined && stop?.breakpoint.type !== 'violation')
-    await goToStep(context, travel, next, playing)
-  else if (playing?.cut !== 'leave') travel.backToPresent()
+  const live = context.live
+  const story = () => inGrain(knownRun(context).story, isDetailed)
+  const known = story().filter(({ event }) => event <= start.count)
+  const upcoming = () => story().find(({ event }) => event > start.count)
+  const isFound = (run: KnownRun) =>
+    !isGrowing(context, start.count, run) && hasNewStep(known, inDetail(run.story), run.world)
+  let view = context.state().moment?.event
+  const goesOn = () => shouldContinue(context, live, view)
+  try {
+    await context.work('Running on', async (report) => {
+      context.change({ stop: null })
+      do {
+        const isHit =
+          isDetailed &&
+          (await lookAhead(context, (run) => !isFound(run) && isWithinLimits(start, run.world)))
+        const target = () =>
+          (isHit ? undefined : upcoming()?.event) ?? knownRun(context).world.count
+        if (playing?.cut === null && goesOn()) view = await beginPlaying(context, travel, target())
+        if (goesOn()) await followForecast(context, report, target)
+      } while (isDetailed && goesOn() && !hasForecast(context))
+    })
+    const { moment, stop } = context.state()
+    if (moment?.event !== view || live !== context.live || context.isRunning) return
+    const event = presentOf(context).count
+    const hasStep = hasNewStep(known, story(), knownRun(context).world) || hasGrown(known, story())
+    if (stop === null && !context.isAborted()) context.change({ ranOn: { event, hasStep } })
+    const reached = stop === null ? upcoming() : story().find((each) => each.event === stop.event)
+    // The events after a violation are evidence, so no request may drop them.
+    if (reached !== undefined && reached.event <= event && stop?.breakpoint.type !== 'violation')
+      await arriveAt(context, travel, reached, playing)
+    else if (playing?.cut !== 'leave') travel.backToPresent()
+  } finally {
+    context.change({ playingTo: null })
+  }
+}
+
+function isGrowing(context: DebuggerContext, after: number, run = knownRun(context)): boolean {
+  return mayStillGrow(run, after, context.breakpointState.isLooking())
+}
+
+/** Shows the first picture of a step's play while the servers go to the `target`, and returns its event. */
+async function beginPlaying(
+  context: DebuggerContext,
+  travel: Travel,
+  target: number,
+): Promise<number> {
+  const { count, at } = context.shownWorld()
+  // The user has not seen these events yet, so they don't count as the past.
+  context.change({ playingTo: target, pausedAt: count })
+  await travel.goTo(count, context.live, at)
+  return count
+}
+
+/** Steps the servers to a foreseen event. It ends earlier if they do something else. */
+async function followForecast(
+  context: DebuggerContext,
+  report: ReportProgress,
+  target: () => number,
+): Promise<void> {
+  const first = presentOf(context).count
+  const goesOn = () => {
+    const present = presentOf(context)
+    return hasForecast(context) && present.count < target() && nextEvent(present) !== null
+  }
+  await stepWhile(context, goesOn, () => stepServers(context, report, first))
+}
+
+/**
+ * A server's step brings the end of its write and its hash along, so the servers may be these few events past a step.
+ * The step then counts as the present, as a breakpoint's hit does.
+ */
+async function arriveAt(
+  context: DebuggerContext,
+  travel: Travel,
+  step: StoryStep,
+  playing: Playing | null,
+): Promise<void> {
+  const isPassed = step.event < presentOf(context).count
+  if (isPassed && context.state().pausedAt === null) context.change({ pausedAt: step.event })
+  await goToStep(context, travel, step, playing)
 }
 
 /** Goes to the step before the one that is told, and from the first step to the start. */
@@ -128,9 +167,19 @@ export async function previousStep(
   await travel.goTo(story[isBetween || isPastLast ? current : current - 1]?.event ?? earliest)
 }
 
-function shownStory({ tree, state }: DebuggerContext, isDetailed: boolean): readonly StoryStep[] {
-  const story = storyOf(tree.branch(state().shown).timeline)
+/** The story of the shown branch. Where the servers can go on, it includes what is foreseen. */
+function shownStory(context: DebuggerContext, isDetailed: boolean): readonly StoryStep[] {
+  const { shown } = context.state()
+  const { timeline } = context.tree.branch(shown)
+  return inGrain(shown === context.live ? knownRun(context).story : storyOf(timeline), isDetailed)
+}
+
+function inGrain(story: readonly StoryStep[], isDetailed: boolean): readonly StoryStep[] {
   return isDetailed ? inDetail(story) : story
+}
+
+function presentOf({ tree, live }: DebuggerContext): World {
+  return tree.last(live)
 }
 
 async function goToStep(
@@ -142,11 +191,7 @@ async function goToStep(
   if (playing === null) return travel.goTo(step.event)
   const { shown } = context.state()
   const live = context.live
-  const first = Math.max(
-    context.shownWorld().count,
-    step.from - 1,
-    step.event - limits.playedEvents,
-  )
+  const first = Math.max(context.shownWorld().count, step.from - 1, step.event - playedEvents)
   context.change({ playingTo: step.event })
   try {
     const events = await context.tree.events(shown, Math.max(1, first), step.event)
@@ -165,65 +210,39 @@ async function goToStep(
   }
 }
 
-async function runOn(
-  context: DebuggerContext,
-  isDetailed: boolean,
-  finishesCommit = false,
-): Promise<void> {
-  const start = context.shownWorld()
+/** Runs the servers on until the story has a new step. */
+async function runOn(context: DebuggerContext, finishesCommit = false): Promise<void> {
   const live = context.live
-  const view = context.state().moment?.event
-  const present = () => context.tree.last(context.live)
-  const known = shownStory(context, isDetailed).filter(({ event }) => event <= start.count)
-  // A step that only grows, such as an election with one more vote, is not new until it says something else.
-  const hasStep = () => {
-    if (isDetailed && mayStillGrow(context, start.count)) return false
-    const last = shownStory(context, isDetailed).at(-1)
-    const told = known.find(({ key }) => key === last?.key)
-    if (last?.title !== told?.title) return true
-    // A write that has to wait keeps its title. It is told again once its copies are answered.
-    if (told?.subject !== undefined || last?.subject?.type !== 'entry') return false
-    return last.isUnderWay === false && !isCopying(present(), last.subject)
-  }
+  const first = presentOf(context).count
+  // A forecast has no further step, so the search begins at its end.
+  const { world: start, story: known } = knownRun(context)
+  const story = () => knownRun(context).story
+  const hasStep = () => hasNewStep(known, story(), presentOf(context))
   const isFinishing = () =>
     finishesCommit &&
-    isCommitSpreading(present(), lastPlot(context.tree.branch(live).timeline.plot))
-  const isWithinLimits = () => {
-    const world = present()
-    const isLate = world.at - start.at > limits.timeouts * longestTimeout(start)
-    return !isLate && world.count - start.count < limits.events && nextEvent(world) !== null
-  }
+    isCommitSpreading(presentOf(context), lastPlot(context.tree.branch(live).timeline.plot))
+  const mayGoOn = () => isWithinLimits(start, presentOf(context))
   await context.work('Running on', async (report) => {
     context.change({ stop: null })
     await stepWhile(
       context,
-      () => (!hasStep() || isFinishing()) && isWithinLimits(),
-      () => report(present().count - start.count, null),
+      () => (!hasStep() || isFinishing()) && mayGoOn(),
+      () => stepServers(context, report, first),
     )
     const { moment, stop } = context.state()
-    if (moment?.event !== view || stop !== null || live !== context.live) return
-    // A step may have grown on the way and kept its title.
-    const hasNews =
-      hasStep() || shownStory(context, isDetailed).at(-1)?.sentence !== known.at(-1)?.sentence
-    if (hasStep() || !isWithinLimits())
-      context.change({ ranOn: { event: present().count, hasStep: hasNews } })
+    if (moment !== null || stop !== null || live !== context.live) return
+    // A step may have grown on the way and kept its stage.
+    const hasNews = hasStep() || hasGrown(known, story())
+    if (hasStep() || !mayGoOn())
+      context.change({ ranOn: { event: presentOf(context).count, hasStep: hasNews } })
   })
 }
 
-/** Whether entries are in flight, or a follower has some that its leader has not counted yet. */
-function isCopying(world: World, { leader, index }: Extract<Subject, { type: 'entry' }>): boolean {
-  const role = world.servers[leader]?.server?.raft.role
-  const isInFlight = queueOf(world).some(({ message }) => {
-    if ('entries' in message) return message.entries.length > 0
-    if (!('matchIndex' in message) || role?.type !== 'leader') return false
-    const counted = role.progress[message.from]?.matchIndex ?? 0
-    return counted < index && index <= (message.matchIndex ?? 0)
-  })
-  return isInFlight || Object.values(world.servers).some(({ writing }) => writing !== null)
-}
-
-/** In microseconds. */
-function longestTimeout({ servers, header }: World): number {
-  const running = Object.values(servers).flatMap(({ server }) => server?.raft.options ?? [])
-  return Math.max(...[header.options, ...running].map((options) => options.electionTimeoutMax))
+async function stepServers(
+  context: DebuggerContext,
+  report: ReportProgress,
+  first: number,
+): Promise<void> {
+  await context.cluster.request({ type: 'step' })
+  report(presentOf(context).count - first, null)
 }

@@ -1,4 +1,5 @@
 import type { List } from '../../../core/lib/persistent-list'
+import type { Forecast } from './forecast'
 import type { PlotVersions } from './plot-versions'
 import type { MistakeMark, Stretch, TimelineMark, Violation } from './mark'
 
@@ -30,6 +31,8 @@ export interface Timeline {
   readonly mistakes: readonly MistakeMark[]
   /** The facts that the story is told from. */
   readonly plot: PlotVersions
+  /** What Next in detail has found by looking ahead. It is dropped when something else happens. */
+  readonly forecast?: Forecast | undefined
   /** The world time at regular intervals of events. */
   readonly samples: List<EventTime>
   readonly sampledEvery: number

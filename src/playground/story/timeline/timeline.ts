@@ -4,6 +4,7 @@ import type { WorldRecord } from '../../../core/world/record'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { addBounded, lastOf, through } from './event-list'
+import { forecastAfter } from './forecast'
 import { plotFrom, plotWithJump, plotWithStep, type PlotVersions } from './plot-versions'
 import type { TimelineMark, Stretch, Violation } from './mark'
 import { endQuiet } from './quiet'
@@ -42,6 +43,12 @@ export function newTimeline(world: World): Timeline {
 
 /** Adds one event. */
 export function extendTimeline(before: Timeline, step: RecordedStep): Timeline {
+  const timeline = withStep(before, step)
+  const forecast = before.forecast && forecastAfter(before.forecast, step)
+  return forecast === undefined ? timeline : { ...timeline, forecast }
+}
+
+function withStep(before: Timeline, step: RecordedStep): Timeline {
   const { record, applied } = step
   const { world, decisions, settled } = applied
   const { count: event } = world
@@ -89,11 +96,12 @@ function withStateOf(before: Timeline, world: World, plot: PlotVersions): Timeli
 /** The part up to an event. */
 export function timelineUntil(timeline: Timeline, last: EventTime): Timeline {
   const { event } = last
+  const { forecast: _, ...happened } = timeline
   const lanes = Object.entries(timeline.lanes)
     .map(([id, lane]) => [id, through(lane, event)] as const)
     .filter(([, lane]) => lane.size > 0)
   return {
-    ...timeline,
+    ...happened,
     last,
     lanes: Object.fromEntries(lanes),
     cuts: through(timeline.cuts, event),

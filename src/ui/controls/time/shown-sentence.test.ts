@@ -125,7 +125,7 @@ it('says that elections go on failing', async () => {
   stores.cluster.watch(
     ({ work, ranOn }) => work && ranOn?.event === end && whileRunning.add(caption()),
   )
-  await stores.cluster.move('nextSubstep')
+  await stores.cluster.playNextStep('nextSubstep')
   expect([...whileRunning]).toEqual([before])
 })
 
@@ -244,10 +244,10 @@ it('says why the picture stands still while Next in detail finds only heartbeats
     said.add(sentenceOf(state, clusterStore.getState(), false, 'substep').text),
   )
   const waits = 'The servers run on. The picture waits for something new…'
-  await cluster.move('nextSubstep')
+  await cluster.playNextStep('nextSubstep')
   expect(said).not.toContain(waits)
   await captions('next', 120)
-  await cluster.move('nextSubstep')
+  await cluster.playNextStep('nextSubstep')
   expect(said).toContain(waits)
 })
 
