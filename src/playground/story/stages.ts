@@ -17,7 +17,8 @@ export function stageOf(episode: Episode): string {
 export function extentOf(episode: Episode): string {
   if (episode.type === 'members') return String(episode.isSuperseded)
   if (episode.type !== 'command') return String(episode.event)
-  const { operation, copies, result, repeat, waiting } = episode.command
+  const { operation, copies, result, reply, repeat, waiting } = episode.command
+  if (reply !== null && changesNothing(operation, reply)) return String(repeat)
   const isPlainReply = operation.type === 'put' && result?.type === 'done'
   const hasReply = result !== null && !isPlainReply
   return [copies?.voters.length, copies?.isWritten, repeat, hasReply, waiting !== null].join()

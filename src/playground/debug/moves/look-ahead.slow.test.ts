@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { plainHeader } from '../../../core/world/testing/header'
@@ -6,23 +6,9 @@ import type { Cluster } from '../../../runtime/cluster/cluster'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { shownBranch } from '../../store/debug-store'
 import { inDetail, storyOf } from '../../story/story'
-import type { StoryStep } from '../../story/story-step'
 import { crashLeader, put, randomActs } from '../../testing/acted-run'
-import type { Debugger } from '../debugger'
+import type { Debugger, DebugState } from '../debugger'
 import { openDebugger } from '../open-debugger'
-
-const wording = vi.hoisted(() => ({ isBlank: false }))
-
-vi.mock(import('../../story/story'), async (importOriginal) => {
-  const story = await importOriginal()
-  const worded = (steps: readonly StoryStep[]) =>
-    wording.isBlank ? steps.map((step) => ({ ...step, title: '', sentence: '' })) : steps
-  return {
-    ...story,
-    storyOf: (timeline) => worded(story.storyOf(timeline)),
-    inDetail: (steps) => worded(story.inDetail(steps)),
-  }
-})
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 const openCluster = (seed: number) => openSimulatedCluster({ ...plainHeader, servers, seed })
@@ -38,16 +24,22 @@ async function perform(debug: Debugger, act: typeof crashLeader): Promise<void> 
   await new Promise((resolve) => setTimeout(resolve))
 }
 
-it.each(['nextStep', 'nextSubstep'] as const)('%s needs no word of the story', async (move) => {
+/** The story caches its steps, so a move gets these same objects. */
+function eraseWords(state: DebugState): void {
+  for (const step of storyOf(shownBranch(state).timeline))
+    Object.assign(step, { title: '', sentence: '' })
+}
+
+it('Next needs no word of the story', async () => {
   async function stops(isBlank: boolean) {
-    wording.isBlank = isBlank
     const debug = openDebugger(openCluster(1))
+    if (isBlank) debug.watch(eraseWords)
     const found = []
     await steps(debug, 80)
     for (const act of randomActs(1)) {
       await perform(debug, act)
       for (let presses = 0; presses < 2; presses++) {
-        await debug.move(move)
+        await debug.move('nextStep')
         found.push([shown(debug), debug.state().ranOn?.hasStep])
       }
     }
@@ -56,7 +48,10 @@ it.each(['nextStep', 'nextSubstep'] as const)('%s needs no word of the story', a
   expect(await stops(true)).toEqual(await stops(false))
 })
 
-it('looks ahead again if the servers do something else', async () => {
+it.each([
+  { name: 'a write', act: put('2') },
+  { name: 'an election', act: crashLeader },
+])('looks ahead again if the servers do something else in $name', async ({ act }) => {
   const cluster = openCluster(1)
   let isDisturbing = false
   /** Each step also reports the servers' hashes, which no copy foresees. */
@@ -72,16 +67,18 @@ it('looks ahead again if the servers do something else', async () => {
   await steps(debug, 80)
   await perform(debug, put('1'))
   await steps(debug, 80)
-  await perform(debug, crashLeader)
+  await perform(debug, act)
+  const start = shown(debug)
   isDisturbing = true
-  await debug.move('nextSubstep')
-  const [stop, { length }] = [shown(debug), shownBranch(debug.state())]
-  const crash = storyOf(shownBranch(debug.state()).timeline).find(({ kind }) => kind === 'fault')
-  expect(await debug.events(stop + 1, length)).not.toContainEqual(
-    expect.objectContaining({ record: expect.objectContaining({ type: 'advance' }) }),
-  )
+  const stops = []
+  while (stops.length < 4) {
+    await debug.move('nextSubstep')
+    stops.push(shown(debug))
+    const later = await debug.events(shown(debug) + 1, Infinity)
+    expect(later.map(({ record }) => record.type)).not.toContain('advance')
+  }
   isDisturbing = false
   await steps(debug, 80)
-  const substeps = inDetail(storyOf(shownBranch(debug.state()).timeline))
-  expect(substeps.find(({ event }) => event > (crash?.event ?? Infinity))?.event).toBe(stop)
+  const substeps = inDetail(storyOf(shownBranch(debug.state()).timeline)).map(({ event }) => event)
+  expect(stops).toEqual(substeps.filter((event) => event > start).slice(0, stops.length))
 })

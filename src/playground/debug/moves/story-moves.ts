@@ -67,7 +67,8 @@ async function runOnTo(
 ): Promise<void> {
   const live = context.live
   const story = () => inGrain(knownRun(context).story, isDetailed)
-  const known = story().filter(({ event }) => event <= start.count)
+  const told = () => story().filter(({ event }) => event <= start.count)
+  let known = told()
   const upcoming = () => story().find(({ event }) => event > start.count)
   const isFound = (run: KnownRun) =>
     !isGrowing(context, start.count, run) && hasNewStep(known, inDetail(run.story), run.world)
@@ -77,6 +78,8 @@ async function runOnTo(
     await context.work('Running on', async (report) => {
       context.change({ stop: null })
       do {
+        // A forecast that was dropped may have told the earlier substeps differently.
+        known = told()
         const isHit =
           isDetailed &&
           (await lookAhead(context, (run) => !isFound(run) && isWithinLimits(start, run.world)))
