@@ -2,8 +2,10 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const screen = 'ui/playground/screen/Screen.tsx'
+const storyMoves = 'playground/debug/moves/story-moves.ts'
 const sandbox = [
   screen,
+  storyMoves,
   'ui/playground/debugger/RuleBand.tsx',
   'ui/playground/debugger/StopBand.tsx',
 ]
@@ -14,7 +16,7 @@ const frame = 'ui/app/embed/open-embed.tsx'
 /** The lazy files of `src` that the commonest addresses need at once. The built files are cut to fit them. */
 const commonPages = {
   intro: ['ui/app/first-run/use-first-run.ts', 'ui/controls/header/MenuItems.tsx'],
-  lesson: ['ui/course/lesson/LessonPage.tsx', 'ui/picture/stage/world/StepMarks.tsx'],
+  lesson: ['ui/course/lesson/LessonPage.tsx'],
   lessons: ['ui/course/pages/LearnPage.tsx'],
   sandbox,
   run: [...sandbox, ...link, readLink],
@@ -32,7 +34,7 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   file: commonPages.run,
   opened: [...commonPages.run, 'ui/app/sharing/open-saved-page.ts'],
   whatIf: [...commonPages.run, 'ui/app/sharing/open-saved-page.ts'],
-  scenario: [...link, 'ui/app/sharing/open-scenario.ts'],
+  scenario: [...link, 'ui/app/sharing/open-scenario.ts', 'ui/picture/stage/world/StepMarks.tsx'],
   chaos: [...sandbox, ...link, 'ui/playground/chaos/start-chaos.ts'],
   demos: ['ui/app/demos/DemosPage.tsx'],
   edit: ['ui/course/editor/LessonEditor.tsx'],
@@ -43,7 +45,7 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   solution: ['ui/course/pages/SolutionPage.tsx'],
   trace: ['ui/judge/CheckPage.tsx'],
   'framed-lesson': [frame, 'ui/app/embed/FramedLesson.tsx'],
-  'framed-run': [frame, 'ui/app/embed/FramedRun.tsx', ...link, readLink],
+  'framed-run': [frame, 'ui/app/embed/FramedRun.tsx', storyMoves, ...link, readLink],
 }
 
 /** What the pages without the sandbox import is cut out of its file, so that they don't wait for React Flow. */

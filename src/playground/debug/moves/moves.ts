@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../runtime/cluster/cluster'
-import { createTaskQueue } from '../../../runtime/cluster/task-queue'
+import { createTaskQueue, loadOnce } from '../../../runtime/cluster/task-queue'
 import type { ClusterRuns } from '../branches/cluster-runs'
 import type { AnyMove, Audience, Debugger } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
@@ -8,7 +8,7 @@ import { createTravel, type Travel } from './go-to'
 import { continueInBranch, pauseAt, rewindIfAtPause } from './pause-at'
 import { runBackUntil } from './run-back'
 import { resume, runUntil } from './run-until'
-import { nextStep, previousStep, type NextOptions, type Playing } from './story-moves'
+import type { NextOptions, Playing } from './story-moves'
 
 /** All moves through time. */
 export interface Moves
@@ -34,6 +34,9 @@ export interface Moves
 }
 
 type MoveOptions = NextOptions & { readonly audience?: Audience | undefined }
+
+// A lesson and the first page don't tell the story, so they don't wait for its words.
+const loadStoryMoves = loadOnce(() => import('./story-moves'))
 
 export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves {
   const travel = createTravel(context)
@@ -63,9 +66,9 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     await travel.ensurePaused()
     if (to === 'next') await rewindIfAtPause(context, runs, { type: 'step' })
     if (to === 'nextStep' || to === 'nextSubstep')
-      await nextStep(context, travel, to === 'nextSubstep', options)
+      await (await loadStoryMoves()).nextStep(context, travel, to === 'nextSubstep', options)
     else if (to === 'previousStep' || to === 'previousSubstep')
-      await previousStep(context, travel, to === 'previousSubstep')
+      await (await loadStoryMoves()).previousStep(context, travel, to === 'previousSubstep')
     else await move(context, travel, to, options.audience ?? 'screen')
     if (wasRunning && !context.isRunning && context.state().moment !== null)
       context.change({ isPausedByMove: true })
