@@ -95,7 +95,9 @@ export async function openSavedSandbox(
   }
 
   async function followUser(): Promise<void> {
-    const { own, live } = cluster.state()
+    const { own, live, branches } = cluster.state()
+    // What a visitor tries in the introduction stays in its copy.
+    if (branches.some(({ id, isWatched }) => id === live && isWatched === true)) return
     actedIn = live
     if (live === own) return
     const isStored = (await keeper?.save(own)) ?? true

@@ -1,3 +1,4 @@
+import { fireEvent } from '@testing-library/dom'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { lastIndex, serverId } from '../../../core/raft/index'
@@ -133,6 +134,17 @@ describe('the introduction', () => {
     await arrivesAt('#/sandbox')
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
     expect(speedOf(app)).toBe(0.05)
+  })
+
+  it('goes on when the visitor crashes a server on its stage, and keeps that to itself', async () => {
+    const { app, before } = await openWithLeader()
+    await app.press('Crash the leader')
+    await sees('S1 has crashed')
+    fireEvent.click(find('button[data-server=S3]'))
+    await app.press('Crash: S3')
+    await waitFor(() => expect(roleOf(app, 'S3')).toBeUndefined())
+    await app.press('Skip the introduction')
+    await waitFor(() => expect(summaryOf(app)).toEqual(before))
   })
 
   it('leads on to Raft in 15 minutes', async () => {
