@@ -82,16 +82,20 @@ describe('the link Sandbox', () => {
     await showsServers(5)
   })
 
-  it('leads from a “what if” to the user’s cluster, and says where it is kept', async () => {
+  it('leads from a “what if” to the user’s cluster, and its address leads back', async () => {
     const app = await openSlides('#/demo/split-vote')
     await tells(/^S1 and S3 time out/u)
     fireEvent.click(await one('button[data-server=S3]'))
     await app.press('Crash: S3')
     await tells(/^S3 crashes/u)
     await app.press('Stop presenting')
+    const address = location.hash
     await app.press('Sandbox')
     await showsServers(5)
-    await has('Dismiss: The run that you left is kept under Branches.')
+    expect(app.cluster.state().branches).toHaveLength(1)
+    location.replace(address)
+    await showsServers(4)
+    await tells(/^S3 crashes/u)
   })
 
   it('moves by step again after a demo', async () => {
