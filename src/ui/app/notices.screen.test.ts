@@ -1,20 +1,13 @@
 import { createElement } from 'react'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
 
-import { s1, s2 } from '../../core/server/testing/servers'
-import { parentOf } from '../../core/world/new-world'
+import { s1 } from '../../core/server/testing/servers'
 import { plainHeader } from '../../core/world/testing/header'
-import { keptRun } from '../../playground/debug/branches/kept-branches'
-import { encodeRunFile } from '../../runtime/recording/run-file'
 import { addNotice } from '../../playground/store/cluster-store'
 import { shownBranch } from '../../playground/store/debug-store'
-import { keptBranchesStore } from '../../playground/store/kept-branches-store'
-import { reloadStore } from '../../playground/store/reload-store'
-import { sharedFrom, shownNow, type Shown } from '../playground/sharing/shared-from'
-import { StoryList } from '../playground/story/StoryList'
 import { Notices } from './Notices'
 import { drawn } from './testing/clock'
-import { openApp, sees, type OpenedApp } from './testing/open-app'
+import { openApp, type OpenedApp } from './testing/open-app'
 import { all, becomes, seesTexts } from './testing/read-page'
 
 const open = (address: string) =>
@@ -109,8 +102,7 @@ describe('notices', () => {
     ['#/learn', ['Of the cluster.', 'Of the page.']],
     ['#/trace', ['Of the page.']],
     ['#/learn/workshop', ['Of the page.']],
-  ])('at %s are %j, without alarm or offer', async (address, texts) => {
-    reloadStore.setState({ offer: { id: 'a', name: 'a', length: 1, at: 0, text: '' } })
+  ])('at %s are %j, without an alarm', async (address, texts) => {
     const { clusterStore } = await open(address)
     clusterStore.setState({
       notices: [{ id: 0, kind: 'problem', text: 'Of the cluster.', server: null }],
@@ -118,114 +110,5 @@ describe('notices', () => {
     addNotice(clusterStore, 'Of the page.')
     await seesTexts('p', texts)
     expect(all('[role=alert]')).toEqual([])
-  })
-})
-
-describe('the offer after a reload', () => {
-  const restarted =
-    'All servers have restarted from their disks, without any partition or network fault.'
-
-  it('continues the run from before it', async () => {
-    const before = await openApp('#/sandbox', { header: { ...plainHeader, run: 'old' }, only: '' })
-    await before.cluster.request({ type: 'timeout', server: s2, timer: 'election' })
-    const text = encodeRunFile(await sharedFrom(before, shownNow(before) as Shown, 'branch'))
-    before.close()
-    reloadStore.setState({ offer: { id: 'old', name: 'old', length: 9, at: 0, text } })
-    const app = await open('#/debug')
-    await app.press('Continue where I was')
-    await becomes(() => shownBranch(app.debugStore.getState()).name, 'continued')
-    expect(app.clusterStore.getState().world?.servers[s2]?.server?.raft.role.type).toBe('candidate')
-    await seesTexts('p', [])
-  })
-
-  it('says that the start of a long run is gone', async () => {
-    const before = await openApp('#/sandbox', { header: { ...plainHeader, run: 'old' }, only: '' })
-    await before.cluster.request({ type: 'timeout', server: s2, timer: 'election' })
-    const { length } = shownBranch(before.debugStore.getState())
-    const image = await before.cluster.worldAt(length, 'old')
-    before.close()
-    const header = { ...image.header, parent: parentOf(image), image }
-    const kept = { id: 'old', name: 'before reload', length }
-    const text = encodeRunFile(keptRun({ header, records: [], stood: [] }, kept))
-    reloadStore.setState({ offer: { ...kept, at: 0, text } })
-    const only = [Notices, StoryList].map((part, key) => createElement(part, { key }))
-    const app = await openApp('#/sandbox', { header: plainHeader, only })
-    await app.press('Continue where I was')
-    await sees(
-      `The browser keeps only a part of a long run. The steps before event ${length} are no longer stored.`,
-    )
-    await sees(`The story before event ${length} is no longer stored.`)
-  })
-
-  it('offers the own cluster’s run when the user returns from the continued branch', async () => {
-    const before = await openApp('#/sandbox', { header: { ...plainHeader, run: 'old' }, only: '' })
-    await before.cluster.request({ type: 'timeout', server: s2, timer: 'election' })
-    const run = await sharedFrom(before, shownNow(before) as Shown, 'branch')
-    before.close()
-    const offer = { id: 'old', name: 'fork 1', length: 9, at: 0, text: encodeRunFile(run) }
-    reloadStore.setState({ offer, next: { ...offer, name: 'before reload' } })
-    const app = await open('#/sandbox')
-    await app.cluster.open(run)
-    await seesTexts('p', ['This is a recording of your last run. Its servers don’t run.'])
-    reloadStore.setState({ offer: { ...offer, id: 'other', name: 'before reload' } })
-    await seesTexts('p', ['This is a recording. Your own servers have restarted from their disks.'])
-    reloadStore.setState({ offer })
-    await sees('This is a recording of your last run.')
-    await app.press('Continue where I was')
-    await becomes(() => reloadStore.getState().offer?.name, 'before reload')
-    await seesTexts('p', [])
-    await app.cluster.backToOwn()
-    await seesTexts('p', [restarted])
-  })
-
-  it('says where the user’s forks are, if it offers only the own cluster’s run', async () => {
-    onTestFinished(() => keptBranchesStore.setState({ branches: null }))
-    const own = { id: 'old', name: 'before reload', length: 9, at: 0 }
-    keptBranchesStore.setState({ branches: [own] })
-    reloadStore.setState({ offer: { ...own, text: '' } })
-    await open('#/sandbox')
-    await seesTexts('p', [restarted])
-    keptBranchesStore.setState({ branches: [own, { ...own, id: 'fork', name: 'fork 1' }] })
-    await seesTexts('p', [`${restarted} Your other branches are under Debug, Branches.`])
-  })
-
-  it('does not call a branch that runs a recording', async () => {
-    const offer = { id: 'old', name: 'fork 1', length: 9, at: 0, text: '' }
-    reloadStore.setState({ offer })
-    const { cluster } = await open('#/sandbox')
-    await cluster.request({ type: 'timeout', server: s2, timer: 'election' })
-    await cluster.goTo(1)
-    await cluster.fork()
-    expect(cluster.state().shown).not.toBe(cluster.state().own)
-    await drawn()
-    await seesTexts('p', ['The branch that you were in has stopped.'])
-  })
-
-  it('can be taken only once the page has opened the branch that it showed', async () => {
-    const offer = { id: 'old', name: 'before reload', length: 9, at: 0, text: '' }
-    reloadStore.setState({ offer, isRestoring: true })
-    await open('#/sandbox')
-    await seesTexts('button:disabled', ['Continue where I was'])
-    reloadStore.setState({ isRestoring: false })
-    await seesTexts('button:disabled', [])
-  })
-
-  it('stays if the run does not open', async () => {
-    reloadStore.setState({
-      offer: { id: 'old', name: 'before reload', length: 9, at: 0, text: '' },
-    })
-    const app = await open('#/sandbox')
-    await app.press('Continue where I was')
-    await becomes(() => app.clusterStore.getState().notices.length, 1)
-    await sees(restarted)
-  })
-
-  it('can be dismissed', async () => {
-    const offer = { id: 'old', name: 'before reload', length: 9, at: 0, text: '' }
-    reloadStore.setState({ offer })
-    const app = await open('#/sandbox')
-    await sees(restarted)
-    await app.press('Dismiss the offer to continue')
-    await seesTexts('p', [])
   })
 })

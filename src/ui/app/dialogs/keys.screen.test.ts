@@ -79,8 +79,14 @@ describe('keys', () => {
     ['#/sandbox', ['setOptions', 'timeout']],
     ['#/learn/no-refusal', ['timeout']],
   ])('T switches stickiness off only outside lessons: %s', async (address, types) => {
-    const { keys, requests, viewStore } = await openKeys('cluster S1 S2 S3\nopt sticky=true')
+    const { keys, requests, viewStore, places, clusterStore } = await openKeys(
+      'cluster S1 S2 S3\nopt sticky=true',
+    )
+    const world = clusterStore.getState().world ?? expect.unreachable()
     navigate(viewStore, parseRoute(address) ?? expect.unreachable())
+    // A lesson's cluster has no servers until its page loads them.
+    await places.page()?.cluster.load(world)
+    await drawn()
     await keys('2t')
     expect(requests.map(({ type }) => type)).toEqual(types)
   })

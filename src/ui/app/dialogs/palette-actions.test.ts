@@ -71,9 +71,9 @@ describe('what can be done, by name', () => {
 
   it('has the ways out of the past only there, and a stop only while something runs', () => {
     expect(words({ ...present, isPast: true }, 'branch here')).toEqual(['Branch here'])
-    expect(words({ ...present, wayToLive: 'present' })).toContain('Live: back to the present')
-    expect(words({ ...present, wayToLive: 'own' }, 'back to my cluster')).toEqual([
-      'Live: back to the present',
+    expect(words({ ...present, canGoLive: true })).toContain('Live: back to the present')
+    expect(words({ ...present, isBesideOwn: true }, 'back to my cluster')).toEqual([
+      'Back to my run',
     ])
     expect(words({ ...present, isBusy: true })).toContain('Stop running')
     expect(words({ ...present, isBusy: true }, 'until')).toEqual([])
@@ -146,7 +146,7 @@ describe('what can be done, by name', () => {
 
   it('shows every key but those that act on the selection or a lesson, or switch the view', () => {
     const all = paletteActions(
-      { ...present, isPast: true, wayToLive: 'present' as const, branches: 2, event: 5 },
+      { ...present, isPast: true, canGoLive: true, branches: 2, event: 5 },
       breakpoints,
     )
     const shown = all.map(({ key }) => key)

@@ -1,21 +1,9 @@
 import { expect, it } from 'vitest'
 
 import { shownBranch } from '../../../playground/store/debug-store'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { storyOf } from '../../../playground/story/story'
 import { playbacks } from '../../actions/playback/playbacks'
-import { openStores } from '../../parts/stores'
 import { openApp, waitFor } from '../testing/open-app'
-import { openDemo } from './open-demo'
-
-it('a demo is only watched, so it takes the place of no stored branch, and a “what if” is not', async () => {
-  const stores = openStores(openSimulatedCluster(emptyHeader), {})
-  await openDemo('#/demo/write', stores)
-  expect(shownBranch(stores.cluster.state()).isWatched).toBe(true)
-  await stores.cluster.fork()
-  expect(shownBranch(stores.cluster.state()).isWatched).not.toBe(true)
-})
 
 it('a demo that plays by itself ends with the sentence of its last step', async () => {
   const app = await openApp('#/demo/split-vote')

@@ -1,6 +1,7 @@
 import { fireEvent } from '@testing-library/dom'
 import { describe, expect, it } from 'vitest'
 
+import { openScriptView } from '../../../playground/api/script-view'
 import { createRaftApi } from '../../../playground/api/window-raft'
 import staleLink from '../../../playground/testing/stale-read.link.txt?raw'
 import staleFile from '../../../playground/testing/stale-read.raftrun.json?raw'
@@ -12,8 +13,11 @@ import { openSlides } from '../testing/slides'
 
 async function open(address: string) {
   const app = await openSlides(address)
-  return { ...app, raft: createRaftApi(app.cluster, app.clusterStore) }
+  const { cluster, store, current } = openScriptView(app.places)
+  return Object.assign(app, { raft: createRaftApi(cluster, store, current) })
 }
+
+type App = Awaited<ReturnType<typeof open>>
 
 /** The sandbox, in which S1 leads and own=1 is committed. */
 async function openOwnRun() {
@@ -85,7 +89,16 @@ describe('what can’t be opened whole says so in one sentence:', () => {
 })
 
 describe('a saved file', () => {
-  it('opens as a branch of its own, which is shared alone', async () => {
+  it('that a script has opened in the sandbox is shared alone', async () => {
+    const app = await openOwnRun()
+    await app.raft.open(staleFile)
+    await app.press(/^View: /u)
+    await app.press('Compare')
+    await app.press('Share')
+    await sees(/paused [\w ]+\. (.+) and main are separate recordings, so only \1 is shared\./u)
+  })
+
+  it('opens on a page of its own, and a script sees it beside the sandbox', async () => {
     const app = await openOwnRun()
     const names = () => app.raft.where().branches.map(({ name }) => name)
     await app.press('Share')
@@ -98,28 +111,29 @@ describe('a saved file', () => {
     await inReview()
     expect(names()).toEqual(['main', 'opened 1'])
 
-    await app.press(/^View: /u)
-    await app.press('Compare')
-    await app.press('Share')
-    await sees(
-      /paused [\w ]+\. opened 1 and main are separate recordings, so only opened 1 is shared\./u,
-    )
-    await app.press('Close')
+    const address = location.hash
+    expect(address).toMatch(/^#\/run\?opened=/u)
 
     await drop(picture)
-    await becomes(() => names().length, 3)
+    await becomes(() => [address, '#/sandbox'].includes(location.hash), false)
+    await inReview()
+    expect(app.places.sandbox.cluster.state().branches).toHaveLength(1)
     expect(noticesOf(app)).toEqual([])
   })
 })
 
-it('the link Sandbox leads from a changed shared run to the user’s cluster', async () => {
-  const { raft, press } = await openOwnRun()
+it.each([
+  ['Sandbox', 'its link', () => location.replace(new URL(staleLink.trim(), location.href).hash)],
+  ['Back to my run', 'a script', (app: App) => app.raft.open(staleLink)],
+])('%s leads from a changed run that %s has opened to the user’s cluster', async (way, _, show) => {
+  const app = await openOwnRun()
   const values = () => textsOf('[data-values]')[0]
   await becomes(values, 'own=1')
-  await raft.open(staleLink)
-  await raft.crash('S3')
+  await show(app)
+  await inReview()
+  await app.raft.crash('S3')
   await waitFor(() => expect(values()).toMatch(/^x=/u))
-  await press('Sandbox')
+  await app.press(way)
   await becomes(values, 'own=1')
 })
 

@@ -32,12 +32,16 @@ const selection = { type: 'server', server: 'S2' } as const
 /** The parts of the app that share and open runs, without its panels. */
 function Sharing() {
   const { viewStore } = useStores()
+  const opened = useFrameStore(viewStore, ({ route }) =>
+    route.page === 'link' && route.kind === 'opened' ? route : null,
+  )
   const isOpen = useFrameStore(viewStore, ({ dialog }) => dialog === 'share')
   const onClose = () => viewStore.setState({ dialog: null })
   return createElement(
     Fragment,
     null,
     createElement(OpenRun),
+    opened && createElement(LinkPage, { link: opened }),
     createElement(ShareDialog, { isOpen, onClose }),
   )
 }
@@ -354,7 +358,7 @@ describe('a file', () => {
       await share(reader)
       await reader.user.upload(find('input[type=file]'), file)
       await waitFor(() => expect(worldHash(worldOf(reader))).toBe(worldHash(sent)))
-      await arrivesAt('#/sandbox')
+      await arrivesAt(/^#\/run\?opened=/u)
       expect(noticesOf(reader)).toEqual([])
       reader.close()
     }

@@ -1,82 +1,54 @@
-import { readFileSync } from 'node:fs'
-
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
-import { plainHeader } from '../../../core/world/testing/header'
-import { keptRun, maxBranches } from '../../../playground/debug/branches/kept-branches'
-import { openRecording } from '../../../playground/debug/open-recording'
+import { keptRun } from '../../../playground/debug/branches/branch-file'
+import { maxBranches } from '../../../playground/debug/branches/kept-branches'
 import { demos, type Demo } from '../../../playground/demos/demos'
 import { recordDemo } from '../../../playground/demos/record-demo'
-import { followAddress } from '../../../playground/store/address'
-import { shownBranch } from '../../../playground/store/debug-store'
-import { keepRuns } from '../../../playground/store/keep-runs'
-import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
-import { navigate } from '../../../playground/store/navigate'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
-import { until } from '../../../playground/store/until'
-import { debugPage, fragmentOf, parseRoute, ruleLink } from '../../../route'
-import { openIndexedDbBranches } from '../../../runtime/adapters/branches-indexeddb'
+import { ruleLink } from '../../../route'
+import { openIndexedDbBranches, type Shelf } from '../../../runtime/adapters/branches-indexeddb'
 import { databaseName } from '../../../runtime/adapters/disk/database-indexeddb'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { afterMs } from '../../../runtime/cluster/task-queue'
 import { encodeRunFile } from '../../../runtime/recording/run-file'
-import { openStores, type Stores } from '../../parts/stores'
-import { openRunFile } from '../../playground/sharing/show-run'
-import { drawn } from '../testing/clock'
-import { withOwnStores } from '../testing/module-stores'
-import { openLink } from './open-link'
+import type { OpenedApp } from '../testing/open-app'
+import { arrivesAt, becomes, noticesOf, one } from '../testing/read-page'
+import {
+  allWritten,
+  follow,
+  leave,
+  openFile,
+  raftStatesOf,
+  reload,
+  savedName,
+  sharedFile,
+  sharedLink,
+  shown,
+  visit,
+} from '../testing/visits'
 
-/* These tests read the database itself. No page is drawn: they only need a browser's history and storage. */
+/* These tests read the databases themselves. */
 
-const clusterName = 'default'
-const fixture = (name: string): string => readFileSync(`src/playground/testing/${name}`, 'utf8')
-const sharedLink = fragmentOf(fixture('format-3.link.txt').trim()) ?? ''
 const timeout = { type: 'timeout', server: serverId('S1'), timer: 'election' } as const
+const crash = { type: 'crash', server: serverId('S1'), fault: null } as const
 
-interface Visit extends Stores {
-  /** Ends the page. Its history entry and its storage stay, as in a reload. */
-  end(): Promise<void>
+type Opener = (app: OpenedApp) => Promise<unknown>
+
+const runs: readonly [string, Opener][] = [
+  ['a demo', (app) => follow(app, '#/demo/write')],
+  ['a link', (app) => follow(app, sharedLink)],
+  ['a file', (app) => openFile(app, sharedFile)],
+]
+
+interface Stored {
+  readonly names: readonly string[]
+  readonly recordings: Readonly<Record<string, string>>
 }
 
-let visits = 0
-
-async function visit(address: string | null = '#/debug/branches'): Promise<Visit> {
-  if (address !== null) history.replaceState(null, '', `/${address}`)
-  const listening = vi.spyOn(globalThis, 'addEventListener')
-  const cluster = openSimulatedCluster({ ...plainHeader, run: `visit-${++visits}` })
-  const stores = withOwnStores(() => openStores(cluster, {}))
-  followAddress(stores.viewStore, stores.clusterStore)
-  await keepRuns(stores, clusterName, true)
-  const listeners = [...listening.mock.calls]
-  listening.mockRestore()
-  function stopListening(): void {
-    for (const [type, listener] of listeners) removeEventListener(type, listener)
-  }
-  onTestFinished(stopListening)
-  async function end(): Promise<void> {
-    await allWritten()
-    dispatchEvent(new Event('pagehide'))
-    stopListening()
-  }
-  return { ...stores, end }
-}
-
-async function reload(page: Visit): Promise<Visit> {
-  await page.end()
-  return visit(null)
-}
-
-/** The test's clock moves only while the page is idle, so this passes every pending write without any real wait. */
-async function allWritten(): Promise<void> {
-  await drawn()
-  await afterMs(6000)
-}
-
-/** Every row of the branches' database. */
-async function stored(): Promise<{ names: string[]; recordings: Record<string, string> }> {
+/** Every row of a database. */
+async function stored(shelf: Shelf = 'branches'): Promise<Stored> {
   await allWritten()
-  const database = await resultOf(indexedDB.open(databaseName(clusterName, 'branches')))
+  const database = await resultOf(indexedDB.open(databaseName(savedName, shelf)))
   const table = (name: string) => database.transaction(name).objectStore(name)
   const rows: { name: string }[] = await resultOf(table('branches').getAll())
   const keys = await resultOf(table('recordings').getAllKeys())
@@ -93,171 +65,159 @@ function resultOf<T>(request: IDBRequest<T>): Promise<T> {
   })
 }
 
-async function follow(page: Visit, address: string): Promise<void> {
-  const route = parseRoute(address)
-  if (route?.page !== 'link') expect.fail(`${address} is no link`)
-  navigate(page.viewStore, route)
-  await openLink(route, page, () => {})
+async function openStoredBranch(app: OpenedApp, name: string): Promise<void> {
+  await follow(app, '#/debug/branches')
+  await app.press(new RegExp(`^${name.replaceAll(/[()]/gu, '\\$&')} [\\d,]+ events, saved`, 'u'))
+  await becomes(() => shown(app).name, name)
 }
 
-function openFile(page: Visit, text: string): Promise<void> {
-  return openRunFile(new File([text], 'run.raftrun.json'), page, () => {})
+/** Each fork becomes the user's run. The branch that it leaves is stored. */
+async function fork({ cluster }: OpenedApp, times: number): Promise<void> {
+  for (let i = 0; i < times; i++) {
+    await cluster.request(timeout)
+    await cluster.fork()
+    await becomes(() => cluster.state().own, cluster.state().live)
+  }
 }
 
-async function openStoredBranch(page: Visit, name: string): Promise<void> {
-  const { branches, read } = keptBranchesStore.getState()
-  const row = branches?.find((each) => each.name === name) ?? expect.fail(`${name} is not stored`)
-  await openFile(page, (await read(row.id)) ?? '')
+/** The branches that so many forks leave behind. */
+function leftBy(forks: number): readonly string[] {
+  return Array.from({ length: forks }, (_, i) => (i === 0 ? 'main' : `fork ${i}`))
 }
 
-const shown = ({ cluster }: Visit) => shownBranch(cluster.state())
-
-/** Fills every place: one branch has a name, and the others are plain forks. */
+/** Fills every place: the oldest branch has a name, and the others are plain forks. */
 async function fillPlaces(): Promise<void> {
-  const page = await visit()
-  await page.cluster.request(timeout)
-  for (let i = 0; i < maxBranches; i++) await page.cluster.fork()
-  page.cluster.rename(page.cluster.state().live, 'my lecture')
-  await page.cluster.backToOwn()
-  await page.end()
+  const app = await visit()
+  app.cluster.rename(app.cluster.state().live, 'my lecture')
+  await fork(app, maxBranches)
+  await leave(app)
 }
 
-describe('watching leaves the database as it was', () => {
-  it.each<[string, (page: Visit) => Promise<unknown>]>([
-    ['a demo', (page) => follow(page, '#/demo/write')],
-    ['a rule’s run', (page) => follow(page, ruleLink('rememberVote'))],
-    ['a shared link', (page) => follow(page, sharedLink)],
+describe('the sandbox’s database stays as it was', () => {
+  const takingOver = ([name, open]: [string, Opener]): [string, Opener] => [
+    `a “what if” of ${name}`,
+    async (app) => {
+      await open(app)
+      await app.cluster.goTo(shown(app).length - 5)
+      await app.cluster.request(crash)
+      await arrivesAt(/[?&]try=/u)
+      app.cluster.rename(shown(app).id, 'mine')
+    },
+  ]
+
+  it.each<[string, Opener]>([
+    ...runs,
+    ...runs.map(takingOver),
+    ['a rule’s run', (app) => follow(app, ruleLink('rememberVote'))],
     [
       'a linked scenario',
-      async (page) => {
-        await follow(page, '#/scenario?text=cluster+S1+S2+S3%0Atimeout+S1%0Asettle')
-        await until(scenarioRunStore, ({ run }) => run?.status === 'done')
+      async (app) => {
+        await follow(app, '#/scenario?text=cluster+S1+S2+S3%0Atimeout+S1%0Asettle')
+        await becomes(() => scenarioRunStore.getState().run?.status, 'done')
       },
     ],
     [
-      'a lesson’s recording',
-      async ({ cluster, viewStore }) => {
-        navigate(viewStore, parseRoute('#/learn/commit') ?? expect.fail())
-        const { run } = await recordDemo(demos[0] ?? expect.fail())
-        await cluster.byLesson(() => openRecording(cluster, run))
+      'a lesson',
+      async (app) => {
+        await follow(app, '#/learn/commit/2')
+        await one('button[data-server]')
       },
     ],
-  ])('%s', async (_, watch) => {
+  ])('after %s', async (_, watch) => {
     await fillPlaces()
-    const page = await visit()
+    const app = await visit()
     const before = await stored()
+    const [{ id }, states] = [shown(app), raftStatesOf(app)]
+    expect(before.names).toHaveLength(maxBranches)
     expect(before.names).toContain('my lecture')
-    for (let i = 0; i < 2; i++) await watch(page)
-    expect(shown(page).id).not.toBe(page.cluster.state().own)
-    await page.end()
-    await visit()
+    for (let i = 0; i < 2; i++) await watch(app)
+    expect(app.cluster).not.toBe(app.places.sandbox.cluster)
+    await leave(app)
+    const later = await visit()
+    expect([shown(later).id, raftStatesOf(later)]).toEqual([id, states])
     expect(await stored()).toEqual(before)
   })
 
-  it('a lesson’s servers in the sandbox, which a reload shows again', async () => {
-    await fillPlaces()
-    const page = await visit()
-    const { names } = await stored()
-    const { worldAt } = await recordDemo(demos[0] ?? expect.fail())
-    await page.cluster.byLesson(() => page.cluster.load(worldAt(20)))
-    const { id, length } = shown(page)
-    const later = await reload(page)
-    expect(shown(later)).toMatchObject({ id, length })
-    expect(shown(await reload(later))).toMatchObject({ id, length })
-    expect((await stored()).names).toEqual(names)
-  })
-
-  it('the introduction’s copy of the own cluster', async () => {
-    const page = await visit()
-    await page.cluster.byLesson(() => page.cluster.fork())
-    navigate(page.viewStore, { page: 'intro' })
-    await reload(page)
+  it('after the introduction, even if the visitor acts in it', async () => {
+    const app = await visit()
+    await app.cluster.request(crash)
+    const { own } = app.cluster.state()
+    await follow(app, '#/intro')
+    await becomes(() => app.cluster.state().live === own, false)
+    await app.cluster.request(crash)
     expect(await stored()).toEqual({ names: [], recordings: {} })
+    expect(app.cluster.state().own).toBe(own)
   })
 })
 
-describe('a run that its address does not name comes back after a reload, and takes no place', () => {
-  it.each<[string, (page: Visit) => Promise<void>]>([
-    ['a file', (page) => openFile(page, fixture('format-3.raftrun.json'))],
-    [
-      'a link, on another page',
-      async (page) => {
-        await follow(page, sharedLink)
-        navigate(page.viewStore, debugPage('branches'))
-      },
-    ],
-  ])('%s', async (_, open) => {
-    await fillPlaces()
-    const page = await visit()
-    const { names } = await stored()
-    await open(page)
-    await page.cluster.goTo(12)
-    const { id, length } = shown(page)
-    const later = await reload(await reload(page))
+describe('a reload reopens a page’s run at its moment', () => {
+  it.each(runs)('%s', async (_, open) => {
+    const app = await visit()
+    await open(app)
+    await app.cluster.goTo(12)
+    const { id, length } = shown(app)
+    const later = await reload(await reload(app))
     expect(later.cluster.state().moment).toMatchObject({ branch: id, event: 12 })
     expect(shown(later).length).toBe(length)
-    expect((await stored()).names).toEqual(names)
+    expect((await stored()).names).toEqual([])
+  })
+
+  it.each(runs)('a “what if” of %s, with its whole story', async (_, open) => {
+    const app = await visit()
+    await open(app)
+    await app.cluster.goTo(shown(app).length - 5)
+    await app.cluster.request(crash)
+    await arrivesAt(/[?&]try=/u)
+    const [address, { id, name }, states] = [location.hash, shown(app), raftStatesOf(app)]
+    const later = await reload(await reload(app))
+    await arrivesAt(address)
+    expect(shown(later)).toMatchObject({ id, earliest: 0, divergence: null })
+    expect(raftStatesOf(later)).toEqual(states)
+    expect(later.cluster.state()).toMatchObject({ live: id, moment: null })
+    expect((await stored('what-ifs')).names).toEqual([name])
+    expect((await stored()).names).toEqual([])
   })
 
   it('a shorter file of a stored branch, which stays whole', async () => {
     const first = await visit()
-    await follow(first, '#/demo/write')
-    first.cluster.rename(shown(first).id, 'my demo')
-    const { id, length } = shown(first)
-    const part = keptRun(await first.cluster.recording(9), { id, name: 'a part', length: 9 })
-    await first.end()
-    const page = await visit()
-    await openFile(page, encodeRunFile(part))
-    const later = await reload(page)
-    expect(shown(later)).toMatchObject({ name: 'a part', length: 9 })
-    await later.end()
-    const last = await visit()
-    await openStoredBranch(last, 'my demo')
-    expect(shown(await reload(last))).toMatchObject({ name: 'my demo', length })
+    first.cluster.rename(shown(first).id, 'my lecture')
+    const { id } = shown(first)
+    await fork(first, 1)
+    const length = first.cluster.state().branches[0]?.length
+    const part = keptRun(await first.cluster.recording(2, id), { id, name: 'a part' })
+    await openFile(first, encodeRunFile(part))
+    const later = await reload(first)
+    expect(shown(later)).toMatchObject({ name: 'a part', length: 2 })
+    expect((await stored('files')).names).toEqual(['run.raftrun.json'])
+    await openStoredBranch(later, 'my lecture')
+    expect(shown(await reload(later))).toMatchObject({ name: 'my lecture', length })
   })
 })
 
-describe('the user’s work is stored, and opens whole', () => {
-  it.each<[string, (page: Visit) => Promise<void>]>([
-    ['a demo', (page) => follow(page, '#/demo/write')],
-    ['a link', (page) => follow(page, sharedLink)],
-    ['a file', (page) => openFile(page, fixture('format-3.raftrun.json'))],
-  ])('%s with a new name, and a “what if” of it', async (_, open) => {
-    const page = await visit()
-    await open(page)
-    page.cluster.rename(shown(page).id, 'mine')
-    const renamed = shown(page).length
-    await page.cluster.goTo(renamed - 5)
-    await page.cluster.request({ type: 'crash', server: serverId('S1'), fault: null })
-    const forked = shown(page).length
-    await page.end()
-    const later = await visit()
-    expect((await stored()).names).toEqual(['fork 1', 'mine'])
-    await openStoredBranch(later, 'mine')
-    expect(shown(later)).toMatchObject({ earliest: 0, length: renamed, divergence: null })
-    await openStoredBranch(later, 'fork 1')
-    expect(shown(later)).toMatchObject({ earliest: 0, length: forked, divergence: null })
-  })
-
-  it('a demo that was named on two visits, and watched on a third', async () => {
-    for (const name of ['Monday', 'Tuesday', null]) {
-      const page = await visit()
-      await follow(page, '#/demo/write')
-      if (name !== null) page.cluster.rename(shown(page).id, name)
-      await page.end()
-    }
-    expect((await stored()).names).toEqual(['Monday', 'Tuesday'])
-  })
-
-  it('a stored branch that is opened counts as recent, and is stored once if it is renamed', async () => {
+describe('the sandbox’s stored branches', () => {
+  it('lose the oldest one without a name first, and a notice names it', async () => {
     await fillPlaces()
-    const page = await visit()
-    await openStoredBranch(page, 'fork 1')
+    const app = await visit()
+    await fork(app, 1)
+    const { names } = await stored()
+    expect(names).toHaveLength(maxBranches)
+    expect(names).toContain('my lecture')
+    expect(names).not.toContain('fork 1')
+    expect(noticesOf(app)).toContain(
+      'The browser keeps 20 branches, so it no longer stores “fork 1”.',
+    )
+  })
+
+  it('count as recent when they are opened, and are stored once if they are renamed', async () => {
+    await fillPlaces()
+    const app = await visit()
+    await openStoredBranch(app, 'fork 1')
     await allWritten()
-    await page.cluster.fork()
+    await app.press('Back to my run')
+    await fork(app, 1)
     expect((await stored()).names).toContain('fork 1')
-    await openStoredBranch(page, 'my lecture')
-    page.cluster.rename(shown(page).id, 'my talk')
+    await openStoredBranch(app, 'my lecture')
+    app.cluster.rename(shown(app).id, 'my talk')
     expect((await stored()).names.filter((name) => name.startsWith('my'))).toEqual(['my talk'])
   })
 })
@@ -269,17 +229,11 @@ describe('demos that an earlier release has stored', () => {
     const id = `demo-${demo.name}${opening === 1 ? '' : `.${opening}`}`
     const name = given ?? `${demo.title}${opening === 1 ? '' : ` (${opening})`}`
     const row = { id, name, length: run.records.length }
-    const store = await openIndexedDbBranches(clusterName)
+    const store = await openIndexedDbBranches(savedName)
     await store.put({ ...row, at: Date.now() }, encodeRunFile(keptRun(run, row)), [])
     store.close()
   }
 
-  async function fork(page: Visit, times: number): Promise<void> {
-    await page.cluster.request(timeout)
-    for (let i = 0; i < times; i++) await page.cluster.fork()
-  }
-
-  const forks = (count: number) => Array.from({ length: count }, (_, i) => `fork ${i + 1}`)
   const write = demos.find(({ name }) => name === 'write') ?? expect.fail()
 
   it.each<[string, readonly (readonly [Demo, number])[]]>([
@@ -289,18 +243,18 @@ describe('demos that an earlier release has stored', () => {
   ])('give way to every fork: %s', async (_, openings) => {
     for (const [demo, opening] of openings) await storeDemo(demo, opening)
     await fork(await visit(), maxBranches)
-    expect((await stored()).names).toEqual(forks(maxBranches).toSorted())
+    expect((await stored()).names).toEqual(leftBy(maxBranches).toSorted())
   })
 
   it('go before an older one that the user has named, and still open until then', async () => {
     await storeDemo(write, 1, 'my demo')
     await afterMs(1)
     for (let opening = 2; opening <= 10; opening++) await storeDemo(write, opening)
-    const page = await visit()
-    await openStoredBranch(page, 'A write (10)')
-    expect(shown(page).length).toBe((await recordDemo(write)).run.records.length)
-    await page.cluster.backToOwn()
-    await fork(page, maxBranches - 1)
-    expect((await stored()).names).toEqual([...forks(maxBranches - 1), 'my demo'])
+    const app = await visit()
+    await openStoredBranch(app, 'A write (10)')
+    expect(shown(app).length).toBe((await recordDemo(write)).run.records.length)
+    await app.press('Back to my run')
+    await fork(app, maxBranches - 1)
+    expect((await stored()).names).toEqual([...leftBy(maxBranches - 1), 'my demo'].toSorted())
   })
 })

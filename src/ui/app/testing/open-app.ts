@@ -60,12 +60,18 @@ export interface OpenedApp extends Stores {
   close(): void
 }
 
-/** Draws the app at an address, over a simulated cluster whose time is paused. It is closed when the test ends. */
-export async function openApp(address: string, options: AppOptions = {}): Promise<OpenedApp> {
+/**
+ * Draws the app at an address, over a simulated cluster whose time is paused. It is closed when the test ends. Without an
+ * address, the history entry stays as it is, as in a reload.
+ */
+export async function openApp(
+  address: string | null,
+  options: AppOptions = {},
+): Promise<OpenedApp> {
   const usual =
     options.isPhone === true ? { width: 390, height: 844 } : { width: 1440, height: 900 }
   setViewport(options.size ?? usual)
-  history.replaceState(null, '', `/${address}`)
+  if (address !== null) history.replaceState(null, '', `/${address}`)
   const requests: Request[] = []
   const cluster = recording(clusterFor(options), requests)
   const wrap = (each: Cluster) => recording(each, requests)

@@ -1,3 +1,5 @@
+import { serverId } from '../../../core/raft/index'
+import { newWorld } from '../../../core/world/new-world'
 import { openSavedSandbox } from '../../../playground/store/saved/saved-sandbox'
 import type { ViewState } from '../../../playground/store/selection-store'
 import type { Cluster } from '../../../runtime/cluster/cluster'
@@ -24,8 +26,7 @@ export function simulatedPlaces(cluster: Cluster, options: SimulatedPlacesOption
   const controller = new AbortController()
   const places = openPlaces({
     cluster,
-    openBeside: () =>
-      wrap(openSimulatedCluster({ ...emptyHeader, run: newRunName(), servers: [] })),
+    openBeside: () => wrap(openPageCluster()),
     endBeside: () => {},
     name,
     openSaved: (sandbox) =>
@@ -39,6 +40,20 @@ export function simulatedPlaces(cluster: Cluster, options: SimulatedPlacesOption
     close() {
       controller.abort()
       return places.close()
+    },
+  }
+}
+
+/** The simulator can't replace itself, so a new cluster is loaded as a world. */
+function openPageCluster(): Cluster {
+  const cluster = openSimulatedCluster({ ...emptyHeader, run: newRunName(), servers: [] })
+  return {
+    ...cluster,
+    async request(request) {
+      if (request?.type !== 'newCluster') return cluster.request(request)
+      const servers = Array.from({ length: request.servers }, (_, i) => serverId(`S${i + 1}`))
+      await cluster.load(newWorld({ ...emptyHeader, servers }), true)
+      return { type: 'accepted' }
     },
   }
 }

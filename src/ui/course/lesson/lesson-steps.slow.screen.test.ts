@@ -289,11 +289,13 @@ right "Lead" "It needs votes."`)
     await waitFor(() => expect(pictureView()).toBe(view))
   })
 
-  it('hands its servers to the sandbox, and gives the learner’s own back afterwards', async () => {
+  it('hands its servers over in a “what if”, and leaves the sandbox as it was', async () => {
     const app = await openLesson(link, Infinity)
     await says(/^The end/u)
+    const sandbox = app.places.sandbox.cluster.state().branches
     await app.press('Try it yourself')
-    await arrivesAt('#/sandbox')
+    await arrivesAt(/^#\/scenario\?text=.*&try=/u)
+    await sees('Two questions What if… Copy to my sandbox')
     expect(noticesOf(app)[0]).toBe(
       'Your turn. Send “put x=7”, then restart S3. When does its log get the write?',
     )
@@ -302,6 +304,7 @@ right "Lead" "It needs votes."`)
     expect(servers()).toHaveLength(3)
     navigate(app.viewStore, { page: 'lessons' })
     await waitFor(() => expect(servers()).toHaveLength(5))
+    expect(app.cluster.state().branches).toEqual(sandbox)
   })
 })
 

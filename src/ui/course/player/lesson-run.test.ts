@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { openDebugger } from '../../../playground/debug/open-debugger'
 import { serverId } from '../../../core/raft/index'
 import { lessonFiles, readLesson } from '../../../course/lesson/course'
@@ -46,20 +45,6 @@ describe('a lesson on the servers of the page', () => {
     expect(await rolesAt(7)).toBe('follower down follower')
     expect(await rolesAt(3)).toBe('leader follower follower')
     expect(run.picture(5)).toMatchObject({ before: null, keyframes: [] })
-  })
-
-  it('leaves the list of branches when it was only watched, and stays if the learner acted', async () => {
-    const { lesson } = start('figure-8')
-    const cluster = openDebugger(openSimulatedCluster(emptyHeader))
-    const listed = () => listedBranches(cluster.state()).map(({ name }) => name)
-    await startLessonRun(lesson, cluster).show(lesson.steps.length - 1)
-    expect(listed()).toContain('run 1')
-    await startLessonRun(lesson, cluster).show(0)
-    await cluster.request({ type: 'crash', server: serverId('S2'), fault: null })
-    await startLessonRun(lesson, cluster).show(0)
-    expect(listed()).toEqual(['main', 'run 2', 'run 3'])
-    await cluster.backToOwn()
-    expect(listed()).toEqual(['main', 'run 2'])
   })
 
   it('paces the last step, and plays what leads to it at once', async () => {

@@ -37,7 +37,7 @@ it('plays the events of a recorded step in their order, and the same ones in a r
   expect(await play(1)).toEqual(events)
 })
 
-it('goes back and on in one watched branch, also when the lesson is opened again', async () => {
+it('goes back and on in one branch, also when the lesson is opened again', async () => {
   const { cluster, run } = start(text)
   for (const step of [3, 1, 5]) {
     await run.show(step)
@@ -45,7 +45,7 @@ it('goes back and on in one watched branch, also when the lesson is opened again
   }
   run.close()
   await start(text, cluster).run.show(2)
-  expect(cluster.state().branches.map(({ isWatched }) => isWatched)).toEqual([undefined, true])
+  expect(cluster.state().branches.map(({ origin }) => origin)).toEqual(['blank', 'opened'])
 })
 
 it('lets the servers continue where the author has added commands', async () => {

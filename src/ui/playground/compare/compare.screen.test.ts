@@ -20,7 +20,7 @@ const shortFork = 'cluster S1 S2 S3\ntimeout S1\nmark asked\nsettle\nfork asked\
 async function open(scenario: string, ...drawn: readonly ComponentType[]): Promise<void> {
   const parts = drawn.map((part) => createElement(part))
   stores = await openApp('#/debug', {
-    header: { ...scenarioHeader, run: 'empty' },
+    header: { ...scenarioHeader, run: 'first', servers: [serverId('S1')] },
     scenario,
     only: createElement(Fragment, null, ...parts),
   })
@@ -173,7 +173,7 @@ describe('the tree of branches', () => {
     const names = texts(`${tree} [data-branch] > button b`)
     expect(names).toEqual(['main', 'run 1', 'fork 1'])
     expect(textsOf(`${tree} button`)).toEqual([
-      'main 1 event',
+      'main 3 events your run',
       'run 1 16 events',
       'fork 1 from event 6, 10 events shown active',
       'Compare with run 1',
@@ -203,19 +203,16 @@ describe('the tree of branches', () => {
     await waitFor(() => expect(document.activeElement).toBe(first))
   })
 
-  it('shows the end of one, and lets servers go on there in a branch of its own', async () => {
+  it('shows the end of one, and lets its servers go on as the user’s run', async () => {
     await open(shortFork, BranchesSection)
     ;(await one(`${tree} [data-branch] > button`, 'run 1')).click()
     ;(await one(`${tree} button`, 'Show end')).click()
     await waitFor(() => expect(stores.debugStore.getState().moment?.isEnd).toBe(true))
     ;(await one(`${tree} button`, 'Continue here')).click()
-    await one(`${tree} [data-branch] > button`, 'fork 2')
     await waitFor(() => {
-      const { branches, live, moment } = stores.debugStore.getState()
-      const fork = branches.find(({ id }) => id === live)
-      expect(fork?.name).toBe('fork 2')
-      expect(branches.find(({ id }) => id === fork?.parent?.branch)?.name).toBe('run 1')
-      expect(moment).toBeNull()
+      const { branches, live, own, moment } = stores.debugStore.getState()
+      expect(branches.map(({ name }) => name)).toEqual(['main', 'run 1', 'fork 1'])
+      expect([live, own, moment]).toEqual([branches[1]?.id, branches[1]?.id, null])
     })
   })
 

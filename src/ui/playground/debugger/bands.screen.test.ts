@@ -54,14 +54,14 @@ describe('the band of a rule’s run', () => {
 
 describe('the panel of branches', () => {
   const open = () =>
-    openApp('#/debug', { header: plainHeader, only: createElement(BranchesSection) })
+    openApp('#/debug/branches', { header: plainHeader, only: createElement(BranchesSection) })
 
   it('explains forks while there is one branch, and offers the present from the past', async () => {
     const app = await open()
     await sees('You can safely go back')
     expect(textsOf('h3, li button')).toEqual([
       'Branches 1 branch',
-      'main 7 events shown active',
+      'main 7 events shown your run',
       'Rename',
     ])
     await fork(app)
@@ -69,10 +69,11 @@ describe('the panel of branches', () => {
     await seesTexts('h3, li button, p', [
       'Branches 2 branches',
       'main 9 events',
-      'fork 1 from event 6, 9 events shown active',
+      'fork 1 from event 6, 9 events shown your run',
       'Show live',
       'Compare with main',
       'Rename',
+      expect.stringMatching(/^“Your run” is the branch in which you last acted/u),
     ])
     await app.press('Show live')
     await becomes(() => placeOf(app), ['fork 1', 'present'])
@@ -88,10 +89,10 @@ describe('the panel of branches', () => {
     ]
     keptBranchesStore.setState({ branches })
     await seesTexts('[title=Open], ul + p', [
-      '10 of your own branches survive a reload, named ones first, each with its last 5,000 events. Your cluster’s run is kept as “before reload”. Quitting the browser, or closing the tab in Safari, can lose it.',
-      'main (2) 1,200 events, from before',
+      '“Your run” is the branch in which you last acted, and a reload reopens it. The browser also keeps 20 branches, named ones first.',
+      expect.stringMatching(/^main \(2\) 1,200 events, saved \d+ (Jan 1970|Dec 1969), \d\d:\d\d$/u),
     ])
-    await app.press(/from before$/u)
+    await app.press(/events, saved/u)
     await becomes(
       () => app.clusterStore.getState().notices.map(({ text }) => text),
       ['main (2) is no longer stored.'],
@@ -103,8 +104,9 @@ describe('the panel of branches', () => {
     const text = readFileSync('src/playground/testing/format-1.raftrun.json', 'utf8')
     const branches = [{ id: 'old', name: 'old', length: 9, at: 0 }]
     keptBranchesStore.setState({ branches, read: () => Promise.resolve(text) })
-    await app.press(/from before$/u)
-    await becomes(() => panelOf(app.viewStore.getState().route), 'branches')
+    await app.press(/events, saved/u)
+    await becomes(() => placeOf(app)[0], 'old')
+    expect(panelOf(app.viewStore.getState().route)).toBe('branches')
     expect(app.cluster.state().branches).toHaveLength(2)
   })
 

@@ -8,10 +8,8 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { inDetail, storyOf } from '../../../playground/story/story'
-import { navigate } from '../../../playground/store/navigate'
-import { debugPage } from '../../../route'
 import { useShortcuts } from '../../actions/use-shortcuts'
-import { controls, openApp, sees, waitFor, type OpenedApp } from '../../app/testing/open-app'
+import { controls, openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, seesTexts, shownTexts } from '../../app/testing/read-page'
 import { foldedPosition, foldsOf } from '../../controls/time/timeline-view'
 import styles from '../../controls/time/Timeline.module.css'
@@ -133,27 +131,27 @@ describe('the time bar', () => {
     expect([moment(), document.activeElement?.getAttribute('aria-label')]).toEqual([null, 'Play'])
   })
 
-  it('leads to the present of a branch that the user has made, and from there to the own cluster', async () => {
+  it('leads to the present of a branch that the user has made, and no further', async () => {
+    const { own: left } = stores.cluster.state()
     await stores.cluster.goTo(12)
     await stores.cluster.fork()
-    const { live, own } = stores.cluster.state()
+    const { live } = stores.cluster.state()
     await stores.cluster.goTo(10)
     await stores.press('Live')
-    await seesTexts('[data-testid=playback]', ['Live leaves fork 1'])
-    expect(stores.cluster.state()).toMatchObject({ live, shown: live, moment: null })
-    await stores.press('Live')
     await seesTexts('[data-testid=playback]', ['Paused'])
-    expect(stores.cluster.state()).toMatchObject({ live: own, shown: own, moment: null })
+    await stores.user.keyboard('l')
+    expect(stores.cluster.state()).toMatchObject({ own: live, live, shown: live, moment: null })
     await stores.user.keyboard('b')
-    await becomes(() => stores.cluster.state().shown, live)
+    await becomes(() => stores.cluster.state().shown, left)
+    await seesTexts('[data-testid=playback]', ['Recording main'])
   })
 
-  it('leaves out a lesson that was only watched when B shows the next branch', async () => {
+  it('leaves out the introduction’s copy when B shows the next branch', async () => {
     const { cluster } = stores
-    await cluster.byLesson(() => cluster.load(newWorld({ ...plainHeader, run: 'lesson' })))
+    await cluster.byLesson(() => cluster.load(newWorld({ ...plainHeader, run: 'introduction' })))
     await cluster.backToOwn()
     await cluster.goTo(12)
-    await cluster.fork()
+    await cluster.fork('script')
     await cluster.backToOwn()
     expect(cluster.state().branches.map(({ isWatched }) => isWatched === true)).toEqual([
       false,
@@ -428,18 +426,9 @@ settle`
     expect(controls('Back to the lesson')).toEqual([])
     await stores.press('Live')
     await becomes(moment, null)
-    await sees('Live to my cluster')
-    await stores.press('Live')
-    await becomes(() => shownBranch(stores.debugStore.getState()).name, 'main')
     await becomes(() => controls('Live'), [])
-  })
-
-  it('takes the address of its link away when the user’s cluster is back', async () => {
-    const scenario = 'cluster S1 S2 S3\nnode S1 term=1\nready'
-    stores = await openApp('#/sandbox', { scenario, only: createElement(Transport) })
-    navigate(stores.viewStore, debugPage('next', '#/run?d=abc'))
-    await becomes(() => location.hash, '#/run?d=abc')
-    await stores.press('Live')
-    await becomes(() => location.hash, '#/sandbox')
+    await stores.press('Back to my run')
+    await becomes(() => shownBranch(stores.debugStore.getState()).name, 'main')
+    await becomes(() => controls('Back to my run'), [])
   })
 })

@@ -1,0 +1,130 @@
+import { describe, expect, it } from 'vitest'
+
+import { serverId } from '../../../core/raft/index'
+import { worldHash } from '../../../core/world/hash'
+import { withWhatIf } from '../../../route'
+import { controls, sees, type OpenedApp } from '../testing/open-app'
+import { arrivesAt, becomes, noticesOf, one, seesTexts, textsOf } from '../testing/read-page'
+import { follow, raftStatesOf, reload, sharedLink, shown, visit } from '../testing/visits'
+
+const s1 = serverId('S1')
+const timeout = { type: 'timeout', server: s1, timer: 'election' } as const
+const has = (name: string, count = 1) => becomes(() => controls(name).length, count)
+const worldOf = ({ clusterStore }: OpenedApp) => clusterStore.getState().world ?? expect.fail()
+
+/** Crashes S1 at a past event of the run that is shown. */
+async function takeOver(app: OpenedApp, event: number): Promise<void> {
+  await app.cluster.goTo(event)
+  await app.cluster.request({ type: 'crash', server: s1, fault: null })
+  await arrivesAt(/[?&]try=/u)
+}
+
+describe('Copy to my sandbox', () => {
+  it('makes a “what if” the user’s run, also after a reload, and keeps the former one', async () => {
+    const app = await visit()
+    await app.cluster.request(timeout)
+    const former = shown(app)
+    await follow(app, '#/demo/write')
+    await has('Copy to my sandbox', 0)
+    await takeOver(app, 20)
+    const states = raftStatesOf(app)
+    await app.press('Copy to my sandbox')
+    await arrivesAt('#/sandbox')
+    await becomes(() => shown(app).name, 'What if: A write')
+    const { id } = shown(app)
+    await becomes(app.cluster.state, expect.objectContaining({ own: id, live: id, moment: null }))
+    expect(raftStatesOf(app)).toEqual(states)
+    expect(app.viewStore.getState().route.isPresenting).toBe(false)
+
+    const later = await reload(app)
+    expect(shown(later)).toMatchObject({ name: 'What if: A write', earliest: 0 })
+    expect(raftStatesOf(later)).toEqual(states)
+    await follow(later, '#/debug/branches')
+    await sees(`main ${former.length} events, saved`)
+  })
+
+  it('gives a second copy another name, and leaves the “what if” at its address', async () => {
+    const app = await visit('#/demo/write')
+    await takeOver(app, 20)
+    const address = location.hash
+    for (const name of ['What if: A write', 'What if: A write (2)']) {
+      await app.press('Copy to my sandbox')
+      await becomes(() => shown(app).name, name)
+      await becomes(() => app.cluster.state().own, shown(app).id)
+      await app.cluster.request({ type: 'restart', server: s1 })
+      await follow(app, address)
+      expect(worldOf(app).servers[s1]?.status).toBe('down')
+    }
+  })
+})
+
+describe('Back to the link', () => {
+  it.each([
+    ['at once', (app: OpenedApp) => Promise.resolve(app)],
+    ['after a reload', reload],
+  ])('shows its run where the user took over, %s', async (_, between) => {
+    const first = await visit(sharedLink)
+    const [address, { id, length }] = [location.hash, shown(first)]
+    await has('Back to the link', 0)
+    await first.cluster.goTo(12)
+    const hash = worldHash(worldOf(first))
+    await takeOver(first, 12)
+    await sees('What if…')
+    const app = await between(first)
+    await app.press('Back to the link')
+    await arrivesAt(address)
+    await becomes(() => app.cluster.state().moment?.event, 12)
+    expect(shown(app)).toMatchObject({ id, length })
+    expect(worldHash(worldOf(app))).toBe(hash)
+    await has('Back to the link', 0)
+    await has('Copy to my sandbox', 0)
+  })
+})
+
+describe('Back to my run', () => {
+  it('leads from the future that an act has left to that act', async () => {
+    const app = await visit()
+    await app.cluster.request(timeout)
+    const left = shown(app)
+    await app.cluster.goTo(1)
+    await app.cluster.request({ type: 'crash', server: s1, fault: null })
+    const { id } = shown(app)
+    await becomes(() => app.cluster.state().own, id)
+    await has('Back to my run', 0)
+    await app.cluster.goTo(left.length, left.id)
+    await seesTexts('[data-testid=playback]', ['Recording main'])
+    await app.press('Back to my run')
+    await becomes(app.cluster.state, expect.objectContaining({ shown: id, moment: null }))
+    expect(worldOf(app).servers[s1]?.status).toBe('down')
+    await has('Back to my run', 0)
+  })
+
+  it('leads from a scenario to the run as it was left', async () => {
+    const app = await visit('#/debug/scenario')
+    await app.cluster.request(timeout)
+    const [{ id }, states] = [shown(app), raftStatesOf(app)]
+    await app.press('Run')
+    await becomes(() => app.cluster.state().live === id, false)
+    await app.press('Back to my run')
+    await becomes(app.cluster.state, expect.objectContaining({ own: id, live: id, moment: null }))
+    await has('Back to my run', 0)
+    expect(raftStatesOf(app)).toEqual(states)
+  })
+})
+
+describe('the address of a “what if” that this browser doesn’t have', () => {
+  it.each([
+    ['a demo', '#/demo/write'],
+    ['a link', sharedLink],
+    ['a lesson', '#/learn/commit/2'],
+  ])('opens %s, and says why', async (_, source) => {
+    const words = 'This browser doesn’t have that “what if”. To pass one on, use Share.'
+    const app = await visit(withWhatIf(source, 'elsewhere'))
+    await one('button[data-server]')
+    expect(location.hash).not.toContain('try=')
+    expect(location.hash.slice(0, 12)).toBe(source.slice(0, 12))
+    expect(noticesOf(app)).toContain(words)
+    await becomes(() => textsOf('[aria-label=Notices] p'), expect.arrayContaining([words]))
+    await has('Copy to my sandbox', 0)
+  })
+})
