@@ -6,7 +6,7 @@ import type { Places } from './open-places'
 
 interface ShownRunProps {
   readonly places: Places
-  readonly children: ReactNode
+  readonly children?: ReactNode
 }
 
 /** Gives its children the stores of the run that the user is in. */

@@ -51,7 +51,7 @@ export async function drawPage(
   const element = document.body.appendChild(document.createElement('div'))
   element.id = 'root'
   const drawn = createRoot(element)
-  drawn.render(createElement(ShownRun, { places, children: root }))
+  drawn.render(createElement(ShownRun, { places }, root))
   onTestFinished(async () => {
     drawn.unmount()
     element.remove()

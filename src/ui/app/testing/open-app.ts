@@ -93,7 +93,7 @@ export async function openApp(
   const page = options.only ?? createElement(App)
   root.render(
     framed === null
-      ? createElement(ShownRun, { places, children: page })
+      ? createElement(ShownRun, { places }, page)
       : createElement(StoresContext, { value: framed }, page),
   )
 
