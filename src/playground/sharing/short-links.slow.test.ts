@@ -13,18 +13,16 @@ import { decodeRunFile } from '../../runtime/recording/testing/decode-run-file'
 import { finish, type SharedRun } from '../../runtime/recording/shared-run'
 import { verifyRun } from '../../runtime/recording/verify-run'
 import { openDebugger } from '../debug/open-debugger'
+import { restoreSandbox } from '../store/saved/restore-sandbox'
 import { storyOf } from '../story/story'
 import { extendTimeline, newTimeline } from '../story/timeline/timeline'
 import { lecture } from '../testing/lecture'
 import { playedCluster } from '../testing/played-cluster'
 import { liveRuns, openWhole, storedLink } from '../testing/stored-runs'
 import { recordForReload } from './before-reload'
-import { continueRun } from './continue-run'
 import { lessonOf, storyOfRun } from './lesson/run-lesson'
 import { shareAsLink, shareWithoutQuiet } from './share-run'
 import { rangeOf, recordingOfRange } from './step-range'
-
-const never = () => false
 
 function tell(run: Recorded) {
   let world = newWorld(run.header)
@@ -176,11 +174,11 @@ describe('a run without its quiet stretches', () => {
   it('keeps its whole story across a reload of a fork', async () => {
     const run = lecture(30)
     const first = openDebugger(openSimulatedCluster(plainHeader))
-    const leave = recordForReload(first, never, never)
+    const leave = recordForReload(first)
     await first.open(run)
     await first.fork()
     const sentences = () => {
-      const opened = decodeRunFile(leave().at(-1)?.text ?? '')
+      const opened = decodeRunFile(leave()?.at(-1)?.text ?? '')
       return (
         opened.type === 'opened' && opened.run.header.image === null && tell(opened.run).sentences
       )
@@ -191,7 +189,7 @@ describe('a run without its quiet stretches', () => {
   async function play({ header, records }: Recorded) {
     const played = playedCluster(header, records)
     const first = openDebugger(played)
-    const leave = recordForReload(first, never, never)
+    const leave = recordForReload(first)
     while (played.world().count < records.length) {
       await first.recording(0)
       played.tell(500)
@@ -201,7 +199,7 @@ describe('a run without its quiet stretches', () => {
 
   it('keeps its story across a reload although a frozen server has had no quiet moment for long', async () => {
     const run = lecture(1, { frozenMinutes: 30 })
-    const opened = decodeRunFile((await play(run)).leave().at(-1)?.text ?? '')
+    const opened = decodeRunFile((await play(run)).leave()?.at(-1)?.text ?? '')
     expect(opened.type === 'opened' && tell(opened.run).sentences).toEqual(tell(run).sentences)
   })
 
@@ -209,7 +207,7 @@ describe('a run without its quiet stretches', () => {
     const { first, leave } = await play(long)
     await first.goTo(whole.story[2]?.event ?? 0)
     const debug = openDebugger(openSimulatedCluster(plainHeader))
-    await continueRun(debug, leave().at(-1) ?? expect.fail('a run is left'))
+    await restoreSandbox(debug, leave() ?? expect.fail('a run is left'), null)
     const { branches, moment } = debug.state()
     const story = storyOf(branches.at(-1)?.timeline ?? expect.fail('there is a branch'))
     expect(story.map(({ sentence }) => sentence)).toEqual(whole.sentences)

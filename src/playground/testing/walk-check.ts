@@ -2,7 +2,7 @@ import { apply } from '../../core/world/apply'
 import { hashText, worldHash } from '../../core/world/hash'
 import { newWorld } from '../../core/world/new-world'
 import type { RunHeader, WorldRecord } from '../../core/world/record'
-import type { Branch, Debugger } from '../debug/debugger'
+import { versionOf, type Branch, type Debugger } from '../debug/debugger'
 import { expectSame, type Walk } from './walk'
 
 /** Checks a debugger during a series of actions, by comparing it with what it showed earlier. */
@@ -15,8 +15,13 @@ export interface WalkCheck {
 const unsafe = ['setRule', 'setConfiguration', 'crash', 'skewClock', 'get'] as const
 
 export function startWalkCheck({ debug, shown, asked }: Walk): WalkCheck {
-  /** For each branch, the hash after each event. */
+  /** For each version of a branch, the hash after each event. */
   const seen = new Map<string, readonly string[]>()
+
+  function seenIn(id: string): readonly string[] | undefined {
+    const branch = debug.state().branches.find((each) => each.id === id)
+    return branch && seen.get(versionOf(branch))
+  }
 
   /** All hashes of a branch, calculated from its recording. */
   async function foldOf({ id, length }: Branch): Promise<readonly string[]> {
@@ -25,16 +30,16 @@ export function startWalkCheck({ debug, shown, asked }: Walk): WalkCheck {
   }
 
   async function checkBranch(branch: Branch): Promise<void> {
-    const known = seen.get(branch.id)
+    const known = seen.get(versionOf(branch))
     if (known?.length === branch.length + 1) return
     const hashes = await foldOf(branch)
     expectSame(`${branch.name} is as long as it says`, hashes.length, branch.length + 1)
     if (known !== undefined)
       expectSame(`${branch.name} was never edited`, hashes.slice(0, known.length), known)
-    seen.set(branch.id, hashes)
+    seen.set(versionOf(branch), hashes)
     const { parent, base } = branch
     if (parent === null) return
-    const left = seen.get(parent.branch)
+    const left = seenIn(parent.branch)
     expectSame(`${branch.name} leaves where it says`, parent.event, base)
     expectSame(
       `${branch.name} shares what was before`,
@@ -66,7 +71,7 @@ export function startWalkCheck({ debug, shown, asked }: Walk): WalkCheck {
         numbers.map((_, i) => first + i),
       )
     }
-    const hash = seen.get(shownBranch)?.[shown().count]
+    const hash = seenIn(shownBranch)?.[shown().count]
     expectSame('the shown world is that of its event', hashText(worldHash(shown())), hash)
   }
 

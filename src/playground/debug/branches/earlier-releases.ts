@@ -3,8 +3,18 @@
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
 import { isGiven } from '../../../runtime/recording/shared-run'
 
-/** The name under which they stored the own cluster's run. */
-export const formerOwnName = 'before reload'
+/** The name under which they stored the own cluster's run. It came first among the last runs. */
+const formerOwnName = 'before reload'
+
+/** Gives a last run its branch's id, to which they added `-short` for a long run, and says whether it is the own one. */
+export function upgradeLastRun<Run extends KeptBranch & { readonly isOwn?: boolean | undefined }>(
+  run: Run,
+  place: number,
+): Run {
+  if (run.isOwn !== undefined) return run
+  const isOwn = place === 0 && run.name === formerOwnName
+  return { ...run, id: run.id.replace(/-short$/u, ''), isOwn }
+}
 
 const generatedName = /^(continued|(before|after) reload|chaos \d+|entry \d+ lost)( \(\d+\))?$/u
 

@@ -1,19 +1,21 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 
-import type { BranchStore, KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { patiently } from '../../../core/lib/testing/patiently'
 import { serverId } from '../../../core/raft/index'
-import { hashText, worldHash } from '../../../core/world/hash'
-import { newWorld } from '../../../core/world/new-world'
+import { worldHash } from '../../../core/world/hash'
 import { plainHeader } from '../../../core/world/testing/header'
+import type { BranchStore, KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { openFile } from '../../sharing/share-run'
+import { storyOf } from '../../story/story'
+import { lecture } from '../../testing/lecture'
+import { branchOf, endOf } from '../../testing/saved-tab'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
-import { continueRun } from '../../sharing/continue-run'
-import { openFile } from '../../sharing/share-run'
-import { keepBranches, keepOwnName, maxBranches, maxEvents, putBranch } from './kept-branches'
+import { keptRun, maxEvents, maxWholeRecords } from './branch-file'
+import { keepBranches, maxBranches, putBranch, type BranchKeeper } from './kept-branches'
 
-const s1 = serverId('S1')
+const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 
 /** The browser's storage. */
 let files: Map<string, string>
@@ -30,239 +32,203 @@ const store: BranchStore = {
 }
 
 let debug: Debugger
-let flush: () => Promise<void>
-let isLesson: boolean
+let keeper: BranchKeeper
 
-/** Opens a page that may be killed. What it hasn't written by then is lost. */
+/** Opens a page that stores its forks and named branches. It may be killed, and what it hasn't written by then is lost. */
 function openPage(run: string): void {
   debug = openDebugger(openSimulatedCluster({ ...plainHeader, run }))
-  flush = keepBranches(
-    debug,
-    store,
-    () => {},
-    () => isLesson,
-  )
+  keeper = keepBranches(debug, store, {
+    isKept: ({ origin, isNamed }) => origin === 'fork' || isNamed,
+  })
 }
 
 beforeEach(() => {
   files = new Map()
   kept = []
-  isLesson = false
   openPage('first')
 })
+
+const timeOut = () => debug.request({ type: 'timeout', server: s1, timer: 'election' })
+const keptNames = () => kept.map(({ name }) => name)
+const sentences = () => storyOf(branchOf(debug).timeline).map(({ sentence }) => sentence)
+const endHash = async () => worldHash(await endOf(debug))
 
 async function steps(count: number): Promise<void> {
   for (let i = 0; i < count; i++) await debug.move('next')
 }
 
-async function openKept(): Promise<void> {
-  const [branch] = kept
-  const text = (await store.read(branch?.id ?? '')) ?? ''
-  const opened = await openFile(new Blob([text]))
+/** Opens the newest stored branch on a new page. */
+async function reopen(): Promise<void> {
+  await keeper.flush()
+  openPage('second')
+  const opened = await openFile(new Blob([(await store.read(kept[0]?.id ?? '')) ?? '']))
   if (opened.type === 'refused') throw new Error(opened.refusal)
   expect(opened.complaints).toEqual([])
   await debug.open(opened.run)
 }
 
-const shownHash = () => hashText(worldHash(debug.state().moment?.world ?? lastWorld()))
-const lastWorld = () => {
-  throw new Error('a moment is shown')
-}
-
 describe('a branch that is kept', () => {
   it('opens on a later page by its name, at its end, and servers go on from there', async () => {
-    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+    await timeOut()
     await steps(15)
     await debug.goTo(10)
     await debug.fork()
     await steps(10)
     debug.rename(debug.state().live, 'a lost vote')
-    const { length } = debug.state().branches[1] ?? {}
-    await debug.goTo((length ?? 0) - 1)
-    await debug.goTo(Infinity)
-    await flush()
-    expect(kept).toMatchObject([{ name: 'a lost vote', length }])
+    const [{ length }, hash] = [branchOf(debug), await endHash()]
 
-    openPage('second')
-    await openKept()
-    const { branches, moment } = debug.state()
-    expect(branches.map(({ name }) => name)).toEqual(['main', 'a lost vote'])
-    expect(moment).toMatchObject({ event: length, isEnd: true })
+    await reopen()
+    expect(kept).toMatchObject([{ name: 'a lost vote', isNamed: true, length }])
+    expect(debug.state().branches.map(({ name }) => name)).toEqual(['main', 'a lost vote'])
+    expect(debug.state().moment).toMatchObject({ event: length, isEnd: true })
+    expect(await endHash()).toBe(hash)
     await debug.fork()
     await steps(3)
     expect((await debug.verify()).divergence).toBeNull()
-    // An opened branch is the same as before, not a new one.
-    await flush()
-    expect(kept.map(({ name }) => name).toSorted()).toEqual(['a lost vote', 'fork 1'])
   })
 
-  it('is written when it is left, and the own cluster never is', async () => {
-    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
-    await steps(5)
-    await flush()
-    expect(kept).toEqual([])
-    await debug.fork()
-    await steps(4)
-    const { length } = debug.state().branches[1] ?? {}
-    await debug.backToOwn()
-    await flush()
-    expect(kept).toMatchObject([{ name: 'fork 1', length }])
+  it('is written at once when it is left', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    try {
+      await timeOut()
+      await debug.fork()
+      await steps(4)
+      const { length } = branchOf(debug)
+      await debug.backToOwn()
+      while (kept[0]?.length !== length) await new Promise(setImmediate)
+      expect(keptNames()).toEqual(['fork 1'])
+    } finally {
+      vi.useRealTimers()
+    }
   })
 
-  it('is stored once, also if it was rewound', async () => {
-    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+  it('is written again after a rewind, even if it has the same length as before', async () => {
+    await timeOut()
     await debug.fork()
-    await steps(10)
-    await flush()
-    await debug.pauseAt((kept[0]?.length ?? 0) - 5)
-    await steps(1)
-    await flush()
-    expect(kept).toMatchObject([{ id: debug.state().live, name: 'fork 1' }])
-  })
-
-  it('is stored once, also if it is continued while a lesson’s page is open', async () => {
-    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
-    await debug.fork()
-    await steps(3)
-    await flush()
-    isLesson = true
-    await debug.byLesson(() => debug.load(newWorld({ ...plainHeader, run: 'lesson' })))
-    await debug.backToSandbox()
-    await flush()
-    expect(kept).toMatchObject([{ id: debug.state().live, name: 'fork 1' }])
-  })
-
-  it('is none of a lesson, until the learner goes on with it elsewhere', async () => {
-    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
-    await debug.fork()
-    await steps(3)
-    isLesson = true
-    await steps(1)
-    await debug.backToOwn()
-    await debug.fork()
-    await steps(3)
-    await flush()
-    expect(kept.map(({ name }) => name)).toEqual(['fork 1'])
-    isLesson = false
-    await steps(1)
-    await flush()
-    expect(kept.map(({ name }) => name)).toEqual(['fork 2', 'fork 1'])
-  })
-
-  it('is none that was only watched, even after its lesson is closed', async () => {
-    const image = await debug.worldAt(1, debug.state().own)
-    await debug.byLesson(() => debug.load(image))
-    await debug.byLesson(() => steps(3))
-    await flush()
-    expect(kept).toEqual([])
-    await steps(1)
-    await flush()
-    expect(kept).toHaveLength(1)
+    await debug.request({ type: 'crash', server: s2, fault: null })
+    await keeper.flush()
+    const { id, base, length } = branchOf(debug)
+    await debug.pauseAt(base)
+    await debug.request({ type: 'crash', server: s3, fault: null })
+    expect(branchOf(debug)).toMatchObject({ id, length })
+    const hash = await endHash()
+    await reopen()
+    expect([kept.length, await endHash()]).toEqual([1, hash])
   })
 
   it('is written once in 5 seconds while it goes on, so that a killed page loses no more', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     try {
-      await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+      await timeOut()
       await debug.fork()
-      await patiently(() => expect(kept).toHaveLength(1))
+      await keeper.flush()
       const [before] = kept
       await steps(20)
       await vi.advanceTimersByTimeAsync(4000)
       expect(kept).toEqual([before])
       await vi.advanceTimersByTimeAsync(1000)
-      const { length } = debug.state().branches[1] ?? {}
+      const { length } = branchOf(debug)
       await patiently(() => expect(kept).toMatchObject([{ length }]))
     } finally {
       vi.useRealTimers()
     }
   })
 
-  it('gives way to newer ones, but not one that a person named to one that nobody did', async () => {
-    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
-    await debug.fork()
-    debug.rename(debug.state().live, 'mine')
-    for (let i = 0; i <= maxBranches; i++) {
-      await debug.fork()
-      await steps(1)
+  it('does not replace another run that was opened with the same id', async () => {
+    await timeOut()
+    const run = keptRun(await debug.recording(Infinity), { id: 'link', name: 'link' })
+    for (const name of ['first visit', 'second visit']) {
+      openPage(name)
+      debug.rename((await debug.open(run)).branch, name)
+      await keeper.flush()
     }
-    await flush()
-    const forks = Array.from({ length: maxBranches - 1 }, (_, i) => `fork ${maxBranches + 1 - i}`)
-    expect(kept.map(({ name }) => name)).toEqual([...forks, 'mine'])
+    expect(keptNames()).toEqual(['second visit', 'first visit'])
+  })
+})
+
+describe('a long branch', () => {
+  it('keeps every step of a forked lecture', async () => {
+    await debug.open(lecture(20))
+    await debug.fork()
+    await debug.request({ type: 'crash', server: s3, fault: null })
+    expect(branchOf(debug).length).toBeGreaterThan(2 * maxEvents)
+    const [told, { committed }] = [sentences(), await endOf(debug)]
+    await reopen()
+    expect(branchOf(debug)).toMatchObject({ earliest: 0, length: kept[0]?.length })
+    expect(sentences()).toEqual(told)
+    expect((await endOf(debug)).committed).toEqual(committed)
   })
 
-  it('is not evicted by the copies of one that is continued after each reload', async () => {
-    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+  it(`keeps its last ${maxEvents} events if it is never quiet`, async () => {
+    await debug.open(lecture(0.1, { frozenMinutes: 50 }))
     await debug.fork()
-    await steps(2)
-    await debug.fork()
-    await flush()
-    for (let i = 0; i < maxBranches; i++) {
-      const [left = expect.unreachable()] = kept
-      openPage(`page ${i}`)
-      await continueRun(debug, { ...left, text: files.get(left.id) ?? '' })
-      await steps(1)
-      await flush()
-    }
-    expect(kept.map(({ name }) => name)).toEqual(['continued (2)', 'fork 2', 'fork 1'])
+    const [{ length }, hash] = [branchOf(debug), await endHash()]
+    expect(length).toBeGreaterThan(maxWholeRecords)
+    await reopen()
+    expect(branchOf(debug)).toMatchObject({ length, earliest: length - maxEvents })
+    expect(await endHash()).toBe(hash)
   })
+})
 
-  it.each(['chaos 7', 'entry 2 lost'])(
-    'is not evicted by runs like “%s” if the user named it',
-    async (name) => {
-      await debug.request({ type: 'timeout', server: s1, timer: 'election' })
-      for (let i = 0; i <= maxBranches + 1; i++) {
-        await debug.fork()
-        debug.rename(debug.state().live, i === 0 ? 'mine' : `${name} (${i})`)
-        await flush()
-      }
-      expect(kept.map((branch) => branch.name)).toContain('mine')
+describe('a full store', () => {
+  const put = async (name: string, isNamed?: boolean, id = name) =>
+    (await putBranch(store, { id, name, isNamed, length: 1, at: 0 }, '')).map((each) => each.name)
+
+  async function fill(isNamed: boolean): Promise<void> {
+    while (kept.length < maxBranches) expect(await put(`run ${kept.length}`, isNamed)).toEqual([])
+  }
+
+  it.each([true, false])(
+    'loses its oldest unnamed branch, and says so, for a new one that is named: %s',
+    async (isNamed) => {
+      await put('mine', true)
+      await fill(false)
+      expect(await put('new', isNamed)).toEqual(['run 1'])
+      expect([kept.length, keptNames().at(-1)]).toEqual([maxBranches, 'mine'])
     },
   )
 
-  it(`has its last ${maxEvents} events, and the same state after them`, async () => {
-    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
-    await steps(30)
-    await debug.fork()
-    while ((debug.state().branches[1]?.length ?? 0) <= maxEvents + 1100)
-      await debug.request({ type: 'step' })
-    const { length = 0 } = debug.state().branches[1] ?? {}
-    await debug.goTo(length - 1)
-    const before = shownHash()
-    await flush()
-
-    openPage('second')
-    await openKept()
-    const { earliest = 0, length: found } = debug.state().branches[1] ?? {}
-    expect(found).toBe(length)
-    expect(earliest).toBeGreaterThan(0)
-    expect(length - earliest).toBeGreaterThanOrEqual(maxEvents)
-    await debug.goTo(length - 1)
-    expect(shownHash()).toBe(before)
+  it('of named branches loses none for unnamed ones, and the oldest for a named one', async () => {
+    await fill(true)
+    expect(await put('fork 1', false)).toEqual([])
+    expect(await put('fork 2', false)).toEqual(['fork 1'])
+    expect(await put('mine', true)).toEqual(['run 0', 'fork 2'])
+    expect(kept).toHaveLength(maxBranches)
   })
-})
 
-it('the own cluster’s branch has the name that it was given on an earlier page', () => {
-  let name: unknown = null
-  const open = (run: string) => {
-    openPage(run)
-    keepOwnName(debug, name, (own) => (name = own))
-    return debug.state().branches[0]?.name
-  }
-  expect(open('first')).toBe('main')
-  debug.rename('first', 'my experiment')
-  expect(open('second')).toBe('my experiment')
-  debug.rename('second', 'main')
-  expect(open('third')).toBe('main')
-})
+  it('loses nothing when one of its branches is written again', async () => {
+    await fill(true)
+    await put('fork 1', false)
+    expect(await put('fork 1', false)).toEqual([])
+    expect(await put('run 5', true)).toEqual([])
+    expect(kept).toHaveLength(maxBranches + 1)
+  })
 
-it('a branch and its shortened copy count as one, and are evicted together', async () => {
-  const mine = Array.from({ length: maxBranches }, (_, i) => `mine${i}`)
-  const put = (id: string, name = id) => putBranch(store, { id, name, length: 1, at: 0 }, '')
-  for (const id of ['mine0-short', ...mine, 'mine9-short']) await put(id)
-  for (const id of ['a', 'b', 'c']) await put(id, 'before reload')
-  const rest = [...mine.slice(1), 'mine9-short', 'a', 'b', 'c']
-  expect(kept.map(({ id }) => id).toReversed()).toEqual(['mine0-short', 'mine0', ...rest])
-  await put('new')
-  expect(kept.map(({ id }) => id).toReversed()).toEqual([...rest, 'new'])
+  it.each(['before reload', 'continued', 'chaos 7', 'fork 3'])(
+    'keeps a branch that the user has named “%s”',
+    async (name) => {
+      await put(name, true)
+      await fill(false)
+      expect(await put('new', false)).toEqual(['run 1'])
+    },
+  )
+
+  it.each(['before reload', 'continued (2)', 'chaos 7', 'entry 2 lost', 'fork 3'])(
+    'takes “%s” of an earlier release for unnamed',
+    async (name) => {
+      await put('my experiment')
+      await put(name)
+      await fill(true)
+      expect(await put('new', true)).toEqual([name])
+    },
+  )
+
+  it('first loses a demo that an earlier release has stored, without a word', async () => {
+    await put('fork 1')
+    await put('A write', undefined, 'demo-write')
+    await fill(false)
+    expect(await put('new', false)).toEqual([])
+    expect(keptNames()).toContain('fork 1')
+    expect(keptNames()).not.toContain('A write')
+  })
 })

@@ -120,7 +120,9 @@ export async function putBranch(
   kept: KeptBranch,
   text: string,
 ): Promise<readonly KeptBranch[]> {
-  const others = (await store.list()).filter(({ id }) => id !== kept.id)
+  const stored = await store.list()
+  // A branch that is written again takes no more room.
+  const others = stored.some(({ id }) => id === kept.id) ? [] : stored
   const own = others.filter((other) => !isPrepared(other))
   const ranked = [...new Set([...own.filter(isNamed), ...own, ...others])]
   const deleted = ranked.slice(maxBranches - 1).filter((other) => isNamed(kept) || !isNamed(other))

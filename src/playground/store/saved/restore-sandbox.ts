@@ -1,7 +1,7 @@
 import type { World } from '../../../core/world/world'
 import type { BranchStore } from '../../../runtime/adapters/branches-indexeddb'
 import { maxNameLength } from '../../../runtime/recording/shared-run'
-import { formerOwnName, isNamed } from '../../debug/branches/earlier-releases'
+import { isNamed } from '../../debug/branches/earlier-releases'
 import type { Branch, Debugger } from '../../debug/debugger'
 import type { LeftRun } from '../../sharing/before-reload'
 import { hasNewerWrite } from '../../sharing/newer-write'
@@ -19,7 +19,7 @@ const storyIsLost =
 const patienceMs = 30_000
 
 export function isOwn(run: LeftRun): boolean {
-  return run.isOwn ?? run.name === formerOwnName
+  return run.isOwn === true
 }
 
 /** The own cluster's last run as a branch like any other, because the cluster goes on without it. */
@@ -42,14 +42,17 @@ export async function restoreSandbox(
   const wasPlaying = cluster.isPlaying()
   const ids = new Map<string, string>()
   const own = runs.find(isOwn)
+  const other = runs.find((run) => !isOwn(run))
   if (own !== undefined) {
     const id = await restoreOwn(cluster, own)
-    if (id === null) return
+    if (id === null) {
+      if (other !== undefined) await openSaved(cluster, other, other.text)
+      return cluster.backToOwn()
+    }
     ids.set(own.id, id)
   } else void explainRestart(cluster)
-  const other = runs.find((run) => !isOwn(run))
   if (other !== undefined) {
-    const id = await openSaved(cluster, other, other.text)
+    const id = await openSaved(cluster, other, other.text, true)
     await cluster.continueBranch(id, 'script')
     ids.set(other.id, id)
   }
@@ -78,12 +81,11 @@ async function explainRestart(cluster: Debugger): Promise<void> {
 async function restoreOwn(cluster: Debugger, run: LeftRun): Promise<string | null> {
   const fromDisks = ownBranch(cluster)
   const earlier = asEarlierRun(run, fromDisks.name)
-  const id = await openSaved(cluster, earlier, run.text)
+  const id = await openSaved(cluster, earlier, run.text, true)
   const recorded = await cluster.worldAt(run.length, id)
   const started = await untilStarted(cluster)
   if (started === null || hasNewerWrite(started, recorded)) {
     cluster.label(fromDisks.id, { preface: started === null ? disksAreUnknown : disksAreNewer })
-    await cluster.backToOwn()
     return null
   }
   await cluster.continueBranch(id, 'script')

@@ -9,6 +9,7 @@ import {
 import { isGiven, readName } from '../../../runtime/recording/shared-run'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
+import { upgradeLastRun } from '../../debug/branches/earlier-releases'
 import { keepBranches, maxBranches, putBranch } from '../../debug/branches/kept-branches'
 import type { Debugger } from '../../debug/debugger'
 import { recordForReload, type LeftRun } from '../../sharing/before-reload'
@@ -90,6 +91,8 @@ export async function openSavedSandbox(
   if (isReopened) {
     cluster.reserve(keptBranchesStore.getState().branches?.map((each) => each.name) ?? [])
     saveLastRuns(cluster, lastRuns, () => actedIn, options)
+    // A last run knows its own moment, and may number its events otherwise than the entry.
+    if (left.some(({ id }) => id === savedInEntry().branch?.id)) saveInEntry({ branch: null })
     await showEarlierEntry(cluster, store)
     addEventListener('popstate', () => void showEarlierEntry(cluster, store), options)
   }
@@ -135,7 +138,7 @@ function openLastRuns(name: string, store: Store | null): LastRuns {
       const json = await store?.readLastRuns().catch(() => null)
       const ofBrowser = JSON.parse(json ?? '[]') as readonly LeftRun[]
       const newest = (ofTab[0]?.at ?? 0) >= (ofBrowser[0]?.at ?? 0) ? ofTab : ofBrowser
-      return newest.filter(({ isReproducible }) => isReproducible !== true)
+      return newest.map(upgradeLastRun).filter(({ isReproducible }) => isReproducible !== true)
     },
     writeForTab(runs) {
       // If the new runs don't fit, the next page must not take the old ones instead.

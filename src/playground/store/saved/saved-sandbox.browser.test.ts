@@ -1,0 +1,113 @@
+import { beforeEach, expect, it, onTestFinished } from 'vitest'
+
+import { openLiveDisks } from '../../../runtime/cluster/reload/live-disks'
+import { openRealCluster, submit } from '../../../runtime/cluster/testing/real-cluster'
+import type { Debugger } from '../../debug/debugger'
+import { openDebugger } from '../../debug/open-debugger'
+import { branchOf, endOf, openSavedTab, shownHash, type SavedTab } from '../../testing/saved-tab'
+
+let name: string
+
+beforeEach(() => {
+  name = `saved-${crypto.randomUUID()}`
+})
+
+/** Real servers on the disks that the last page has left. */
+async function openPage(): Promise<SavedTab> {
+  const disks = await openLiveDisks(name)
+  const cluster = openDebugger(openRealCluster({ cluster: name, storage: 'indexedDb', disks }))
+  onTestFinished(() => cluster.close())
+  return openSavedTab(cluster, name)
+}
+
+async function reload(tab: SavedTab): Promise<SavedTab> {
+  await tab.leave()
+  await tab.cluster.close()
+  return openPage()
+}
+
+async function reopenAfterCrash(tab: SavedTab): Promise<SavedTab> {
+  tab.crash()
+  await tab.cluster.close()
+  return openPage()
+}
+
+/** Repeats a write whose answer is late, as it may be on a busy machine. */
+async function write(cluster: Debugger, value: string): Promise<void> {
+  const put = { type: 'put', key: 'x', value, server: null, mode: null, as: null } as const
+  await expect.poll(() => submit(cluster, put)).toMatchObject({ type: 'done' })
+}
+
+async function expectValue(cluster: Debugger, value: string): Promise<void> {
+  await cluster.request({ type: 'play' })
+  const read = { type: 'get', key: 'x', server: null, mode: null, as: null } as const
+  await expect.poll(() => submit(cluster, read)).toMatchObject({ type: 'done', reply: { value } })
+}
+
+async function pause(cluster: Debugger): Promise<void> {
+  await cluster.request({ type: 'pause' })
+  await cluster.caughtUp()
+}
+
+it('a reload keeps the speed, and whether time runs', async () => {
+  const first = await openPage()
+  const { own } = first.cluster.state()
+  await write(first.cluster, '1')
+  await first.cluster.request({ type: 'setSpeed', speed: 0.5 })
+
+  const second = await reload(first)
+  expect(second.cluster.state()).toMatchObject({ own, live: own, moment: null, speed: 0.5 })
+  await expect.poll(async () => (await endOf(second.cluster)).perMille).toBe(500)
+  await pause(second.cluster)
+  const hash = await shownHash(second.cluster)
+
+  const { cluster } = await reload(second)
+  await cluster.caughtUp()
+  expect(cluster.state().branches).toMatchObject([{ id: own, name: 'main', divergence: null }])
+  expect([cluster.isPlaying(), await shownHash(cluster)]).toEqual([false, hash])
+  await expectValue(cluster, '1')
+  expect((await endOf(cluster)).perMille).toBe(500)
+})
+
+it('a reload leaves out a branch that was only watched, and the own cluster runs on', async () => {
+  const first = await openPage()
+  const { own } = first.cluster.state()
+  await write(first.cluster, '1')
+  await pause(first.cluster)
+  await first.cluster.byLesson(() => first.cluster.fork('script'))
+  const { cluster, storedNames } = await reload(first)
+  expect(cluster.state()).toMatchObject({ live: own, branches: [{ id: own }] })
+  expect(await storedNames()).toEqual([])
+  await expect.poll(cluster.isPlaying).toBe(true)
+})
+
+it('a write that was acknowledged after the last recording survives a crash', async () => {
+  const first = await openPage()
+  await write(first.cluster, '1')
+  const second = await reload(first)
+  await write(second.cluster, '2')
+
+  const { cluster } = await reopenAfterCrash(second)
+  expect(cluster.state().branches.map((branch) => branch.name)).toEqual(['main', 'main, earlier'])
+  expect(branchOf(cluster).preface).toMatch(/newer than the recording/u)
+  await expect.poll(cluster.isPlaying).toBe(true)
+  await expectValue(cluster, '2')
+})
+
+it('an act in the past has the disks after a crash, and the old future is a stored branch', async () => {
+  const first = await openPage()
+  await write(first.cluster, '1')
+  const { length } = branchOf(first.cluster)
+  await write(first.cluster, 'old future')
+  await pause(first.cluster)
+  await first.cluster.goTo(length)
+  await first.cluster.fork()
+  await first.followUser()
+  await first.cluster.request({ type: 'play' })
+  await write(first.cluster, 'new future')
+
+  const { cluster, store } = await reopenAfterCrash(first)
+  await expectValue(cluster, 'new future')
+  const old = (await store.list()).find((kept) => kept.name === 'main') ?? expect.fail()
+  expect(await store.read(old.id)).toContain('old future')
+})

@@ -1,0 +1,330 @@
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+
+import { entryAt, lastIndex, serverId } from '../../../core/raft/index'
+import { worldHash } from '../../../core/world/hash'
+import { logOf } from '../../../core/world/queries'
+import { plainHeader } from '../../../core/world/testing/header'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { maxEvents } from '../../debug/branches/branch-file'
+import { maxBranches } from '../../debug/branches/kept-branches'
+import type { Debugger } from '../../debug/debugger'
+import { openDebugger } from '../../debug/open-debugger'
+import { recordRuleRun } from '../../debug/rules/rule-run'
+import { storyOf } from '../../story/story'
+import { branchOf, endOf, openSavedTab, shownHash, type SavedTab } from '../../testing/saved-tab'
+import { stubBrowser } from '../../testing/stub-browser'
+import { openSaved } from './open-saved'
+
+const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
+
+beforeEach(stubBrowser)
+
+/** Opens a page whose servers have these values of x in their logs, as if from their disks. */
+async function openPage(run: string, onDisks: readonly string[] = [], isReopened = true) {
+  const cluster = openDebugger(openSimulatedCluster({ ...plainHeader, run }))
+  if (onDisks.length > 0) await elect(cluster)
+  for (const value of onDisks) await write(cluster, value)
+  return openSavedTab(cluster, 'main', isReopened)
+}
+
+async function reload(tab: SavedTab, onDisks: readonly string[] = []): Promise<SavedTab> {
+  await tab.leave()
+  return openPage(`after-${crypto.randomUUID()}`, onDisks)
+}
+
+/** A page with a leader, and x=1. */
+async function openUsedPage(): Promise<SavedTab> {
+  const tab = await openPage('first')
+  await elect(tab.cluster)
+  await write(tab.cluster, '1')
+  return tab
+}
+
+async function elect(cluster: Debugger): Promise<void> {
+  await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+  for (let i = 0; i < 12; i++) await cluster.move('next')
+}
+
+async function write(cluster: Debugger, value: string): Promise<void> {
+  const state = { isAnswered: false }
+  const put = { type: 'put', key: 'x', value, server: s1, mode: null, as: null } as const
+  const answer = cluster.request(put).finally(() => (state.isAnswered = true))
+  while (!state.isAnswered) await cluster.move('next')
+  expect(await answer).toMatchObject({ type: 'done' })
+}
+
+const crash = (cluster: Debugger, server = s3) =>
+  cluster.request({ type: 'crash', server, fault: null })
+const namesIn = (cluster: Debugger) => cluster.state().branches.map(({ name }) => name)
+const sentencesIn = (cluster: Debugger, id?: string) =>
+  storyOf(branchOf(cluster, id).timeline).map(({ sentence }) => sentence)
+
+async function openStoredBranch({ cluster, store }: SavedTab, name: string): Promise<string> {
+  const kept = (await store.list()).find((each) => each.name === name) ?? expect.fail(name)
+  return openSaved(cluster, kept, (await store.read(kept.id)) ?? '')
+}
+
+describe('a reload', () => {
+  it('reopens the own run as the same branch, with its faults and its story', async () => {
+    const first = await openUsedPage()
+    await first.cluster.request({ type: 'cut', from: s1, to: s2 })
+    await crash(first.cluster)
+    const before = await endOf(first.cluster)
+
+    const { cluster, notices, storedNames } = await reload(first)
+    const at = { own: 'first', live: 'first', shown: 'first', moment: null }
+    expect(cluster.state()).toMatchObject({ ...at, branches: [{ name: 'main', earliest: 0 }] })
+    expect(worldHash(await cluster.worldAt(before.count, 'first'))).toBe(worldHash(before))
+    expect(sentencesIn(cluster)).toEqual(sentencesIn(first.cluster))
+    const { links, servers } = await endOf(cluster)
+    expect([links.cuts, servers[s3]?.status]).toEqual([['S1>S2'], 'down'])
+    expect([notices(), await storedNames()]).toEqual([[], []])
+  })
+
+  it.each([
+    { breakpoints: [{ id: 1, breakpoint: { type: 'violation' }, isOn: false }] },
+    { breakpoints: [] },
+  ] as const)('keeps $breakpoints.length breakpoints', async ({ breakpoints }) => {
+    const first = await openUsedPage()
+    first.cluster.setBreakpoints(breakpoints)
+    expect((await reload(first)).cluster.state().breakpoints).toEqual(breakpoints)
+  })
+
+  it('shows the past moment that was shown, and keeps what came after it', async () => {
+    const first = await openUsedPage()
+    await first.cluster.goTo(8)
+    const { cluster } = await reload(first)
+    expect(cluster.state().moment).toMatchObject({ branch: 'first', event: 8 })
+    expect(await shownHash(cluster)).toBe(await shownHash(first.cluster))
+    expect(sentencesIn(cluster)).toEqual(sentencesIn(first.cluster))
+  })
+
+  it('shows a moment of an older branch, which only the database has', async () => {
+    const first = await openUsedPage()
+    await first.cluster.goTo(8)
+    await first.cluster.fork()
+    await first.followUser()
+    const { own } = first.cluster.state()
+    await first.cluster.goTo(20, 'first')
+    const { cluster } = await reload(first)
+    expect(cluster.state()).toMatchObject({ own, moment: { branch: 'first', event: 20 } })
+    expect(await shownHash(cluster)).toBe(await shownHash(first.cluster))
+  })
+
+  it('reopens a side branch as the live one, beside the own run', async () => {
+    const first = await openUsedPage()
+    await first.cluster.goTo(8)
+    await first.cluster.fork('script')
+    await crash(first.cluster, s2)
+    const { live } = first.cluster.state()
+    const { cluster } = await reload(first)
+    expect(cluster.state()).toMatchObject({ own: 'first', live, shown: live, moment: null })
+    expect(namesIn(cluster)).toEqual(['main', 'fork 1'])
+    expect((await endOf(cluster)).servers[s2]?.status).toBe('down')
+    await cluster.backToOwn()
+    expect(sentencesIn(cluster)).toEqual(sentencesIn(first.cluster, 'first'))
+  })
+
+  it('keeps the name and the run of a named own branch, however often it happens', async () => {
+    let tab = await openUsedPage()
+    tab.cluster.rename('first', 'my experiment')
+    for (let i = 0; i < maxBranches + 2; i++) {
+      await (i % 2 === 0
+        ? crash(tab.cluster)
+        : tab.cluster.request({ type: 'restart', server: s3 }))
+      const told = sentencesIn(tab.cluster)
+      tab = await reload(tab)
+      expect(tab.cluster.state().branches).toMatchObject([
+        { id: 'first', name: 'my experiment', isNamed: true, earliest: 0, divergence: null },
+      ])
+      expect(sentencesIn(tab.cluster)).toEqual(told)
+    }
+    expect(await tab.storedNames()).toEqual([])
+  })
+
+  it('treats a fork that is named “before reload” like any other', async () => {
+    const first = await openUsedPage()
+    await first.cluster.fork('script')
+    await crash(first.cluster)
+    const { live } = first.cluster.state()
+    first.cluster.rename(live, 'before reload')
+    const { cluster, store } = await reload(first)
+    expect(cluster.state()).toMatchObject({ own: 'first', live })
+    expect(namesIn(cluster)).toEqual(['main', 'before reload'])
+    await expect.poll(store.list).toMatchObject([{ name: 'before reload', isNamed: true }])
+  })
+
+  it('starts from the disks where runs are not reopened, and keeps the last run as a branch', async () => {
+    const first = await openUsedPage()
+    await first.leave()
+    const second = await openPage('second', [], false)
+    expect(second.cluster.state()).toMatchObject({ own: 'second', branches: [{ name: 'main' }] })
+    await openStoredBranch(second, 'main, earlier')
+    expect(await shownHash(second.cluster)).toBe(await shownHash(first.cluster))
+  })
+
+  it('says so if the last run is damaged, and starts from the disks', async () => {
+    const run = { id: 'first', name: 'main', isOwn: true, length: 1, at: 1, text: '{' }
+    sessionStorage.setItem('raft-reload/main', JSON.stringify([run]))
+    const { cluster, notices } = await openPage('second')
+    expect(cluster.state()).toMatchObject({ own: 'second', shown: 'second' })
+    expect(notices()).toEqual([expect.stringMatching(/^Your last run could not be reopened/u)])
+  })
+})
+
+describe('a tab that was closed', () => {
+  it('is reopened by the next one, with the whole story of a long run', async () => {
+    const first = await openUsedPage()
+    const length = () => branchOf(first.cluster).length
+    while (length() < 2.2 * maxEvents) await first.cluster.request({ type: 'step' })
+    await crash(first.cluster)
+    await first.hideAndClose()
+    const { cluster } = await openPage('second')
+    expect(cluster.state().branches).toMatchObject([{ id: 'first', earliest: 0, divergence: null }])
+    expect(sentencesIn(cluster)).toEqual(sentencesIn(first.cluster))
+  })
+
+  it.each([
+    { later: 1000, own: 'closed' },
+    { later: -1000, own: 'first' },
+  ])('counts only if it is newer than this tab’s last run: $own', async ({ later, own }) => {
+    const [first, now] = [await openUsedPage(), Date.now()]
+    const clock = vi.spyOn(Date, 'now').mockReturnValue(now)
+    await first.leave()
+    const ofTab = sessionStorage.getItem('raft-reload/main') ?? ''
+    sessionStorage.removeItem('raft-reload/main')
+    clock.mockReturnValue(now + later)
+    await (await openPage('closed')).hideAndClose()
+    sessionStorage.setItem('raft-reload/main', ofTab)
+    expect((await openPage('third')).cluster.state().own).toBe(own)
+  })
+})
+
+describe('the disks', () => {
+  it('give way to a recording that has all their writes', async () => {
+    const first = await openUsedPage()
+    await write(first.cluster, '2')
+    await first.leave()
+    const { cluster } = await openPage('first', ['1'])
+    expect(cluster.state().branches).toMatchObject([{ name: 'main' }])
+    expect(sentencesIn(cluster)).toEqual(sentencesIn(first.cluster))
+  })
+
+  it.each([
+    { what: 'a later write', onDisks: ['1', '2'], isSamePlace: false },
+    { what: 'another write at the same index and term', onDisks: ['2'], isSamePlace: true },
+  ])('win with $what, and the story says so', async ({ onDisks, isSamePlace }) => {
+    const first = await openUsedPage()
+    const { cluster, storedNames } = await reload(first, onDisks)
+    const { own, ...state } = cluster.state()
+    expect(state).toMatchObject({ live: own, shown: own, moment: null })
+    expect(namesIn(cluster)).toEqual(['main', 'main, earlier'])
+    expect(branchOf(cluster).preface).toMatch(/disks, which were newer than the recording/u)
+    expect(sentencesIn(cluster).join(' ')).toContain('x=2')
+    expect(sentencesIn(cluster, 'first')).toEqual(sentencesIn(first.cluster))
+    await expect.poll(storedNames).toEqual(['main, earlier'])
+
+    const lastPlaceIn = async (id: string) => {
+      const log = logOf((await endOf(cluster, id)).servers[s1] ?? expect.fail())
+      return `${lastIndex(log)} ${entryAt(log, lastIndex(log))?.term}`
+    }
+    expect((await lastPlaceIn(own)) === (await lastPlaceIn('first'))).toBe(isSamePlace)
+  })
+
+  it('cost a side branch none of its events when they win', async () => {
+    const first = await openUsedPage()
+    await first.cluster.fork('script')
+    first.hide()
+    await expect.poll(first.storedNames).toEqual(['fork 1'])
+    await crash(first.cluster)
+    const { cluster } = await reload(first, ['1', '2'])
+    expect(cluster.state().shown).toBe(cluster.state().own)
+    expect(sentencesIn(cluster, first.cluster.state().live)).toEqual(sentencesIn(first.cluster))
+  })
+})
+
+describe('an act in the past', () => {
+  async function actInPast(): Promise<SavedTab> {
+    const tab = await openUsedPage()
+    await tab.cluster.goTo(8)
+    await crash(tab.cluster)
+    return tab
+  }
+
+  it('gets the disks only once the old future is stored', async () => {
+    const first = await actInPast()
+    const makeOwn = first.cluster.makeOwn
+    let storedThen: readonly string[] = []
+    first.cluster.makeOwn = async () => {
+      // A read waits for the writes that have begun, and for no others.
+      storedThen = await first.storedNames()
+      return makeOwn()
+    }
+    await first.followUser()
+    expect(storedThen).toContain('main')
+    expect(first.cluster.state().own).toBe(first.cluster.state().live)
+
+    first.crash()
+    const second = await openPage('second')
+    await openStoredBranch(second, 'main')
+    expect(await shownHash(second.cluster)).toBe(worldHash(await endOf(first.cluster, 'first')))
+  })
+
+  it('leaves the disks to the old future while that can’t be stored, and says so', async () => {
+    const { cluster, followUser, notices } = await actInPast()
+    const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+      throw new DOMException('The disk is full.', 'QuotaExceededError')
+    })
+    await followUser()
+    expect(cluster.state().own).toBe('first')
+    expect(notices()).toEqual([expect.stringContaining('could not store “main”')])
+    put.mockRestore()
+    await followUser()
+    expect(cluster.state().own).toBe(cluster.state().live)
+  })
+
+  it('is not undone after a crash by the last run of the former own cluster', async () => {
+    const first = await reload(await openUsedPage())
+    await first.cluster.goTo(8)
+    await crash(first.cluster)
+    await first.followUser()
+    first.crash()
+    expect((await openPage('third')).cluster.state().own).toBe('third')
+  })
+})
+
+describe('the stored branches', () => {
+  it('leave out the own cluster, an opened run and what was only watched', async () => {
+    const { cluster, hide, storedNames } = await openUsedPage()
+    await cluster.byLesson(() => cluster.fork('script'))
+    await cluster.open((await recordRuleRun('rememberVote')).run)
+    await cluster.fork('script')
+    hide()
+    await expect.poll(storedNames).toEqual(['fork 2'])
+  })
+
+  it('lose an unnamed one first, and a notice says which', async () => {
+    const { cluster, hide, notices, storedNames } = await openUsedPage()
+    for (let i = 1; i <= maxBranches + 1; i++) {
+      await cluster.fork('script')
+      if (i === 1) cluster.rename(cluster.state().live, 'mine')
+      hide()
+      await expect.poll(storedNames, { interval: 2 }).toContain(branchOf(cluster).name)
+    }
+    await expect
+      .poll(notices)
+      .toEqual([`The browser keeps ${maxBranches} branches, so it no longer stores “fork 1”.`])
+    expect(await storedNames()).toHaveLength(maxBranches)
+    expect(await storedNames()).toContain('mine')
+  })
+
+  it('keep their names from the forks of a later page', async () => {
+    const first = await openUsedPage()
+    await first.cluster.fork('script')
+    await first.cluster.backToOwn()
+    await expect.poll(first.storedNames).toEqual(['fork 1'])
+    const { cluster } = await reload(first)
+    await cluster.fork()
+    expect(branchOf(cluster).name).toBe('fork 2')
+  })
+})
