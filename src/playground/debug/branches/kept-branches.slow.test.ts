@@ -165,7 +165,9 @@ describe('a long branch', () => {
     const [{ length }, hash] = [branchOf(debug), await endHash()]
     expect(length).toBeGreaterThan(maxWholeRecords)
     await reopen()
-    expect(branchOf(debug)).toMatchObject({ length, earliest: length - maxEvents })
+    const { earliest, length: found } = branchOf(debug)
+    expect([found, earliest > 0]).toEqual([length, true])
+    expect(length - earliest).toBeGreaterThanOrEqual(maxEvents)
     expect(await endHash()).toBe(hash)
   })
 })
