@@ -1,4 +1,4 @@
-import { beforeEach, expect, it, onTestFinished } from 'vitest'
+import { afterEach, beforeEach, expect, it } from 'vitest'
 
 import { openLiveDisks } from '../../../runtime/cluster/reload/live-disks'
 import { openRealCluster, submit } from '../../../runtime/cluster/testing/real-cluster'
@@ -7,17 +7,19 @@ import { openDebugger } from '../../debug/open-debugger'
 import { branchOf, endOf, openSavedTab, shownHash, type SavedTab } from '../../testing/saved-tab'
 
 let name: string
+let latest: Debugger
 
 beforeEach(() => {
   name = `saved-${crypto.randomUUID()}`
 })
 
+afterEach(() => latest.close())
+
 /** Real servers on the disks that the last page has left. */
 async function openPage(): Promise<SavedTab> {
   const disks = await openLiveDisks(name)
-  const cluster = openDebugger(openRealCluster({ cluster: name, storage: 'indexedDb', disks }))
-  onTestFinished(() => cluster.close())
-  return openSavedTab(cluster, name)
+  latest = openDebugger(openRealCluster({ cluster: name, storage: 'indexedDb', disks }))
+  return openSavedTab(latest, name)
 }
 
 async function reload(tab: SavedTab): Promise<SavedTab> {

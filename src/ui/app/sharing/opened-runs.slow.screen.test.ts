@@ -1,7 +1,7 @@
 import { fireEvent } from '@testing-library/dom'
 import { describe, expect, it } from 'vitest'
 
-import { openScriptView } from '../../../playground/api/script-view'
+import { openScriptView } from '../../../playground/store/script-view'
 import { createRaftApi } from '../../../playground/api/window-raft'
 import staleLink from '../../../playground/testing/stale-read.link.txt?raw'
 import staleFile from '../../../playground/testing/stale-read.raftrun.json?raw'
