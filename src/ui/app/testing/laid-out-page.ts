@@ -40,13 +40,14 @@ export async function drawPage(
   size: Size,
   cluster: Cluster,
   root: ReactNode = createElement(App),
+  openBeside?: () => Cluster,
 ): Promise<Stores & { readonly places: Places }> {
   await resize(size)
   const { href } = location
   history.replaceState(null, '', address)
   const isPresenting = new URLSearchParams(location.search).has('present')
   const route = { page: 'sandbox', isPresenting } as const
-  const places = simulatedPlaces(cluster, { view: { route }, isFrame: true })
+  const places = simulatedPlaces(cluster, { view: { route }, isFrame: true, openBeside })
   const removeListeners = listenersOf(places.start)
   const element = document.body.appendChild(document.createElement('div'))
   element.id = 'root'

@@ -23,7 +23,7 @@ import { ShownRun } from '../places/ShownRun'
 import { drawn } from './clock'
 import { listenersOf } from './listeners'
 import { withOwnStores } from './module-stores'
-import { simulatedPlaces, withShownStores } from './simulated-places'
+import { openPageCluster, simulatedPlaces, withShownStores } from './simulated-places'
 
 export { screen, waitFor }
 
@@ -74,8 +74,8 @@ export async function openApp(
   if (address !== null) history.replaceState(null, '', `/${address}`)
   const requests: Request[] = []
   const cluster = recording(clusterFor(options), requests)
-  const wrap = (each: Cluster) => recording(each, requests)
-  const places = withOwnStores(() => simulatedPlaces(cluster, { ...options, wrap }))
+  const openBeside = () => recording(openPageCluster(), requests)
+  const places = withOwnStores(() => simulatedPlaces(cluster, { ...options, openBeside }))
   const { sandbox } = places
   if (options.scenario !== undefined) {
     await play(options.scenario, { ...sandbox.cluster, request: sandbox.cluster.requestLive })

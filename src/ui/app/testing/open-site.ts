@@ -20,6 +20,8 @@ interface SiteOptions {
   readonly size?: Size
   /** By default, five simulated servers with the paper's Raft, whose time is paused. */
   readonly cluster?: Cluster
+  /** Opens the cluster of a demo, a lesson or a link. By default it is simulated. */
+  readonly openBeside?: () => Cluster
 }
 
 export interface OpenedSite extends Stores {
@@ -34,7 +36,8 @@ export async function openSite(address: string, options: SiteOptions = {}): Prom
   const cluster =
     options.cluster ??
     openSimulatedCluster({ ...plainHeader, servers: sampleHeader.servers, options: paperOptions })
-  const { places } = await drawPage(address, options.size ?? [1280, 720], cluster)
+  const { size = [1280, 720], openBeside } = options
+  const { places } = await drawPage(address, size, cluster, undefined, openBeside)
   await expect.element(server('S1')).toBeVisible()
   const { cluster: joined, store, current } = openScriptView(places)
   return withShownStores(places, { raft: createRaftApi(joined, store, current) })

@@ -13,20 +13,20 @@ export interface SimulatedPlacesOptions {
   readonly view?: Partial<ViewState> | undefined
   /** The name under which the sandbox's run is saved and reopened. Without it, it is as with `greeting=off`. */
   readonly savedAs?: string | undefined
-  /** Wraps the cluster of each page. */
-  readonly wrap?: (cluster: Cluster) => Cluster
+  /** Opens the cluster of a page. By default it is simulated. */
+  readonly openBeside?: (() => Cluster) | undefined
   readonly isFrame?: boolean
 }
 
-/** The places of a tab around this sandbox. Pages get simulated clusters. */
+/** The places of a tab around this sandbox. */
 export function simulatedPlaces(cluster: Cluster, options: SimulatedPlacesOptions): Places {
-  const { view = {}, savedAs, wrap = (each) => each, isFrame = false } = options
+  const { view = {}, savedAs, openBeside = openPageCluster, isFrame = false } = options
   const name = savedAs ?? `test-${Math.random().toString(36).slice(2)}`
   const isReopened = savedAs !== undefined
   const controller = new AbortController()
   const places = openPlaces({
     cluster,
-    openBeside: () => wrap(openPageCluster()),
+    openBeside,
     endBeside: () => {},
     name,
     openSaved: (sandbox) =>
@@ -44,8 +44,8 @@ export function simulatedPlaces(cluster: Cluster, options: SimulatedPlacesOption
   }
 }
 
-/** The simulator can't replace itself, so a new cluster is loaded as a world. */
-function openPageCluster(): Cluster {
+/** A page's cluster without servers. The simulator can't replace itself, so a new cluster is loaded as a world. */
+export function openPageCluster(): Cluster {
   const cluster = openSimulatedCluster({ ...emptyHeader, run: newRunName(), servers: [] })
   return {
     ...cluster,

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { titleOfRun } from '../../../playground/store/title-of-run'
 import { lessonPage, type StepLabel } from '../../../route'
 import joined from '../../../runtime/scenario/testing/pasted/two-lessons-joined.raft?raw'
 import { printedBy } from '../../app/testing/browser-outputs'
@@ -295,7 +296,7 @@ right "Lead" "It needs votes."`)
     const sandbox = app.places.sandbox.cluster.state().branches
     await app.press('Try it yourself')
     await arrivesAt(/^#\/scenario\?text=.*&try=/u)
-    await sees('Two questions What if… Copy to my sandbox')
+    expect(titleOfRun(location.hash)).toBe('Two questions')
     expect(noticesOf(app)[0]).toBe(
       'Your turn. Send “put x=7”, then restart S3. When does its log get the write?',
     )

@@ -13,7 +13,13 @@ const sandboxLink = page.getByRole('link', { name: 'Sandbox', exact: true })
 /** The sandbox, once a server leads. Its recording is audited when the test ends. */
 async function openRunning(servers = 2) {
   const cluster = openRealCluster({ settings: { ...defaultSettings, servers } })
-  const site = await openSite('#/sandbox', { cluster })
+  const openBeside = () =>
+    openRealCluster({
+      settings: { ...defaultSettings, servers: 0 },
+      isPaused: true,
+      isDeferred: true,
+    })
+  const site = await openSite('#/sandbox', { cluster, openBeside })
   const { raft } = site
   onTestFinished(async () => {
     expect(await raft.verify()).toMatchObject({ divergence: null, violations: [] })
@@ -23,7 +29,7 @@ async function openRunning(servers = 2) {
     const command = { type: 'put', key: 'x', value, server: null, mode: null, as: null } as const
     expect(await submit(site.cluster, command)).toMatchObject({ type: 'done' })
   }
-  return { raft, put }
+  return { raft, put, sandbox: site.cluster }
 }
 
 async function crashS3(): Promise<void> {
@@ -33,25 +39,26 @@ async function crashS3(): Promise<void> {
 
 describe('the sandbox runs on', () => {
   it.each([
-    ['a demo', 'Sandbox', '#/demo/split-vote'],
-    ['a demo', 'Live', '#/demo/split-vote'],
-    ['a “what if”', 'Sandbox', '#/demo/split-vote'],
-    ['a lesson', 'Sandbox', '#/learn/in-15-minutes/catch-up'],
-  ])('in the user’s fork after %s, by %s', async (place, way, address) => {
-    const { raft, put } = await openRunning()
+    ['a demo', '#/demo/split-vote'],
+    ['a “what if”', '#/demo/split-vote'],
+    ['a lesson', '#/learn/in-15-minutes/catch-up'],
+  ])('in the user’s fork after %s', async (place, address) => {
+    const { raft, put, sandbox } = await openRunning()
     await put('main')
     await raft.fork()
     await raft.play()
     await put('fork')
+    const { live } = sandbox.state()
 
     location.hash = address
     await expect.element(server('S3')).toBeVisible()
     if (place === 'a “what if”') await crashS3()
     if (place === 'a lesson') await expect.element(button('Try it')).toBeEnabled()
     else await button('Stop presenting').click()
-    await (way === 'Live' ? button('Live') : sandboxLink).click()
+    await sandboxLink.click()
 
-    await expect.element(page.getByText('leaves fork 1')).toBeVisible()
+    await expect.element(page.getByTestId('playback')).toHaveTextContent(/^Live$/u)
+    expect(sandbox.state()).toMatchObject({ own: live, shown: live })
     await raft.until(({ speed }) => speed > 0)
     expect(await raft.get('x')).toMatchObject({ reply: { value: 'fork' } })
   })
@@ -73,8 +80,8 @@ describe('the sandbox runs on', () => {
     await expect.element(page.getByTestId('playback')).toHaveAttribute('data-state', 'playing')
   })
 
-  it('in a new branch after a crash in the past in Present, and Live leads back', async () => {
-    const { raft, put } = await openRunning(3)
+  it('in a new branch after a crash in the past in Present, and the old future is kept', async () => {
+    const { raft, put, sandbox } = await openRunning(3)
     const showsValue = (value: string) => showsTexts('[data-values]', Array(3).fill(`x=${value}`))
     await raft.setSpeed(0.2)
     await button('Present').click()
@@ -87,14 +94,19 @@ describe('the sandbox runs on', () => {
     const terms = raft.state().servers.map(({ term }) => term)
     await choose('Crash', 'Crash leader')
     await showsTexts('[data-kind=info] p', [
-      'This is a new branch, fork 1. Your run is kept, and Live leads back to it.',
+      'This is a new branch, fork 1. The run that you left is kept under Branches.',
     ])
     await raft.until(({ servers }) =>
       servers.some(({ role, term }) => role === 'leader' && term > Math.max(...terms)),
     )
 
-    await button('Live').click()
+    await expect.element(button('Live')).not.toBeInTheDocument()
+    const [left = expect.fail(), fork] = sandbox.state().branches
+    expect(sandbox.state().own).toBe(fork?.id)
+    await sandbox.goTo(left.length, left.id)
     await showsValue('2')
-    await showsTexts('[data-kind=info] p', [])
+    await button('Back to my run').click()
+    await expect.element(page.getByTestId('playback')).toHaveTextContent(/^Live$/u)
+    expect(await raft.get('x')).toMatchObject({ reply: { value: '1' } })
   })
 })

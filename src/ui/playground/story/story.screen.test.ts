@@ -4,6 +4,10 @@ import { describe, expect, it } from 'vitest'
 import { s1, s2 } from '../../../core/server/testing/servers'
 import { logIndex, serverId } from '../../../core/raft/index'
 import { plainHeader } from '../../../core/world/testing/header'
+import { keptRun } from '../../../playground/debug/branches/branch-file'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { openSaved } from '../../../playground/store/saved/open-saved'
+import { encodeRunFile } from '../../../runtime/recording/run-file'
 import type { Selection } from '../../../runtime/recording/shared-run'
 import { openApp, sees, waitFor } from '../../app/testing/open-app'
 import { drawn } from '../../app/testing/clock'
@@ -31,6 +35,20 @@ describe('the story', () => {
         "S3 restarts Why",
       ]
     `)
+  })
+
+  it('says that the start of a stored branch is gone, also above its later steps', async () => {
+    const { cluster } = await openApp('#/sandbox', { header: plainHeader, only })
+    await cluster.request({ type: 'timeout', server: s2, timer: 'election' })
+    const { id, length } = shownBranch(cluster.state())
+    const kept = { id: 'old', name: 'old' }
+    const text = encodeRunFile(keptRun(await cluster.recording(length, id, 0), kept))
+    await cluster.continueBranch(await openSaved(cluster, kept, text))
+    const gone = `The story before event ${length} is no longer stored.`
+    await sees(gone)
+    await cluster.request({ type: 'crash', server: s1, fault: null })
+    await becomes(() => textsOf('li').at(-1), 'S1 crashes Why')
+    expect(textsOf('li')[0]).toBe(gone)
   })
 
   it('opens an election to its votes, and says why a candidate lost', async () => {
