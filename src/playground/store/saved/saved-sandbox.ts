@@ -91,9 +91,7 @@ export async function openSavedSandbox(
   if (isReopened) {
     cluster.reserve(keptBranchesStore.getState().branches?.map((each) => each.name) ?? [])
     saveLastRuns(cluster, lastRuns, () => actedIn, options)
-    // A last run knows its own moment, and may number its events otherwise than the entry.
-    if (left.some(({ id }) => id === savedInEntry().branch?.id)) saveInEntry({ branch: null })
-    await showEarlierEntry(cluster, store)
+    await showEarlierEntry(cluster, store, left)
     addEventListener('popstate', () => void showEarlierEntry(cluster, store), options)
   }
 
@@ -177,11 +175,17 @@ function saveLastRuns(
 }
 
 /** The history entries of releases up to 0.4.0 name the branch that the sandbox showed. */
-async function showEarlierEntry(cluster: Debugger, store: Store | null): Promise<void> {
+async function showEarlierEntry(
+  cluster: Debugger,
+  store: Store | null,
+  reopened: readonly LeftRun[] = [],
+): Promise<void> {
   const { branch, place } = savedInEntry()
   const { page } = parseRoute(place) ?? {}
   if (branch === null || (page !== 'sandbox' && page !== 'debug')) return
   saveInEntry({ branch: null })
+  // A last run knows its own moment, and may number its events otherwise than the entry.
+  if (reopened.some(({ id }) => id === branch.id)) return
   await showStored(cluster, store, branch.id, { event: branch.event ?? Infinity }).catch(
     ignoreStorageError,
   )
