@@ -23,7 +23,7 @@ export interface SavedPages {
   readFile(id: string): Promise<SavedRun | null>
 }
 
-export type SavedRun = Pick<LeftRun, 'id' | 'name' | 'isNamed' | 'at' | 'text'>
+type SavedRun = Pick<LeftRun, 'id' | 'name' | 'isNamed' | 'at' | 'text'>
 
 /** `name` is the cluster's, with its site. Without a database, only the latest “what if” is kept, and only in this tab. */
 export function openSavedPages(name: string): SavedPages {

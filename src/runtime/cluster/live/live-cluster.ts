@@ -90,6 +90,7 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
     caughtUp: async () => started().current.waits.caughtUp().catch(ignoreEndedRun),
     verify: async () => verify(started()),
     async close() {
+      if (isClosed) return
       const { keepsThreads = false } = opened
       if (state !== null) end(state, closed, keepsThreads)
       isClosed = true

@@ -4,23 +4,16 @@ import type { Runs } from '../../../playground/store/script-view'
 import { followAddress } from '../../../playground/store/address'
 import { addNotice, type NoticeStore } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
-import { keepMoment } from '../../../playground/store/page-moment'
 import type { SavedSandbox } from '../../../playground/store/saved/saved-sandbox'
-import { stopScenario } from '../../../playground/store/scenario-run-store'
-import {
-  replaceLinked,
-  scenarioStore,
-  type ScenarioText,
-} from '../../../playground/store/scenario-store'
-import { createViewStore, type ViewState } from '../../../playground/store/selection-store'
+import type { ViewState } from '../../../playground/store/selection-store'
 import { until } from '../../../playground/store/until'
-import { showWhatIf } from '../../../playground/store/what-if'
-import { linkOf, whatIfIn } from '../../../route'
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { loadOnce } from '../../../runtime/cluster/task-queue'
-import { openStoresIn, type Place, type Stores } from '../../parts/stores'
+import { openStores, openStoresIn, type Place, type Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
-import { createPlaceActor } from './place.machine'
+import { startPageRun, type PageRun } from './page-run'
+import { createPlaceActor, type PlaceEvent } from './place.machine'
+import { saveSandboxView, type SandboxView } from './sandbox-view'
 
 export interface PlacesOptions {
   /** The user's own cluster. */
@@ -53,152 +46,135 @@ export interface Places extends Runs {
   close(): Promise<void>
 }
 
-/** The run of a demo, a lesson or a link. */
-interface PageRun {
-  readonly stores: Stores
-  readonly whatIfs: Set<string>
-  readonly saveMoment: () => void
-  readonly controller: AbortController
+/** The runs of one tab. */
+interface Tab {
+  readonly options: PlacesOptions
+  readonly sandbox: Stores
+  readonly shown: StoreApi<Shown>
+  readonly newPlace: () => Place
+  readonly savedSandbox: () => Promise<SavedSandbox>
+  readonly send: (event: PlaceEvent) => void
+  page: PageRun | null
+  /** Null while the sandbox has the screen. */
+  sandboxView: SandboxView | null
+  /** Whether the sandbox is being entered for a script, which starts its time itself. */
+  staysSuspended: boolean
 }
 
 /** Connects the machine of places to the sandbox, the pages and the address. */
 export function openPlaces(options: PlacesOptions): Places {
-  const viewStore = createViewStore(options.view)
-  const savedPages = loadOnce(async () =>
-    (await import('../../../playground/store/saved/saved-pages')).openSavedPages(options.name),
-  )
-  const savedSandbox = loadOnce(() => options.openSaved(sandbox))
-  let visits = 0
-  const placeOf = (): Place => ({
-    visit: visits++,
-    sandbox: () => sandbox,
-    shown: () => shown.getState().stores,
-    savedPages,
-    showSandbox,
-  })
-  const sandbox: Stores = { ...openStoresIn(options.cluster, viewStore), place: placeOf() }
-  const shown = createStore<Shown>(() => ({ stores: sandbox, isReopening: options.mayReopen }))
-  let page: PageRun | null = null
-  /** How the sandbox was looked at, while a page has the screen. */
-  let sandboxView: ViewOfRun | null = null
-  let sandboxScenario: ScenarioText | null = null
-  let staysSuspended = false
-  let isEntered = false
-  let unsubscribe = (): void => {}
-
-  const report = (task: Promise<unknown>) =>
-    void task.catch((error: unknown) => addNotice(notices, problemText(error)))
-
-  function enterSandbox(): void {
-    if (sandboxView !== null) {
-      stopScenario()
-      options.endBeside()
-      shown.setState({ stores: sandbox })
-      viewStore.setState(sandboxView)
-      if (sandboxScenario !== null) replaceLinked(sandboxScenario)
-      sandboxView = null
-      if (!staysSuspended) report(sandbox.cluster.unsuspend())
-    }
-    if (isEntered) return
-    isEntered = true
-    report(savedSandbox().finally(onReopened))
-  }
-
-  function onReopened(): void {
-    actor.send({ type: 'reopened' })
-    suspendIfLeft()
-  }
-
-  /** A task of the sandbox may still start its time after the user has left it. */
-  function suspendIfLeft(): void {
-    if (page !== null) report(sandbox.cluster.suspend())
-  }
-
-  function openPage(): void {
-    stopScenario()
-    if (sandboxView === null) sandboxScenario = scenarioStore.getState()
-    sandboxView ??= viewOfRun(viewStore.getState())
-    const stores = { ...openStoresIn(options.openBeside(), viewStore), place: placeOf() }
-    const controller = new AbortController()
-    const saveMoment = keepMoment(stores, controller.signal)
-    page = { stores, whatIfs: new Set(), saveMoment, controller }
-    // Scripts see the branches of both runs in one list.
-    stores.cluster.reserve(sandbox.cluster.state().branches.map(({ id }) => id))
-    stores.cluster.subscribeToActs(() => {
-      if (page?.stores === stores) actor.send({ type: 'act' })
-    })
-    report(sandbox.cluster.suspend())
-    shown.setState({ stores })
-    viewStore.setState({ ...sandboxView, ...nothingSelected })
-  }
-
-  function closePage(): void {
-    page?.controller.abort()
-    void page?.stores.cluster.close()
-    page = null
-  }
-
-  function takeOver(): void {
-    if (page === null) return
-    page.saveMoment()
-    showWhatIf(page.stores)
-  }
-
-  function keepWhatIf(): void {
-    if (page === null) return
-    const { stores, whatIfs, controller } = page
-    const isFirst = whatIfs.size === 0
-    whatIfs.add(whatIfIn(linkOf(viewStore.getState().route)) ?? '')
-    if (!isFirst) return
-    const isWhatIf = (id: string) => whatIfs.has(id)
-    report(
-      savedPages().then((saved) => saved.keepWhatIfs(stores.cluster, isWhatIf, controller.signal)),
-    )
-  }
-
-  async function showSandbox(isSuspended = false): Promise<void> {
-    staysSuspended = isSuspended
-    if (page !== null) navigate(viewStore, { page: 'sandbox' })
-    staysSuspended = false
-    await until(shown, ({ isReopening }) => !isReopening)
-  }
-
+  const tab = openTab(options, (event) => actor.send(event))
+  const { sandbox, shown, send } = tab
+  const { viewStore } = sandbox
   const actions = {
-    showSandbox: enterSandbox,
-    followUser: () => report(savedSandbox().then((saved) => saved.followUser())),
-    openPage,
-    closePage,
-    takeOver,
-    keepWhatIf,
+    showSandbox: () => enterSandbox(tab),
+    followUser: () =>
+      report(
+        tab,
+        tab.savedSandbox().then((saved) => saved.followUser()),
+      ),
+    openPage: () => openPage(tab),
+    closePage: () => closePage(tab),
+    takeOver: () => tab.page?.takeOver(),
+    keepWhatIf: () => tab.page?.keepWhatIf(),
   }
-  const input = { isReopened: !options.mayReopen }
-  const actor = createPlaceActor({ actions }, input)
-  const notices = shownClusterStore(shown)
+  const actor = createPlaceActor({ actions }, { isReopened: !options.mayReopen })
   actor.subscribe(({ context }) => shown.setState({ isReopening: !context.isReopened }))
-  sandbox.cluster.subscribeToActs(() => actor.send({ type: 'actInSandbox' }))
-  whenRunBegins(sandbox.cluster, suspendIfLeft)
+  sandbox.cluster.subscribeToActs(() => send({ type: 'actInSandbox' }))
+  whenRunBegins(sandbox.cluster, () => suspendIfLeft(tab))
+  let unsubscribe = (): void => {}
 
   return {
     sandbox,
     shown,
-    page: () => page?.stores ?? null,
+    page: () => tab.page?.stores ?? null,
     subscribe: (listener) => shown.subscribe(listener),
-    showSandbox: () => showSandbox(true),
-    reopening: () => (page === null && shown.getState().isReopening ? showSandbox() : null),
+    showSandbox: () => showSandbox(tab, true),
+    reopening: () => (tab.page === null && shown.getState().isReopening ? showSandbox(tab) : null),
     start() {
-      followAddress(viewStore, notices, options.isFrame)
-      actor.start().send({ type: 'page', page: viewStore.getState().route })
+      followAddress(viewStore, shownClusterStore(shown), options.isFrame)
+      actor.start()
+      send({ type: 'page', page: viewStore.getState().route })
       unsubscribe = viewStore.subscribe(({ route }, before) => {
-        if (route !== before.route) actor.send({ type: 'page', page: route })
+        if (route !== before.route) send({ type: 'page', page: route })
       })
     },
     async close() {
       unsubscribe()
       actor.stop()
-      closePage()
+      closePage(tab)
       await sandbox.cluster.close()
     },
   }
+}
+
+function openTab(options: PlacesOptions, send: Tab['send']): Tab {
+  const savedPages = loadOnce(async () =>
+    (await import('../../../playground/store/saved/saved-pages')).openSavedPages(options.name),
+  )
+  let visits = 0
+  const newPlace = (): Place => ({
+    visit: visits++,
+    sandbox: () => sandbox,
+    shown: () => shown.getState().stores,
+    savedPages,
+    showSandbox: () => showSandbox(tab),
+  })
+  const sandbox: Stores = { ...openStores(options.cluster, options.view), place: newPlace() }
+  const shown = createStore<Shown>(() => ({ stores: sandbox, isReopening: options.mayReopen }))
+  const savedSandbox = loadOnce(() =>
+    options.openSaved(sandbox).finally(() => {
+      send({ type: 'reopened' })
+      suspendIfLeft(tab)
+    }),
+  )
+  const state = { page: null, sandboxView: null, staysSuspended: false }
+  const tab: Tab = { options, sandbox, shown, newPlace, savedSandbox, send, ...state }
+  return tab
+}
+
+function enterSandbox(tab: Tab): void {
+  const { sandbox, sandboxView } = tab
+  if (sandboxView !== null) {
+    tab.sandboxView = null
+    tab.options.endBeside()
+    tab.shown.setState({ stores: sandbox })
+    sandboxView.restore()
+    if (!tab.staysSuspended) report(tab, sandbox.cluster.unsuspend())
+  }
+  report(tab, tab.savedSandbox())
+}
+
+function openPage(tab: Tab): void {
+  const { viewStore } = tab.sandbox
+  tab.sandboxView ??= saveSandboxView(viewStore)
+  const place = tab.newPlace()
+  const stores = { ...openStoresIn(tab.options.openBeside(), viewStore), place }
+  tab.page = startPageRun(stores, place, () => tab.send({ type: 'act' }))
+  suspendIfLeft(tab)
+  tab.shown.setState({ stores })
+  tab.sandboxView.copyToPage()
+}
+
+function closePage(tab: Tab): void {
+  tab.page?.close()
+  tab.page = null
+}
+
+async function showSandbox(tab: Tab, isSuspended = false): Promise<void> {
+  tab.staysSuspended = isSuspended
+  if (tab.page !== null) navigate(tab.sandbox.viewStore, { page: 'sandbox' })
+  tab.staysSuspended = false
+  await until(tab.shown, ({ isReopening }) => !isReopening)
+}
+
+/** A task of the sandbox may still start its time after the user has left it. */
+function suspendIfLeft(tab: Tab): void {
+  if (tab.page !== null) report(tab, tab.sandbox.cluster.suspend())
+}
+
+function report({ shown }: Tab, task: Promise<unknown>): void {
+  task.catch((error: unknown) => addNotice(shownClusterStore(shown), problemText(error)))
 }
 
 /** Calls the listener when the time of a new run first passes. */
@@ -210,29 +186,6 @@ function whenRunBegins(cluster: Cluster, listener: () => void): void {
     isNew = false
     listener()
   })
-}
-
-/** The part of the view that belongs to one run. */
-type ViewOfRun = Pick<
-  ViewState,
-  keyof typeof nothingSelected | 'grain' | 'hasTimeDetails' | 'moved'
->
-
-const nothingSelected = {
-  selection: null,
-  selectionBehind: null,
-  selectionWithoutMenu: null,
-  stage: 'ring',
-  compared: null,
-  comparedAtEnds: [],
-  renamedBranch: null,
-} as const satisfies Partial<ViewState>
-
-function viewOfRun(view: ViewState): ViewOfRun {
-  const { selection, selectionBehind, selectionWithoutMenu, stage, compared } = view
-  const { comparedAtEnds, renamedBranch, grain, hasTimeDetails, moved } = view
-  const selected = { selection, selectionBehind, selectionWithoutMenu, renamedBranch }
-  return { ...selected, stage, compared, comparedAtEnds, grain, hasTimeDetails, moved }
 }
 
 /** The store of whichever run is shown, for notices. */

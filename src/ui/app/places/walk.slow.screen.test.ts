@@ -106,6 +106,7 @@ it.each(searchSeeds({ usual: 4, nightly: 30 }))(
     let lastWrite = ''
     let lastOnPage = ''
     let count = 0
+    const trail: string[] = []
 
     const moves: Record<string, [isPossible: () => boolean, act: () => unknown]> = {
       write: [
@@ -139,7 +140,7 @@ it.each(searchSeeds({ usual: 4, nightly: 30 }))(
           history.replaceState(entry, '', address)
           dispatchEvent(new PopStateEvent('popstate'))
           await tab.settle()
-          expect(lookAt(tab.shown())).toEqual(isSandbox() ? sandbox : seen)
+          expect(lookAt(tab.shown()), trail.join(' ')).toEqual(isSandbox() ? sandbox : seen)
         },
       ],
       reload: [
@@ -150,13 +151,11 @@ it.each(searchSeeds({ usual: 4, nightly: 30 }))(
           await tab.close()
           tab = openTab(`walk-${seed}`, `reload${++count}`)
           await tab.settle()
-          expect(lookAt(tab.shown())).toEqual(before)
+          expect(lookAt(tab.shown()), trail.join(' ')).toEqual(before)
         },
       ],
     }
 
-    const trail: string[] = []
-    onTestFinished(({ task }) => void (task.result?.errors && console.error(trail.join(' '))))
     for (let i = 0; i < 30; i++) {
       const possible = Object.keys(moves).filter((name) => moves[name]![0]())
       const name = i === 0 ? 'write' : pick([...possible, ...(hasTools() ? ['write'] : [])])
@@ -167,13 +166,14 @@ it.each(searchSeeds({ usual: 4, nightly: 30 }))(
       await tab.settle()
       if (location.href !== left.address && name !== 'browserBack') visited.push(left)
       if (!isSandbox()) continue
-      if (!wasSandbox && name !== 'copy') expect(lookAt(tab.shown())).toEqual(sandbox)
+      if (!wasSandbox && name !== 'copy')
+        expect(lookAt(tab.shown()), trail.join(' ')).toEqual(sandbox)
       sandbox = lookAt(tab.shown())
       const { own, shown, moment } = tab.shown().cluster.state()
       expect(shown).toBe(own)
       // The one click is on Live.
       await goLive(tab.shown())
-      expect(keysIn(tab.shown())).toContain(lastWrite)
+      expect(keysIn(tab.shown()), trail.join(' ')).toContain(lastWrite)
       if (moment !== null) await tab.shown().cluster.goTo(moment.event)
     }
   },

@@ -1,0 +1,57 @@
+import { addNotice } from '../../../playground/store/cluster-store'
+import { keepMoment } from '../../../playground/store/page-moment'
+import { stopScenario } from '../../../playground/store/scenario-run-store'
+import { showWhatIf } from '../../../playground/store/what-if'
+import { linkOf, whatIfIn } from '../../../route'
+import type { Place, Stores } from '../../parts/stores'
+import { problemText } from '../../parts/use-request'
+
+/** The run of a demo, a lesson, a link or a file. */
+export interface PageRun {
+  readonly stores: Stores
+  /** Gives the live branch the address of a “what if”. */
+  takeOver(): void
+  /** Saves the “what if” that the address names, from now on. */
+  keepWhatIf(): void
+  close(): void
+}
+
+export function startPageRun(stores: Stores, place: Place, onAct: () => void): PageRun {
+  const { cluster, clusterStore, viewStore } = stores
+  const controller = new AbortController()
+  const { signal } = controller
+  const saveMoment = keepMoment(stores, signal)
+  const whatIfs = new Set<string>()
+  const unsubscribe = cluster.subscribeToActs(onAct)
+  // Scripts see the branches of both runs in one list.
+  cluster.reserve(
+    place
+      .sandbox()
+      .cluster.state()
+      .branches.map(({ id }) => id),
+  )
+  // The tab has one scenario that is under way.
+  stopScenario()
+  return {
+    stores,
+    takeOver() {
+      saveMoment()
+      showWhatIf(stores)
+    },
+    keepWhatIf() {
+      const isFirst = whatIfs.size === 0
+      whatIfs.add(whatIfIn(linkOf(viewStore.getState().route)) ?? '')
+      if (!isFirst) return
+      place
+        .savedPages()
+        .then((saved) => saved.keepWhatIfs(cluster, (id) => whatIfs.has(id), signal))
+        .catch((error: unknown) => addNotice(clusterStore, problemText(error)))
+    },
+    close() {
+      stopScenario()
+      unsubscribe()
+      controller.abort()
+      void cluster.close()
+    },
+  }
+}
