@@ -43,7 +43,7 @@ export interface Branch extends Pick<SharedRun, 'testSteps'> {
   readonly divergence: { readonly event: number; readonly sentence: string } | null
   /** Whether a recorded hash of its own events was compared with the fold. */
   readonly isCompared: boolean
-  /** Whether `byLesson` has made all of it, and the user has done nothing in it. */
+  /** Whether a lesson or the introduction has made all of it, and the user has done nothing in it. */
   readonly isWatched?: boolean
   /** The branch that it repeats without an event or a mistake. That need not be its parent. */
   readonly original?: string
@@ -173,7 +173,9 @@ export interface DiskChange {
   readonly incarnation: number | undefined
 }
 
-export type BranchLabel = Partial<Pick<Branch, 'origin' | 'name' | 'isNamed' | 'preface'>>
+export type BranchLabel = Partial<
+  Pick<Branch, 'origin' | 'name' | 'isNamed' | 'isWatched' | 'preface'>
+>
 
 /** The branches made from a run that was opened. */
 export interface OpenedBranches {

@@ -33,6 +33,10 @@ export async function takeOverLesson(stores: Stores, tab: DebugTab = 'story'): P
   const { cluster, viewStore } = stores
   // After Back, the step is a past moment of the lesson's run.
   if (cluster.state().moment !== null) await cluster.fork()
+  const { branches, live } = cluster.state()
+  // The lesson's other runs would mean nothing to the learner under Branches.
+  for (const { id } of branches)
+    cluster.label(id, id === live ? { name: 'what if' } : { isWatched: true })
   viewStore.setState({ selection: null })
   if (viewStore.getState().route.page === 'lesson') showWhatIf(stores, tab)
 }

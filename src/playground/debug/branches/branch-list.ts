@@ -1,15 +1,16 @@
 import type { Branch, DebugState } from '../debugger'
+import { lineOf } from './branch-relations'
 
-/** The branches to offer the user. One that was only watched is left out, unless it is in use or has a fork. */
+/** The branches to offer the user. One that was only watched is left out, unless one in use continues it. */
 export function listedBranches({
   branches,
   shown,
   live,
 }: Pick<DebugState, 'branches' | 'shown' | 'live'>): readonly Branch[] {
-  const needed = new Set([shown, live, ...branches.map(({ parent }) => parent?.branch)])
-  return branches.filter(
-    ({ id, origin, isWatched }) => origin !== 'blank' && (isWatched !== true || needed.has(id)),
-  )
+  const used = branches.filter(({ isWatched }) => isWatched !== true).map(({ id }) => id)
+  const lines = [shown, live, ...used].flatMap((id) => lineOf(branches, id))
+  const needed = new Set(lines.map(({ branch }) => branch))
+  return branches.filter(({ id, origin }) => origin !== 'blank' && needed.has(id))
 }
 
 /** A branch and its forks, in the order in which they left it. */

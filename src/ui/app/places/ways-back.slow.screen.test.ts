@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { worldHash } from '../../../core/world/hash'
+import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { withWhatIf } from '../../../route'
-import { controls, sees, type OpenedApp } from '../testing/open-app'
+import { controls, sees, waitFor, type OpenedApp } from '../testing/open-app'
 import { arrivesAt, becomes, noticesOf, one, seesTexts, textsOf } from '../testing/read-page'
 import { follow, raftStatesOf, reload, sharedLink, shown, visit } from '../testing/visits'
 
@@ -127,4 +128,23 @@ describe('the address of a “what if” that this browser doesn’t have', () =
     await becomes(() => textsOf('[aria-label=Notices] p'), expect.arrayContaining([words]))
     await has('Copy to my sandbox', 0)
   })
+})
+
+it('lists only the branches that a lesson’s “what if” continues', async () => {
+  const text =
+    'cluster S1 S2 S3\nmark a\nsay "One."\nfork a\ncrash S1\nsay "Two."\nfork a\nsay "Three."'
+  const app = await visit(`${scenarioLink(text)}&step=end`)
+  await waitFor(() => expect(app.cluster.state().branches).toHaveLength(4))
+  await app.press('Try it yourself')
+  await arrivesAt(/[?&]try=/u)
+  await app.press('Debug')
+  await app.press('Branches')
+  await seesTexts('[data-branch] b', ['run 1', 'what if'])
+})
+
+it('tells a branch’s preface before the first step of its story', async () => {
+  const app = await visit()
+  await app.cluster.request(timeout)
+  app.cluster.label(app.cluster.state().own, { preface: 'The disks were newer.' })
+  await becomes(() => textsOf('[aria-label=Story] > li')[0], 'The disks were newer.')
 })
