@@ -72,9 +72,12 @@ interface Tape {
 /**
  * Holds the latest events of the own and the live branch in memory, because a page that ends can't wait for the recorder
  * or a database. Returns a function that writes them at once, the own one first. That returns null until the events
- * before this call have been read.
+ * before this call have been read, which `onRead` reports.
  */
-export function recordForReload(cluster: Debugger): () => readonly LeftRun[] | null {
+export function recordForReload(
+  cluster: Debugger,
+  onRead = (): void => {},
+): () => readonly LeftRun[] | null {
   const tapes = new Map<string, Tape>()
   let hasRead = false
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -109,6 +112,7 @@ export function recordForReload(cluster: Debugger): () => readonly LeftRun[] | n
         .then(() => {
           hasRead = tape.isRead = true
           tape.former = null
+          onRead()
         })
     if (delayMs === 0) read()
     else timer = setTimeout(read, delayMs)
@@ -232,7 +236,7 @@ function leftRuns(cluster: Debugger, tapes: ReadonlyMap<string, Tape>): readonly
     const tape = tapes.get(id)?.former ?? tapes.get(id)
     if (tape === undefined || sizeOf(tape.last) > maxLength) return []
     // The own cluster waits behind the introduction's copy, and runs on after it.
-    const isPlaying = id === live ? cluster.isPlaying() : saved.length === 1
+    const isPlaying = (id !== live && saved.length === 1) || cluster.isPlaying(id)
     const about = {
       id,
       name,

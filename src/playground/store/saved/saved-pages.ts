@@ -14,9 +14,13 @@ import { onHidden } from './on-hidden'
 export interface SavedPages {
   /**
    * Saves the branches of a page that `isWhatIf` names, from now on. Call `signal`'s abort before the cluster is closed:
-   * that saves the live one a last time.
+   * that saves the live one a last time. Resolves once a reload would find it.
    */
-  keepWhatIfs(cluster: Debugger, isWhatIf: (id: string) => boolean, signal: AbortSignal): void
+  keepWhatIfs(
+    cluster: Debugger,
+    isWhatIf: (id: string) => boolean,
+    signal: AbortSignal,
+  ): Promise<void>
   /** Null if it is not stored. */
   readWhatIf(id: string): Promise<SavedRun | null>
   putFile(file: SavedRun): void
@@ -42,7 +46,9 @@ export function openSavedPages(name: string): SavedPages {
 
   return {
     keepWhatIfs(cluster, isWhatIf, signal) {
-      const current = recordForReload(cluster)
+      let onRead = (): void => {}
+      const isRead = new Promise<void>((resolve) => (onRead = resolve))
+      const current = recordForReload(cluster, onRead)
       const isKept = ({ id }: { id: string }) => isWhatIf(id) && !signal.aborted
       const keeper: Promise<BranchKeeper | null> = whatIfs.then(
         (store) => store && keepBranches(cluster, store, { isKept }),
@@ -60,6 +66,7 @@ export function openSavedPages(name: string): SavedPages {
       addEventListener('pagehide', saveLive, { signal })
       onHidden(saveLive, signal)
       signal.addEventListener('abort', saveLive)
+      return isRead
     },
     readWhatIf: (id) =>
       queue.run(async () => {

@@ -3,6 +3,7 @@ import { keepMoment } from '../../../playground/store/page-moment'
 import { stopScenario } from '../../../playground/store/scenario-run-store'
 import { showWhatIf } from '../../../playground/store/what-if'
 import { linkOf, whatIfIn } from '../../../route'
+import { loadOnce } from '../../../runtime/cluster/task-queue'
 import type { Place, Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
 
@@ -22,6 +23,10 @@ export function startPageRun(stores: Stores, place: Place, onAct: () => void): P
   const { signal } = controller
   const saveMoment = keepMoment(stores, signal)
   const whatIfs = new Set<string>()
+  const keep = loadOnce(async () =>
+    (await place.savedPages()).keepWhatIfs(cluster, (id) => whatIfs.has(id), signal),
+  )
+  const report = (error: unknown) => addNotice(clusterStore, problemText(error))
   const unsubscribe = cluster.subscribeToActs(onAct)
   // Scripts see the branches of both runs in one list.
   cluster.reserve(
@@ -36,16 +41,14 @@ export function startPageRun(stores: Stores, place: Place, onAct: () => void): P
     stores,
     takeOver() {
       saveMoment()
-      showWhatIf(stores)
+      // The address must not name a run that a reload would not find.
+      void keep()
+        .catch(report)
+        .then(() => signal.aborted || showWhatIf(stores))
     },
     keepWhatIf() {
-      const isFirst = whatIfs.size === 0
       whatIfs.add(whatIfIn(linkOf(viewStore.getState().route)) ?? '')
-      if (!isFirst) return
-      place
-        .savedPages()
-        .then((saved) => saved.keepWhatIfs(cluster, (id) => whatIfs.has(id), signal))
-        .catch((error: unknown) => addNotice(clusterStore, problemText(error)))
+      keep().catch(report)
     },
     close() {
       stopScenario()
