@@ -22,20 +22,21 @@ import type { SharedRun } from '../../runtime/recording/shared-run'
  * servers.
  */
 export function openDebugger(cluster: Cluster): Debugger {
-  const context = createDebuggerContext(cluster)
+  const load: Cluster['load'] = (...given) => leaveFor(parts, cluster, given)
+  const context = createDebuggerContext({ ...cluster, load })
   const { tree } = context
   const runs = newClusterRuns()
   const moves = createMoves(context, runs)
   const stopper = createTimeStopper(context, moves)
-  const latest: Parts['latest'] = new Map()
   const parts: Parts = {
     context,
     runs,
     stopper,
     moves,
-    latest,
+    latest: new Map(),
     suspended: new Set(),
     lessonActs: 0,
+    didOwnPlay: false,
   }
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
   const { ensurePaused: _, requestInPast: __, ...publicMoves } = moves
@@ -66,7 +67,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     setBreakpoints: stopper.setBreakpoints,
     foresee: async (asked) =>
       (await import('./moves/foresee')).foresee(context.shownWorld(), asked),
-    load: (...given) => cluster.load(...given),
+    load,
     backToOwn: () => backToOwn(parts),
     makeOwn: () => makeOwn(parts),
     async forkAsOwn() {
@@ -75,7 +76,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     },
     suspend: () => suspend(parts),
     unsuspend: () => unsuspend(parts),
-    isPlaying: () => context.isRunning || parts.suspended.has(context.live),
+    isPlaying: (branch) => isPlaying(parts, branch),
     readRecords: cluster.readRecords,
     worldNow: () => timeOf(context.state().moment) ?? cluster.worldNow(),
     readDisk: cluster.readDisk,
@@ -141,6 +142,8 @@ interface Parts {
   readonly suspended: Set<string>
   /** The number of a lesson's acts that are under way. */
   lessonActs: number
+  /** Whether the own cluster's time ran when another branch took its place. */
+  didOwnPlay: boolean
   requestedSpeed?: number
 }
 
@@ -330,6 +333,21 @@ async function makeOwn({ context, runs, suspended }: Parts): Promise<void> {
   if (runs.own !== live) suspended.delete(runs.own)
   runs.own = live
   context.change({ own: live })
+}
+
+function leaveFor(
+  parts: Parts,
+  cluster: Cluster,
+  given: Parameters<Cluster['load']>,
+): Promise<void> {
+  if (parts.context.live === parts.runs.own) parts.didOwnPlay = isPlaying(parts)
+  return cluster.load(...given)
+}
+
+function isPlaying(parts: Parts, branch = parts.context.live): boolean {
+  const { context, runs, suspended } = parts
+  if (branch === context.live) return context.isRunning || suspended.has(branch)
+  return branch === runs.own && parts.didOwnPlay
 }
 
 async function suspend({ context, suspended }: Parts): Promise<void> {

@@ -165,7 +165,7 @@ function forwarded(runs: Runs, sight: Sight): Forwarded {
     subscribeToActs: (listener) => current().subscribeToActs(listener),
     setBreakpoints: (breakpoints) => current().setBreakpoints(breakpoints),
     stopRunning: () => shown().stopRunning(),
-    isPlaying: () => live().isPlaying(),
+    isPlaying: (id) => (id === undefined ? live() : owner(id)).isPlaying(id),
     worldNow: () => shown().worldNow(),
     async close() {
       await runs.page()?.cluster.close()

@@ -52,6 +52,7 @@ export async function restoreSandbox(
     ids.set(own.id, id)
   } else void explainRestart(cluster)
   if (other !== undefined) {
+    if (own?.isPlaying === true) await waitToPlay(cluster)
     const id = await openSaved(cluster, other, other.text, true)
     await cluster.continueBranch(id, 'script')
     ids.set(other.id, id)
@@ -67,6 +68,13 @@ export async function restoreSandbox(
     await showStored(cluster, store, ids.get(id) ?? id, { event: past.shown, at: past.shownAt })
   } else if (keepsSpeed ? wasPlaying : (live.isPlaying ?? perMille > 0))
     await cluster.requestLive({ type: 'play' })
+}
+
+/** Leaves the own cluster so that its time runs once the user is back in it. */
+async function waitToPlay(cluster: Debugger): Promise<void> {
+  await cluster.requestLive({ type: 'play' })
+  await cluster.caughtUp()
+  await cluster.suspend()
 }
 
 /** If the disks have a past that no recording tells, the story says so. */
