@@ -17,11 +17,14 @@ test('Show what breaks opens both runs of a rule, and leaves the own cluster alo
   await expect(band).toContainText('Only S1 leads.')
   await run.choose('Compare')
   await expect(run.firstCompared).toHaveText('rule off')
+  await page.waitForFunction(() => history.state.moment?.branch === 0)
 
   await page.goBack()
   await expect(band).toBeHidden()
   await raft.until(({ mode, servers }) => mode === 'live' && servers[0]?.values['x'] === 'mine')
   await page.goForward()
+  await expect(band).toContainText('Only S1 leads.')
+  await run.choose('Without the rule')
   await expect(band).toContainText('term 1 has two leaders')
 
   await raft.reloadToBranch()
