@@ -2,7 +2,7 @@ import { Article } from './pages/article'
 import type { RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
 
-const whatIf = /#\/demo\/split-vote\?.*try=/u
+const whatIf = /#\/demo\/split-vote\?try=/u
 
 test('a clicker goes through a demo, and one button returns from a “what if”', async ({
   raft,
@@ -70,7 +70,7 @@ test('the way back from a “what if” survives reloads, also while it is being
   raft,
   view,
 }) => {
-  await raft.visit('./#/demo/split-vote')
+  await raft.visit('./?speed=1#/demo/split-vote')
   await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
   await view.press('PageDown')
   await raft.page.waitForFunction(() => history.state.moment?.past?.event === 8)
@@ -103,7 +103,7 @@ test('each “what if” has an address, and Back and a reload show the one that
     await expect(view.servers.and(raft.page.locator('[data-role="down"]'))).toHaveCount(1)
     await expect(raft.page).toHaveURL(whatIf)
   }
-  await raft.visit('./#/demo/split-vote')
+  await raft.visit('./?speed=1#/demo/split-vote')
   await view.actOn('S3', 'Crash')
   await expectOnlyDown('S3')
   const first = raft.page.url()
