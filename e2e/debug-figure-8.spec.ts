@@ -29,7 +29,7 @@ test('Figure 8 by hand: (d) and (e) from one fork point, side by side, and in on
   await test.step('the tree has the one under the other', async () => {
     await debug.openBranches()
     await expect(debug.branch('fork 1')).toContainText(`from event ${parting.event}, `)
-    await expect(debug.branch('fork 1')).toContainText('active')
+    await expect(debug.branch('fork 1')).toContainText('your run')
     await debug.branch('main').click()
     await debug.action('Compare with fork 1').click()
   })
@@ -103,10 +103,10 @@ test('Figure 8 by hand: (d) and (e) from one fork point, side by side, and in on
 
   expect(await view.axe()).toEqual([])
 
-  await test.step('from the end of (d) the own cluster goes on, where it was left', async () => {
+  await test.step('(d) becomes the user’s run again, and goes on from its end', async () => {
     await debug.branch('(d) S5 overwrites').click()
     await debug.action('Continue here').click()
-    await expect(debug.branch('(d) S5 overwrites')).toContainText('active')
+    await expect(debug.branch('(d) S5 overwrites')).toContainText('your run')
     await debug.fire('S5', 'heartbeat')
     await debug.settle()
     expect(await raft.server('S5')).toMatchObject({ role: 'leader', term: 5 })
