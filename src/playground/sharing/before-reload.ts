@@ -80,6 +80,8 @@ export function recordForReload(
 ): () => readonly LeftRun[] | null {
   const tapes = new Map<string, Tape>()
   let hasRead = false
+  /** The speed at which time last ran. The debugger only knows one that was requested, and not that of the address. */
+  let lastSpeed: number | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
 
   async function refill(id: string, tape: Tape): Promise<void> {
@@ -120,6 +122,7 @@ export function recordForReload(
 
   cluster.subscribe((event) => {
     const { live } = cluster.state()
+    if ('world' in event && event.world.perMille > 0) lastSpeed = event.world.perMille / 1000
     if (event.type === 'world' && event.isNewRun) begun = event.world
     else if (event.type === 'world') start(live, event.world, refillDelayMs)
     else if (event.type === 'records') append(tapes.get(live), event.steps, event.world)
@@ -128,7 +131,7 @@ export function recordForReload(
     if (begun !== null) start(live, begun, 0)
     begun = null
   })
-  return () => (hasRead ? leftRuns(cluster, tapes) : null)
+  return () => (hasRead ? leftRuns(cluster, tapes, lastSpeed) : null)
 }
 
 /** At most so many events of a branch, up to the world at which its tape begins. */
@@ -218,8 +221,12 @@ function* versionsOf(tape: Tape, shown: number | undefined): Generator<Version> 
     yield { recorded: from(part.first, recordsOf(parts.slice(i))), shown }
 }
 
-function leftRuns(cluster: Debugger, tapes: ReadonlyMap<string, Tape>): readonly LeftRun[] {
-  const { own, live, moment, branches, breakpoints, speed } = cluster.state()
+function leftRuns(
+  cluster: Debugger,
+  tapes: ReadonlyMap<string, Tape>,
+  lastSpeed: number | undefined,
+): readonly LeftRun[] {
+  const { own, live, moment, branches, breakpoints, speed = lastSpeed } = cluster.state()
   const saved = [...new Set([own, live])].flatMap((id) =>
     branches.filter((each) => each.id === id && each.origin !== 'blank' && each.isWatched !== true),
   )

@@ -71,6 +71,15 @@ it('a reload keeps the speed, and whether time runs', async () => {
   expect((await endOf(cluster)).perMille).toBe(500)
 })
 
+it('a paused run keeps the speed that its page began with', async () => {
+  const first = await openPage()
+  await write(first.cluster, '1')
+  const { perMille } = await endOf(first.cluster)
+  await pause(first.cluster)
+  const { cluster } = await reload(first)
+  expect(cluster.state().speed).toBe(perMille / 1000)
+})
+
 it('a reload leaves out a branch that was only watched, and the own cluster runs on', async () => {
   const first = await openPage()
   const { own } = first.cluster.state()
