@@ -40,6 +40,8 @@ export function openScriptView(runs: Runs): ScriptView {
   /** What the page showed when the script turned to the sandbox. The script follows the page again once that changes. */
   let left: DebugState | null = null
   function update(): void {
+    // The servers that start from their disks meanwhile are about to be replaced.
+    if (runs.reopening() !== null) return
     const now = runs.page()?.cluster.state()
     if (now?.shown !== left?.shown || now?.moment !== left?.moment) left = null
     shownRun.setState((left === null ? pageIf(runs, 'shown') : null) ?? runs.sandbox, true)
