@@ -118,6 +118,13 @@ for (const page of pages)
       expect(await http.fetch('GET kv/forked')).toMatch(/^404 /u)
     })
 
+    await test.step('the page’s branch is still there after backToOwn', async () => {
+      await backToPage()
+      expect(await script.where()).toMatchObject({ event, branch, hash })
+      await api.evaluate((r) => r.backToOwn())
+      await script.untilSeen(own('live'))
+    })
+
     await test.step('a PUT waits in the page’s run, and backToSandbox leaves it', async () => {
       await visit(raft, script, page)
       expect(await http.fetch('PUT kv/waited', '4')).toMatch(/^504 /u)

@@ -278,6 +278,8 @@ export interface Debugger extends Cluster {
    * Adds a run from a link or a file to the branches and shows its moment. The cluster is paused.
    */
   open(run: SharedRun, label?: BranchLabel): Promise<OpenedBranches>
+  /** Adds a finished run to the branches, and changes nothing else. */
+  add(run: SharedRun, label: BranchLabel): Promise<void>
   /** Adds a branch that continues another with these records, and returns its id. No server runs it. */
   addFork(parent: Point, name: string, records: readonly WorldRecord[]): Promise<string>
   /** The world after an event of a branch. Rejects if it is no longer kept. */

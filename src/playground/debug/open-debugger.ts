@@ -61,6 +61,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     recording: async (until, branch = context.state().shown, most = Infinity) =>
       (await import('./branches/branch-recording')).recordingOf(tree, branch, until, most),
     open: (run, label) => open(parts, run, label),
+    add: (run, label) => add(context, run, label),
     addFork: (...fork) => addFork(context, ...fork),
     worldAt: (event, branch) => tree.worldAt(branch, event),
     byLesson: (act) => byLesson(parts, act),
@@ -115,6 +116,22 @@ function branchEditing({
       for (const each of taken) tree.reserved.add(each)
     },
   }
+}
+
+async function add(
+  { tree, change }: DebuggerContext,
+  run: SharedRun,
+  label: BranchLabel,
+): Promise<void> {
+  const { openRun } = await import('./branches/open-branches')
+  const { branch } = await openRun(
+    tree,
+    run,
+    () => nextName(tree, 'opened'),
+    () => {},
+  )
+  tree.update(branch, label)
+  change({})
 }
 
 async function addFork(

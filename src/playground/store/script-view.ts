@@ -3,6 +3,7 @@
 import { createStore } from 'zustand/vanilla'
 
 import type { Request } from '../../core/world/request'
+import { keptRun, maxReread } from '../debug/branches/branch-file'
 import type { DebugState, Debugger } from '../debug/debugger'
 import type { ClusterStore } from './cluster-store'
 import type { Stores } from './new-branch'
@@ -133,6 +134,7 @@ function forwarded(runs: Runs, sight: Sight): Forwarded {
     ...requests(router),
     ...changesOfRun(runs, router),
     open: to(current, 'open'),
+    add: to(current, 'add'),
     move: to(shown, 'move'),
     playNextStep: to(shown, 'playNextStep'),
     settled: to(shown, 'settled'),
@@ -176,6 +178,21 @@ function forwarded(runs: Runs, sight: Sight): Forwarded {
   }
 }
 
+/** The page's cluster is closed, but a script may still go to its branches. So the sandbox gets them, hidden from the user. */
+async function leavePage(runs: Runs): Promise<void> {
+  const page = runs.page()?.cluster
+  if (page === undefined) return runs.showSandbox()
+  const branches = page.state().branches.filter(({ origin }) => origin !== 'blank')
+  const copies = await Promise.allSettled(
+    branches.map(async (branch) =>
+      keptRun(await page.recording(branch.length, branch.id, maxReread), branch),
+    ),
+  )
+  await runs.showSandbox()
+  for (const copy of copies)
+    if (copy.status === 'fulfilled') await runs.sandbox.cluster.add(copy.value, { isWatched: true })
+}
+
 type Router = ReturnType<typeof createRouter>
 
 /** The debuggers that a call may go to, and the ways to call them. */
@@ -193,7 +210,7 @@ function createRouter(runs: Runs, { shown, lookAt }: Sight) {
   /** Calls at once if it can, so that calls keep their order. `isShown` brings the sandbox back if the call goes there. */
   function call<T>(pick: () => Debugger, act: (to: Debugger) => Promise<T>, isShown = false) {
     const isAway = isShown && pick() === sandbox && runs.page() !== null
-    const waiting = isAway ? runs.showSandbox() : runs.reopening()
+    const waiting = isAway ? leavePage(runs) : runs.reopening()
     return waiting === null ? act(pick()) : waiting.then(() => act(pick()))
   }
 
@@ -259,7 +276,7 @@ function changesOfRun(runs: Runs, router: Router): Pick<Debugger, ChangeOfRun> {
       if (shown() === sandbox) return call(shown, (cluster) => cluster.forkAsOwn(), true)
       const last = branches.find((branch) => branch.id === id)?.length ?? 0
       const world = await shown().worldAt(moment?.event ?? last, id)
-      await runs.showSandbox()
+      await leavePage(runs)
       await sandbox.load(world)
       await sandbox.makeOwn()
     },
