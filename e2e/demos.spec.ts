@@ -100,7 +100,7 @@ test('each “what if” has an address, and Back and a reload show the one that
 }) => {
   async function expectOnlyDown(server: string): Promise<void> {
     await expect(view.server(server)).toHaveAttribute('data-role', 'down')
-    await expect(view.servers.and(raft.page.locator('[data-role="down"]'))).toHaveCount(1)
+    await expect(view.crashedServers).toHaveCount(1)
     await expect(raft.page).toHaveURL(whatIf)
   }
   await raft.visit('./?speed=1#/demo/split-vote')

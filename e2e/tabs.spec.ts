@@ -43,8 +43,7 @@ test('a second tab opens lessons and links', async ({ raft, otherTab }) => {
 
   await test.step('a tab that was refused the cluster has the site’s navigation', async () => {
     const { page, screen } = otherTab
-    const links = ({ page: tab }: RaftPage) =>
-      tab.getByRole('navigation', { name: 'Site' }).getByRole('link')
+    const links = (tab: RaftPage) => tab.screen.sections
     for (const [section, card] of [
       ['Learn', 'One server'],
       ['Demos', 'A split vote'],

@@ -304,11 +304,12 @@ export function sectionOf(route: Page): Section | null {
   }
 }
 
-const sectionOfRun = { demo: 'Demos', lesson: 'Learn', link: null } as const
+const sectionOfRun = { demo: 'Demos', lesson: 'Learn', link: null, file: null } as const
 
 /** What a page with a run of its own shows, or what its “what if” has left. */
 export function sourceOf(link: string): keyof typeof sectionOfRun {
   if (demoIn(link) !== null) return 'demo'
+  if (link.startsWith(openedLink(''))) return 'file'
   const isLinkedLesson = linkQuery('scenario', link) !== null && queryOf(link).has('step')
   return isLinkedLesson || link.startsWith(`${sections.Learn}/`) ? 'lesson' : 'link'
 }

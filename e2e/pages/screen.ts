@@ -67,6 +67,15 @@ export class Screen {
     return this.page.getByRole('checkbox', { name: new RegExp(`^${id} `) })
   }
 
+  get crashedServers(): Locator {
+    return this.servers.and(this.page.locator('[data-role="down"]'))
+  }
+
+  /** The links to the site's sections. */
+  get sections(): Locator {
+    return this.page.getByRole('navigation', { name: 'Site' }).getByRole('link')
+  }
+
   link(a: string, b: string): Locator {
     return this.page.getByRole('button', { name: new RegExp(`^Link ${a}–${b}`) })
   }

@@ -31,6 +31,8 @@ export interface LeftRun extends KeptBranch {
   readonly shownIn?: string | undefined
   /** The world time of that event, because that branch may be stored with other numbers. */
   readonly shownAt?: number | undefined
+  /** Whether that event counted as the present: see `pausedAt`. */
+  readonly isAtPause?: boolean | undefined
   /** Whether it is the own cluster's branch. */
   readonly isOwn?: boolean | undefined
   /** Whether the user has acted in it, so that it was about to become the own one. */
@@ -80,8 +82,7 @@ export function recordForReload(
 ): () => readonly LeftRun[] | null {
   const tapes = new Map<string, Tape>()
   let hasRead = false
-  /** The speed at which time last ran. The debugger only knows one that was requested, and not that of the address. */
-  let lastSpeed: number | undefined
+  const ownSpeed = followOwnSpeed(cluster)
   let timer: ReturnType<typeof setTimeout> | undefined
 
   async function refill(id: string, tape: Tape): Promise<void> {
@@ -122,7 +123,6 @@ export function recordForReload(
 
   cluster.subscribe((event) => {
     const { live } = cluster.state()
-    if ('world' in event && event.world.perMille > 0) lastSpeed = event.world.perMille / 1000
     if (event.type === 'world' && event.isNewRun) begun = event.world
     else if (event.type === 'world') start(live, event.world, refillDelayMs)
     else if (event.type === 'records') append(tapes.get(live), event.steps, event.world)
@@ -131,7 +131,22 @@ export function recordForReload(
     if (begun !== null) start(live, begun, 0)
     begun = null
   })
-  return () => (hasRead ? leftRuns(cluster, tapes, lastSpeed) : null)
+  return () => (hasRead ? leftRuns(cluster, tapes, ownSpeed()) : null)
+}
+
+/** The speed that the own cluster last had. Chaos and the introduction set others, which the user has not chosen. */
+function followOwnSpeed(cluster: Debugger): () => number | undefined {
+  let latest: number | undefined
+  function note(ran: number | undefined): void {
+    const { live, own, speed } = cluster.state()
+    // The debugger only knows a speed that was requested, and not that of the address.
+    if (live === own) latest = speed ?? ran ?? latest
+  }
+  cluster.watch(() => note(undefined))
+  cluster.subscribe((event) => {
+    if ('world' in event && event.world.perMille > 0) note(event.world.perMille / 1000)
+  })
+  return () => latest ?? cluster.state().speed
 }
 
 /** At most so many events of a branch, up to the world at which its tape begins. */
@@ -224,14 +239,12 @@ function* versionsOf(tape: Tape, shown: number | undefined): Generator<Version> 
 function leftRuns(
   cluster: Debugger,
   tapes: ReadonlyMap<string, Tape>,
-  lastSpeed: number | undefined,
+  speed: number | undefined,
 ): readonly LeftRun[] {
-  const { own, live, moment, branches, breakpoints, speed = lastSpeed } = cluster.state()
+  const { own, live, moment, branches, breakpoints, pausedAt } = cluster.state()
   const saved = [...new Set([own, live])].flatMap((id) =>
     branches.filter((each) => each.id === id && each.origin !== 'blank' && each.isWatched !== true),
   )
-  // The introduction sets speeds that the user has not chosen.
-  const hasOwnSpeed = saved.some(({ id }) => id === live)
   const isElsewhere = moment !== null && saved.every(({ id }) => id !== moment.branch)
   const elsewhere = isElsewhere && {
     shown: moment.event,
@@ -242,15 +255,14 @@ function leftRuns(
     const { id, name, isNamed } = branch
     const tape = tapes.get(id)?.former ?? tapes.get(id)
     if (tape === undefined || sizeOf(tape.last) > maxLength) return []
-    // The own cluster waits behind the introduction's copy, and runs on after it.
-    const isPlaying = (id !== live && saved.length === 1) || cluster.isPlaying(id)
     const about = {
       id,
       name,
       isNamed,
       isOwn: id === own,
-      isPlaying,
-      ...(hasOwnSpeed && { speed }),
+      isPlaying: cluster.isPlaying(id),
+      speed,
+      isAtPause: id === live && moment?.branch === id && moment.event === pausedAt,
       at: Date.now(),
     }
     for (const version of versionsOf(tape, moment?.branch === id ? moment.event : undefined)) {

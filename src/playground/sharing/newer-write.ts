@@ -13,11 +13,16 @@ import { operationIn } from '../../core/server/execute'
 import { logOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
 
-/** Whether the servers that have started from their disks hold a write or a change of members that a recording's end lacks. */
+/**
+ * Whether a server that has started from its disk holds a write or a change of members that it lacks at a recording's
+ * end. It is not enough that another server has it there, because this copy may be the one that made a majority.
+ */
 export function hasNewerWrite(fromDisks: World, recorded: World): boolean {
-  return logsOf(fromDisks).some((log) => {
+  return Object.values(fromDisks.servers).some((slot) => {
+    const log = logOf(slot)
     const index = logIndex(lastWriteIn(log))
-    return index > 0 && !logsOf(recorded).some((other) => agreeAt(log, other, index))
+    const before = recorded.servers[slot.id]
+    return index > 0 && (before === undefined || !agreeAt(log, logOf(before), index))
   })
 }
 
@@ -27,10 +32,6 @@ function agreeAt(log: Log, other: Log, index: LogIndex): boolean {
   const [entry, recorded] = [entryAt(log, index), entryAt(other, index)]
   const isSame = entry === undefined || recorded === undefined || digest(entry) === digest(recorded)
   return isSame && termAt(other, index) === termAt(log, index)
-}
-
-function logsOf({ servers }: World): readonly Log[] {
-  return Object.values(servers).map((slot) => logOf(slot))
 }
 
 /** If no entry is a write, the last one of the snapshot is taken for one. */

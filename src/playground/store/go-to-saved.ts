@@ -5,17 +5,20 @@ import { eventAt } from '../story/timeline/milestones'
 export interface SavedEvent {
   readonly event: number
   readonly at?: number | undefined
+  /** Whether it counted as the present, as a breakpoint's hit does. */
+  readonly isAtPause?: boolean | undefined
 }
 
 /** Shows a saved moment. If the branch has lost its quiet stretches since, its events have other numbers, and the time decides. */
 export async function goToSaved(
   cluster: Debugger,
   id: string,
-  { event, at }: SavedEvent,
+  { event, at, isAtPause = false }: SavedEvent,
 ): Promise<void> {
   const branch = cluster.state().branches.find((each) => each.id === id)
   if (branch === undefined) return
   const isThere = branch.earliest <= event && event <= branch.length
   const isSame = at === undefined || (isThere && (await cluster.worldAt(event, id)).at === at)
+  if (isAtPause && isSame && id === cluster.state().live) return cluster.pauseAt(event)
   await cluster.goTo(isSame ? event : eventAt(branch.timeline, at), id)
 }

@@ -104,6 +104,7 @@ export const leftRun = v.object({
   shown: v.optional(v.number()),
   shownIn: v.optional(v.string()),
   shownAt: v.optional(v.number()),
+  isAtPause: v.optional(v.boolean()),
   isOwn: v.optional(v.boolean()),
   isActedIn: v.optional(v.boolean()),
   isNamed: v.optional(v.boolean()),

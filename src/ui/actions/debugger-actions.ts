@@ -1,5 +1,5 @@
 import { grouped } from '../../core/explain/words'
-import { nearestTo } from '../../playground/debug/branches/branch-list'
+import { listedBranches, nearestTo } from '../../playground/debug/branches/branch-list'
 import { breakpointText, type Breakpoint } from '../../runtime/recording/breakpoint'
 import type { DebugState } from '../../playground/debug/debugger'
 import { shownBranch } from '../../playground/store/debug-store'
@@ -114,7 +114,7 @@ export const branchActions = {
 export function branchSubjectOf(state: DebugState, id: string): BranchSubject {
   const { branches, shown, live, moment } = state
   const nameOf = (wanted: string | null) => branches.find((each) => each.id === wanted)?.name
-  const otherId = id === shown ? nearestTo(branches, id) : shown
+  const otherId = id === shown ? nearestTo(listedBranches(state), id) : shown
   return {
     id,
     name: nameOf(id) ?? '',

@@ -10,8 +10,8 @@ export const maxBranches = 20
  * The least time between two writes of a growing branch, in milliseconds, and as a multiple of the
  * time that the last write took.
  */
-const usualRestMs = 5000
-const restPerWork = 20
+export const usualRestMs = 5000
+export const restPerWork = 20
 
 interface KeepOptions {
   /** Whether a branch is stored whenever it has changed. */

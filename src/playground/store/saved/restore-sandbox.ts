@@ -1,6 +1,6 @@
 import type { World } from '../../../core/world/world'
 import type { BranchStore } from '../../../runtime/adapters/branches-indexeddb'
-import { maxNameLength } from '../../../runtime/recording/shared-run'
+import { isGiven, maxNameLength } from '../../../runtime/recording/shared-run'
 import { isNamed } from '../../debug/branches/earlier-releases'
 import type { Branch, Debugger } from '../../debug/debugger'
 import type { LeftRun } from '../../sharing/before-reload'
@@ -65,7 +65,11 @@ export async function restoreSandbox(
   const past = runs.find(({ shown }) => shown !== undefined)
   if (past?.shown !== undefined) {
     const id = past.shownIn ?? past.id
-    await showStored(cluster, store, ids.get(id) ?? id, { event: past.shown, at: past.shownAt })
+    await showStored(cluster, store, ids.get(id) ?? id, {
+      event: past.shown,
+      at: past.shownAt,
+      isAtPause: past.isAtPause,
+    })
   } else if (keepsSpeed ? wasPlaying : (live.isPlaying ?? perMille > 0))
     await cluster.requestLive({ type: 'play' })
 }
@@ -82,12 +86,14 @@ async function explainRestart(cluster: Debugger): Promise<void> {
   const { own } = cluster.state()
   const world = await untilStarted(cluster)
   const isUsed = world !== null && hasNewerWrite(world, { ...world, servers: {} })
-  if (isUsed && cluster.state().own === own) cluster.label(own, { preface: storyIsLost })
+  if (isUsed && cluster.state().live === own) cluster.label(own, { preface: storyIsLost })
 }
 
 /** Resolves with the id of the own branch. If that would delete a newer write, the servers stay as they are, and it is null. */
 async function restoreOwn(cluster: Debugger, run: LeftRun): Promise<string | null> {
   const fromDisks = ownBranch(cluster)
+  // Otherwise a new leader could change the disks before they are compared.
+  await cluster.suspend()
   const earlier = asEarlierRun(run, fromDisks.name)
   const id = await openSaved(cluster, earlier, run.text, true)
   const recorded = await cluster.worldAt(run.length, id)
@@ -97,7 +103,7 @@ async function restoreOwn(cluster: Debugger, run: LeftRun): Promise<string | nul
     return null
   }
   await cluster.continueBranch(id, 'script')
-  cluster.label(id, { name: fromDisks.name, isNamed: run.isNamed ?? fromDisks.isNamed })
+  cluster.label(id, { name: fromDisks.name, isNamed: run.isNamed ?? isGiven(fromDisks.name) })
   await cluster.makeOwn()
   cluster.discard(fromDisks.id)
   return id

@@ -57,6 +57,8 @@ export function openSavedPages(name: string): SavedPages {
         const run = current()?.findLast(({ id }) => isWhatIf(id))
         if (run === undefined) return
         session.write(sessionName, [run])
+        // Only this write is quick enough for a tab that is being closed.
+        whatIfs.then((store) => store?.putLastRuns(JSON.stringify([run]))).catch(() => undefined)
         void queue.run(async () => {
           // A write that is under way is older.
           await (await keeper)?.flush()
@@ -70,9 +72,11 @@ export function openSavedPages(name: string): SavedPages {
     },
     readWhatIf: (id) =>
       queue.run(async () => {
-        const stored = await read(await whatIfs, id)
-        const ofTab = session.read(sessionName)?.find((run) => run.id === id)
-        return ofTab !== undefined && ofTab.at >= (stored?.at ?? 0) ? ofTab : stored
+        const store = await whatIfs
+        const last = JSON.parse((await store?.readLastRuns()) ?? '[]') as readonly SavedRun[]
+        const found = [...(session.read(sessionName) ?? []), ...last, await read(store, id)]
+        const copies = found.flatMap((run) => (run?.id === id ? [run] : []))
+        return copies.toSorted((a, b) => b.at - a.at)[0] ?? null
       }),
     putFile: (file) => void queue.run(async () => put(await files, { ...file, length: 0 })),
     readFile: (id) => queue.run(async () => read(await files, id)),

@@ -4,6 +4,7 @@ import { entryAt, lastIndex, serverId } from '../../../core/raft/index'
 import { worldHash } from '../../../core/world/hash'
 import { logOf } from '../../../core/world/queries'
 import { plainHeader } from '../../../core/world/testing/header'
+import { openIndexedDbBranches } from '../../../runtime/adapters/branches-indexeddb'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { maxEvents } from '../../debug/branches/branch-file'
 import { maxBranches } from '../../debug/branches/kept-branches'
@@ -139,7 +140,7 @@ describe('a reload', () => {
       ])
       expect(sentencesIn(tab.cluster)).toEqual(told)
     }
-    expect(await tab.storedNames()).toEqual([])
+    expect(await tab.storedNames()).toEqual(['my experiment'])
   })
 
   it('treats a fork that is named “before reload” like any other', async () => {
@@ -229,6 +230,20 @@ describe('the disks', () => {
       return `${lastIndex(log)} ${entryAt(log, lastIndex(log))?.term}`
     }
     expect((await lastPlaceIn(own)) === (await lastPlaceIn('first'))).toBe(isSamePlace)
+  })
+
+  it('win if only the leader had the write in the recording', async () => {
+    const first = await openPage('first')
+    await elect(first.cluster)
+    await write(first.cluster, '1')
+    const length = lastIndex(logOf((await endOf(first.cluster)).servers[s1] ?? expect.fail()))
+    const put = { type: 'put', key: 'x', value: '2', server: s1, mode: null, as: null } as const
+    first.cluster.request(put).catch(() => undefined)
+    const leaderLog = async () => logOf((await endOf(first.cluster)).servers[s1] ?? expect.fail())
+    while (lastIndex(await leaderLog()) === length) await first.cluster.move('next')
+    await first.leave()
+    const { cluster } = await openPage('first', ['1', '2'])
+    expect(namesIn(cluster)).toEqual(['main', 'main, earlier'])
   })
 
   it('cost a side branch none of its events when they win', async () => {
@@ -327,4 +342,18 @@ describe('the stored branches', () => {
     await cluster.fork()
     expect(branchOf(cluster).name).toBe('fork 2')
   })
+})
+
+it('saves the story without any event of the page, for a browser that quits', async () => {
+  await openUsedPage()
+  const store = await openIndexedDbBranches('main')
+  const saved = async () => JSON.parse((await store.readLastRuns()) ?? '[]')
+  await expect.poll(saved, { timeout: 60_000 }).toMatchObject([{ id: 'first', isOwn: true }])
+  store.close()
+})
+
+it('stores the own branch once it has a name, so that it outlasts a new cluster', async () => {
+  const { cluster, storedNames } = await openUsedPage()
+  cluster.rename(cluster.state().own, 'mine')
+  await expect.poll(storedNames).toEqual(['mine'])
 })

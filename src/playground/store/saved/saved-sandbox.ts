@@ -6,17 +6,17 @@ import {
   type KeptBranch,
   type LastRunsStore,
 } from '../../../runtime/adapters/branches-indexeddb'
-import { isGiven, readName } from '../../../runtime/recording/shared-run'
+import { readName } from '../../../runtime/recording/shared-run'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
-import { upgradeLastRun } from '../../debug/branches/earlier-releases'
 import { keepBranches, maxBranches, putBranch } from '../../debug/branches/kept-branches'
-import type { Debugger } from '../../debug/debugger'
-import { recordForReload, type LeftRun } from '../../sharing/before-reload'
+import type { Branch, Debugger } from '../../debug/debugger'
+import type { LeftRun } from '../../sharing/before-reload'
 import { saveInEntry, savedInEntry } from '../address'
 import { addNotice } from '../cluster-store'
 import { keptBranchesStore } from '../kept-branches-store'
 import type { Stores } from '../new-branch'
+import { openLastRuns, saveLastRuns } from './last-runs'
 import { onHidden } from './on-hidden'
 import { asEarlierRun, isOwn, restoreSandbox, showStored } from './restore-sandbox'
 
@@ -83,14 +83,13 @@ export async function openSavedSandbox(
   const keeper =
     store &&
     keepBranches(cluster, store, {
-      isKept: ({ id, origin, isNamed, isWatched }) =>
-        id !== cluster.state().own && isWatched !== true && (origin !== 'opened' || isNamed),
+      isKept: (branch) => isKept(branch, cluster.state().own),
       onWritten,
     })
   onHidden(() => void keeper?.flush(), options.signal)
   if (isReopened) {
     cluster.reserve(keptBranchesStore.getState().branches?.map((each) => each.name) ?? [])
-    saveLastRuns(cluster, lastRuns, () => actedIn, options)
+    saveLastRuns(cluster, lastRuns, () => actedIn, options.signal)
     await showEarlierEntry(cluster, store, left)
     addEventListener('popstate', () => void showEarlierEntry(cluster, store), options)
   }
@@ -111,6 +110,14 @@ export async function openSavedSandbox(
   return { followUser }
 }
 
+/** The own branch is saved with the last runs. If it is also among the stored ones, it must outlast a new cluster whole. */
+function isKept({ id, origin, isNamed, isWatched }: Branch, own: string): boolean {
+  if (isNamed) return true
+  if (id === own)
+    return keptBranchesStore.getState().branches?.some((kept) => kept.id === id) === true
+  return isWatched !== true && origin !== 'opened'
+}
+
 function deletedWords(deleted: readonly KeptBranch[]): string {
   const names = deleted.map(({ name }) => `“${name}”`).join(', ')
   return `The browser keeps ${maxBranches} branches, so it no longer stores ${names}.`
@@ -118,60 +125,6 @@ function deletedWords(deleted: readonly KeptBranch[]): string {
 
 function notStoredWords(name: string): string {
   return `The browser could not store “${name}”, so that branch keeps the disks, and this one may be lost in a crash.`
-}
-
-interface LastRuns {
-  read(): Promise<readonly LeftRun[]>
-  /** Only session storage can be written while a page ends. Only the database outlasts the tab. */
-  writeForTab(runs: readonly LeftRun[]): void
-  writeForBrowser(runs: readonly LeftRun[]): void
-  clear(): void
-}
-
-function openLastRuns(name: string, store: Store | null): LastRuns {
-  const session = openStored(storageKeys.runsBeforeReload)
-  const lastRuns: LastRuns = {
-    async read() {
-      const ofTab = session.read(name) ?? []
-      const json = await store?.readLastRuns().catch(() => null)
-      const ofBrowser = JSON.parse(json ?? '[]') as readonly LeftRun[]
-      const newest = (ofTab[0]?.at ?? 0) >= (ofBrowser[0]?.at ?? 0) ? ofTab : ofBrowser
-      return newest.map(upgradeLastRun).filter(({ isReproducible }) => isReproducible !== true)
-    },
-    writeForTab(runs) {
-      // If the new runs don't fit, the next page must not take the old ones instead.
-      session.remove(name)
-      if (runs.length > 0) session.write(name, runs)
-    },
-    writeForBrowser: (runs) =>
-      void store?.putLastRuns(JSON.stringify(runs)).catch(ignoreStorageError),
-    clear() {
-      lastRuns.writeForTab([])
-      lastRuns.writeForBrowser([])
-    },
-  }
-  return lastRuns
-}
-
-function saveLastRuns(
-  cluster: Debugger,
-  lastRuns: LastRuns,
-  actedIn: () => string,
-  options: SavingOptions,
-): void {
-  const current = recordForReload(cluster)
-  function save(write: (runs: readonly LeftRun[]) => void): void {
-    const runs = current()
-    if (runs !== null) write(runs.map((run) => ({ ...run, isActedIn: run.id === actedIn() })))
-  }
-  addEventListener('pagehide', () => save(lastRuns.writeForTab), options)
-  onHidden(() => save(lastRuns.writeForBrowser), options.signal)
-  // After a crash, the run of a former own cluster must not take the place of this one's disks.
-  let { own } = cluster.state()
-  cluster.watch((state) => {
-    if (state.own !== own) lastRuns.clear()
-    own = state.own
-  })
 }
 
 /** The history entries of releases up to 0.4.0 name the branch that the sandbox showed. */
@@ -200,7 +153,7 @@ function ownName(cluster: Debugger): string {
 function keepOwnName(cluster: Debugger, name: string): void {
   const stored = openStored(storageKeys.branchName)
   let last = readName(stored.read(name))
-  if (last !== null) cluster.label(cluster.state().own, { name: last, isNamed: isGiven(last) })
+  if (last !== null) cluster.label(cluster.state().own, { name: last })
   cluster.watch(() => {
     if (ownName(cluster) === last) return
     last = ownName(cluster)

@@ -28,6 +28,13 @@ export function startPageRun(stores: Stores, place: Place, onAct: () => void): P
   )
   const report = (error: unknown) => addNotice(clusterStore, problemText(error))
   const unsubscribe = cluster.subscribeToActs(onAct)
+  // Chaos and scenarios begin a branch without an act, and the address of a “what if” must follow them too.
+  let live = ''
+  cluster.watch((state) => {
+    const isNew = state.live !== live
+    live = state.live
+    if (isNew && !signal.aborted && whatIfIn(linkOf(viewStore.getState().route)) !== null) onAct()
+  })
   // Scripts see the branches of both runs in one list.
   cluster.reserve(
     place

@@ -4,9 +4,20 @@ import { serverId } from '../../../core/raft/index'
 import { worldHash } from '../../../core/world/hash'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { withWhatIf } from '../../../route'
+import { openIndexedDbBranches } from '../../../runtime/adapters/branches-indexeddb'
+import { branchSubjectOf } from '../../actions/debugger-actions'
 import { controls, sees, waitFor, type OpenedApp } from '../testing/open-app'
 import { arrivesAt, becomes, noticesOf, one, seesTexts, textsOf } from '../testing/read-page'
-import { follow, raftStatesOf, reload, sharedLink, shown, visit } from '../testing/visits'
+import {
+  follow,
+  leave,
+  raftStatesOf,
+  reload,
+  savedName,
+  sharedLink,
+  shown,
+  visit,
+} from '../testing/visits'
 
 const s1 = serverId('S1')
 const timeout = { type: 'timeout', server: s1, timer: 'election' } as const
@@ -147,4 +158,47 @@ it('tells a branch’s preface before the first step of its story', async () => 
   await app.cluster.request(timeout)
   app.cluster.label(app.cluster.state().own, { preface: 'The disks were newer.' })
   await becomes(() => textsOf('[aria-label=Story] > li')[0], 'The disks were newer.')
+})
+
+it('offers to compare a reopened “what if” with no hidden branch', async () => {
+  const first = await visit('#/demo/write')
+  await takeOver(first, 20)
+  const { cluster } = await reload(first)
+  expect(branchSubjectOf(cluster.state(), cluster.state().shown).otherId).toBeNull()
+})
+
+it('reopens a moment that counted as the present as the present', async () => {
+  const first = await visit()
+  await first.cluster.request(timeout)
+  const event = shown(first).length
+  await first.cluster.request({ type: 'step' })
+  await first.cluster.pauseAt(event)
+  const { cluster } = await reload(first)
+  expect(cluster.state()).toMatchObject({ pausedAt: event, moment: { event } })
+})
+
+it('finds a “what if” in another tab, however soon its own was closed', async () => {
+  const first = await visit('#/demo/write')
+  await takeOver(first, 20)
+  const address = location.hash
+  await leave(first)
+  sessionStorage.clear()
+  const store = await openIndexedDbBranches(savedName, 'what-ifs')
+  // A tab that is closed has no time for this write.
+  const written = (await store.list()).map(({ id }) => id)
+  await store.put({ id: 'other', name: 'other', length: 0, at: 0 }, '', written)
+  store.close()
+  expect(worldOf(await visit(address)).servers[s1]?.status).toBe('down')
+})
+
+it('gives a run that begins in a “what if” without an act an address too', async () => {
+  const app = await visit('#/demo/write')
+  await takeOver(app, 20)
+  await app.cluster.load(worldOf(app))
+  await arrivesAt(withWhatIf('#/demo/write', app.cluster.state().live))
+})
+
+it('names a link without a title, so that it can be told from the sandbox', async () => {
+  await visit(sharedLink)
+  await seesTexts('[data-link-title]', [expect.stringMatching(/^A shared run/u)])
 })

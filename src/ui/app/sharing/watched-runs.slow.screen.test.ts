@@ -135,7 +135,9 @@ describe('the sandbox’s database stays as it was', () => {
     await leave(app)
     const later = await visit()
     expect([shown(later).id, raftStatesOf(later)]).toEqual([id, states])
-    expect(await stored()).toEqual(before)
+    // The sandbox saves its own run again once it is reopened.
+    const recordings = { ...before.recordings, 'last runs': expect.stringContaining(id) }
+    expect(await stored()).toEqual({ ...before, recordings })
   })
 
   it('after the introduction, even if the visitor acts in it', async () => {
@@ -145,7 +147,9 @@ describe('the sandbox’s database stays as it was', () => {
     await follow(app, '#/intro')
     await becomes(() => app.cluster.state().live === own, false)
     await app.cluster.request(crash)
-    expect(await stored()).toEqual({ names: [], recordings: {} })
+    const { names, recordings } = await stored()
+    expect([names, Object.keys(recordings)]).toEqual([[], ['last runs']])
+    expect(JSON.parse(recordings['last runs'] ?? '')).toMatchObject([{ name: 'main', isOwn: true }])
     expect(app.cluster.state().own).toBe(own)
   })
 })

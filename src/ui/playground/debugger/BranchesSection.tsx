@@ -100,7 +100,7 @@ export function BranchesSection() {
           perform={perform}
         />
       </div>
-      {branches.length === 1 && (
+      {branches.length === 1 && isSandbox && (
         <p className="kicker">
           You can safely go back: if you do something at an earlier moment, a new branch starts, and
           this one is kept.
@@ -299,8 +299,8 @@ function KeptLimit() {
   if (!isKept) return null
   return (
     <p className="kicker">
-      “Your run” is the branch in which you last acted, and a reload reopens it. The browser also
-      keeps {maxBranches} branches, named ones first.
+      “Your run” is the branch in which you last acted. The others are runs that you have left,
+      scenarios and chaos. The browser keeps {maxBranches} of them, named ones first.
     </p>
   )
 }

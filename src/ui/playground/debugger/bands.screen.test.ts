@@ -89,7 +89,7 @@ describe('the panel of branches', () => {
     ]
     keptBranchesStore.setState({ branches })
     await seesTexts('[title=Open], ul + p', [
-      '“Your run” is the branch in which you last acted, and a reload reopens it. The browser also keeps 20 branches, named ones first.',
+      '“Your run” is the branch in which you last acted. The others are runs that you have left, scenarios and chaos. The browser keeps 20 of them, named ones first.',
       expect.stringMatching(/^main \(2\) 1,200 events, saved \d+ (Jan 1970|Dec 1969), \d\d:\d\d$/u),
     ])
     await app.press(/events, saved/u)

@@ -10,10 +10,14 @@ import { titleOfRun } from '../../../playground/store/title-of-run'
 
 /** The title and the note of the link whose run is shown. A “what if” says so, and can be copied from here. */
 export function LinkTitle({ className }: { readonly className?: string | undefined }) {
-  const link = useFrameStore(useStores().viewStore, ({ route }) => linkOf(route))
+  const { viewStore, place } = useStores()
+  const link = useFrameStore(viewStore, ({ route }) => linkOf(route))
   if (link === null) return null
   const isWhatIf = whatIfIn(link) !== null
-  const { title, note } = isWhatIf ? { title: titleOfRun(link), note: null } : wordsIn(link)
+  const words = wordsIn(link)
+  // A page needs a title to be told from the sandbox. A frame has only the one that its author gave it.
+  const title = place === undefined ? words.title : titleOfRun(link)
+  const note = isWhatIf ? null : words.note
   if (title === null && note === null) return null
   return (
     <p className={`${styles.title} ${className ?? ''}`} data-link-title>

@@ -1,0 +1,90 @@
+import type { BranchStore, LastRunsStore } from '../../../runtime/adapters/branches-indexeddb'
+import { storageKeys } from '../../../runtime/storage/keys'
+import { openStored } from '../../../runtime/storage/stored'
+import { upgradeLastRun } from '../../debug/branches/earlier-releases'
+import { restPerWork, usualRestMs } from '../../debug/branches/kept-branches'
+import type { Debugger } from '../../debug/debugger'
+import { recordForReload, type LeftRun } from '../../sharing/before-reload'
+import { onHidden } from './on-hidden'
+import { isOwn } from './restore-sandbox'
+
+export interface LastRuns {
+  read(): Promise<readonly LeftRun[]>
+  /** Only session storage can be written while a page ends. Only the database outlasts the tab. */
+  writeForTab(runs: readonly LeftRun[]): void
+  writeForBrowser(runs: readonly LeftRun[]): void
+  clear(): void
+}
+
+export function openLastRuns(name: string, store: (BranchStore & LastRunsStore) | null): LastRuns {
+  const session = openStored(storageKeys.runsBeforeReload)
+  const lastRuns: LastRuns = {
+    async read() {
+      const ofTab = session.read(name) ?? []
+      const json = await store?.readLastRuns().catch(() => null)
+      const ofBrowser = JSON.parse(json ?? '[]') as readonly LeftRun[]
+      const newest = (ofTab[0]?.at ?? 0) >= (ofBrowser[0]?.at ?? 0) ? ofTab : ofBrowser
+      const runs = newest
+        .map(upgradeLastRun)
+        .filter(({ isReproducible }) => isReproducible !== true)
+      return Promise.all(runs.map((run) => withNewestText(run, store)))
+    },
+    writeForTab(runs) {
+      // If the new runs don't fit, the next page must not take the old ones instead.
+      session.remove(name)
+      if (runs.length > 0) session.write(name, runs)
+    },
+    writeForBrowser: (runs) => void store?.putLastRuns(JSON.stringify(runs)).catch(() => undefined),
+    clear() {
+      lastRuns.writeForTab([])
+      lastRuns.writeForBrowser([])
+    },
+  }
+  return lastRuns
+}
+
+/** Saves the own and the live branch when the page ends or is hidden, and a while after their story has grown. */
+export function saveLastRuns(
+  cluster: Debugger,
+  lastRuns: LastRuns,
+  actedIn: () => string,
+  signal: AbortSignal,
+): void {
+  const current = recordForReload(cluster)
+  function save(write: (runs: readonly LeftRun[]) => void): void {
+    const runs = current()
+    if (runs !== null) write(runs.map((run) => ({ ...run, isActedIn: run.id === actedIn() })))
+  }
+  addEventListener('pagehide', () => save(lastRuns.writeForTab), { signal })
+  onHidden(() => save(lastRuns.writeForBrowser), signal)
+
+  // A browser that quits or crashes sends no event in time.
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let restMs = usualRestMs
+  function saveNow(): void {
+    timer = undefined
+    const began = performance.now()
+    if (!signal.aborted) save(lastRuns.writeForBrowser)
+    restMs = Math.max(usualRestMs, restPerWork * (performance.now() - began))
+  }
+
+  let { own } = cluster.state()
+  let story: unknown = null
+  cluster.watch((state) => {
+    // After a crash, the run of a former own cluster must not take the place of this one's disks.
+    if (state.own !== own) lastRuns.clear()
+    // Heartbeats leave the plot as it is, so an idle cluster is not saved again and again.
+    const plot = state.branches.find(({ id }) => id === state.live)?.timeline.plot
+    if (plot !== story || state.own !== own) timer ??= setTimeout(saveNow, restMs)
+    own = state.own
+    story = plot
+  })
+}
+
+/** A side branch may have been stored after it was saved as a last run. */
+async function withNewestText(run: LeftRun, store: BranchStore | null): Promise<LeftRun> {
+  const kept = isOwn(run) ? undefined : (await store?.list())?.find(({ id }) => id === run.id)
+  const text =
+    kept !== undefined && kept.at > run.at + usualRestMs ? await store?.read(run.id) : null
+  return kept === undefined || text == null ? run : { ...run, ...kept, text, shown: undefined }
+}
