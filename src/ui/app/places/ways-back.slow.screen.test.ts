@@ -9,6 +9,7 @@ import { branchSubjectOf } from '../../actions/debugger-actions'
 import { controls, sees, waitFor, type OpenedApp } from '../testing/open-app'
 import { arrivesAt, becomes, noticesOf, one, seesTexts, textsOf } from '../testing/read-page'
 import {
+  allWritten,
   follow,
   leave,
   raftStatesOf,
@@ -182,6 +183,7 @@ it('finds a “what if” in another tab, however soon its own was closed', asyn
   await takeOver(first, 20)
   const address = location.hash
   await leave(first)
+  await allWritten()
   sessionStorage.clear()
   const store = await openIndexedDbBranches(savedName, 'what-ifs')
   // A tab that is closed has no time for this write.
