@@ -3,10 +3,12 @@ import { onTestFinished, vi } from 'vitest'
 
 /** Gives one test in Node an empty browser: its storages, a history entry, and the events of a page. */
 export function stubBrowser(): void {
+  // The classes stay after the test, because its last write may still be on its way.
+  const classes = Object.entries(fake).filter(([name]) => name.startsWith('IDB'))
+  Object.assign(globalThis, Object.fromEntries(classes))
   const page = new EventTarget()
   const history = { state: {}, replaceState: (state: object) => void (history.state = state) }
   const globals = {
-    ...Object.fromEntries(Object.entries(fake).filter(([name]) => name.startsWith('IDB'))),
     indexedDB: new fake.IDBFactory(),
     localStorage: createStorage(),
     sessionStorage: createStorage(),
