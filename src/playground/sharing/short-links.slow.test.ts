@@ -207,7 +207,9 @@ describe('a run without its quiet stretches', () => {
     const { first, leave } = await play(long)
     await first.goTo(whole.story[2]?.event ?? 0)
     const debug = openDebugger(openSimulatedCluster(plainHeader))
-    await restoreSandbox(debug, leave() ?? expect.fail('a run is left'), null)
+    // A simulated cluster has no speed to restore.
+    const keepsSpeed = true
+    await restoreSandbox(debug, leave() ?? expect.fail('a run is left'), null, keepsSpeed)
     const { branches, moment } = debug.state()
     const story = storyOf(branches.at(-1)?.timeline ?? expect.fail('there is a branch'))
     expect(story.map(({ sentence }) => sentence)).toEqual(whole.sentences)

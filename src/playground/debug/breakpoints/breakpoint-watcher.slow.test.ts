@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi, type MockInstance } from 'vitest'
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { patiently } from '../../../core/lib/testing/patiently'
 import { serverId } from '../../../core/raft/index'
@@ -53,12 +53,14 @@ function hitsOf(breakpoint: Breakpoint): readonly number[] {
 
 let debug: Debugger
 let played: PlayedCluster
+let request: MockInstance<Cluster['request']>
 
 beforeEach(() => open())
 afterEach(() => debug.close())
 
 function open(around: (cluster: PlayedCluster) => Cluster = (cluster) => cluster): void {
   played = playedCluster(header, records)
+  request = vi.spyOn(played, 'request')
   debug = openDebugger(around(played))
 }
 
@@ -316,7 +318,7 @@ describe('an invariant that breaks in what was jumped over', () => {
     await debug.resume()
     expect((await stopped()).event).toBe(90)
     expect(canResume(debug.state())).toBe(true)
-    const request = vi.spyOn(played, 'request')
+    request.mockClear()
     await debug.resume()
     expect(debug.state()).toMatchObject({ stop: null, moment: null, branches: [{}] })
     expect(request.mock.calls).toEqual([[{ type: 'play' }]])
