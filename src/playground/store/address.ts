@@ -139,9 +139,7 @@ const momentSchema = v.object({
   /** The position among the link's branches. Their ids may differ from one opening to the next. */
   branch: v.number(),
   /** An event and its world time, or null for the present. */
-  past: v.nullable(
-    v.object({ event: v.number(), at: v.number(), isAtPause: v.optional(v.boolean()) }),
-  ),
+  past: v.nullable(v.object({ event: v.number(), at: v.number() })),
   isPlaying: v.boolean(),
   speed: v.optional(v.number()),
   grain: v.picklist(grains),

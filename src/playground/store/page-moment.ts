@@ -1,6 +1,5 @@
 import { linkOf, whatIfIn } from '../../route'
 import { listedBranches } from '../debug/branches/branch-list'
-import { isAtPause } from '../debug/debugger'
 import { saveInEntry, savedInEntry, type SavedMoment } from './address'
 import { goToSaved } from './go-to-saved'
 import type { Stores } from './new-branch'
@@ -54,7 +53,8 @@ function momentOf({ cluster, viewStore }: Stores): SavedMoment | null {
   const whatIf = whatIfIn(link)
   const isNamed = whatIf === null ? branches[branch]?.origin !== 'fork' : whatIf === shown
   if (link === null || !isNamed) return null
-  const past = moment && { event: moment.event, at: moment.world.at, isAtPause: isAtPause(state) }
+  // It never counts as the present: the run may grow after the entry is left, and an act there would drop the rest.
+  const past = moment && { event: moment.event, at: moment.world.at }
   return { link, branch, past, isPlaying: cluster.isPlaying(), speed, grain }
 }
 

@@ -206,11 +206,14 @@ function createRouter(runs: Runs, { shown, lookAt }: Sight) {
     [shown(), current(), sandbox].find((each) => has(each, id)) ?? shown()
   /** The script has turned from the page to the sandbox, so what it does next is meant for the sandbox. */
   const isTurned = () => shown() === sandbox && pageIf(runs, 'shown') !== null
+  /** While the page is being left, later calls wait too. */
+  let leaving: Promise<void> | null = null
 
   /** Calls at once if it can, so that calls keep their order. `isShown` brings the sandbox back if the call goes there. */
   function call<T>(pick: () => Debugger, act: (to: Debugger) => Promise<T>, isShown = false) {
     const isAway = isShown && pick() === sandbox && runs.page() !== null
-    const waiting = isAway ? leavePage(runs) : runs.reopening()
+    if (isAway) leaving ??= leavePage(runs).finally(() => (leaving = null))
+    const waiting = leaving ?? runs.reopening()
     return waiting === null ? act(pick()) : waiting.then(() => act(pick()))
   }
 

@@ -98,12 +98,14 @@ async function restoreOwn(cluster: Debugger, run: LeftRun): Promise<string | nul
   const id = await openSaved(cluster, earlier, run.text, true)
   const recorded = await cluster.worldAt(run.length, id)
   const started = await untilStarted(cluster)
+  const naming = { name: fromDisks.name, isNamed: run.isNamed ?? isGiven(fromDisks.name) }
   if (started === null || hasNewerWrite(started, recorded)) {
-    cluster.label(fromDisks.id, { preface: started === null ? disksAreUnknown : disksAreNewer })
+    const preface = started === null ? disksAreUnknown : disksAreNewer
+    cluster.label(fromDisks.id, { ...naming, preface })
     return null
   }
   await cluster.continueBranch(id, 'script')
-  cluster.label(id, { name: fromDisks.name, isNamed: run.isNamed ?? isGiven(fromDisks.name) })
+  cluster.label(id, naming)
   await cluster.makeOwn()
   cluster.discard(fromDisks.id)
   return id

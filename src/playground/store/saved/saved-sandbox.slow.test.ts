@@ -232,6 +232,13 @@ describe('the disks', () => {
     expect((await lastPlaceIn(own)) === (await lastPlaceIn('first'))).toBe(isSamePlace)
   })
 
+  it('leave a named run named when they win', async () => {
+    const first = await openUsedPage()
+    first.cluster.rename('first', 'mine')
+    const { cluster } = await reload(first, ['1', '2'])
+    expect(branchOf(cluster)).toMatchObject({ name: 'mine', isNamed: true })
+  })
+
   it('win if only the leader had the write in the recording', async () => {
     const first = await openPage('first')
     await elect(first.cluster)

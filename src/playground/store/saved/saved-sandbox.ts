@@ -110,7 +110,7 @@ export async function openSavedSandbox(
   return { followUser }
 }
 
-/** The own branch is saved with the last runs. If it is also among the stored ones, it must outlast a new cluster whole. */
+/** The own branch is saved with the last runs. If it is also among the stored ones, it is kept up to date there, because those outlast a new cluster. */
 function isKept({ id, origin, isNamed, isWatched }: Branch, own: string): boolean {
   if (isNamed) return true
   if (id === own)

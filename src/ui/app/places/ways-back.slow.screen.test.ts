@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { serverId } from '../../../core/raft/index'
 import { worldHash } from '../../../core/world/hash'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
+import { openScriptView } from '../../../playground/store/script-view'
+import { branchOf } from '../../../playground/testing/saved-tab'
 import { withWhatIf } from '../../../route'
 import { openIndexedDbBranches } from '../../../runtime/adapters/branches-indexeddb'
 import { branchSubjectOf } from '../../actions/debugger-actions'
@@ -20,7 +22,7 @@ import {
   visit,
 } from '../testing/visits'
 
-const s1 = serverId('S1')
+const [s1, s2] = [serverId('S1'), serverId('S2')]
 const timeout = { type: 'timeout', server: s1, timer: 'election' } as const
 const has = (name: string, count = 1) => becomes(() => controls(name).length, count)
 const worldOf = ({ clusterStore }: OpenedApp) => clusterStore.getState().world ?? expect.fail()
@@ -203,4 +205,39 @@ it('gives a run that begins in a “what if” without an act an address too', a
 it('names a link without a title, so that it can be told from the sandbox', async () => {
   await visit(sharedLink)
   await seesTexts('[data-link-title]', [expect.stringMatching(/^A shared run/u)])
+})
+
+it('drops nothing of a “what if” that has grown since its history entry was written', async () => {
+  const first = await visit('#/demo/write')
+  await takeOver(first, 20)
+  const { id, length } = shown(first)
+  await first.cluster.request({ type: 'step' })
+  await first.cluster.pauseAt(length)
+  await allWritten()
+  const entry: unknown = history.state
+  await first.cluster.backToPresent()
+  await first.cluster.request({ type: 'crash', server: s2, fault: null })
+  await leave(first)
+  history.replaceState(entry, '')
+
+  const { cluster } = await visit(null)
+  expect(cluster.state().moment?.event).toBe(length)
+  await cluster.request({ type: 'restart', server: s1 })
+  const end = await cluster.worldAt(branchOf(cluster, id).length, id)
+  expect(end.servers[s2]?.status).toBe('down')
+})
+
+it('keeps the order of a script’s calls that leave a “what if”', async () => {
+  const app = await visit('#/demo/write')
+  await takeOver(app, 20)
+  const { cluster } = openScriptView(app.places)
+  const count = cluster.state().branches.length
+  await Promise.all([
+    cluster.backToOwn(),
+    cluster.backToOwn(),
+    cluster.request({ type: 'crash', server: s2, fault: null }),
+  ])
+  const { own, branches } = cluster.state()
+  const end = await cluster.worldAt(branchOf(cluster, own).length, own)
+  expect([end.servers[s2]?.status, branches.length]).toEqual(['down', count])
 })
