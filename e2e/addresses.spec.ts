@@ -93,7 +93,8 @@ for (const run of ['own run', 'branch'])
     opened.splice(opened.indexOf(otherTab), 1)
     await otherTab.page.close()
 
-    await raft.visit()
+    // An address with a speed would let time run.
+    await raft.page.goto('./')
     await raft.untilApi()
     await expectScene(raft)
     expect(await raft.screen.axe()).toEqual([])
