@@ -26,7 +26,6 @@ test('Show what breaks opens both runs of a rule, and leaves the own cluster alo
   await expect(band).toContainText('Only S1 leads.')
   await run.choose('Without the rule')
   await expect(band).toContainText('term 1 has two leaders')
-  await page.waitForFunction(() => history.state.moment?.branch > 0)
 
   await raft.reloadToBranch()
   await expect(band).toContainText('term 1 has two leaders')

@@ -4,17 +4,17 @@ import { saveInEntry, savedInEntry, type SavedMoment } from './address'
 import { goToSaved } from './go-to-saved'
 import type { Stores } from './new-branch'
 
-/** The least time between two writes, in milliseconds. Browsers limit how often a page may change its history entry. */
+/** The least time between two writes while the user moves through a run, in milliseconds. Browsers limit how often a page may change its history entry. */
 const restMs = 150
 
 /**
  * Saves the moment that a demo, a link or a “what if” shows in its history entry, until the signal aborts. Returns a
- * function that writes it at once.
+ * function that writes it at once. Nothing can be left for `pagehide`: Chromium reloads with the entry as it was before.
  */
 export function keepMoment(stores: Stores, signal: AbortSignal): () => void {
   const { cluster, viewStore } = stores
   let unsaved: SavedMoment | null = null
-  let written = ''
+  let latest: SavedMoment | null = null
   let timer: ReturnType<typeof setTimeout> | undefined
 
   function write(): void {
@@ -23,19 +23,22 @@ export function keepMoment(stores: Stores, signal: AbortSignal): () => void {
     if (unsaved === null || unsaved.link !== linkOf(viewStore.getState().route)) return
     saveInEntry(whatIfIn(unsaved.link) === null ? { moment: unsaved } : { whatIfMoment: unsaved })
     unsaved = null
+    timer = setTimeout(write, restMs)
   }
 
   function onChange(): void {
     const moment = momentOf(stores)
-    if (moment === null || JSON.stringify(moment) === written) return
-    written = JSON.stringify(moment)
+    if (moment === null || JSON.stringify(moment) === JSON.stringify(latest)) return
+    const isSameRun = moment.link === latest?.link && moment.branch === latest.branch
+    latest = moment
     unsaved = moment
-    timer ??= setTimeout(write, restMs)
+    // A new address is written in a microtask too, and must come first.
+    if (timer === undefined || !isSameRun) queueMicrotask(write)
   }
 
   const stops = [cluster.watch(onChange), viewStore.subscribe(onChange)]
-  addEventListener('pagehide', write, { signal })
   signal.addEventListener('abort', () => {
+    unsaved = null
     clearTimeout(timer)
     for (const stop of stops) stop()
   })
@@ -43,7 +46,7 @@ export function keepMoment(stores: Stores, signal: AbortSignal): () => void {
 }
 
 /** Null while the address doesn't name the shown branch. */
-function momentOf({ cluster, viewStore }: Stores): SavedMoment | null {
+export function momentOf({ cluster, viewStore }: Stores): SavedMoment | null {
   const { route, grain } = viewStore.getState()
   const state = cluster.state()
   const { shown, moment, speed } = state

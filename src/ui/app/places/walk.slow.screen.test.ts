@@ -9,6 +9,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { readLesson } from '../../../course/lesson/course'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { navigate } from '../../../playground/store/navigate'
+import { momentOf, savedMomentOf } from '../../../playground/store/page-moment'
 import { leaveWhatIf, takeOverLesson } from '../../../playground/store/what-if'
 import { hasOwnRun, lessonPage, linkOf, parseRoute, whatIfIn } from '../../../route'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
@@ -48,8 +49,10 @@ function openTab(savedAs: string, run: string) {
     }
     await places.reopening()
     await stores.cluster.settled()
-    // The history entry is written a moment later.
-    await new Promise((resolve) => setTimeout(resolve, 200))
+    await waitFor(() => {
+      const moment = momentOf(shown())
+      if (moment !== null) expect(savedMomentOf(moment.link)).toEqual(moment)
+    })
   }
 
   function close(): Promise<void> {
@@ -116,7 +119,8 @@ it.each(searchSeeds({ usual: 4, nightly: 30 }))(
           await write(tab.shown(), key)
           if (isSandbox()) lastWrite = key
           else lastOnPage = key
-          expect(isSandbox() || isWhatIf()).toBe(true)
+          const { live } = tab.shown().cluster.state()
+          if (!isSandbox()) await waitFor(() => expect(whatIfIn(linkOf(route()))).toBe(live))
         },
       ],
       back: [hasTools, () => tab.shown().cluster.move('previousStep')],
