@@ -121,7 +121,7 @@ test('a reload shows the branch that was open', async ({ raft, debug, view }) =>
   expect((await raft.server('S1')).values).toEqual({ x: 'before the fork' })
   await debug.goTo(1)
   expect((await debug.where()).event).toBe(1)
-  await debug.branch('main').click()
+  await debug.showEnd('main')
   await raft.until(({ servers }) => servers.every(({ values }) => values['x'] === 'of my cluster'))
 })
 

@@ -26,9 +26,9 @@ test('Figure 8 by hand: (d) and (e) from one fork point, side by side, and in on
   const e = await debug.where()
   expect(e.branch).not.toBe(d.branch)
 
-  await test.step('the tree has the one under the other', async () => {
+  await test.step('the list says that the one has split off from the other', async () => {
     await debug.openBranches()
-    await expect(debug.branch('fork 1')).toContainText(`from event ${parting.event}, `)
+    await expect(debug.branch('fork 1')).toContainText('Split off from “main”')
     await expect(debug.branch('fork 1')).toContainText('your run')
     await debug.branch('main').click()
     await debug.action('Compare with fork 1').click()
@@ -70,7 +70,7 @@ test('Figure 8 by hand: (d) and (e) from one fork point, side by side, and in on
     await expect(elsewhere.screen.notices).toHaveCount(0)
     await elsewhere.debug.openBranches()
     await expect(elsewhere.debug.branch('(e) S1 commits')).toContainText(
-      `from event ${parting.event}, `,
+      'Split off from “(d) S5 overwrites”',
     )
   })
 

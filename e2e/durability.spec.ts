@@ -98,7 +98,7 @@ test('a person leaves their cluster for a fork, and comes back to it under Branc
 
   await raft.reload()
   await debug.openBranches()
-  await debug.branch('another way').click()
+  await debug.showEnd('another way')
   await raft.until(({ mode }) => mode === 'review')
   expect((await raft.server('S1')).values).toEqual({ x: 'before the fork', y: 'of the fork' })
   await view.button('Back to my run').click()
@@ -129,7 +129,7 @@ test('a person’s fork comes back after the end of the browser, and the old fut
   expect(servers.map(({ values }) => values)).toEqual(Array(5).fill(mine))
   await expect.poll(() => again.disks.runs()).toHaveLength(1)
   await again.debug.openBranches()
-  await again.debug.branch('main').click()
+  await again.debug.showEnd('main')
   await again.until((state) => state.servers[0]?.values['x'] === 'of the old future')
 })
 

@@ -83,7 +83,7 @@ test('a second tab opens lessons and links', async ({ raft, otherTab }) => {
     await otherTab.screen.pageLink('Sandbox').click()
 
     await expect(otherTab.screen.infos).toHaveText(
-      'Your cluster was in use in another tab, so this tab has a new one.',
+      'Your cluster was in use in another tab, so this tab has a new one. The menu lists both under Saved clusters.',
     )
   })
 })

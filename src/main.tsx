@@ -132,7 +132,8 @@ async function explainNewCluster({ viewStore, clusterStore }: Stores): Promise<v
     viewStore,
     ({ route }) => viewOf(route.page).needsOwnCluster === true && !hasOwnRun(route),
   )
-  const text = 'Your cluster was in use in another tab, so this tab has a new one.'
+  const text =
+    'Your cluster was in use in another tab, so this tab has a new one. The menu lists both under Saved clusters.'
   addNotice(clusterStore, text, 'info')
 }
 

@@ -13,7 +13,7 @@ export interface MessageFilter {
 
 /** Controls a cluster whose time is paused: its messages, timers and branches. */
 export class Debug {
-  readonly tree: Locator
+  readonly list: Locator
   readonly compare: Locator
   readonly first: Locator
   readonly second: Locator
@@ -24,7 +24,7 @@ export class Debug {
 
   constructor(page: Page) {
     this.page = page
-    this.tree = page.getByRole('list', { name: 'Branches' })
+    this.list = page.getByRole('list', { name: 'Branches' })
     this.compare = page.getByRole('region', { name: 'Compare' })
     this.first = this.compare.getByRole('combobox', { name: 'First branch' })
     this.second = this.compare.getByRole('combobox', { name: 'Second branch' })
@@ -117,7 +117,7 @@ export class Debug {
   }
 
   branch(name: string): Locator {
-    return this.tree.getByRole('button', {
+    return this.list.getByRole('button', {
       name: new RegExp(`^${name.replaceAll(/[()]/g, String.raw`\$&`)} `),
     })
   }
@@ -126,13 +126,18 @@ export class Debug {
   async rename(name: string, other: string): Promise<void> {
     await this.branch(name).focus()
     await this.page.keyboard.press('F2')
-    await this.tree.getByRole('textbox', { name: `Name of ${name}` }).fill(other)
+    await this.list.getByRole('textbox', { name: `Name of ${name}` }).fill(other)
     await this.page.keyboard.press('Enter')
-    await expect(this.tree.getByRole('button', { name: other })).toBeFocused()
+    await expect(this.branch(other)).toBeFocused()
+  }
+
+  async showEnd(name: string): Promise<void> {
+    await this.branch(name).click()
+    await this.action('Show end').click()
   }
 
   action(name: string): Locator {
-    return this.tree.getByRole('button', { name })
+    return this.list.getByRole('button', { name })
   }
 
   verdictOfCompare(): Locator {

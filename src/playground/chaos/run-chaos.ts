@@ -144,7 +144,8 @@ async function start(run: Run, image: World): Promise<void> {
   await cluster.load(image)
   const { live, own, branches } = cluster.state()
   if (live === own) throw new RequestError(left)
-  cluster.label(live, { name: freeName({ branches: () => branches }, `chaos ${settings.seed}`) })
+  const name = freeName({ branches: () => branches }, `chaos ${settings.seed}`)
+  cluster.label(live, { name, beginning: { type: 'chaos', at: Date.now() } })
   publish(run, { branch: live })
   await cluster.requestLive({ type: 'play' })
   if (run.world.perMille > 0) run.speed = run.world.perMille / 1000

@@ -6,6 +6,7 @@ import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import type { Breakpoint, SetBreakpoint } from '../../runtime/recording/breakpoint'
 import type { SharedRun } from '../../runtime/recording/shared-run'
+import type { Beginning } from '../../runtime/adapters/branch-summary'
 import type { MistakeMark } from '../story/timeline/mark'
 import type { Timeline } from '../story/timeline/timeline-data'
 
@@ -17,6 +18,8 @@ export interface Branch extends Pick<SharedRun, 'testSteps'> {
   /** The id of its first run. It never changes. */
   readonly id: string
   readonly origin: Origin
+  /** How and when it first began, which may have been on an earlier page. Only its row under Branches uses this. */
+  readonly beginning: Beginning
   /** How often its last events were dropped. What is remembered about an event only holds for one revision. */
   readonly revision: number
   /** The name that users see: `main`, `fork 1`, `opened 1`. */
@@ -49,7 +52,7 @@ export interface Branch extends Pick<SharedRun, 'testSteps'> {
   readonly original?: string
 }
 
-/** How a branch began. */
+/** How a branch came to this page. */
 export type Origin =
   /** A cluster without servers, which waits for its page's run. Nobody sees it. */
   | 'blank'
@@ -174,7 +177,7 @@ export interface DiskChange {
 }
 
 export type BranchLabel = Partial<
-  Pick<Branch, 'origin' | 'name' | 'isNamed' | 'isWatched' | 'preface'>
+  Pick<Branch, 'origin' | 'beginning' | 'name' | 'isNamed' | 'isWatched' | 'preface'>
 >
 
 /** The branches made from a run that was opened. */

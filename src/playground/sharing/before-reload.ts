@@ -21,6 +21,7 @@ import {
   maxWholeRecords,
   sizeOf,
 } from '../debug/branches/branch-file'
+import { summaryOf } from '../debug/branches/summarize-branch'
 
 /** A branch as the page left it, with the text of its run file. */
 export interface LeftRun extends KeptBranch {
@@ -259,6 +260,7 @@ function leftRuns(
       id,
       name,
       isNamed,
+      summary: summaryOf(branch, branches),
       isOwn: id === own,
       isPlaying: cluster.isPlaying(id),
       speed,

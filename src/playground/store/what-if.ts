@@ -35,8 +35,11 @@ export async function takeOverLesson(stores: Stores, tab: DebugTab = 'story'): P
   if (cluster.state().moment !== null) await cluster.fork()
   const { branches, live } = cluster.state()
   // The lesson's other runs would mean nothing to the learner under Branches.
-  for (const { id } of branches)
+  for (const { id, beginning } of branches) {
     cluster.label(id, id === live ? { name: 'what if' } : { isWatched: true })
+    if (beginning.type === 'declared')
+      cluster.label(id, { beginning: { ...beginning, type: 'lesson' } })
+  }
   viewStore.setState({ selection: null })
   if (viewStore.getState().route.page === 'lesson') showWhatIf(stores, tab)
 }

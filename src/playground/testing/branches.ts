@@ -7,6 +7,7 @@ export function branch(id: string, length: number, parent: Branch['parent'] = nu
   return {
     id,
     origin: parent === null ? 'disks' : 'fork',
+    beginning: { type: 'stored', at: 0 },
     revision: 0,
     isNamed: false,
     name: id,

@@ -1,6 +1,7 @@
 import { openDB, type DBSchema } from 'idb'
 
 import { abortIfCached } from './abort-if-cached'
+import type { BranchSummary } from './branch-summary'
 import { databaseName } from './disk/database-indexeddb'
 
 /** A stored branch as the list shows it, without its recording. */
@@ -11,8 +12,9 @@ export interface KeptBranch {
   readonly length: number
   /** When it was written, in milliseconds since 1970. */
   readonly at: number
-  /** Whether the user has given the name. Releases up to 0.4.0 didn't store this. */
+  /** Whether the user has given the name. Releases up to 0.4.0 stored neither this nor the summary. */
   readonly isNamed?: boolean | undefined
+  readonly summary?: BranchSummary | undefined
 }
 
 /** Keeps branches after the page has closed, each with its recording as the text of a file. */

@@ -2,6 +2,7 @@ import * as v from 'valibot'
 
 import { maxServers } from '../../core/world/bounds'
 import * as part from '../../core/world/option-schemas'
+import { branchSummary } from '../adapters/branch-summary'
 
 /* The forms of the values in `storageKeys`. A damaged item or field is left out, so that the others are not lost. */
 
@@ -111,6 +112,7 @@ export const leftRun = v.object({
   isPlaying: v.optional(v.boolean()),
   speed: v.optional(v.number()),
   isReproducible: v.optional(v.boolean()),
+  summary: v.fallback(v.optional(branchSummary), undefined),
 })
 
 export const linkWords = v.object({ title: v.string(), note: v.string() })

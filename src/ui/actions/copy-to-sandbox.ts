@@ -2,6 +2,7 @@ import { keptRun, maxReread } from '../../playground/debug/branches/branch-file'
 import { freeName } from '../../playground/debug/branches/free-names'
 import { shownBranch } from '../../playground/store/debug-store'
 import { setPresenting } from '../../playground/store/navigate'
+import { showWhileLive } from '../../playground/store/new-branch'
 import { titleOfRun } from '../../playground/store/title-of-run'
 import { linkOf } from '../../route'
 import { newRunName } from '../../runtime/cluster/reload/settings'
@@ -19,11 +20,17 @@ export async function copyToSandbox({ cluster, viewStore, place }: Stores): Prom
   const recorded = await cluster.recording(length, id, maxReread)
   setPresenting(viewStore, false)
   await place.showSandbox()
-  const sandbox = place.sandbox().cluster
-  const { branches } = sandbox.state()
+  // The sandbox comes back with its view, which may be about other branches.
+  viewStore.setState({ stage: 'ring', compared: null, selection: null })
+  const { cluster: sandbox, clusterStore } = place.sandbox()
+  const { branches, own } = sandbox.state()
   const name = freeName({ branches: () => branches }, readName(`What if: ${title}`) ?? 'What if')
   const run = keptRun(recorded, { id: newRunName(), name })
-  const { branch } = await sandbox.open(run, { origin: 'stored' })
+  const beginning = { type: 'copy', at: Date.now() } as const
+  const { branch } = await sandbox.open(run, { origin: 'stored', beginning })
   await sandbox.continueBranch(branch)
+  const former = branches.find((each) => each.id === own)?.name
+  const text = `Your sandbox goes on with this copy. Its former run, “${former}”, is kept under Branches.`
+  showWhileLive(sandbox, clusterStore, text)
   if (wasPlaying) await sandbox.request({ type: 'play' })
 }

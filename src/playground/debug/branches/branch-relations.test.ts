@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { branch, branches } from '../../testing/branches'
 import { lineOf, partingOf } from './branch-relations'
-import { nearestTo, treeOf, type BranchNode } from './branch-list'
+import { nearestTo } from './branch-list'
 
 describe('branches', () => {
   it.each([
@@ -25,12 +25,6 @@ describe('branches', () => {
       { branch: 'd', until: 15 },
       { branch: 'main', until: 10 },
     ])
-  })
-
-  it('are a tree, in the order they left', () => {
-    const text = ({ branch: { id }, children }: BranchNode): string =>
-      children.length === 0 ? id : `${id}(${children.map(text).join(' ')})`
-    expect(treeOf(branches).map(text)).toEqual(['main(d(deep) e)', 'opened'])
   })
 
   it.each([

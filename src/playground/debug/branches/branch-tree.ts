@@ -58,6 +58,7 @@ export class BranchTree {
     const branch: Branch = {
       id,
       origin,
+      beginning: { type: origin, at: Date.now() },
       revision: 0,
       name,
       isNamed: false,

@@ -2,6 +2,7 @@
 // can tell. Never change these patterns: they describe old data.
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
 import { isGiven } from '../../../runtime/recording/shared-run'
+import type { BranchSummary } from '../../../runtime/adapters/branch-summary'
 
 /** The name under which they stored the own cluster's run. It came first among the last runs. */
 const formerOwnName = 'before reload'
@@ -14,6 +15,10 @@ export function upgradeLastRun<Run extends KeptBranch & { readonly isOwn?: boole
   if (run.isOwn !== undefined) return run
   const isOwn = place === 0 && run.name === formerOwnName
   return { ...run, id: run.id.replace(/-short$/u, ''), isOwn }
+}
+
+export function keptSummary({ summary, at }: Pick<KeptBranch, 'summary' | 'at'>): BranchSummary {
+  return summary ?? { beginning: { type: 'stored', at }, acts: [], hasEarlierActs: false }
 }
 
 const generatedName = /^(continued|(before|after) reload|chaos \d+|entry \d+ lost)( \(\d+\))?$/u

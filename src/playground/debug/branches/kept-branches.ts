@@ -2,6 +2,7 @@ import type { BranchStore, KeptBranch } from '../../../runtime/adapters/branches
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import type { Branch, Debugger } from '../debugger'
 import { fileOf } from './branch-file'
+import { summaryOf } from './summarize-branch'
 import { isNamed, isPrepared } from './earlier-releases'
 
 /** The most branches in one store. */
@@ -17,7 +18,7 @@ interface KeepOptions {
   /** Whether a branch is stored whenever it has changed. */
   readonly isKept: (branch: Branch) => boolean
   /** Called after each write, with the branches that it has displaced. */
-  readonly onWritten?: (deleted: readonly KeptBranch[]) => Promise<void>
+  readonly onWritten?: (deleted: readonly KeptBranch[]) => Promise<void> | void
 }
 
 export interface BranchKeeper {
@@ -82,12 +83,11 @@ export function keepBranches(
   }
 
   async function put(branch: Branch): Promise<boolean> {
-    const { id, name, origin } = branch
+    const { id, origin } = branch
     const file = await fileOf(cluster, branch)
     if (file === null) return false
     if (origin === 'opened' && !written.has(id)) await moveAside(store, id)
-    const kept = { id, name, isNamed: branch.isNamed, length: file.length, at: Date.now() }
-    const deleted = await putBranch(store, kept, file.text)
+    const deleted = await putBranch(store, keptOf(cluster, branch, file.length), file.text)
     await onWritten?.(deleted)
     return true
   }
@@ -100,6 +100,12 @@ export function keepBranches(
     })
 
   return { flush, save }
+}
+
+function keptOf(cluster: Debugger, branch: Branch, length: number): KeptBranch {
+  const summary = summaryOf(branch, cluster.state().branches)
+  const { id, name } = branch
+  return { id, name, isNamed: branch.isNamed, length, at: Date.now(), summary }
 }
 
 /** Frees an id for another run, as when the user names the same link's run on two visits. */

@@ -1,8 +1,11 @@
 import { RequestError } from '../../../core/lib/request-error'
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
-import { isNamed } from '../../debug/branches/earlier-releases'
-import type { Debugger } from '../../debug/debugger'
+import type { SharedRun } from '../../../runtime/recording/shared-run'
+import { isNamed, keptSummary } from '../../debug/branches/earlier-releases'
+import type { BranchLabel, Debugger } from '../../debug/debugger'
 import { openRunText } from '../../sharing/share-run'
+
+type Saved = Omit<KeptBranch, 'length'>
 
 /**
  * Adds a stored run to the branches, and shows its end. Resolves with the branch's id. Only a page's last run knows the
@@ -10,15 +13,28 @@ import { openRunText } from '../../sharing/share-run'
  */
 export async function openSaved(
   cluster: Debugger,
-  kept: Pick<KeptBranch, 'id' | 'name' | 'isNamed'>,
+  kept: Saved,
   text: string,
   isLastRun = false,
 ): Promise<string> {
+  const run = await runOf(kept, text)
+  if (isLastRun) cluster.setBreakpoints(run.breakpoints)
+  return (await cluster.open(run, labelOf(kept))).branch
+}
+
+/** Adds a stored run to the branches, and leaves the view as it is. */
+export async function addSaved(cluster: Debugger, kept: Saved, text: string): Promise<void> {
+  await cluster.add(await runOf(kept, text), labelOf(kept))
+}
+
+async function runOf(kept: Saved, text: string): Promise<SharedRun> {
   const opened = await openRunText(text)
   if (opened.type === 'refused') throw new RequestError(opened.refusal)
-  if (isLastRun) cluster.setBreakpoints(opened.run.breakpoints)
   // Earlier releases moved a branch to another id without changing its text.
-  const run = { ...opened.run, header: { ...opened.run.header, run: kept.id } }
-  const label = { origin: 'stored', name: kept.name, isNamed: isNamed(kept) } as const
-  return (await cluster.open(run, label)).branch
+  return { ...opened.run, header: { ...opened.run.header, run: kept.id } }
+}
+
+function labelOf(kept: Saved): BranchLabel {
+  const { beginning } = keptSummary(kept)
+  return { origin: 'stored', beginning, name: kept.name, isNamed: isNamed(kept) }
 }

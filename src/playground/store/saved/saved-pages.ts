@@ -1,13 +1,20 @@
 import {
   openIndexedDbBranches,
   type BranchStore,
+  type KeptBranch,
 } from '../../../runtime/adapters/branches-indexeddb'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
-import { keepBranches, putBranch, type BranchKeeper } from '../../debug/branches/kept-branches'
+import {
+  keepBranches,
+  maxBranches,
+  putBranch,
+  type BranchKeeper,
+} from '../../debug/branches/kept-branches'
 import type { Debugger } from '../../debug/debugger'
 import { recordForReload, type LeftRun } from '../../sharing/before-reload'
+import { addNotice, type NoticeStore } from '../cluster-store'
 import { onHidden } from './on-hidden'
 
 /** What an address can't hold: the user's “what ifs” and opened files. They never displace the sandbox's branches. */
@@ -27,10 +34,10 @@ export interface SavedPages {
   readFile(id: string): Promise<SavedRun | null>
 }
 
-type SavedRun = Pick<LeftRun, 'id' | 'name' | 'isNamed' | 'at' | 'text'>
+type SavedRun = Pick<LeftRun, 'id' | 'name' | 'isNamed' | 'at' | 'summary' | 'text'>
 
 /** `name` is the cluster's, with its site. Without a database, only the latest “what if” is kept, and only in this tab. */
-export function openSavedPages(name: string): SavedPages {
+export function openSavedPages(name: string, notices: NoticeStore): SavedPages {
   const whatIfs = openIndexedDbBranches(name, 'what-ifs').catch(() => null)
   const files = openIndexedDbBranches(name, 'files').catch(() => null)
   const session = openStored(storageKeys.runsBeforeReload)
@@ -38,10 +45,8 @@ export function openSavedPages(name: string): SavedPages {
   /** A run may be asked for again while it is still being written. */
   const queue = createTaskQueue()
 
-  function put(store: BranchStore | null, { text, ...run }: SavedRun & { length: number }) {
-    const { id, name, isNamed, length, at } = run
-    // The disk may be full.
-    return store && putBranch(store, { id, name, isNamed, length, at }, text).catch(() => null)
+  function onWritten(deleted: readonly KeptBranch[]): void {
+    for (const { at } of deleted) addNotice(notices, deletedWords(at), 'info')
   }
 
   return {
@@ -51,7 +56,7 @@ export function openSavedPages(name: string): SavedPages {
       const current = recordForReload(cluster, onRead)
       const isKept = ({ id }: { id: string }) => isWhatIf(id) && !signal.aborted
       const keeper: Promise<BranchKeeper | null> = whatIfs.then(
-        (store) => store && keepBranches(cluster, store, { isKept }),
+        (store) => store && keepBranches(cluster, store, { isKept, onWritten }),
       )
       function saveLive(): void {
         const run = current()?.findLast(({ id }) => isWhatIf(id))
@@ -62,7 +67,7 @@ export function openSavedPages(name: string): SavedPages {
         void queue.run(async () => {
           // A write that is under way is older.
           await (await keeper)?.flush()
-          await put(await whatIfs, run)
+          onWritten(await put(await whatIfs, run))
         })
       }
       addEventListener('pagehide', saveLive, { signal })
@@ -81,6 +86,24 @@ export function openSavedPages(name: string): SavedPages {
     putFile: (file) => void queue.run(async () => put(await files, { ...file, length: 0 })),
     readFile: (id) => queue.run(async () => read(await files, id)),
   }
+}
+
+/** Resolves with the runs that had to go. */
+async function put(
+  store: BranchStore | null,
+  { id, name, isNamed, length, at, summary, text }: SavedRun & Pick<KeptBranch, 'length'>,
+): Promise<readonly KeptBranch[]> {
+  if (store === null) return []
+  // The disk may be full.
+  return putBranch(store, { id, name, isNamed, length, at, summary }, text).catch(() => [])
+}
+
+function deletedWords(savedAt: number): string {
+  const time = new Date(savedAt).toLocaleString('en-GB', {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+  })
+  return `The browser keeps ${maxBranches} “what ifs”, so it no longer stores the one of ${time}.`
 }
 
 async function read(store: BranchStore | null, id: string): Promise<SavedRun | null> {

@@ -64,10 +64,11 @@ export async function openSavedSandbox(
   async function setAside(): Promise<void> {
     if (store === null) return
     for (const run of left) {
-      const { id, name, isNamed, length, at } = isOwn(run)
+      const { id, name, isNamed, length, at, summary } = isOwn(run)
         ? asEarlierRun(run, ownName(cluster))
         : run
-      await onWritten(await putBranch(store, { id, name, isNamed, length, at }, run.text))
+      const kept = { id, name, isNamed, length, at, summary }
+      await onWritten(await putBranch(store, kept, run.text))
     }
     lastRuns.clear()
   }

@@ -109,9 +109,10 @@ export function openPlaces(options: PlacesOptions): Places {
 }
 
 function openTab(options: PlacesOptions, send: Tab['send']): Tab {
-  const savedPages = loadOnce(async () =>
-    (await import('../../../playground/store/saved/saved-pages')).openSavedPages(options.name),
-  )
+  const savedPages = loadOnce(async () => {
+    const { openSavedPages } = await import('../../../playground/store/saved/saved-pages')
+    return openSavedPages(options.name, shownClusterStore(shown))
+  })
   let visits = 0
   const newPlace = (): Place => ({
     visit: visits++,

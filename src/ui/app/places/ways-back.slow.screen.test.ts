@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest'
 
-import { serverId } from '../../../core/raft/index'
+import { serverId, type ServerId } from '../../../core/raft/index'
+import { listedBranches } from '../../../playground/debug/branches/branch-list'
+import { maxBranches } from '../../../playground/debug/branches/kept-branches'
+import { savedInEntry } from '../../../playground/store/address'
 import { worldHash } from '../../../core/world/hash'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { openScriptView } from '../../../playground/store/script-view'
@@ -34,11 +37,64 @@ async function takeOver(app: OpenedApp, event: number): Promise<void> {
   await arrivesAt(/[?&]try=/u)
 }
 
+it('has the same rows under Branches after a reload, and compares with a stored parent', async () => {
+  const app = await visit('#/debug/branches')
+  const crash = (server: ServerId) => app.cluster.request({ type: 'crash', server, fault: null })
+  await app.cluster.request(timeout)
+  const { length } = shown(app)
+  await crash(s1)
+  await app.cluster.goTo(length)
+  await crash(s2)
+  await becomes(() => app.cluster.state().own, shown(app).id)
+  const parts = '[data-branch] > button > :not(time)'
+  const rows = [
+    'fork 1',
+    'your run',
+    'on screen',
+    'Split off from “main” after the step “S1 asks for votes in term 1”.',
+    'S1 asks for votes in term 1 · S2 crashes',
+    'main',
+    'Began when the sandbox started its servers.',
+    'S1 asks for votes in term 1 · S1 crashes',
+  ]
+  await seesTexts(parts, rows)
+
+  const later = await reload(app)
+  await seesTexts(parts, rows)
+  await later.press('Compare with main')
+  await sees('Swap')
+  await seesTexts(parts, rows)
+})
+
+it('says which “what if” has to go for a new one', async () => {
+  const store = await openIndexedDbBranches(savedName, 'what-ifs')
+  for (let i = 0; i < maxBranches; i++) {
+    const at = new Date(2020, 0, i + 1, 9, 30).getTime()
+    await store.put({ id: `old-${i}`, name: 'fork 1', isNamed: false, length: 1, at }, '', [])
+  }
+  store.close()
+  const app = await visit('#/demo/write')
+  await takeOver(app, 20)
+  await follow(app, '#/sandbox')
+  await sees(
+    'The browser keeps 20 “what ifs”, so it no longer stores the one of 1 Jan 2020, 09:30.',
+  )
+})
+
+it('writes another run of a link into the history entry without a delay', async () => {
+  const app = await visit('#/run?rule=oneVotePerTerm')
+  const [first, second] = listedBranches(app.cluster.state())
+  for (const [branch, { id }] of [...[first!, second!].entries(), [0, first!] as const]) {
+    await app.cluster.goTo(5, id)
+    expect(savedInEntry().moment).toMatchObject({ branch, past: { event: 5 } })
+  }
+})
+
 describe('Copy to my sandbox', () => {
   it('makes a “what if” the user’s run, also after a reload, and keeps the former one', async () => {
     const app = await visit()
     await app.cluster.request(timeout)
-    const former = shown(app)
+    app.viewStore.setState({ stage: 'compare' })
     await follow(app, '#/demo/write')
     await has('Copy to my sandbox', 0)
     await takeOver(app, 20)
@@ -49,13 +105,18 @@ describe('Copy to my sandbox', () => {
     const { id } = shown(app)
     await becomes(app.cluster.state, expect.objectContaining({ own: id, live: id, moment: null }))
     expect(raftStatesOf(app)).toEqual(states)
-    expect(app.viewStore.getState().route.isPresenting).toBe(false)
+    expect(app.viewStore.getState()).toMatchObject({
+      route: { isPresenting: false },
+      stage: 'ring',
+    })
+    await sees('Its former run, “main”, is kept under Branches.')
 
     const later = await reload(app)
     expect(shown(later)).toMatchObject({ name: 'What if: A write', earliest: 0 })
     expect(raftStatesOf(later)).toEqual(states)
     await follow(later, '#/debug/branches')
-    await sees(`main ${former.length} events, saved`)
+    await sees('A copy of a “what if”.')
+    await sees(/main [\d:]+ Began when the sandbox started its servers. S1 asks for votes/u)
   })
 
   it('gives a second copy another name, and leaves the “what if” at its address', async () => {
@@ -153,7 +214,7 @@ it('lists only the branches that a lesson’s “what if” continues', async ()
   await arrivesAt(/[?&]try=/u)
   await app.press('Debug')
   await app.press('Branches')
-  await seesTexts('[data-branch] b', ['run 1', 'what if'])
+  await seesTexts('[data-branch] b', ['what if', 'run 1'])
 })
 
 it('tells a branch’s preface before the first step of its story', async () => {

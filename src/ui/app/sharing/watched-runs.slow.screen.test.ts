@@ -67,7 +67,8 @@ function resultOf<T>(request: IDBRequest<T>): Promise<T> {
 
 async function openStoredBranch(app: OpenedApp, name: string): Promise<void> {
   await follow(app, '#/debug/branches')
-  await app.press(new RegExp(`^${name.replaceAll(/[()]/gu, '\\$&')} [\\d,]+ events, saved`, 'u'))
+  await app.press(new RegExp(`^${name.replaceAll(/[()]/gu, '\\$&')} \\d`, 'u'))
+  await app.press('Show end')
   await becomes(() => shown(app).name, name)
 }
 

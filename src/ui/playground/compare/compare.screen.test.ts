@@ -27,7 +27,7 @@ async function open(scenario: string, ...drawn: readonly ComponentType[]): Promi
 }
 
 const view = '[aria-label="Compare"]'
-const tree = 'ul[aria-label="Branches"]'
+const list = 'ul[aria-label="Branches"]'
 
 async function one(selector: string, words = ''): Promise<HTMLElement> {
   const find = () => {
@@ -166,49 +166,54 @@ describe('two branches side by side', () => {
   })
 })
 
-describe('the tree of branches', () => {
-  it('has each under the one it left, and says which is shown and which lives', async () => {
+describe('the list of branches', () => {
+  const row = async (name: string) =>
+    (await one(`${list} [data-branch] b`, name)).closest('button') ?? expect.fail()
+
+  it('has the newest first, and says where each began and what was done in it', async () => {
     await open(shortFork, BranchesSection)
-    await one(`${tree} [data-branch] [data-branch] button`, 'fork 1')
-    const names = texts(`${tree} [data-branch] > button b`)
-    expect(names).toEqual(['main', 'run 1', 'fork 1'])
-    expect(textsOf(`${tree} button`)).toEqual([
-      'main 3 events your run',
-      'run 1 16 events',
-      'fork 1 from event 6, 10 events shown active',
-      'Compare with run 1',
-      'Rename',
-    ])
-    const fork = await one(`${tree} [data-branch] [data-branch] > button`, 'fork 1')
-    expect(fork.textContent).toMatch(/from event \d+, \d+ events/)
-    expect(fork.textContent).toContain('shown')
-    expect(fork.textContent).toContain('active')
+    await row('fork 1')
+    expect(textsOf(`${list} button > :not(time)`)).toMatchInlineSnapshot(`
+      [
+        "fork 1",
+        "on screen",
+        "Split off from “run 1” before its first step.",
+        "S1 asks for votes in term 1 · S1 crashes",
+        "run 1",
+        "The run of a scenario.",
+        "S1 wins term 1 with 2 of 3 votes",
+        "main",
+        "your run",
+        "Began when the sandbox started its servers.",
+      ]
+    `)
+    expect(textsOf(`${list} div > button`)).toEqual(['Compare with run 1', 'Rename'])
   })
 
   it('is walked by arrows, past the actions', async () => {
     await open(shortFork, BranchesSection)
-    const first = await one(`${tree} [data-branch] > button`, 'main')
+    const first = await row('fork 1')
     first.focus()
     const press = (key: string) =>
       document.activeElement?.dispatchEvent(
         new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }),
       )
     press('ArrowDown')
-    await waitFor(() => expect(document.activeElement?.textContent).toContain('run 1'))
+    await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^run 1/u))
     press('End')
-    await waitFor(() => expect(document.activeElement?.textContent).toContain('fork 1'))
+    await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^main/u))
     press('ArrowUp')
-    await waitFor(() => expect(document.activeElement?.textContent).toContain('run 1'))
+    await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^run 1/u))
     press('Home')
     await waitFor(() => expect(document.activeElement).toBe(first))
   })
 
   it('shows the end of one, and lets its servers go on as the user’s run', async () => {
     await open(shortFork, BranchesSection)
-    ;(await one(`${tree} [data-branch] > button`, 'run 1')).click()
-    ;(await one(`${tree} button`, 'Show end')).click()
+    ;(await row('run 1')).click()
+    ;(await one(`${list} button`, 'Show end')).click()
     await waitFor(() => expect(stores.debugStore.getState().moment?.isEnd).toBe(true))
-    ;(await one(`${tree} button`, 'Continue here')).click()
+    ;(await one(`${list} button`, 'Continue here')).click()
     await waitFor(() => {
       const { branches, live, own, moment } = stores.debugStore.getState()
       expect(branches.map(({ name }) => name)).toEqual(['main', 'run 1', 'fork 1'])
@@ -218,8 +223,8 @@ describe('the tree of branches', () => {
 
   it('puts one beside the one that is shown', async () => {
     await open(shortFork, BranchesSection, CompareView)
-    ;(await one(`${tree} [data-branch] > button`, 'run 1')).click()
-    ;(await one(`${tree} button`, 'Compare with fork 1')).click()
+    ;(await row('run 1')).click()
+    ;(await one(`${list} button`, 'Compare with fork 1')).click()
     expect(stores.viewStore.getState().stage).toBe('compare')
     await one(`${view} tr[data-row]`)
     expect(chosen()).toEqual(['fork 1', 'run 1'])
@@ -227,8 +232,7 @@ describe('the tree of branches', () => {
 
   it('gives a branch another name by F2, and takes none that another has', async () => {
     await open(shortFork, BranchesSection, CompareView)
-    const branch = `${tree} [data-branch] > button`
-    const field = `${tree} input`
+    const field = `${list} input`
     const press = (element: HTMLElement, key: string) =>
       element.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
     const write = async (text: string, key: string) => {
@@ -237,35 +241,35 @@ describe('the tree of branches', () => {
       input.value = text
       press(input, key)
     }
-    const run = await one(branch, 'run 1')
+    const run = await row('run 1')
     run.focus()
     press(run, 'F2')
     await waitFor(() => expect(document.activeElement?.tagName).toBe('INPUT'))
     await write('(d)  S5\u202e overwrites ', 'Enter')
-    await one(branch, '(d) S5 overwrites')
+    await row('(d) S5 overwrites')
     await waitFor(() => expect(document.activeElement?.textContent).toContain('(d) S5'))
     await waitFor(() => expect(chosen()).toEqual(['fork 1', '(d) S5 overwrites']))
 
-    press(await one(branch, 'fork 1'), 'F2')
+    press(await row('fork 1'), 'F2')
     await write('(d) S5 overwrites', 'Enter')
     const said = () => stores.clusterStore.getState().notices.map(({ text }) => text)
     expect(said()).toEqual(['Another branch is already called (d) S5 overwrites.'])
     await write('   ', 'Enter')
     expect(said()).toHaveLength(2)
     await write('(e)', 'Escape')
-    await one(branch, 'fork 1')
+    await row('fork 1')
     expect(all(field)).toEqual([])
   })
 
   it('gives it by a button too, and by leaving the field', async () => {
     await open(shortFork, BranchesSection, BranchStrip)
-    ;(await one(`${tree} [data-branch] [data-branch] > button`, 'fork 1')).click()
-    ;(await one(`${tree} button`, 'Rename')).click()
-    const input = await one(`${tree} input`)
+    ;(await row('fork 1')).click()
+    ;(await one(`${list} button`, 'Rename')).click()
+    const input = await one(`${list} input`)
     if (!(input instanceof HTMLInputElement)) throw new Error('it is a field')
     input.value = '(e) S1 commits'
     input.blur()
-    await one(`${tree} [data-branch] > button`, '(e) S1 commits')
+    await row('(e) S1 commits')
     expect(await one('nav[aria-label="Branches"] [aria-current]', '(e) S1 commits')).toBeDefined()
   })
 

@@ -10,7 +10,7 @@ import { keptBranchesStore } from '../../../playground/store/kept-branches-store
 import { panelOf } from '../../../playground/store/navigate'
 import { ruleRunStore } from '../../../playground/store/rule-run-store'
 import { controls, openApp, sees, type OpenedApp } from '../../app/testing/open-app'
-import { becomes, seesTexts, textsOf } from '../../app/testing/read-page'
+import { becomes, seesTexts } from '../../app/testing/read-page'
 import { BranchesSection } from './BranchesSection'
 import { RuleBand } from './RuleBand'
 
@@ -56,23 +56,26 @@ describe('the panel of branches', () => {
   const open = () =>
     openApp('#/debug/branches', { header: plainHeader, only: createElement(BranchesSection) })
 
-  it('explains forks while there is one branch, and offers the present from the past', async () => {
+  it('tells the user’s run from the one that was left, and offers the present from the past', async () => {
     const app = await open()
-    await sees('You can safely go back')
-    expect(textsOf('h3, li button')).toEqual([
+    await seesTexts('h3, li b, li em, li div > button', [
       'Branches 1 branch',
-      'main 7 events shown your run',
+      'main',
+      'your run',
+      'on screen',
       'Rename',
     ])
     await fork(app)
     await app.cluster.goTo(3)
-    await seesTexts('h3, li button, p', [
+    await seesTexts('h3, li b, li em, li div > button, p', [
       'Branches 2 branches',
-      'main 9 events',
-      'fork 1 from event 6, 9 events shown your run',
+      'fork 1',
+      'your run',
+      'on screen',
       'Show live',
       'Compare with main',
       'Rename',
+      'main',
       expect.stringMatching(/^“Your run” is the branch in which you last acted/u),
     ])
     await app.press('Show live')
@@ -88,11 +91,9 @@ describe('the panel of branches', () => {
       { id: 'old', name: 'main', length: 1200, at: 0 },
     ]
     keptBranchesStore.setState({ branches })
-    await seesTexts('[title=Open], ul + p', [
-      '“Your run” is the branch in which you last acted. The others are runs that you have left, scenarios and chaos. The browser keeps 20 of them, named ones first.',
-      expect.stringMatching(/^main \(2\) 1,200 events, saved \d+ (Jan 1970|Dec 1969), \d\d:\d\d$/u),
-    ])
-    await app.press(/events, saved/u)
+    await sees('The browser keeps 20 of them, named ones first.')
+    await app.press(/^main \(2\) \d+ (Jan 1970|Dec 1969) Stored at an earlier visit\.$/u)
+    await app.press('Show end')
     await becomes(
       () => app.clusterStore.getState().notices.map(({ text }) => text),
       ['main (2) is no longer stored.'],
@@ -104,7 +105,8 @@ describe('the panel of branches', () => {
     const text = readFileSync('src/playground/testing/format-1.raftrun.json', 'utf8')
     const branches = [{ id: 'old', name: 'old', length: 9, at: 0 }]
     keptBranchesStore.setState({ branches, read: () => Promise.resolve(text) })
-    await app.press(/events, saved/u)
+    await app.press(/^old /u)
+    await app.press('Show end')
     await becomes(() => placeOf(app)[0], 'old')
     expect(panelOf(app.viewStore.getState().route)).toBe('branches')
     expect(app.cluster.state().branches).toHaveLength(2)

@@ -20,7 +20,7 @@ export function LinkTitle({ className }: { readonly className?: string | undefin
   const note = isWhatIf ? null : words.note
   if (title === null && note === null) return null
   return (
-    <p className={`${styles.title} ${className ?? ''}`} data-link-title>
+    <p className={`${styles.title} ${className ?? ''}`} data-link-title data-what-if={isWhatIf}>
       {title !== null && <b>{title} </b>}
       {note}
       {isWhatIf && (
@@ -33,10 +33,12 @@ export function LinkTitle({ className }: { readonly className?: string | undefin
   )
 }
 
-/** The lesson that belongs to the demo that is shown. */
+/** The lesson that belongs to the demo that is shown. A “what if” needs the room for its button. */
 export function DemoLesson() {
   const demo = useFrameStore(useStores().viewStore, ({ route }) =>
-    route.page === 'debug' ? findDemo(demoIn(route.link ?? '')) : undefined,
+    route.page === 'debug' && whatIfIn(route.link) === null
+      ? findDemo(demoIn(route.link ?? ''))
+      : undefined,
   )
   if (demo === undefined) return null
   return (

@@ -41,7 +41,7 @@ describe('the story', () => {
     const { cluster } = await openApp('#/sandbox', { header: plainHeader, only })
     await cluster.request({ type: 'timeout', server: s2, timer: 'election' })
     const { id, length } = shownBranch(cluster.state())
-    const kept = { id: 'old', name: 'old' }
+    const kept = { id: 'old', name: 'old', at: 0 }
     const text = encodeRunFile(keptRun(await cluster.recording(length, id, 0), kept))
     await cluster.continueBranch(await openSaved(cluster, kept, text))
     const gone = `The story before event ${length} is no longer stored.`
