@@ -132,7 +132,7 @@ function forwarded(runs: Runs, sight: Sight): Forwarded {
 
   return {
     ...requests(router),
-    ...changesOfRun(runs, router),
+    ...changesOfRun(router),
     open: to(current, 'open'),
     add: to(current, 'add'),
     move: to(shown, 'move'),
@@ -258,7 +258,7 @@ function requests(router: Router): Pick<Debugger, 'request' | 'requestLive'> {
 type ChangeOfRun = 'goTo' | 'continueBranch' | 'backToPresent' | 'backToOwn' | 'forkAsOwn' | 'load'
 
 /** The calls that may lead from the page's run to the sandbox. */
-function changesOfRun(runs: Runs, router: Router): Pick<Debugger, ChangeOfRun> {
+function changesOfRun(router: Router): Pick<Debugger, ChangeOfRun> {
   const { sandbox, shown, live, current, owner, call, to, look } = router
   return {
     goTo: (event, id, now) =>
@@ -279,9 +279,8 @@ function changesOfRun(runs: Runs, router: Router): Pick<Debugger, ChangeOfRun> {
       if (shown() === sandbox) return call(shown, (cluster) => cluster.forkAsOwn(), true)
       const last = branches.find((branch) => branch.id === id)?.length ?? 0
       const world = await shown().worldAt(moment?.event ?? last, id)
-      await leavePage(runs)
-      await sandbox.load(world)
-      await sandbox.makeOwn()
+      const makeOwn = (into: Debugger) => into.load(world).then(() => into.makeOwn())
+      await call(() => sandbox, makeOwn, true)
     },
     load: (image, isOwn) =>
       call(isOwn === true ? () => sandbox : current, (into) => into.load(image, isOwn), isOwn),

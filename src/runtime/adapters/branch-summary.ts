@@ -12,17 +12,18 @@ const beginning = v.object({
     'chaos',
     'lesson',
     'copy',
+    'replay',
   ]),
   /** In milliseconds since 1970. */
   at: v.number(),
-  /** The branch that a fork has left, and the title of the last step that their stories share, if any. */
-  parent: v.optional(v.object({ id: v.string(), name: v.string(), after: v.nullable(v.string()) })),
+  /** The branch that a fork has left or a replay repeats, and the title of the last step that their stories share, if any. */
+  parent: v.optional(v.object({ id: v.string(), after: v.nullable(v.string()) })),
 })
 export type Beginning = Readonly<v.InferOutput<typeof beginning>>
 
 export const branchSummary = v.object({
   beginning,
-  /** The latest commands and faults in the story's words, oldest first. */
+  /** The latest commands, faults and forced elections in the story's words, oldest first. */
   acts: v.pipe(v.array(v.string()), v.readonly()),
   hasEarlierActs: v.boolean(),
 })

@@ -1,6 +1,7 @@
 import type { Beginning, BranchSummary } from '../../../runtime/adapters/branch-summary'
 import { fullName } from '../../story/command-words'
 import { stepAt, storyOf } from '../../story/story'
+import { through } from '../../story/timeline/event-list'
 import { lastPlot } from '../../story/timeline/plot-versions'
 import type { Timeline } from '../../story/timeline/timeline-data'
 import type { Branch } from '../debugger'
@@ -9,20 +10,32 @@ import type { Branch } from '../debugger'
 const maxActs = 4
 
 export function summaryOf(branch: Branch, branches: readonly Branch[]): BranchSummary {
-  const { beginning, timeline } = branch
-  const left = branches.find(({ id }) => id === branch.parent?.branch)
-  const acts = actsIn(timeline)
+  const acts = actsIn(branch.timeline)
   return {
-    beginning:
-      left === undefined ? beginning : { ...beginning, parent: parentOf(left, branch.base) },
+    beginning: beginningOf(branch, branches),
     acts: acts.slice(-maxActs),
     hasEarlierActs: acts.length > maxActs,
   }
 }
 
-function parentOf({ id, name, timeline }: Branch, event: number): Beginning['parent'] {
-  const story = storyOf(timeline)
-  return { id, name, after: story[stepAt(story, event)]?.title ?? null }
+function beginningOf(branch: Branch, branches: readonly Branch[]): Beginning {
+  const { beginning, original, parent } = branch
+  const left = branches.find(({ id }) => id === (original ?? parent?.branch))
+  if (left === undefined) return beginning
+  const type = original === undefined ? 'fork' : 'replay'
+  return { ...beginning, type, parent: { id: left.id, after: lastSharedStep(branch) } }
+}
+
+/** By a branch's `beginning`, which it keeps while it grows. */
+const sharedStepCache = new WeakMap<Beginning, string | null>()
+
+/** The title of the last step as it was told at the fork. Later, that step may grow or be summed up. */
+function lastSharedStep({ beginning, timeline, base }: Branch): string | null {
+  if (!sharedStepCache.has(beginning)) {
+    const story = storyOf({ ...timeline, plot: through(timeline.plot, base), forecast: undefined })
+    sharedStepCache.set(beginning, story[stepAt(story, base)]?.title ?? null)
+  }
+  return sharedStepCache.get(beginning) ?? null
 }
 
 /** What was done to the cluster, without what the servers did by themselves. */

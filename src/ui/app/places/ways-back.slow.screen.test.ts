@@ -6,6 +6,7 @@ import { maxBranches } from '../../../playground/debug/branches/kept-branches'
 import { savedInEntry } from '../../../playground/store/address'
 import { worldHash } from '../../../core/world/hash'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
+import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
 import { openScriptView } from '../../../playground/store/script-view'
 import { branchOf } from '../../../playground/testing/saved-tab'
 import { withWhatIf } from '../../../route'
@@ -64,6 +65,30 @@ it('has the same rows under Branches after a reload, and compares with a stored 
   await later.press('Compare with main')
   await sees('Swap')
   await seesTexts(parts, rows)
+})
+
+it('names the step of a fork as it was told then, and tells a replay from a fork', async () => {
+  const app = await visit('#/debug/branches')
+  const crash = (server: ServerId) => app.cluster.request({ type: 'crash', server, fault: null })
+  await crash(s1)
+  const { length } = shown(app)
+  // The story of main joins both crashes to one step.
+  await crash(s2)
+  await app.cluster.goTo(length)
+  await app.cluster.request({ type: 'restart', server: s1 })
+  await sees('Split off from “main” after the step “S1 crashes”.')
+  await app.cluster.replayWithout(length + 1)
+  await sees('A replay of “fork 1”, with one event left out or mended.')
+})
+
+it('keeps the address of a linked scenario that forks', async () => {
+  const address = scenarioLink(
+    'cluster S1 S2 S3\ntimeout S1\nmark asked\ncrash S1\nfork asked\ncrash S2',
+  )
+  const app = await visit(address)
+  await becomes(() => scenarioRunStore.getState().run?.status, 'done')
+  expect(shown(app).origin).toBe('fork')
+  expect(location.hash).toBe(address)
 })
 
 it('says which “what if” has to go for a new one', async () => {

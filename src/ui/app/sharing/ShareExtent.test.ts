@@ -37,7 +37,7 @@ it.each([
     9,
     { names, roles: null },
     [
-      `${opens} at step 1. calm and rough are separate recordings, so only calm is shared.`,
+      `${opens} at step 1. calm and rough were recorded or stored separately, so only calm is shared.`,
       question,
       'The whole run, 3 steps',
       'Up to this moment, without 2 later steps',

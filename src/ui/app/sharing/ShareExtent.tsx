@@ -112,5 +112,5 @@ function choicesOf(
 function aloneWords({ compared, name }: Shown): string | null {
   if (compared === null || compared.roles !== null) return null
   const [a, b] = compared.names
-  return `${a} and ${b} are separate recordings, so only ${name} is shared.`
+  return `${a} and ${b} were recorded or stored separately, so only ${name} is shared.`
 }

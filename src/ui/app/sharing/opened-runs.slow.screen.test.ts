@@ -95,7 +95,9 @@ describe('a saved file', () => {
     await app.press(/^View: /u)
     await app.press('Compare')
     await app.press('Share')
-    await sees(/paused [\w ]+\. (.+) and main are separate recordings, so only \1 is shared\./u)
+    await sees(
+      /paused [\w ]+\. (.+) and main were recorded or stored separately, so only \1 is shared\./u,
+    )
   })
 
   it('opens on a page of its own, and a script sees it beside the sandbox', async () => {

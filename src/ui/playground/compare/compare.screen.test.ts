@@ -177,7 +177,7 @@ describe('the list of branches', () => {
       [
         "fork 1",
         "on screen",
-        "Split off from “run 1” before its first step.",
+        "Split off from “run 1” after the step “S1 asks for votes in term 1”.",
         "S1 asks for votes in term 1 · S1 crashes",
         "run 1",
         "The run of a scenario.",

@@ -105,9 +105,8 @@ interface RowProps {
 
 function BranchItem({ row, list }: RowProps) {
   const { id, name, divergence } = row
-  const names = [...list.rows.map((each) => each.name), row.beginning.parent?.name ?? name]
   return (
-    <li data-branch={id} data-untranslated={JSON.stringify([...new Set(names)])}>
+    <li data-branch={id} data-untranslated={JSON.stringify(list.rows.map((each) => each.name))}>
       {id === list.renamed ? (
         <BranchName id={id} name={name} onDone={(isByKey) => list.onRenamed(id, isByKey)} />
       ) : (

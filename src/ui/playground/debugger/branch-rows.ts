@@ -37,6 +37,7 @@ const beginningSentences: Readonly<Record<Beginning['type'], string>> = {
   blank: 'Has no servers.',
   disks: 'Began when the sandbox started its servers.',
   fork: 'Split off from another branch.',
+  replay: 'A replay of another branch.',
   declared: 'The run of a scenario.',
   opened: 'A recorded run, which never changes.',
   stored: 'Stored at an earlier visit.',
@@ -45,12 +46,14 @@ const beginningSentences: Readonly<Record<Beginning['type'], string>> = {
   copy: 'A copy of a “what if”.',
 }
 
-/** The parent has the name of its row, because it may have been renamed since the fork was stored. */
+/** The parent has the name of its row. After a reload, a “what if” has no row for it. */
 export function beginningWords({ type, parent }: Beginning, rows: readonly BranchRow[]): string {
   if (parent === undefined) return beginningSentences[type]
-  const name = rows.find(({ id }) => id === parent.id)?.name ?? parent.name
+  const row = rows.find(({ id }) => id === parent.id)
+  const name = row === undefined ? 'an earlier run' : `“${row.name}”`
+  if (type === 'replay') return `A replay of ${name}, with one event left out or mended.`
   const place = parent.after === null ? 'before its first step' : `after the step “${parent.after}”`
-  return `Split off from “${name}” ${place}.`
+  return `Split off from ${name} ${place}.`
 }
 
 export function actWords({ acts, hasEarlierActs }: BranchSummary): string {
