@@ -36,7 +36,8 @@ function securityPolicy(script: string, styles: string): string {
     `script-src 'self' ${hashOf(script)} ${hashOf(frameScript)}`,
     "worker-src 'self' blob:",
     `style-src 'self' ${hashOf(styles)}`,
-    "img-src 'self'",
+    // A picture becomes a PNG by way of an image.
+    "img-src 'self' blob:",
     "font-src 'self'",
     "manifest-src 'self'",
     "connect-src 'self'",

@@ -363,7 +363,12 @@ function stepDownWords(resignation: Resignation): StepWords {
   return { kind: 'stepDown', title, sentence: resignationSentence(resignation) }
 }
 
-export function resignationSentence({ server, term, because, sender }: Resignation): string {
+export function resignationSentence(resignation: Resignation): string {
+  const effect = resignation.isOverwritten ? ' At once, the end of its log is replaced.' : ''
+  return `${reasonSentence(resignation)}${effect}`
+}
+
+function reasonSentence({ server, term, because, sender }: Resignation): string {
   switch (because) {
     case 'higherTerm':
       return `${server} hears of term ${term} from ${sender}, and steps down.`

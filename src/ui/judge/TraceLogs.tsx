@@ -35,7 +35,7 @@ export function TraceLogs({ cursor }: CursorProps) {
       data-logs
     >
       <LogTable
-        modelIn={() => traceLogs(cursor, index)}
+        modelIn={({ width }) => traceLogs(cursor, index, width)}
         foot={(grid) => <LogFoot grid={grid} words={{ name: 'Logs', text }} />}
         selection={null}
         marked={index === null ? [] : [{ type: 'entry', server, index: logIndex(index) }]}

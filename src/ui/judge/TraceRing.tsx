@@ -1,25 +1,26 @@
 import { useMemo } from 'react'
 import { createStore } from 'zustand/vanilla'
 
-import { unobserved, type ObservedServer } from '../../judge/trace-run/trace-run'
-import { clip, shortNames } from '../../judge/trace-run/trace-words'
+import { unobserved } from '../../judge/trace-run/trace-run'
+import { shortNames } from '../../judge/trace-run/trace-words'
 import { serverId } from '../../core/raft/index'
-import { roleWords } from '../parts/server/server-view'
 import type { RingModel } from '../picture/layout/ring-model'
 import { StageFrame } from '../picture/stage/StageFrame'
 import { FixedStage } from '../picture/stage/FixedStage'
+import { Captions } from '../picture/stage/server/Captions'
 import styles from './Trace.module.css'
 import { traceFlights } from './trace-flights'
+import { voteOf, wordOf } from './trace-logs'
 import { isStated, type Cursor, type CursorProps } from './use-cursor'
 
 /** The servers of a trace and their messages. A click on a message goes to its sending. */
-export function TraceRing({ cursor }: CursorProps) {
+export function TraceRing({ cursor, hasRows }: CursorProps & { readonly hasRows: boolean }) {
   const { step } = cursor
   const ring = useMemo(() => createStore(() => traceRing(cursor)), [cursor])
   return (
     <>
-      <StageFrame ring={ring} isOnSlide>
-        <FixedStage />
+      <StageFrame ring={ring} isOnSlide hasCaptions={!hasRows}>
+        <FixedStage>{!hasRows && <Captions />}</FixedStage>
       </StageFrame>
       <p className={styles.legend}>
         {step.mark === 'forbidden' &&
@@ -51,19 +52,7 @@ function traceRing(cursor: Cursor): RingModel {
       const spoken = words.filter(Boolean).join(', ')
       return { name: shortOf(name), spoken, role, term, status: role === 'down' ? 'down' : 'up' }
     },
-    labelOf(name) {
-      const server = step.servers.get(name) ?? unobserved
-      const lines = [shortOf(name) === name ? '' : clip(name, 18), voteOf(server)]
-      return { word: wordOf(server), lines: lines.filter(Boolean) }
-    },
+    captionOf: (name) => wordOf(step.servers.get(name) ?? unobserved),
     flights: () => flights,
   }
-}
-
-function wordOf({ role }: ObservedServer): string {
-  return role === null ? 'role unknown' : roleWords[role]
-}
-
-function voteOf({ role, state }: ObservedServer): string {
-  return state?.votedFor == null || role === 'down' ? '' : `voted for ${clip(state.votedFor, 8)}`
 }

@@ -56,8 +56,16 @@ export function TraceScreen({ run, first, ...mapping }: TraceScreenProps) {
       )}
     </div>
   )
-  const views = <TraceViews cursor={cursor} view={stage} onChoose={choose} history={clients} />
   const isPresenting = useIsPresenting()
+  const views = (
+    <TraceViews
+      cursor={cursor}
+      view={stage}
+      onChoose={choose}
+      hasRows={isWide || isPresenting}
+      history={clients}
+    />
+  )
   const logs = run.servers.length > 0 && <TraceLogs cursor={cursor} />
   const panels = {
     verdict: <VerdictPanel cursor={cursor} history={history} wrongAt={wrongAt} {...mapping} />,

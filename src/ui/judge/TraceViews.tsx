@@ -14,6 +14,8 @@ export type ViewName = keyof typeof names
 interface TraceViewsProps extends CursorProps {
   readonly view: ViewName
   readonly onChoose: (view: ViewName) => void
+  /** Whether the rows are in view beside the ring. */
+  readonly hasRows: boolean
   /** The third view, if the page has one. */
   readonly history?: ReactNode
 }
@@ -22,9 +24,9 @@ interface TraceViewsProps extends CursorProps {
  * One picture of a trace, with the switch to the others. The pictures don't get the stores of the user's cluster, so none
  * can show or do more than the trace offers: one that asks for a world, a fork or a fault throws.
  */
-export function TraceViews({ cursor, view, onChoose, history }: TraceViewsProps) {
+export function TraceViews({ cursor, view, onChoose, hasRows, history }: TraceViewsProps) {
   const views = {
-    ring: <TraceRing cursor={cursor} />,
+    ring: <TraceRing cursor={cursor} hasRows={hasRows} />,
     space: <TraceSpaceTime cursor={cursor} />,
     history,
   }

@@ -11,8 +11,6 @@ import { placeName, type Cursor } from './use-cursor'
 export interface TraceFlight {
   readonly message: TraceMessage
   readonly mark: Mark | 'current' | null
-  /** The part of the lane that it has gone. */
-  readonly part: number
 }
 
 /** The most messages that are drawn: in all, and in one direction of a link unless they are evidence. */
@@ -20,18 +18,12 @@ const maxDrawn = { inAll: 24, onLane: 3 }
 
 const marksByImportance = ['forbidden', 'current', 'proof', null]
 
-/** More messages than this have no room for their words on any stage. */
-const maxFull = 10
-
-/** The messages at a cursor. Where room is short, they become compact one by one, the least important first. */
+/** The messages at a cursor. One whose words have no room is compact. */
 export function traceFlights(cursor: Cursor): readonly RingFlight[] {
   const { scale, goTo } = cursor
-  const flights = flightsAt(cursor)
-  const fullCount = Math.min(maxFull, flights.length)
-  return flights.map((flight, i) => {
-    const { message, mark, part } = flight
+  return flightsAt(cursor).map((flight) => {
+    const { message, mark } = flight
     const { content, sent } = message
-    const full = Array.from({ length: fullCount - i }, () => traceTagOf(flight))
     const label = content.type === 'other' ? '' : `, ${labelOf(message)}`
     const tip = `${placeName(scale, sent)}: ${clip(message.name, 24)}${label}`
     return {
@@ -42,10 +34,9 @@ export function traceFlights(cursor: Cursor): readonly RingFlight[] {
       sentAt: micros(0),
       due: micros(0),
       place: sent,
-      part,
       term: 'term' in content ? content.term : null,
       isReply: content.type.endsWith('Response') || message.request !== null,
-      tags: [...full, compactTagOf(flight)],
+      tags: [traceTagOf(flight), compactTagOf(flight)].filter((tag) => tag !== null),
       spoken: `${tip}, ${message.from} to ${message.to}`,
       tip,
       mark,
@@ -69,11 +60,8 @@ function flightsAt({ run, step, current }: Cursor): readonly TraceFlight[] {
     const { from, to } = message
     const hasLane = from !== to && (run.servers.includes(from) || run.servers.includes(to))
     const queue = all.filter((each) => each.from === from && each.to === to).slice(-maxDrawn.onLane)
-    const place = queue.indexOf(message)
-    if (!hasLane || (place < 0 && message.mark === null)) return []
-    const isArriving = current.findLast((each) => each.message === message)?.type === 'recv'
-    const part = isArriving ? 0.95 : 0.5 + ((queue.length - 1) / 2 - place) * 0.3
-    return { message, part, mark: message.mark ?? (own.has(message) ? 'current' : null) }
+    if (!hasLane || (!queue.includes(message) && message.mark === null)) return []
+    return { message, mark: message.mark ?? (own.has(message) ? 'current' : null) }
   })
   return marksByImportance.flatMap((mark) => flights.filter((flight) => flight.mark === mark))
 }

@@ -1,6 +1,7 @@
 import { observedEntry, unobserved, type ObservedServer } from '../../judge/trace-run/trace-run'
 import { clip, commandText, shortNames } from '../../judge/trace-run/trace-words'
 import type { TraceEntry } from '../../judge/traces/trace'
+import { roleWords } from '../parts/server/server-view'
 import { minColumns } from '../picture/logs/log-columns'
 import { fitCell } from '../picture/logs/log-layout'
 import { fitText, maxCommandLength } from '../picture/logs/log-texts'
@@ -8,7 +9,11 @@ import type { Column, LogsModel, Piece, RowModel } from '../picture/logs/logs-mo
 import { isStated, type Cursor, type Scale } from './use-cursor'
 
 /** The entries that the servers have sent or acknowledged, around `prevLogIndex` or the entry of a finding. */
-export function traceLogs({ run, step, scale }: Cursor, prevLogIndex: number | null): LogsModel {
+export function traceLogs(
+  { run, step, scale }: Cursor,
+  prevLogIndex: number | null,
+  width: number,
+): LogsModel {
   const names = shortNames(run.servers, 6)
   const servers = run.servers.map((id) => step.servers.get(id) ?? unobserved)
   const last = Math.max(prevLogIndex ?? -1, ...servers.map(({ log }) => log?.through ?? -1))
@@ -24,6 +29,7 @@ export function traceLogs({ run, step, scale }: Cursor, prevLogIndex: number | n
       valuesLength: 0,
       notesLength: 0,
       hasFoot: true,
+      wordsWidth: Math.round(Math.max(96, 0.22 * width)),
     },
     start: run.firstIndex,
     // Without `state` lines, one more column shows that any log may be longer.
@@ -70,7 +76,13 @@ function rowOf(id: string, name: string, server: ObservedServer, scale: Scale): 
   }
 
   const piecesIn = (columns: readonly Column[]) => piecesOf(server, columns)
-  return { id, name, role, term, lastIndex, label: id, title: id, piecesIn, cellOf }
+  const texts = [
+    role === 'follower' ? '' : wordOf(server),
+    voteOf(server),
+    name === id ? '' : clip(id, 18),
+  ]
+  const words = { counts: [], phrases: texts.filter(Boolean).map((text) => ({ text })) }
+  return { id, name, role, term, lastIndex, label: id, title: id, words, piecesIn, cellOf }
 }
 
 function piecesOf(server: ObservedServer, columns: readonly Column[]): readonly Piece[] {
@@ -87,4 +99,12 @@ function piecesOf(server: ObservedServer, columns: readonly Column[]): readonly 
 /** Empty if the trace doesn't show the command. */
 function commandOf({ command }: TraceEntry): string {
   return clip(commandText(command ?? ''), 60)
+}
+
+export function wordOf({ role }: ObservedServer): string {
+  return role === null ? 'role unknown' : roleWords[role]
+}
+
+export function voteOf({ role, state }: ObservedServer): string {
+  return state?.votedFor == null || role === 'down' ? '' : `voted for ${clip(state.votedFor, 8)}`
 }

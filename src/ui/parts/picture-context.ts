@@ -30,6 +30,8 @@ export interface PictureSpec {
   readonly bareTerm: number
   /** Whether the column of values is there before the first write, so that the logs don't move then. */
   readonly hasWrites?: boolean
+  /** How many lines a written lesson keeps for its clients. */
+  readonly clientLines?: number | undefined
   /** The least width of the column of voters, in characters. With it, the column stays when the servers agree. */
   readonly votersRoom?: number
   /** In a recording, which the page's checker doesn't see: the clients whose answer is not linearizable. */

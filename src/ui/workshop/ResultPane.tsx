@@ -169,7 +169,7 @@ interface FailedRunProps {
 
 function FailedRun({ cursor, hasLogs }: FailedRunProps) {
   const [view, setView] = useState<ViewName>('ring')
-  const views = <TraceViews cursor={cursor} view={view} onChoose={setView} />
+  const views = <TraceViews cursor={cursor} view={view} onChoose={setView} hasRows={hasLogs} />
   const logs = hasLogs && <TraceLogs cursor={cursor} />
   const isPresenting = useIsPresenting()
   return (

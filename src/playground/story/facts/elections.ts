@@ -196,5 +196,6 @@ function afterStepDown(observer: StepObserver, decision: DecisionOf<'becameFollo
   if (wasRole !== 'leader') return afterCandidateEnds(observer)
   if (observer.known.leader === server) remember(observer, { leader: null })
   const { successors } = observer.known
-  note(observer, { type: 'stepDown', server, term, because, sender, successors })
+  const isOverwritten = observer.decisions.some(({ type }) => type === 'truncated')
+  note(observer, { type: 'stepDown', server, term, because, sender, successors, isOverwritten })
 }

@@ -283,6 +283,8 @@ export interface Writes {
 export interface Resignation extends Pick<DecisionOf<'becameFollower'>, 'term' | 'because'> {
   readonly server: ServerId
   readonly sender: ServerId
+  /** Whether it loses entries at the same event, which the picture then shows. */
+  readonly isOverwritten: boolean
 }
 
 interface LinksChange {

@@ -91,7 +91,15 @@ export function FramePanel(props: FramePanelProps) {
   )
   const timeline = options.hasControls && !isSmall ? content.timeline : null
   return (
-    <Slide {...content} timeline={timeline} size={size} view={view()} page={shown} bar={verdict}>
+    <Slide
+      {...content}
+      timeline={timeline}
+      size={size}
+      view={view()}
+      isRingAlone={options.view === 'ring' || !fitsBoth}
+      page={shown}
+      bar={verdict}
+    >
       {options.hasControls ? (
         <>
           {children(play)}

@@ -6,8 +6,10 @@ import { useOpenLesson, useStores } from '../../parts/stores'
 import { WorldColours } from '../../parts/TermColours'
 import { usePolled } from '../../parts/use-polled'
 import { useSpokenSentence } from '../../parts/use-spoken'
-import { LogGrid } from '../../picture/logs/world/LogGrid'
+import { ShownCommands } from '../../picture/commands/ShownCommands'
+import { Rows } from '../../picture/rows/Rows'
 import { Stage } from '../../picture/stage/world/Stage'
+import { StepMarks } from '../../picture/stage/world/StepMarks'
 import pageStyles from './FirstRunPage.module.css'
 import {
   drainingText,
@@ -43,35 +45,39 @@ export function Introduction({ firstRun }: { readonly firstRun: FirstRun }) {
   )
   return (
     <WorldColours>
-      <main className={pageStyles.page}>
-        <div className={pageStyles.stage}>
-          <Stage />
-        </div>
-        <section className={styles.sentence} aria-label="What happens" data-panel="narration">
-          <Caption firstRun={firstRun} />
-        </section>
-        <Ways firstRun={firstRun} />
-        <div className={styles.side}>
-          <div className={styles.logs}>
-            <LogGrid since={beforeHeal} />
-          </div>
-          <div className={styles.parts}>
-            <PageBar title="Introduction">
-              <button type="button" onClick={() => firstRun.send({ type: 'end' })}>
-                Skip the introduction
-              </button>
-            </PageBar>
-            <div data-dock />
-            <ol>
-              {parts.map((title, i) => (
-                <li key={title} aria-current={i === part ? 'step' : undefined}>
-                  {i + 1}. {title}
-                </li>
-              ))}
-            </ol>
-          </div>
-        </div>
-      </main>
+      <StepMarks>
+        <ShownCommands>
+          <main className={pageStyles.page}>
+            <div className={pageStyles.stage}>
+              <Stage hasCaptions />
+            </div>
+            <section className={styles.sentence} aria-label="What happens" data-panel="narration">
+              <Caption firstRun={firstRun} />
+            </section>
+            <Ways firstRun={firstRun} />
+            <div className={styles.side}>
+              <div className={styles.logs}>
+                <Rows since={beforeHeal} />
+              </div>
+              <div className={styles.parts}>
+                <PageBar title="Introduction">
+                  <button type="button" onClick={() => firstRun.send({ type: 'end' })}>
+                    Skip the introduction
+                  </button>
+                </PageBar>
+                <div data-dock />
+                <ol>
+                  {parts.map((title, i) => (
+                    <li key={title} aria-current={i === part ? 'step' : undefined}>
+                      {i + 1}. {title}
+                    </li>
+                  ))}
+                </ol>
+              </div>
+            </div>
+          </main>
+        </ShownCommands>
+      </StepMarks>
     </WorldColours>
   )
 }

@@ -68,7 +68,7 @@ function arrange(frame: HTMLElement): void {
   const size = { width: stage.clientWidth, height: stage.clientHeight }
   const discs = [...frame.querySelectorAll<HTMLElement>('[data-place]')]
   const ids = discs.map(({ dataset }) => dataset['place'] as ServerId)
-  const { servers, disc, links, line } = layoutStage(ids, size)
+  const { servers, disc, links, line } = layoutStage(ids, size, {}, true)
   for (const { dataset, style } of discs) {
     const { x = 0, y = 0 } = servers.get(dataset['place'] ?? '') ?? {}
     style.left = `${x - disc / 2}px`

@@ -2,10 +2,6 @@ import type { ReactNode } from 'react'
 import { renderToStaticMarkup, renderToString } from 'react-dom/server'
 import { prerender } from 'react-dom/static'
 
-import { entries } from '../../../core/lib/persistent-map'
-import { partitionOf } from '../../../core/world/partition'
-import { serversOf } from '../../../core/world/queries'
-import type { World } from '../../../core/world/world'
 import { lessonFiles, readLesson, type LessonFile } from '../../../course/lesson/course'
 import { findStep, type Lesson } from '../../../course/lesson/lesson'
 import { createViewStore } from '../../../playground/store/selection-store'
@@ -17,20 +13,16 @@ import { positionIn } from '../../course/player/position'
 import { rehearse } from '../../course/player/rehearsal'
 import { StoresContext, type Stores } from '../../parts/stores'
 import { FirstSizeContext, type Size } from '../../parts/use-size'
-import { lostAt, partGone } from '../../picture/layout/detail'
-import { layoutStage } from '../../picture/layout/stage-layout'
-import { leadOf, standingPart } from '../../picture/links/standing'
 import { specOf } from '../../picture/slide/picture-spec'
 import { viewOf } from '../../picture/slide/SlidePicture'
 import styles from '../App.module.css'
 import { createMarkup } from './markup'
-import type { StageFacts, StillFlight } from './place-labels'
 import type { LessonStills, StepStill } from './show-still'
 
 /** The size of the stage and of the logs in a still. It lies between their sizes on a phone and on a laptop. */
 const sizes = {
   both: { width: 450, height: 320 },
-  ring: { width: 560, height: 380 },
+  ring: { width: 450, height: 320 },
   logs: { width: 620, height: 340 },
 } satisfies Record<string, Size>
 
@@ -75,8 +67,7 @@ export async function drawStills(file: LessonFile): Promise<LessonStills> {
       </FirstSizeContext>
     )
     const page = add(`<div class="${styles.app}">${await htmlOf(inApp(stores, slide))}</div>`)
-    const facts = factsOf(world, still.cluster.worldNow(), size)
-    steps.unshift({ ...facts, headers, page, labels: labelsOf(lesson, index + 1) })
+    steps.unshift({ size, headers, page, labels: labelsOf(lesson, index + 1) })
   }
   return { ...file, markup, steps }
 }
@@ -104,19 +95,4 @@ function labelsOf(lesson: Lesson, step: number): readonly StepLabel[] {
   return [...new Set([name ?? step, ...was, step])].filter(
     (label) => findStep(lesson, label) === step,
   )
-}
-
-function factsOf(world: World, now: number, size: Size): StageFacts {
-  const ring = { size, servers: serversOf(world), sides: partitionOf(world) }
-  const layout = layoutStage(ring.servers, size)
-  const inFlight = [...entries(world.inFlight)].map(([, flight]) => flight)
-  const flights = inFlight.flatMap((flight): StillFlight[] => {
-    const lane = layout.lane(flight.from, flight.to)
-    if (lane === null) return []
-    const gone = partGone(flight, now)
-    const lead = leadOf(flight, inFlight, lane, { font: layout.font, areNamed: true })
-    const part = standingPart(gone, lead, false)
-    return [{ id: flight.id, lane, part, isSwallowed: gone >= lostAt(flight, world) }]
-  })
-  return { ...ring, flights }
 }

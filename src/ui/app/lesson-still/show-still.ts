@@ -3,7 +3,6 @@ import type { StepLabel } from '../../../route'
 import { textScale } from '../../parts/text-scale'
 import type { Size } from '../../parts/use-size'
 import { nodeAt, type Markup } from './markup'
-import { placeLabels, type StageFacts } from './place-labels'
 
 /** The pages of a lesson's steps, as the build has drawn them (`draw-stills.tsx`). */
 export interface LessonStills extends LessonFile {
@@ -11,7 +10,9 @@ export interface LessonStills extends LessonFile {
   readonly steps: readonly StepStill[]
 }
 
-export interface StepStill extends StageFacts {
+export interface StepStill {
+  /** The size that the ring and the rows were drawn for. */
+  readonly size: Size
   /** All that an address may call the step. */
   readonly labels: readonly StepLabel[]
   /** The places in the markup of the page, and of the headers that go above it. */
@@ -119,8 +120,6 @@ function draw(frame: HTMLElement, markup: Markup, step: StepStill): void {
     const scale = drawing.matches('[data-stage]') ? 1 : textScale()
     scaleToFit(drawing, { width: step.size.width * scale, height: step.size.height * scale })
   }
-  const stage = frame.querySelector<HTMLElement>('[data-stage]')
-  if (stage !== null) placeLabels(stage, step)
   // The words can be read and scrolled, but no control works yet.
   for (const control of frame.querySelectorAll<HTMLElement>(controls)) control.inert = true
 }

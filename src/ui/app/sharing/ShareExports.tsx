@@ -4,13 +4,14 @@ import { fileNameOf, maxFileSize, writeRunFile } from '../../../runtime/recordin
 import { putInPicture } from '../../../runtime/recording/run-picture'
 import { sizeText } from '../../../runtime/recording/size-text'
 import { inSlices } from '../../../runtime/recording/in-slices'
+import { sentenceOf } from '../../controls/time/shown-sentence'
 import { Problem } from '../../parts/Section'
 import { saveFile } from '../../parts/files/save-file'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import { stillOf } from '../../picture/slide/still'
-import { pictureOf } from '../../picture/slide/svg-of'
+import { pngOf, svgOfFrame } from '../../picture/slide/saved-frame'
 import styles from './ShareDialog.module.css'
 import {
   lastEventOf,
@@ -33,12 +34,24 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
   const { run, isBusy, problem } = useRequest()
   const [note, setNote] = useState('')
   useSpoken(note)
-  const writers = useWriters(shown, extent)
+  const { drawFrame, ...writers } = useWriters(shown, extent)
   async function saveAs(ending: keyof typeof writers): Promise<void> {
     setNote('')
     const [file, said] = await writers[ending]()
     saveFile(file, fileNameOf(shown.header).replace('raftrun.json', ending))
     setNote(said)
+  }
+  async function copyAsPng(): Promise<void> {
+    setNote('')
+    const png = drawFrame().then(pngOf)
+    try {
+      // Safari lets a page copy only during a click, so the clipboard gets the promise.
+      await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })])
+      setNote('The picture is copied. Paste it into a slide or a document.')
+    } catch {
+      saveFile(await png, fileNameOf(shown.header).replace('raftrun.json', 'png'))
+      setNote('The browser does not let this page copy a picture, so it is downloaded.')
+    }
   }
   const button = (label: string, ending: keyof typeof writers) => (
     <button
@@ -54,6 +67,9 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
     <div className={styles.exports}>
       {button('Download run', 'raftrun.json')}
       {button('Download as SVG', 'svg')}
+      <button type="button" className="btn" disabled={isBusy} onClick={() => run(copyAsPng)}>
+        Copy as PNG
+      </button>
       <details>
         <summary className="kicker">For other tools</summary>
         {button('ShiViz log', 'shiviz.log')}
@@ -68,10 +84,10 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
 /** The most events in files for tools that draw every event. */
 const maxEvents = 5000
 
-/** The function that writes each kind of file, by the end of its name. Large writers are loaded on demand. */
+/** The function that writes each kind of file, by the end of its name, and the one that draws the frame. Large writers are loaded on demand. */
 function useWriters(shown: Shown, extent: Extent) {
   const stores = useStores()
-  const { selection, stage } = stores.viewStore.getState()
+  const { selection, stage, grain } = stores.viewStore.getState()
   // The cluster may run on.
   const [still] = useState(() => stillOf(stores, selection))
   const last = lastEventOf(shown, extent)
@@ -79,17 +95,27 @@ function useWriters(shown: Shown, extent: Extent) {
     last - Math.min(maxEvents, typeof extent === 'object' ? last - extent.after : last) + 1
   const steps = () => stores.cluster.events(first, last, shown.branch)
   const run = () => sharedFrom(stores, shown, extent)
-  async function diagram(): Promise<string> {
+  async function drawFrame(): Promise<string> {
+    if (stage !== 'space') {
+      const { text } = sentenceOf(
+        still.debugStore.getState(),
+        still.clusterStore.getState(),
+        false,
+        grain,
+      )
+      return svgOfFrame(still, text)
+    }
     const { spaceTimeSvg } = await import('../../picture/space-time/space-time-svg')
     return spaceTimeSvg(await steps())
   }
   return {
+    drawFrame,
     async 'raftrun.json'(): Promise<Written> {
       const file = new Blob(await inSlices(writeRunFile(await run())), { type: 'application/json' })
       return [file, sizeProblem(file) ?? `${fileNameOf(shown.header)}, ${sizeText(file.size)}.`]
     },
     async svg(): Promise<Written> {
-      const drawn = await (stage === 'space' ? diagram() : pictureOf(still))
+      const drawn = await drawFrame()
       const link = await scenarioShown(stores, shown)
       const inside = link ?? (await inSlices(writeRunFile(await run()))).join('')
       const file = new Blob([putInPicture(drawn, inside)], { type: 'image/svg+xml' })

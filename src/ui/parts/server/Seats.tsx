@@ -14,6 +14,8 @@ interface SeatRow {
 export interface Count {
   readonly rows: readonly SeatRow[]
   readonly text: string
+  /** The numbers alone, such as `3 of 5`. */
+  readonly counted: string
 }
 
 /** Counts the voters that pass a test. `say` gets their number, such as `3 of 5`. */
@@ -25,7 +27,8 @@ export function countOf(
   const rows = halvesOf(configuration).map(({ voters, needed }) => {
     return { voters: voters.length, needed, taken: voters.filter(isCounted).length }
   })
-  return { rows, text: say(countText(configuration, (_, place) => rows[place]?.taken ?? 0)) }
+  const counted = countText(configuration, (_, place) => rows[place]?.taken ?? 0)
+  return { rows, text: say(counted), counted }
 }
 
 /** In the units of the drawing, of which 16 are as high as a line of text. */

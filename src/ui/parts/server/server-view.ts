@@ -122,7 +122,10 @@ export function tallyOf(slot: ServerSlot, servers: World['servers']): string {
 
 function noteOf(world: World, slot: ServerSlot): string {
   const { status, id, server } = slot
-  if (status === 'frozen') return `${count(waitingFor(world, id), 'message')} waiting`
+  if (status === 'frozen') {
+    const waiting = waitingFor(world, id)
+    return waiting === 0 ? '' : `${count(waiting, 'message')} waiting`
+  }
   if (status === 'refused') return 'unreadable disk'
   if (status === 'down') {
     if (isLeftToRecovery(slot.fault)) return 'damaged disk'

@@ -17,7 +17,7 @@ export function EndFaultChip({ fault }: FaultChipProps) {
   const offer = offerToEnd(fault)
   return (
     <ActionButton
-      className={`${styles.chip} nopan`}
+      className={styles.chip}
       aria-label={offer.searchLabel ?? undefined}
       data-fault={fault.place?.type ?? 'link'}
       offer={offer}

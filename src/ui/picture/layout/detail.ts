@@ -25,12 +25,12 @@ export function isDead({ to }: InFlight, world: World): boolean {
 }
 
 /** The part of its way at which a message on a cut link ends. */
-const cutPart = 0.46
+export const cutPart = 0.46
 
-/** The part of its way at which a message meets a cut or a server that is down. It is Infinity if the message will arrive. */
-export function lostAt(flight: InFlight, world: World): number {
-  if (isCut(world.links, flight.from, flight.to)) return cutPart
-  return isDead(flight, world) ? 1 : Infinity
+/** What keeps a message from arriving, or null. */
+export function lossOf(flight: InFlight, world: World): 'cut' | 'down' | null {
+  if (isCut(world.links, flight.from, flight.to)) return 'cut'
+  return isDead(flight, world) ? 'down' : null
 }
 
 /** The ✕ of a lost message stays for twice the flight's duration. */

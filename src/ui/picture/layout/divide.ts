@@ -1,36 +1,34 @@
 import type { Side } from '../../../core/world/partition'
-import { distance, type Point } from './lane'
+import { distance, pairOf, type Point } from './lane'
 import { hullOf, nearestIn, outlineAround } from './outline'
-import { pointsOf, sideRoom } from './sides'
-import type { StageLayout } from './stage-layout'
+import { isLinePartition, pointsOf, sideRoom } from './sides'
+import { within, type StageLayout } from './stage-layout'
 
 /** The drawing of a partition. */
 export interface Divide {
   readonly path: string
-  /** Where its chip belongs. */
-  readonly end: Point
-  /** Points along a straight divide, for notes to keep clear of. */
-  readonly points: readonly Point[]
+  /** The ends of a straight line. Null if the path goes around islands. */
+  readonly line: readonly [Point, Point] | null
 }
 
 /**
- * One straight line between two sides. If there are more, or no such line fits, every side but the largest gets a
- * line around it. That line is narrow between its servers, so that it passes those of other sides. Null without a partition.
+ * One straight line between two sides. If there are more, or no such line fits, every side but the largest is an
+ * island. Its line is narrow between its servers, so that it passes those of other sides. Null without a partition.
  */
 export function divideOf(sides: readonly Side[], layout: StageLayout): Divide | null {
   const hulls = sides
     .toSorted((a, b) => a.length - b.length)
     .map((side) => hullOf(pointsOf(side, layout)))
   const [one, other] = hulls
-  if (one?.[0] === undefined || other === undefined) return null
-  const straight = hulls.length === 2 ? lineBetween(one, other, layout) : null
+  if (one === undefined || other === undefined) return null
+  const straight = isLinePartition(sides, [...layout.servers.keys()])
+    ? lineBetween(one, other, layout)
+    : null
   if (straight !== null) return straight
   const room = sideRoom(sides, layout)
   const outlines = hulls.slice(0, -1).map((hull) => outlineAround(hull, room, layout.disc / 6))
-  return { path: outlines.join(''), end: one[0], points: [] }
+  return { path: outlines.join(''), line: null }
 }
-
-const stepPx = 10
 
 /** The line halfway between the nearest points of two hulls, or null if it would touch a disc. */
 function lineBetween(
@@ -51,13 +49,11 @@ function lineBetween(
   if (!isApart) return null
   const along = ({ x, y }: Point) => (y - middle.y) * across.x - (x - middle.x) * across.y
   const reaches = [...one, ...other].map(along)
-  const points: Point[] = []
-  for (let at = Math.min(...reaches) - disc; at < Math.max(...reaches) + disc; at += stepPx) {
-    const [x, y] = [middle.x - across.y * at, middle.y + across.x * at]
-    if (Math.min(x, y, size.width - x, size.height - y) > font) points.push({ x, y })
-  }
-  const [first = middle, last = middle] = [points[0], points.at(-1)]
-  // The chip is at the upper end, or at the left end of a level line.
-  const end = first.y + first.x / 10 < last.y + last.x / 10 ? first : last
-  return { path: `M${first.x} ${first.y}L${last.x} ${last.y}`, end, points }
+  const endAt = (at: number) => ({
+    x: within(middle.x - across.y * at, size.width, font / 2),
+    y: within(middle.y + across.x * at, size.height, font / 2),
+  })
+  const [first, last] = [Math.min(...reaches) - disc / 2, Math.max(...reaches) + disc / 2]
+  const line = [endAt(first), endAt(last)] as const
+  return { path: `M${pairOf(line[0])}L${pairOf(line[1])}`, line }
 }

@@ -75,6 +75,16 @@ export function pointAt({ from, bend, to }: Lane, part: number): Point {
   }
 }
 
+/** The path from its start up to a part of it. */
+export function laneUntil(lane: Lane, part: number): Lane {
+  return { from: lane.from, bend: between(lane.from, lane.bend, part), to: pointAt(lane, part) }
+}
+
+/** The point after a part of the straight way from `a` to `b`. */
+export function between(a: Point, b: Point, part: number): Point {
+  return { x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part }
+}
+
 /** The direction in degrees: 0 to the right, clockwise. */
 export function headingOf({ from, to }: Lane): number {
   return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
@@ -94,22 +104,23 @@ export function nearestOn(a: Point, b: Point, to: Point): Point {
   const length = distance(a, b) ** 2 || 1
   const part = ((to.x - a.x) * (b.x - a.x) + (to.y - a.y) * (b.y - a.y)) / length
   const along = Math.min(1, Math.max(0, part))
-  return { x: a.x + along * (b.x - a.x), y: a.y + along * (b.y - a.y) }
+  return between(a, b, along)
 }
 
 export function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y)
 }
 
-/** The distance from a straight line, with a sign for the side. It is 0 if the line has no points. */
-export function offsetFrom(line: readonly Point[], { x, y }: Point): number {
-  const [from, to] = [line[0], line.at(-1)]
-  if (from === undefined || to === undefined) return 0
+/** The part of a lane at which it crosses a straight line, or null if it doesn't. */
+export function crossingOf(lane: Lane, [from, to]: readonly [Point, Point]): number | null {
   const along = towards(from, to)
-  return along.x * (y - from.y) - along.y * (x - from.x)
+  const offsetOf = ({ x, y }: Point) => along.x * (y - from.y) - along.y * (x - from.x)
+  const [start, end] = [offsetOf(lane.from), offsetOf(lane.to)]
+  return start * end < 0 ? start / (start - end) : null
 }
 
-function towards(a: Point, b: Point): Point {
+/** The direction from `a` to `b`, with the length 1. */
+export function towards(a: Point, b: Point): Point {
   const length = distance(a, b) || 1
   return { x: (b.x - a.x) / length, y: (b.y - a.y) / length }
 }

@@ -1,4 +1,4 @@
-import { distance, nearestOn, pairOf, type Disc, type Point } from './lane'
+import { distance, nearestOn, pairOf, type Point } from './lane'
 
 /** The corners of the smallest convex polygon around some points, clockwise on the screen. */
 export function hullOf(points: readonly Point[]): readonly Point[] {
@@ -30,9 +30,10 @@ export function nearestIn(hull: readonly Point[], to: Point): Point {
   return onSides.toSorted((a, b) => distance(a, to) - distance(b, to))[0] ?? to
 }
 
-/** The smallest distance from a point of one group to the hull of another. */
+/** The smallest distance from the hull of an island to a point of another group. All groups but the largest are islands. */
 export function gapBetween(groups: readonly (readonly Point[])[]): number {
-  const distances = groups.flatMap((group) => {
+  const islands = groups.toSorted((a, b) => a.length - b.length).slice(0, -1)
+  const distances = islands.flatMap((group) => {
     const hull = hullOf(group)
     const others = groups.filter((other) => other !== group).flat()
     return others.map((point) => distance(nearestIn(hull, point), point))
@@ -59,18 +60,6 @@ export function outlineAround(points: readonly Point[], radius: number, beside =
     return `${i === 0 ? `M${pairOf(start)}` : ''}L${pairOf(end)}${arc} ${Number(isLongArc)} 1 ${pairOf(next)}`
   })
   return `${path.join('')}Z`
-}
-
-/** Circles along the sides of a polygon, whose outer edges follow `outlineAround`. */
-export function discsAlong(points: readonly Point[], radius: number): readonly Disc[] {
-  return points.flatMap(({ x, y }, i) => {
-    const to = points[(i + 1) % points.length] ?? { x, y }
-    return [0, 0.2, 0.4, 0.6, 0.8].map((part) => ({
-      x: x + (to.x - x) * part,
-      y: y + (to.y - y) * part,
-      radius,
-    }))
-  })
 }
 
 /** One side of the outline, from circle to circle. The order is clockwise on the screen, so outwards is to the left. */

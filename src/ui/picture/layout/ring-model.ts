@@ -3,11 +3,9 @@ import type { Side } from '../../../core/world/partition'
 import type { Half } from '../../../core/world/queries'
 import type { InFlight, ServerSlot } from '../../../core/world/world'
 import type { Selection } from '../../../playground/store/selection-store'
-import type { ActiveFault } from '../../actions/active-faults'
-import type { Count } from '../../parts/server/Seats'
 import type { DrawnRole } from '../../parts/server/server-view'
 import type { ReadableStore } from '../../parts/use-frame-store'
-import type { Link, StageLayout } from './stage-layout'
+import type { Link } from './stage-layout'
 
 /**
  * All that a stage draws of one moment. `worldRing` makes it from a world, and `traceRing` from a step of a trace. Null
@@ -23,18 +21,20 @@ export interface RingModel {
   readonly discOf: (id: ServerId) => DiscModel | null
   /** The part of a server's arc that is left. */
   readonly timeLeft?: (id: ServerId, arc: Arc, now: number) => number
-  readonly labelOf?: (id: ServerId, layout: StageLayout) => LabelModel
+  /** The short word beside a server, for a ring that has no rows beside it. */
+  readonly captionOf?: (id: ServerId) => string
   readonly linkOf?: (link: Link) => LinkState
   /** The sides of a partition, and the two sets of voters in joint consensus. */
   readonly sides?: () => readonly Side[]
   readonly halves?: () => readonly Half[]
-  readonly faults?: () => readonly ActiveFault[]
-  /** The messages on their way. Earlier ones get the better places, and one that has not changed keeps its identity. */
-  readonly flights?: (layout: StageLayout) => readonly RingFlight[]
+  /** The messages on their way. Earlier ones keep their words first, and one that has not changed keeps its identity. */
+  readonly flights?: () => readonly RingFlight[]
+  /** Whether recorded events are being played, so that messages move although time stands still. */
+  readonly isPlayed?: () => boolean
   /** The messages that their link has just lost. */
   readonly lost?: () => readonly RingFlight[]
-  /** The lost messages that stay in the picture. */
-  readonly struck?: () => readonly RingFlight[]
+  /** The messages that are over but stay in the picture of their step: lost ones, and the replies that made a majority. */
+  readonly ended?: () => readonly RingMessage[]
   readonly selection?: Selection | null
   /** Takes a click on a server or a link. Without it, they are only pictures. */
   readonly onPick?: (picked: Selection, isSelected: boolean) => void
@@ -58,43 +58,36 @@ export interface DiscModel {
 }
 
 /**
- * What the arc around a disc shows. timeout: the part of the server's election timeout that is left. time: the same
- * as a part of the longest timeout, so that arcs can be compared. lease: what is left of a leader's lease.
+ * What the arc around a disc shows. time: what is left of the election timeout, as a part of the longest one, so that
+ * arcs can be compared. lease: what is left of a leader's lease.
  */
-export type Arc = 'timeout' | 'time' | 'lease'
-
-/** The words beside a server. */
-export interface LabelModel {
-  /** Its role; empty if the disc says enough. */
-  readonly word: string
-  readonly counts?: readonly Count[]
-  readonly lines: readonly string[]
-}
+export type Arc = 'time' | 'lease'
 
 /** there, back: only that direction is cut. off: one end is down. */
 export type LinkState = 'ok' | 'off' | 'lossy' | 'cut' | 'there' | 'back'
 
-/** A message on its link. */
-export interface RingFlight extends Pick<InFlight, 'from' | 'to' | 'sentAt' | 'due' | 'place'> {
+/** A message between two ends. */
+export interface RingMessage extends Pick<InFlight, 'from' | 'to'> {
   readonly id: string
-  readonly type: string
   /** Null for a client's message too. */
   readonly term: number | null
   readonly isReply: boolean
-  /** What is written in it, or null for a dot. While the stage has too little room, all messages take their next tag. */
-  readonly tags: readonly (Tag | null)[]
-  /** Its accessible name, and the words that a pointer shows. */
+  /** What is written in it, the longest first. It takes the first that has room. Without any, it is a dot. */
+  readonly tags: readonly Tag[]
+  /** Its accessible name. */
   readonly spoken: string
-  readonly tip: string
-  /** Whether its first tag names it, so that it needs no tip. */
-  readonly isNamed?: boolean
-  /** In a run without times: the part of its lane at which it stands. */
-  readonly part?: number
-  /** The part of its way at which it meets a cut, or a server that is down. */
-  readonly lostAt?: number
+  /** Why it doesn't arrive. */
+  readonly loss?: 'cut' | 'down' | 'dropped' | null
   /** Its part in a verdict, and the number by which the verdict names it. */
   readonly mark?: 'forbidden' | 'proof' | 'current' | null
   readonly number?: number | null
+}
+
+/** A message on its way. */
+export interface RingFlight extends RingMessage, Pick<InFlight, 'sentAt' | 'due' | 'place'> {
+  readonly type: string
+  /** The words that a pointer shows. */
+  readonly tip: string
   readonly onPick: (isSelected: boolean) => void
 }
 

@@ -14,11 +14,8 @@ export const haloRoom = 14
 /** The smallest disc that has room for a crown, a name and a term. */
 export const fullDisc = 52
 
-/** A lower stage has room for notes only beside the ring, and for few words in its messages. */
-export const lowStage = 260
-
-/** On a narrower stage, a command's card needs a larger part of the width. */
-const narrowStage = 360
+/** In pixels. */
+const lowStage = 260
 
 /** The length that all sizes on a stage follow. */
 function extentOf({ width, height }: Size): number {
@@ -27,34 +24,32 @@ function extentOf({ width, height }: Size): number {
 
 /** The size of the text on a stage, in pixels. Messages grow with it too. */
 export function fontFor(size: Size): number {
-  return Math.round(Math.min(30, Math.max(12, extentOf(size) / 35)))
+  return Math.round(Math.min(30, Math.max(12, extentOf(size) / 29)))
 }
 
-export function layoutRing(count: number, size: Size): Ring {
+/** With `hasCaptions`, a line of text has room above and below the ring. */
+export function layoutRing(count: number, size: Size, hasCaptions = false): Ring {
   const angles = anglesOf(count)
-  const share = count <= 3 ? 0.19 : count <= 5 ? 0.165 : count <= 7 ? 0.135 : 0.115
+  const font = fontFor(size)
+  const share = count <= 5 ? 0.195 : count <= 7 ? 0.17 : 0.15
   const wanted = Math.max(fullDisc + 2, extentOf(size) * share)
   const [xs, ys] = [angles.map(Math.cos), angles.map(Math.sin)]
   const [left, right] = [Math.min(...xs), Math.max(...xs)]
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)]
-  // Labels and cards stand beside the ring. Many servers need that room themselves.
-  const isLow = size.height < lowStage
-  const besideLow = size.width < narrowStage ? 0.248 : 0.21
-  // A narrow, upright stage has its room in the corners.
-  const isUpright = !isLow && size.width < Math.min(narrowStage, size.height)
-  const beside =
-    size.width * (count > 5 || (isUpright && count > 3) ? 0.07 : isLow ? besideLow : 0.14)
+  // A client's letter stands beside its server.
+  const beside = (count === 3 ? 2.6 : 1.6) * font
+  const above = hasCaptions ? 2.3 * font : Math.max(haloRoom + 2, 0.9 * font)
   const fitsX = Math.max(0, size.width - wanted - 2 * beside) / (right - left || 1)
-  const fitsY =
-    Math.max(0, size.height - wanted - 2 * (isLow ? 9 : haloRoom + 2)) / (bottom - top || 1)
+  const fitsY = Math.max(0, size.height - wanted - 2 * above) / (bottom - top || 1)
   // A round ring looks best, but a small one has to use the room that there is.
-  const stretch = (count > 5 ? 1.8 : 1.2) * (isLow ? 1.5 : 1)
-  const [rx, ry] = [Math.min(fitsX, fitsY * stretch), Math.min(fitsY, fitsX * 1.2)]
+  const stretch = (count > 5 ? 1.5 : 1.15) * (size.height < lowStage ? 1.4 : 1)
+  const rx = Math.min(fitsX, fitsY * stretch, 2.2 * wanted * stretch * (count > 5 ? 1.4 : 1))
+  const ry = Math.min(fitsY, fitsX * 1.1)
   const places = angles.map((angle) => ({
     x: size.width / 2 + rx * (Math.cos(angle) - (left + right) / 2),
     y: size.height / 2 + ry * (Math.sin(angle) - (top + bottom) / 2),
   }))
-  return { disc: Math.max(24, Math.min(wanted, 0.74 * neighbourDistance(places))), places }
+  return { disc: Math.max(24, Math.min(wanted, 0.64 * neighbourDistance(places))), places }
 }
 
 /** The angles clockwise from the top. Two servers are side by side. */

@@ -7,10 +7,24 @@ import type { StageLayout } from './stage-layout'
 
 type Places = Pick<StageLayout, 'servers' | 'disc'>
 
-/** The distance of an outline from the middle of its servers: outside their halos, unless another side is too near. */
-export function sideRoom(sides: readonly Side[], layout: Places): number {
+/** The distance of an outline from the middle of its servers: outside their timers, unless another side is too near. */
+export function sideRoom(
+  sides: readonly Side[],
+  layout: Places & Pick<StageLayout, 'font'>,
+): number {
   const gap = gapBetween(sides.map((side) => pointsOf(side, layout)))
-  return Math.max(layout.disc / 2 + 2, Math.min(layout.disc / 2 + haloRoom + 1, gap / 2 - 3))
+  return Math.max(layout.disc / 2 + 2, Math.min(layout.disc / 2 + 0.8 * layout.font, gap / 2 - 3))
+}
+
+/** Whether one line can show a partition: it has two sides, and each sits together in a ring of at most five. */
+export function isLinePartition(sides: readonly Side[], servers: readonly string[]): boolean {
+  const [one] = sides
+  const isOnOne = servers.map((id) => one?.some((each) => each === id))
+  const changes = isOnOne.filter((is, i) => is !== isOnOne.at(i - 1)).length
+  // Beside one server of five, a line would graze its neighbours.
+  const hasRoom =
+    servers.length < 5 || (servers.length === 5 && sides.every(({ length }) => length > 1))
+  return sides.length === 2 && changes === 2 && hasRoom
 }
 
 export function pointsOf(side: Side, { servers }: Places): readonly Point[] {

@@ -1,11 +1,10 @@
 import { createContext, useContext } from 'react'
-import type { StoreApi } from 'zustand/vanilla'
 
 import type { Side } from '../../../core/world/partition'
 import type { World } from '../../../core/world/world'
 import type { Subject } from '../../../playground/story/story-step'
+import type { Divide } from './divide'
 import type { FrameLoop } from './frame-loop'
-import type { Box } from './place-notes'
 import type { RingStore } from './ring-model'
 import type { StageLayout } from './stage-layout'
 
@@ -16,12 +15,11 @@ interface StageShared {
   readonly isOnSlide: boolean
   readonly layout: StageLayout
   readonly loop: FrameLoop
-  /** Where the labels, chips and cards are, so that messages can keep clear of them. */
-  readonly notes: StoreApi<readonly Box[]>
   /** The link whose button has the focus, such as `S1-S2`. */
   readonly focusedLink: string | null
   /** The sides of the network while it is partitioned. */
   readonly sides: readonly Side[]
+  readonly divide: Divide | null
 }
 
 export const StageContext = createContext<StageShared | null>(null)

@@ -2,7 +2,7 @@ import type { ServerId } from '../../../core/raft/index'
 import type { Peer } from '../../../core/server/messages'
 import type { Spot } from '../../../playground/store/selection-store'
 import type { Size } from '../../parts/use-size'
-import { laneAlong, linkLine, reversed, type Lane, type Point } from './lane'
+import { between, distance, laneAlong, linkLine, reversed, type Lane, type Point } from './lane'
 import { fontFor, haloRoom, layoutRing } from './ring'
 
 /**
@@ -22,8 +22,10 @@ export interface StageLayout {
   lane(from: Peer, to: Peer): Lane | null
   /** The line between the centres of two servers. */
   line(a: Peer, b: Peer): Lane | null
-  /** Where the clients of the server at this point stand: outside the ring, beside it if there is room. */
-  clientPlace(server: Point): Point
+  /** Where the letter of a server's client stands: on the outer rim of its disc. `place` counts the clients there. */
+  dockOf(server: string, place: number): Point | null
+  /** Whether two servers have seats next to each other, so that the way between them is short. */
+  areNeighbours(a: Peer, b: Peer): boolean
   placeAt(spot: Spot): Point
   /** The spot to keep for a server that is moved to this point. It is never outside the stage. */
   spotAt(point: Point): Spot
@@ -40,30 +42,23 @@ export function layoutStage(
   servers: readonly ServerId[],
   size: Size,
   moved: Moved = {},
+  hasCaptions = false,
 ): StageLayout {
-  const ring = layoutRing(servers.length, size)
+  const ring = layoutRing(servers.length, size, hasCaptions)
   // Spots keep a disc's distance from the edges of the stage.
   const edge = ring.disc / 2 + haloRoom
   const room = { x: size.width - 2 * edge, y: size.height - 2 * edge }
   const placeAt = ({ x, y }: Spot) => ({ x: edge + x * room.x, y: edge + y * room.y })
-  const [radius, font] = [ring.disc / 2, fontFor(size)]
+  const font = fontFor(size)
   const places = new Map<string, Point>()
   servers.forEach((id, i) => {
     const spot = moved[id]
     const place = spot === undefined ? ring.places[i] : placeAt(spot)
     if (place !== undefined) places.set(id, place)
   })
-  // On the ring, no server is between two others.
+  const seats: Seats = { size, font, radius: ring.disc / 2, places }
   const isRing = servers.every((id) => moved[id] === undefined)
-  function line(a: Peer, b: Peer): Lane | null {
-    const [from, to] = [places.get(a), places.get(b)]
-    if (from === undefined || to === undefined) return null
-    const others = isRing ? [] : [...places.values()].filter((at) => at !== from && at !== to)
-    const discs = others.map((at) => ({ ...at, radius }))
-    // Both directions must bend to the same side.
-    return a < b ? linkLine(from, to, discs) : reversed(linkLine(to, from, discs))
-  }
-  const clientPlace = (server: Point) => placeOutside(server, radius, font, size)
+  const line = (a: Peer, b: Peer) => lineBetween(seats, a, b, isRing)
   return {
     size,
     disc: ring.disc,
@@ -71,29 +66,84 @@ export function layoutStage(
     servers: places,
     links: servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ a, b }))),
     line,
-    clientPlace,
+    dockOf: (server, place) => dockOf(seats, server, place),
+    areNeighbours: (a, b) => servers.length > 3 && seatsApart(seats, a, b) === 1,
     placeAt,
     spotAt: ({ x, y }) => ({ x: partOf(x - edge, room.x), y: partOf(y - edge, room.y) }),
     lane(from, to) {
       const way = line(from, to)
-      if (way !== null) return laneAlong(way, radius + font, radius + font)
-      const server = places.get(from) ?? places.get(to)
-      if (server === undefined) return null
-      const inwards = linkLine(clientPlace(server), server, [])
-      return places.has(to)
-        ? laneAlong(inwards, 0, radius)
-        : laneAlong(reversed(inwards), radius, 0)
+      const rim = seats.radius + 0.65 * font
+      return way === null ? clientLane(seats, from, to) : laneAlong(way, rim, rim)
     },
   }
 }
 
-function placeOutside({ x, y }: Point, radius: number, font: number, size: Size): Point {
-  const wanted = x + (x < size.width / 2 - 1 ? -1 : 1) * (radius + 7 * font)
-  const inView = Math.max(3 * font, Math.min(size.width - 3 * font, wanted))
-  if (Math.abs(inView - x) >= radius + 5 * font) return { x: inView, y }
-  const away = radius + 4 * font
-  const isUp = y < size.height / 2 ? y > away : y + away > size.height
-  return { x: inView, y: isUp ? y - away : y + away }
+interface Seats {
+  readonly size: Size
+  readonly font: number
+  readonly radius: number
+  /** In the order of the ring. */
+  readonly places: ReadonlyMap<string, Point>
+}
+
+function seatsApart({ places }: Seats, a: Peer, b: Peer): number {
+  const ids = [...places.keys()]
+  const ahead = Math.abs(ids.indexOf(a) - ids.indexOf(b))
+  return Math.min(ahead, ids.length - ahead)
+}
+
+function lineBetween(seats: Seats, a: Peer, b: Peer, isRing: boolean): Lane | null {
+  const { places, radius, size } = seats
+  const [from, to] = [places.get(a), places.get(b)]
+  if (from === undefined || to === undefined) return null
+  if (isRing) {
+    const middle = between(from, to, 0.5)
+    // In a large ring, a way that skips one seat bends inwards to clear it.
+    if (places.size < 7 || seatsApart(seats, a, b) !== 2) return { from, to, bend: middle }
+    const centre = { x: size.width / 2, y: size.height / 2 }
+    return { from, to, bend: between(middle, centre, (1.4 * radius) / distance(middle, centre)) }
+  }
+  const discs = [...places.values()]
+    .filter((at) => at !== from && at !== to)
+    .map((at) => ({ ...at, radius }))
+  // Both directions must bend to the same side.
+  return a < b ? linkLine(from, to, discs) : reversed(linkLine(to, from, discs))
+}
+
+/** The directions from a server to the nearest corner of the stage. The ring leaves the corners free. */
+function outwardsOf({ size }: Seats, { x, y }: Point): Point {
+  return { x: x < size.width / 2 - 1 ? -1 : 1, y: y < size.height * 0.6 ? -1 : 1 }
+}
+
+function dockOf(seats: Seats, server: string, place: number): Point | null {
+  const at = seats.places.get(server)
+  if (at === undefined) return null
+  const out = outwardsOf(seats, at)
+  const away = seats.radius + 0.85 * seats.font
+  // High on the upper seats and low on the others, clear of the disc's words.
+  const turn = (out.y < 0 ? 0.75 : 0.6) - (place * 1.9 * seats.font) / away
+  return { x: at.x + out.x * away * Math.cos(turn), y: at.y + out.y * away * Math.sin(turn) }
+}
+
+/** A client's messages come from the corner: from the side to a server at the top or the bottom, and else from above or below. */
+function clientLane(seats: Seats, from: Peer, to: Peer): Lane | null {
+  const { places, size, font, radius } = seats
+  const server = places.get(from) ?? places.get(to)
+  if (server === undefined) return null
+  const out = outwardsOf(seats, server)
+  const reach = radius + 5.5 * font
+  const hasRoomBeside = (out.x < 0 ? server.x : size.width - server.x) > radius + 4.5 * font
+  const client = hasRoomBeside
+    ? { x: within(server.x + out.x * reach, size.width, font), y: server.y - 0.4 * out.y * radius }
+    : { x: server.x - 0.5 * out.x * radius, y: within(server.y + out.y * reach, size.height, font) }
+  const inwards = linkLine(client, server, [])
+  const rim = radius + 0.65 * font
+  return places.has(to) ? laneAlong(inwards, 0, rim) : laneAlong(reversed(inwards), rim, 0)
+}
+
+/** Keeps a coordinate a margin away from both ends of a length. */
+export function within(at: number, length: number, margin: number): number {
+  return Math.max(margin, Math.min(length - margin, at))
 }
 
 /** The part of a length, from 0 to 1. */

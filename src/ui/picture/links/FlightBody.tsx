@@ -3,41 +3,53 @@ import { memo, useLayoutEffect, useRef, type RefObject } from 'react'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './Flights.module.css'
 import { TaggedShape } from './MessageShape'
-import { headingOf } from '../layout/lane'
+import { headingOf, laneUntil } from '../layout/lane'
 import type { RingFlight } from '../layout/ring-model'
 import { useStage } from '../layout/stage-context'
+import { reachOf, type Standing } from './standing'
+import { useFlying, useGlidingIn, usePlayedWay } from './use-flying'
 
 interface FlightBodyProps {
   readonly flight: RingFlight
   /** Whether the message is the list's tab stop. */
   readonly isFirst: boolean
-  /** The tag that is drawn, or else its last one. */
-  readonly tagIndex: number
+  /** Its place, unless it flies. */
+  readonly standing: Standing | undefined
+  readonly glides: boolean
+  readonly perMille: number
 }
 
 /** One message in flight. While it is hovered or focused its name is shown. */
-export const FlightBody = memo(function FlightBody({ flight, isFirst, tagIndex }: FlightBodyProps) {
-  const { ring, layout } = useStage()
+export const FlightBody = memo(function FlightBody(props: FlightBodyProps) {
+  const { flight, isFirst, standing, glides, perMille } = props
+  const { ring, layout, divide } = useStage()
   const element = useRef<HTMLLIElement>(null)
+  const lane = layout.lane(flight.from, flight.to)
+  const reach = lane === null || flight.loss !== 'cut' ? 1 : reachOf(flight, lane, divide)
   useKeptFocus(element)
+  useFlying(element, flight, lane && !standing ? laneUntil(lane, reach) : null, reach, perMille)
+  useGlidingIn(element, glides ? standing : undefined)
+  usePlayedWay(element, flight, standing)
   const isSelected = useFrameStore(ring, ({ selection }) => {
     if (selection === undefined) return undefined
     return selection?.type === 'message' && selection.id === flight.id
   })
-  const lane = layout.lane(flight.from, flight.to)
   if (lane === null) return null
   const { term, isReply, tags, tip, mark, number } = flight
-  const tag = tags[Math.min(tagIndex, tags.length - 1)] ?? null
-  const shape = <TaggedShape {...{ term, isReply, tag }} heading={headingOf(lane)} />
+  const tag = standing === undefined ? (tags.at(-1) ?? null) : standing.tag
+  const heading = standing === undefined ? headingOf(lane) : undefined
+  const shape = <TaggedShape {...{ term, isReply, tag, heading }} />
   return (
     <li
       ref={element}
       className={styles.flight}
+      style={standing && { left: standing.at.x, top: standing.at.y }}
       data-message={flight.type}
       data-id={flight.id}
-      data-tip={flight.isNamed === true && tagIndex === 0 ? undefined : tip}
+      data-tip={tag?.title === tip ? undefined : tip}
       data-selected={isSelected}
       data-mark={mark}
+      data-word={tag !== null}
     >
       <button
         type="button"

@@ -1,19 +1,19 @@
-import { useRef, useLayoutEffect, useMemo, useState, type ComponentType } from 'react'
+import { useLayoutEffect, useMemo, useRef, useState, type ComponentType } from 'react'
 
 import { Icon } from '../../parts/Icon'
 import { rove } from '../../parts/roving'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
+import { isCrossShown, partGone } from '../layout/detail'
+import { headingOf, laneUntil } from '../layout/lane'
+import type { RingFlight, RingMessage } from '../layout/ring-model'
+import { useStage } from '../layout/stage-context'
+import { Arrow } from './Arrow'
 import { FlightBody } from './FlightBody'
 import styles from './Flights.module.css'
-import { isCrossShown, partGone } from '../layout/detail'
-import { headingOf } from '../layout/lane'
-import type { RingFlight } from '../layout/ring-model'
-import { useStage } from '../layout/stage-context'
-import { TaggedShape, Trail } from './MessageShape'
-import { crossingOf, placeFlights } from './place-flights'
-import { sizeOf, translation } from './standing'
-import { fly, stillIntervalMs, useFlying, useScene } from './use-flying'
+import { TaggedShape } from './MessageShape'
+import { reachOf, standingMessages, type Standing } from './standing'
+import { stillIntervalMs, useFlying } from './use-flying'
 
 export interface FlightsProps {
   /** Draws the card of the selected message, in the layer of the messages. */
@@ -21,29 +21,41 @@ export interface FlightsProps {
 }
 
 /**
- * The messages in flight, drawn above the links. For keyboards and screen readers they are a list of buttons
- * with one tab stop. `useFlying` moves them, and React only adds and removes them.
+ * The messages, drawn above the links. They fly while time runs, and are whole arrows while it stands still. For
+ * keyboards and screen readers they are a list of buttons with one tab stop.
  */
 export function Flights({ Card }: FlightsProps) {
-  const { ring, layout } = useStage()
+  const { ring, layout, divide } = useStage()
   const [layer, setLayer] = useState<HTMLElement | null>(null)
-  const flights = useFrameStore(ring, (model) => model.flights?.(layout) ?? [])
+  const isCalm = useMedia('(prefers-reduced-motion: reduce)')
+  const perMille = useFrameStore(ring, (model) => model.perMille)
+  const flights = useFrameStore(ring, (model) => model.flights?.() ?? [])
   const lost = useFrameStore(ring, (model) => model.lost?.() ?? [])
-  const struck = useFrameStore(ring, (model) => model.struck?.() ?? [])
-  const all = useMemo(() => [...flights, ...struck], [flights, struck])
+  const ended = useFrameStore(ring, (model) => model.ended?.() ?? [])
+  // The messages that a stage begins with were sent before, so they don't glide out of their senders.
+  const [first] = useState(flights)
+  const isFlying = perMille > 0 && !isCalm
+  const still = useMemo(
+    () => (isFlying ? ended : [...flights, ...ended]),
+    [isFlying, flights, ended],
+  )
+  const places = useMemo(() => standingMessages(still, layout, divide), [still, layout, divide])
+  const withPlaces = (messages: readonly RingMessage[]) =>
+    messages.flatMap((message) => {
+      const standing = places.get(message.id)
+      return standing === undefined ? [] : { message, standing }
+    })
   const list = useRef<HTMLUListElement>(null)
-  const trails = useRef<SVGSVGElement>(null)
-  const tagIndex = useFlying({ list, trails }, all, struck.length > 0)
   return (
     <>
       <div className={styles.lost}>
-        <svg ref={trails} className={styles.trails} aria-hidden="true">
-          {all.map((flight) => (
-            <Trail key={flight.id} term={flight.term} isLost={struck.includes(flight)} />
+        <svg className={styles.arrows} aria-hidden="true">
+          {withPlaces(still).map((each) => (
+            <Arrow key={each.message.id} {...each} />
           ))}
         </svg>
         {lost.map((flight) => (
-          <LostBody key={flight.id} flight={flight} />
+          <LostBody key={flight.id} flight={flight} perMille={isFlying ? perMille : 0} />
         ))}
       </div>
       <div ref={setLayer} className={styles.layer}>
@@ -55,11 +67,18 @@ export function Flights({ Card }: FlightsProps) {
           onKeyDown={(event) => rove(event, list.current)}
         >
           {flights.map((flight, i) => (
-            <FlightBody key={flight.id} flight={flight} isFirst={i === 0} tagIndex={tagIndex} />
+            <FlightBody
+              key={flight.id}
+              flight={flight}
+              isFirst={i === 0}
+              standing={isFlying ? undefined : places.get(flight.id)}
+              glides={!isCalm && !first.includes(flight)}
+              perMille={perMille}
+            />
           ))}
         </ul>
-        {struck.map((flight) => (
-          <StruckBody key={flight.id} flight={flight} />
+        {withPlaces(ended).map((each) => (
+          <EndedBody key={each.message.id} {...each} />
         ))}
         {Card !== undefined && layer !== null && <Card layer={layer} />}
       </div>
@@ -67,63 +86,67 @@ export function Flights({ Card }: FlightsProps) {
   )
 }
 
-/** A lost message that stays in the picture of its step. */
-function StruckBody({ flight }: { readonly flight: RingFlight }) {
-  const { term, isReply, tags, spoken } = flight
+interface EndedBodyProps {
+  readonly message: RingMessage
+  readonly standing: Standing
+}
+
+/** The word of a message that was lost or has arrived, and stays in the picture of its step. */
+function EndedBody({ message, standing: { at, tag } }: EndedBodyProps) {
+  const { term, isReply, spoken } = message
+  const isLost = message.loss != null
   return (
-    <div className={styles.flight} role="img" aria-label={`Lost: ${spoken}`} data-lost>
-      <span className={`${styles.body} ${styles.struck}`}>
-        <TaggedShape term={term} isReply={isReply} tag={tags[0] ?? null} />
-        <small>lost</small>
-      </span>
+    <div
+      className={styles.flight}
+      style={{ left: at.x, top: at.y }}
+      role="img"
+      aria-label={`${isLost ? 'Lost' : 'Arrived'}: ${spoken}`}
+      data-lost={isLost ? '' : undefined}
+    >
+      {tag !== null && (
+        <span className={`${styles.body} ${isLost ? styles.struck : ''}`}>
+          <TaggedShape term={term} isReply={isReply} tag={tag} />
+        </span>
+      )}
     </div>
   )
 }
 
+interface LostBodyProps {
+  readonly flight: RingFlight
+  /** 0 if it doesn't fly. Then only its cross is drawn. */
+  readonly perMille: number
+}
+
 /**
- * A message that its link loses: it goes half the way and ends in ✕. It is no button, because the servers don't know of
- * the loss yet.
+ * A message that its link loses: it goes a part of the way and ends in ✕. It is no button, because the servers don't know
+ * of the loss yet.
  */
-function LostBody({ flight }: { readonly flight: RingFlight }) {
-  const { ring, layout, loop } = useStage()
-  const isCalm = useMedia('(prefers-reduced-motion: reduce)')
-  const perMille = useFrameStore(ring, (model) => model.perMille)
-  const scene = useScene(perMille === 0)
-  const element = useRef<HTMLDivElement>(null)
-  const lane = useMemo(() => layout.lane(flight.from, flight.to), [layout, flight])
-  useLayoutEffect(() => {
-    const [body, cross] = element.current?.querySelectorAll<HTMLElement>(':scope > div') ?? []
-    if (lane === null || body === undefined || cross === undefined) return
-    const stand = (shape: HTMLElement, part: number) => {
-      const [point = lane.from] = placeFlights([{ lane, part, ...sizeOf(shape) }], scene)
-      shape.style.transform = translation(point)
-    }
-    cross.hidden = false
-    stand(cross, 0.5)
-    const isFlying = perMille > 0 && !isCalm
-    const end = Math.min(0.5, crossingOf(lane, scene.divide))
-    if (isFlying)
-      fly(body, flight, { lane, start: 0, end }, { now: ring.getState().now(), perMille })
-    return loop.add(
-      (now) => {
-        const part = partGone(flight, now)
-        body.hidden = part >= 0.5
-        if (!isFlying) stand(body, isCalm ? 0.5 : part)
-        cross.hidden = part < 0.5 || !isCrossShown(flight, now)
-      },
-      isFlying ? 2 * stillIntervalMs : stillIntervalMs,
-    )
-  }, [flight, lane, loop, ring, perMille, isCalm, scene])
-  if (lane === null) return null
+function LostBody({ flight, perMille }: LostBodyProps) {
+  const { layout, loop, divide } = useStage()
+  const body = useRef<HTMLDivElement>(null)
+  const cross = useRef<HTMLDivElement>(null)
+  const lane = layout.lane(flight.from, flight.to)
+  const reach = lane === null ? 1 : reachOf(flight, lane, divide)
+  const way = lane && laneUntil(lane, reach)
+  useFlying(body, flight, perMille > 0 ? way : null, reach, perMille)
+  useLayoutEffect(
+    () =>
+      loop.add((now) => {
+        const isFlying = perMille > 0 && partGone(flight, now) < reach
+        if (cross.current !== null) cross.current.hidden = isFlying || !isCrossShown(flight, now)
+      }, 2 * stillIntervalMs),
+    [flight, loop, perMille, reach],
+  )
+  if (way === null) return null
   return (
-    <div ref={element} aria-hidden="true">
-      {/* A new element for each speed has no animation of the last. */}
-      <div key={perMille} className={styles.flight}>
+    <div aria-hidden="true">
+      <div ref={body} className={styles.flight} hidden={perMille === 0}>
         <span className={styles.body}>
-          <TaggedShape {...flight} tag={flight.tags[0] ?? null} heading={headingOf(lane)} />
+          <TaggedShape {...flight} tag={flight.tags[0] ?? null} heading={headingOf(way)} />
         </span>
       </div>
-      <div className={styles.flight}>
+      <div ref={cross} className={styles.flight} style={{ left: way.to.x, top: way.to.y }}>
         <span className={styles.cross}>
           <Icon name="close" />
         </span>

@@ -18,7 +18,7 @@ export function Links() {
 }
 
 /**
- * A link as a quiet line. It is dotted if one end is down, and red if it has a fault: dashed if it loses messages,
+ * A link as a quiet line. It is dotted if one end is down, and red if it has a fault: dashed if it loses or delays messages,
  * with a gap and ✕ if it is cut, or an arrow into ✕ if only one direction is. No link crosses a partition.
  */
 const LinkLine = memo(function LinkLine({ a, b }: Link) {
@@ -29,6 +29,9 @@ const LinkLine = memo(function LinkLine({ a, b }: Link) {
     if (selection?.type !== 'link') return false
     return (selection.a === a && selection.b === b) || (selection.a === b && selection.b === a)
   })
+  const hasLeader = useFrameStore(ring, ({ discOf }) =>
+    [a, b].some((end) => discOf(end)?.role === 'leader'),
+  )
   const { onPick } = ring.getState()
   const line = layout.line(a, b)
   const isHot = isSelected || focusedLink === id
@@ -43,6 +46,9 @@ const LinkLine = memo(function LinkLine({ a, b }: Link) {
         d={state === 'cut' ? pathWithGap(line) : pathOf(line)}
         data-state={state}
         data-hot={isHot}
+        data-faint={
+          layout.servers.size > 5 && !hasLeader && !isHot && ['ok', 'off'].includes(state)
+        }
       />
       {state === 'cut' && (
         <path className={styles.cross} d={`M${x - 6} ${y - 6}l12 12m0-12l-12 12`} />

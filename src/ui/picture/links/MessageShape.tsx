@@ -20,7 +20,7 @@ export function MessageShape({ message, form }: MessageShapeProps) {
 }
 
 interface TaggedShapeProps {
-  /** The direction in which it flies, in degrees. In a list it has none, and no tip. */
+  /** The direction in which it flies, in degrees. In a list or on an arrow it has none, and no tip. */
   readonly heading?: number | undefined
   /** Null for a client's message, or if a trace doesn't show the term. */
   readonly term: number | null
@@ -31,13 +31,14 @@ interface TaggedShapeProps {
 
 /**
  * The one drawing of a message: a drop in the colour of its term, whose tip points where it goes. A request is solid
- * and a reply is pale. An entry in it is a cell of its own term. It takes plain values, so it serves traces too.
+ * and a reply is pale. An entry of an earlier term is a cell in that term's colour. It takes plain values, so it serves traces too.
  */
 export function TaggedShape({ term, isReply, tag, heading }: TaggedShapeProps) {
   const hasTerms = usePicture().parts.has('terms')
   const look = { 'data-tint': useMessageTint(term), 'data-reply': isReply }
   if (tag === null) return <span className={styles.dot} {...look} />
   const isCommand = term === null && !isReply
+  const isOfOneTerm = !hasTerms || tag.cells.every((cell) => cell.term === term)
   return (
     <span className={styles.shape} {...look}>
       {heading !== undefined && (
@@ -58,30 +59,28 @@ export function TaggedShape({ term, isReply, tag, heading }: TaggedShapeProps) {
             {tag.detail}
           </span>
         )}
-        {tag.cells.map((cell, i) => (
-          <EntryCell
-            key={i}
-            term={hasTerms ? cell.term : null}
-            text={cell.text}
-            isCommitted={false}
-            form={tag.hasCellTerms === true ? 'stacked' : 'inline'}
-          />
-        ))}
+        {tag.cells.map((cell, i) =>
+          isOfOneTerm ? (
+            <code key={i} translate="no">
+              {cell.text}
+            </code>
+          ) : (
+            <EntryCell
+              key={i}
+              term={cell.term}
+              text={cell.text}
+              isCommitted={false}
+              form={tag.hasCellTerms === true ? 'stacked' : 'inline'}
+            />
+          ),
+        )}
         {tag.more > 0 && `${tag.more} more`}
       </span>
     </span>
   )
 }
 
-/** The line from a standing message back to its sender. `useFlying` gives it its path. */
-export function Trail({
-  term,
-  isLost,
-}: Pick<TaggedShapeProps, 'term'> & { readonly isLost: boolean }) {
-  return <path data-tint={useMessageTint(term)} data-trail={isLost ? 'lost' : 'sent'} />
-}
-
-function useMessageTint(term: number | null): number {
+export function useMessageTint(term: number | null): number {
   const tintOf = useTintOf()
   const hasTerms = usePicture().parts.has('terms')
   return term === null ? 0 : tintOf(hasTerms ? term : 1)

@@ -3,8 +3,9 @@ import { shortOperation } from '../../../core/explain/words'
 import { decodeCommand } from '../../../core/kv/command'
 import type { Message } from '../../../core/server/messages'
 import { isLesson, type Parts, type PictureSpec } from '../../parts/picture-context'
+import type { Size } from '../../parts/use-size'
 import type { RingFlight, Tag } from '../layout/ring-model'
-import { cellText, fitText } from '../logs/log-texts'
+import { cellText, fitText, lengthOf } from '../logs/log-texts'
 
 export const emptyTag: Tag = { title: '', detail: '', isYes: null, cells: [], more: 0 }
 
@@ -24,6 +25,21 @@ export function tagIn(message: Message, form: Form, spec: PictureSpec): Tag {
   if (form === 'listed') return withOneCell(tag)
   const hasTerms = parts.has('terms') && (form === 'named' || isLesson(spec))
   return hasTerms ? withBothTerms(tag, termOf(message)) : tag
+}
+
+/** An estimate of a drawn tag's size on a stage with this font. A verdict's number stands beside it. */
+export function sizeOfTag(tag: Tag, font: number, number?: number | null): Size {
+  const words = 0.58 * Math.max(lengthOf(tag.title), lengthOf(tag.detail))
+  const cells = tag.cells.reduce(
+    (sum, { text }) =>
+      sum + 0.64 * Math.max(tag.hasCellTerms === true ? 5 : 0, lengthOf(text)) + 0.9,
+    0,
+  )
+  const signs = (tag.isYes === null ? 0 : 1.2) + (tag.more > 0 ? 3.8 : 0)
+  const numbered = number == null ? 0 : 0.6 * String(number).length + 1.2
+  const lines = tag.detail !== '' || tag.hasCellTerms === true ? 3 : tag.cells.length > 0 ? 2 : 1.6
+  const em = Math.max(12, 0.9 * font)
+  return { width: (words + cells + signs + numbered + 1) * em, height: lines * em }
 }
 
 /** An entry keeps its term in a message of a later one (§5.4.2). Colours alone would not tell which is whose. */

@@ -1,13 +1,16 @@
+import { Fragment, type ReactNode } from 'react'
+
 import { count } from '../../../core/explain/words'
-import { RoleGlyph } from '../../parts/server/RoleGlyph'
+import { usePicture, useTintOf } from '../../parts/picture-context'
 import { Seats } from '../../parts/server/Seats'
 import { rem } from '../../parts/text-scale'
 import { EntryCell } from './EntryCell'
+import { fitWords } from './fit-words'
 import { LogCell, type LogCellProps } from './LogCell'
 import styles from './LogGrid.module.css'
 import { LogValues } from './LogState'
-import { needsNote, noteLines } from './log-columns'
-import { smallWidth, widthOfCell } from './log-layout'
+import { asideWidth, needsNote, noteLines } from './log-columns'
+import { smallWidth, widthOfCell, wordsFont } from './log-layout'
 import { rangeText } from './log-texts'
 import type { Aside, Piece } from './logs-model'
 import type { Grid } from './use-grid'
@@ -17,6 +20,8 @@ interface LogRowProps {
   readonly row: Grid['rows'][number]
   /** Has `row` if the server is selected or marked, and the indexes of such entries. */
   readonly selected: readonly ('row' | number | null)[]
+  /** Stands in the place of the log, while no server has an entry. */
+  readonly role?: ReactNode
 }
 
 /**
@@ -27,8 +32,17 @@ export function LogRow(props: LogRowProps) {
   const { row, grid, selected } = props
   const { id, pieces } = row
   const { layout, model } = grid
+  const tintOf = useTintOf()
+  const hasTerms = usePicture().parts.has('terms')
+  const tint = row.role === 'down' ? 0 : tintOf(hasTerms ? (row.term ?? 0) : 1)
   return (
-    <tr data-known={row.lastIndex !== null} aria-rowindex={grid.rows.indexOf(row) + 2}>
+    <tr
+      data-known={row.lastIndex !== null}
+      data-tint={tint}
+      data-apart={row.isApart}
+      data-island={row.isIsland}
+      aria-rowindex={grid.rows.indexOf(row) + 2}
+    >
       <th
         scope="row"
         className={styles.head}
@@ -36,6 +50,7 @@ export function LogRow(props: LogRowProps) {
         data-head={id}
       >
         <RowName {...props} />
+        {row.isApart === true && <i className={styles.apart} />}
         {row.matchIndex === 0 && (
           <i
             className={styles.match}
@@ -45,7 +60,17 @@ export function LogRow(props: LogRowProps) {
         )}
       </th>
       {pieces.map((piece, i) =>
-        piece.type === 'gap' || piece.type === 'more' ? (
+        piece.type === 'fold' ? (
+          <td
+            key={piece.place}
+            role="gridcell"
+            className={styles.fold}
+            title="Show the older entries"
+            data-fold
+          >
+            <span>{foldText(row.lastIndex, grid.firstSeen)}</span>
+          </td>
+        ) : piece.type === 'gap' || piece.type === 'more' ? (
           <td key={piece.place} role="gridcell" className={styles.elided}>
             {elidedText(piece, row.lastIndex)}
           </td>
@@ -53,9 +78,13 @@ export function LogRow(props: LogRowProps) {
           <LogCell key={piece.place} {...cellProps(props, piece, pieces[i - 1])} />
         ),
       )}
+      {props.role !== undefined && <td role="gridcell">{props.role}</td>}
       {grid.aside > 0 && (
         <td role="gridcell" className={styles.aside} data-aside={id}>
-          {row.aside && <Ghosts {...row.aside} grid={grid} />}
+          <div>
+            {row.aside && <Ghosts {...row.aside} grid={grid} />}
+            <Words {...props} />
+          </div>
         </td>
       )}
       {layout.notes > 0 && (
@@ -82,8 +111,7 @@ function RowName({ row, grid }: LogRowProps) {
   const words = { className: styles.name, 'aria-label': row.label, title: row.title }
   const name = (
     <>
-      {row.name}
-      {row.role !== 'follower' && <RoleGlyph role={row.role ?? 'outside'} />}
+      <b data-shape={row.role ?? 'outside'}>{row.name}</b>
       {grid.model.content.head === 'term' && <small>{`term ${row.term ?? '?'}`}</small>}
     </>
   )
@@ -98,11 +126,44 @@ function RowName({ row, grid }: LogRowProps) {
   )
 }
 
+/** The space before the words, in pixels. */
+const wordsMargin = 10
+
+/** What the row says about its server, in the room that its ghosts leave. */
+function Words({ row, grid, role }: LogRowProps) {
+  const { layout } = grid
+  if (row.words === undefined) return null
+  const before = role === undefined ? asideWidth([row], layout, grid.hasNotes) : roleWidth(grid)
+  const room = { width: grid.aside - before - wordsMargin, height: layout.rowHeight }
+  if (room.width < 4 * layout.font) return null
+  const { counts, phrases } = fitWords(row.words, { ...room, font: wordsFont(layout) })
+  return (
+    <p className={styles.words} data-words={row.id}>
+      {counts.map(({ rows, text }, i) => (
+        <Fragment key={i}>
+          <Seats rows={rows} />
+          <b>{text}</b>
+        </Fragment>
+      ))}
+      {phrases.map(({ text, tone }, i) => (
+        <span key={text} data-tone={tone}>
+          {i < phrases.length - 1 ? `${text},` : text}
+        </span>
+      ))}
+    </p>
+  )
+}
+
+/** A role and its timer take about half of a row. */
+function roleWidth({ aside, layout }: Grid): number {
+  return Math.min(Math.round(0.52 * aside), 20 * layout.font)
+}
+
 function Ghosts(props: Aside & { readonly grid: Grid }) {
   const { ghosts, grid } = props
   const { layout } = grid
   return (
-    <div data-fate={props.fate}>
+    <div className={styles.ghosts}>
       {ghosts.map((ghost, i) => (
         <span key={i} style={{ width: rem(widthOfCell(ghost, layout) - layout.gap) }}>
           <EntryCell
@@ -133,7 +194,7 @@ function cellProps(props: LogRowProps, piece: Piece, before: Piece | undefined):
   const index = chosen ?? (piece.type === 'snapshot' ? last : first)
   const width = grid.widths.slice(place, place + span).reduce((sum, each) => sum + each, 0)
   const length = row.lastIndex ?? 0
-  const endsOutOfView = (before?.type ?? 'gap') === 'gap' && length > 0 && length < first
+  const endsOutOfView = before?.type === 'gap' && length > 0 && length < first
   const empty: LogCellProps = {
     id: row.id,
     index,
@@ -153,6 +214,12 @@ function cellProps(props: LogRowProps, piece: Piece, before: Piece | undefined):
   return { ...empty, ...row.cellOf(piece, width, grid.layout) }
 }
 
+/** A log that ends inside the fold says where. */
+function foldText(length: number | null, firstSeen: number): string {
+  if (length === 0) return ''
+  return length !== null && length < firstSeen - 1 ? `to ${length}` : '···'
+}
+
 /** Says that a log goes on, or may: `···` in a gap, `+12` at the end. */
 function elidedText({ type, last }: Piece, length: number | null): string {
   const hidden = (length ?? Infinity) - last
@@ -162,16 +229,22 @@ function elidedText({ type, last }: Piece, length: number | null): string {
 }
 
 /** The header: each column's indexes and width. The first index at which logs differ is marked. */
-export function LogAxis({ grid }: Pick<LogRowProps, 'grid'>) {
+export function LogAxis({
+  grid,
+  isBare,
+}: Pick<LogRowProps, 'grid'> & { readonly isBare: boolean }) {
   const { layout, columns, widths, model } = grid
   const gone = grid.hasNotes ? '' : model.ghostIndexes
-  const hasFates = grid.rows.some(({ aside }) => aside?.fate !== undefined)
   const isTight =
     smallWidth(String(grid.end), layout) + 4 > Math.max(layout.narrow, Math.min(...widths))
   const indexes = columns.map((column, i) => {
     const width = widths[i] ?? 0
     if (column.type !== 'entries')
-      return <td key={i} role="gridcell" style={{ width: rem(width) }} />
+      return (
+        <td key={i} role="gridcell" style={{ width: rem(width) }}>
+          {column.type === 'fold' && rangeText(1, grid.firstSeen - 1)}
+        </td>
+      )
     const { first, last } = column
     const text =
       model.reference && first > 1 && first === model.start ? `≤${last}` : rangeText(first, last)
@@ -194,13 +267,22 @@ export function LogAxis({ grid }: Pick<LogRowProps, 'grid'>) {
     <thead>
       <tr aria-rowindex={1} className={styles.indexes}>
         <th scope="col" aria-colindex={1}>
-          index
+          <span className={isBare ? 'vh' : undefined}>{isBare ? 'server' : 'index'}</span>
         </th>
         {indexes}
+        {isBare && (
+          <th scope="col" style={{ width: rem(roleWidth(grid)) }}>
+            <span className="vh">role</span>
+          </th>
+        )}
         {grid.aside > 0 && (
-          <th scope="col" className={styles.gone} style={{ width: rem(grid.aside) }}>
+          <th
+            scope="col"
+            className={styles.gone}
+            style={{ width: rem(grid.aside - (isBare ? roleWidth(grid) : 0)) }}
+          >
             {gone && <span>{`was ${gone} `}</span>}
-            <span className="vh">{hasFates ? 'notes' : 'lost or replaced'}</span>
+            <span className="vh">notes</span>
           </th>
         )}
         {layout.notes > 0 && (
@@ -215,29 +297,5 @@ export function LogAxis({ grid }: Pick<LogRowProps, 'grid'>) {
         )}
       </tr>
     </thead>
-  )
-}
-
-/** The number of copies, below the column of their entry. The line is there even if nothing is counted. */
-export function LogCopies({ grid: { columns, rows, model } }: Pick<LogRowProps, 'grid'>) {
-  const { copies } = model
-  return (
-    <tfoot>
-      <tr aria-rowindex={rows.length + 2} className={styles.copies}>
-        <th scope="row" aria-colindex={1}>
-          <span className="vh">copies</span>
-        </th>
-        {columns.map((column, i) => (
-          <td key={i} role="gridcell">
-            {column.type === 'entries' && column.first === copies?.index && (
-              <b data-edge={i === 0 ? 'start' : i === columns.length - 1 ? 'end' : undefined}>
-                <Seats rows={copies.rows} />
-                {copies.text}
-              </b>
-            )}
-          </td>
-        ))}
-      </tr>
-    </tfoot>
   )
 }

@@ -2,6 +2,7 @@ import {
   useEffect,
   useEffectEvent,
   type ComponentProps,
+  type CSSProperties,
   type KeyboardEvent,
   type ReactNode,
 } from 'react'
@@ -11,7 +12,7 @@ import type { Selection } from '../../../playground/store/selection-store'
 import { rem } from '../../parts/text-scale'
 import type { Size } from '../../parts/use-size'
 import styles from './LogGrid.module.css'
-import { LogAxis, LogCopies, LogRow } from './LogRow'
+import { LogAxis, LogRow } from './LogRow'
 import { leastHeight, variablesOf } from './log-layout'
 import type { LogsModel } from './logs-model'
 import { useGrid, type Grid } from './use-grid'
@@ -26,12 +27,17 @@ interface TableProps {
   readonly onPick: (picked: Selection) => void
   /** With it, the table is one tab stop. */
   readonly onKey?: ((event: KeyboardEvent, grid: Grid) => void) | undefined
+  /** Draws a server's role in the place of its log. Then the model has no columns. */
+  readonly roleOf?: ((id: string) => ReactNode) | undefined
 }
 
 interface LogTableProps extends TableProps, ComponentProps<'section'> {
   readonly modelIn: (room: Size) => LogsModel
   /** The line below the logs. It is passed in, so that a lesson doesn't load it. */
   readonly foot?: (grid: Grid) => ReactNode
+  /** The lines above and below the table. The model counts them in `linesAround`. */
+  readonly above?: ((grid: Grid) => ReactNode) | undefined
+  readonly below?: ((grid: Grid) => ReactNode) | undefined
 }
 
 /**
@@ -41,6 +47,9 @@ interface LogTableProps extends TableProps, ComponentProps<'section'> {
 export function LogTable({
   modelIn,
   foot,
+  above,
+  below,
+  roleOf,
   selection,
   marked,
   onPick,
@@ -55,7 +64,7 @@ export function LogTable({
       ref={box}
       className={styles.logs}
       style={{
-        ...variablesOf(layout),
+        ...variablesOf(layout, grid.lineHeight),
         minHeight: model.isSlide ? undefined : rem(leastHeight(model.content)),
       }}
       data-size={model.isSlide ? 'slide' : undefined}
@@ -64,6 +73,7 @@ export function LogTable({
       data-names={model.content.head}
       aria-label="Logs"
     >
+      {above?.(grid)}
       <div
         className={styles.scroll}
         ref={scroller}
@@ -72,33 +82,41 @@ export function LogTable({
       >
         {/* A table that is wider than its box needs that room too, or its names would scroll out. */}
         <div style={{ width: `calc(max(100%, ${rem(grid.width)}) + ${scroll.overflow}px)` }}>
-          <Table {...{ grid, selection, marked, onPick, onKey }} />
+          <Table {...{ grid, selection, marked, onPick, onKey, roleOf }} />
         </div>
       </div>
+      {below?.(grid)}
       {foot?.(grid)}
     </section>
   )
 }
 
-function Table({ grid, selection, marked, onPick, onKey }: TableProps & { readonly grid: Grid }) {
+function Table({
+  grid,
+  selection,
+  marked,
+  onPick,
+  onKey,
+  roleOf,
+}: TableProps & { readonly grid: Grid }) {
   const show = useEffectEvent(grid.show)
   useEffect(() => {
     if (selection?.type === 'entry') show(selection.index)
   }, [selection])
-  const hasCopies = grid.model.copies !== undefined
   const isSelectionInView = selection?.type === 'entry' && grid.isInView(selection.index)
   const others = [grid.aside, grid.layout.notes, grid.layout.values].filter((width) => width > 0)
   return (
     <table
       className={styles.table}
       style={{
+        ...({ '--table-width': rem(grid.width) } as CSSProperties),
         width: rem(grid.width),
-        marginInline: grid.model.isSlide && !grid.scroll.overflow ? 'auto' : 0,
+        marginInline: grid.model.isCentred && !grid.scroll.overflow ? 'auto' : 0,
       }}
       role="grid"
       aria-label="Logs of all servers, one column an index"
-      aria-rowcount={grid.rows.length + 1 + Number(hasCopies)}
-      aria-colcount={grid.end + 1 + others.length}
+      aria-rowcount={grid.rows.length + 1}
+      aria-colcount={grid.end + 1 + others.length + Number(roleOf !== undefined)}
       aria-activedescendant={
         isSelectionInView ? `log-${selection.server}-${selection.index}` : undefined
       }
@@ -107,22 +125,24 @@ function Table({ grid, selection, marked, onPick, onKey }: TableProps & { readon
       onClick={({ target, detail, currentTarget }) => {
         // After a click with a pointer, the arrow keys step through the run as before.
         if (detail > 0) currentTarget.blur()
+        if (target instanceof Element && target.closest('[data-fold]') !== null)
+          grid.scroll.scrollTo(grid.scroll.first - Math.max(1, grid.columns.length - 2))
         const picked = pick(target)
         if (picked !== null) onPick(picked)
       }}
     >
-      <LogAxis grid={grid} />
+      <LogAxis grid={grid} isBare={roleOf !== undefined} />
       <tbody>
         {grid.rows.map((row) => (
           <LogRow
             key={row.id}
             grid={grid}
             row={row}
+            role={roleOf?.(row.id)}
             selected={[selection, ...marked].map((each) => selectedIn(each, row.id))}
           />
         ))}
       </tbody>
-      {hasCopies && <LogCopies grid={grid} />}
     </table>
   )
 }

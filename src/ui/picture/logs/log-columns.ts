@@ -10,18 +10,7 @@ export interface Span {
 }
 
 /** Short logs have room for this many entries, so that the first ones don't change the scale. */
-export const minColumns = 4
-/** More cells keep their commands only while this many columns stay in view. */
-const wantedColumns = 8
-const leastColumns = 3
-
-/** How many columns fit into `room` pixels. Two to four of them keep their commands, so that a write can be read. */
-export function columnsSeen(room: number, { wide, narrow }: LogLayout): number {
-  const extra = wide - narrow
-  const forCommands = Math.max(2 * extra, Math.min(4 * extra, room - wantedColumns * narrow))
-  return Math.max(leastColumns, Math.floor((room - forCommands) / narrow))
-}
-
+export const minColumns = 2
 /** How many of these columns, from the first on, fit into `room` pixels with their texts. */
 export function columnsWithTexts(room: number, wishes: readonly Wish[]): number {
   const widthOf = (some: readonly Wish[]) => some.reduce((sum, { width }) => sum + width, 0)
@@ -47,17 +36,17 @@ export function columnAround(span: Span, focus: number): number {
   return Math.max(span.start, Math.min(lastPage(span), focus - Math.floor(span.seen / 3)))
 }
 
-/** The number of a column. gap: stands for those between its neighbours. more: for all after the last one. */
-export type Place = number | 'gap' | 'more'
+/** The number of a column. fold: stands for those before the first one. gap: for those between its neighbours. more: for all after the last one. */
+export type Place = number | 'fold' | 'gap' | 'more'
 
-/** The columns from `first` on. If `pinned` is before them, it is shown too, and a gap after it. */
+/** The columns from `first` on. If `pinned` is before them, it is shown too, and a gap after it. Otherwise older ones are folded. */
 export function placesFrom(span: Span, first: number, pinned: number | null): readonly Place[] {
   const length = Math.min(span.seen, span.end - first + 1)
   const places: Place[] = Array.from({ length }, (_, i) => first + i)
   if (first < lastPage(span)) places[length - 1] = 'more'
-  if (pinned === null || pinned >= first) return places
-  const kept = Array.from({ length: Math.floor(length / 4) }, (_, i) => pinned + i)
-  return [...kept, 'gap', ...places.slice(kept.length + 1)]
+  if (pinned === null || pinned >= first) return first > span.start ? ['fold', ...places] : places
+  const kept = Array.from({ length: Math.max(1, Math.floor(length / 4)) }, (_, i) => pinned + i)
+  return [...kept, 'gap', ...places.slice(kept.length)]
 }
 
 /** The width in which a column shows its texts, and how much that matters. */
@@ -72,17 +61,22 @@ export interface Wish {
   readonly rank: 'changed' | 'urgent' | 'command' | 'quiet' | 'thin' | 'none'
 }
 
+/** The width of a column that stands for others, in logs that end at an index. */
+export function foldWidth(end: number, layout: LogLayout): number {
+  return smallWidth(`to ${Math.max(10, end)}`, layout) + layout.gap
+}
+
 /** How wide each column would like to be. */
 export function wishesOf(
   columns: readonly Column[],
   pieces: readonly Piece[],
   layout: LogLayout,
-  { conflict, lookedAt, thinBefore = 0 }: LogsModel,
+  { conflict, lookedAt, thinBefore = 0, end }: LogsModel,
 ): readonly Wish[] {
   return columns.map((column, at): Wish => {
     if (column.type !== 'entries') {
-      const width = smallWidth('+000', layout)
-      return { width, whole: width, rank: 'none' }
+      const width = foldWidth(end, layout)
+      return { width, whole: width, rank: 'thin' }
     }
     const own = pieces.filter(
       ({ place, span, text }) => text !== '' && place <= at && at < place + span,
@@ -164,18 +158,18 @@ export function noteLines({ lines }: Aside, { rowHeight }: LogLayout): readonly 
 }
 
 /** Whether the note is all there is to see of a fault. */
-export function needsNote({ ghosts, fate }: Aside): boolean {
-  return ghosts.length === 0 && fate === undefined
+export function needsNote({ ghosts }: Aside): boolean {
+  return ghosts.length === 0
 }
 
-/** The width of the column after the entries, or 0 if no row has anything there. */
+/** The width of the widest ghosts after the entries, or 0 if no row has any. */
 export function asideWidth(
-  rows: readonly RowModel[],
+  rows: readonly Pick<RowModel, 'aside'>[],
   layout: LogLayout,
   hasNotes: boolean,
 ): number {
   const widths = rows.map(({ aside }) => {
-    if (aside == null || (aside.fate !== undefined && !hasNotes)) return 0
+    if (aside == null) return 0
     const more = aside.more === undefined ? [] : [` ${aside.more}`]
     const lines = hasNotes || needsNote(aside) ? noteLines(aside, layout) : more
     const note = Math.max(0, ...lines.map((line) => smallWidth(line, layout)))

@@ -22,6 +22,10 @@ export interface LogContent {
   readonly hasSerials?: boolean
   /** Whether a line stands below the logs. */
   readonly hasFoot?: boolean
+  /** The room that the words after the logs keep, in pixels. */
+  readonly wordsWidth?: number
+  /** How many lines of text stand above and below the table, for faults and clients. */
+  readonly linesAround?: number
 }
 
 /** The measures of the log grid, in the pixels of `useScaledSize`. All follow from the size of the font. */
@@ -54,33 +58,31 @@ export interface LogLayout {
 const minFont = 12
 const axisHeight = 24
 const footHeight = 30
+const leastLineHeight = 24
 /** The least heights of rows, and the usual one in units of the font. */
 const rowHeights = { flat: 19, stacked: 33, withSerials: 50, usual: 3.6 }
 
 /**
  * The logs as large as their box allows. The font gets smaller, and at last the cells compact and the values give way, if
- * that lets `columnsWidth` fit. If not even `commandsWidth` fits, the font stays large, and older cells shrink.
+ * that lets `columnsWidth` fit.
  */
 export function fitLogs(
   content: LogContent,
   { width, height }: Size,
   columnsWidth: (layout: LogLayout) => number,
-  commandsWidth = columnsWidth,
 ): LogLayout {
-  const perRow = (height - heightBeside(content)) / Math.max(1, content.rows)
+  const lineHeight = lineHeightIn(content, { width, height })
+  const perRow = (height - heightBeside(content, lineHeight)) / Math.max(1, content.rows)
   const lines = content.hasSerials === true ? rowHeights.usual + 1 : rowHeights.usual
-  const most = Math.min(perRow / lines, 28, Math.max(18, width / 30))
+  const most = Math.min(perRow / lines, 28, Math.max(18, width / 29))
   const largest = Math.max(minFont, Math.floor(most))
-  const steady = Math.min(largest, Math.max(minFont, Math.round(width / 40)))
   const inFont = (font: number, shown = content) =>
     logLayout(shown, font, Math.min(perRow, lines * font))
   const usual = Array.from({ length: largest - minFont + 1 }, (_, i) => inFont(largest - i))
   const fits = (layout: LogLayout) => widthBeside(layout) + columnsWidth(layout) <= width
   const valuesLength = Math.min(content.valuesLength, content.leastValuesLength ?? Infinity)
   const tightest = compact(inFont(minFont, { ...content, valuesLength }))
-  const commandsFit = widthBeside(tightest) + commandsWidth(tightest) <= width
-  const fitting = [...usual, compact(inFont(minFont)), tightest].find(fits)
-  return fitting ?? (commandsFit ? tightest : inFont(steady))
+  return [...usual, compact(inFont(minFont))].find(fits) ?? tightest
 }
 
 function compact(layout: LogLayout): LogLayout {
@@ -100,8 +102,8 @@ function logLayout(content: LogContent, font: number, room: number): LogLayout {
     length === 0 ? 0 : Math.ceil(length * letter + font)
   const heads = {
     none: 0,
-    name: 1.8 + 0.7 * Math.max(2, content.nameLength ?? 0),
-    term: form === 'flat' ? 7 : 4,
+    name: 1.9 + 0.62 * Math.max(2, content.nameLength ?? 0),
+    term: 6.8,
   }
   const margin = Math.ceil(gap + 0.4 * font + 3 + (form === 'flat' ? term + 8 : 0))
   return {
@@ -185,17 +187,34 @@ export function widthBeside({ head, values, notes }: LogLayout): number {
   return head + values + notes
 }
 
-function heightBeside({ hasFoot }: LogContent): number {
-  return axisHeight + (hasFoot === true ? footHeight : 0)
+function heightBeside({ hasFoot, linesAround = 0 }: LogContent, lineHeight: number): number {
+  return axisHeight + (hasFoot === true ? footHeight : 0) + linesAround * lineHeight
+}
+
+/** The height of the line of faults, and of a client's line. It doesn't follow the font, which changes with the logs. */
+export function lineHeightIn(
+  { rows, linesAround = 0 }: LogContent,
+  { width, height }: Size,
+): number {
+  const share = Math.min(height / (2.2 * rows + linesAround + 1), width / 19)
+  return Math.round(Math.max(leastLineHeight, Math.min(share, 52)))
+}
+
+/** The size of the words after a log. */
+export function wordsFont({ font, rowHeight }: LogLayout): number {
+  return Math.max(minFont, Math.min(font, Math.floor(rowHeight / 2.3)))
 }
 
 /** The height in which every row is still in view. */
 export function leastHeight(content: LogContent): number {
-  return heightBeside(content) + content.rows * rowHeights.flat
+  return heightBeside(content, leastLineHeight) + content.rows * rowHeights.flat
 }
 
 /** The measures that the style sheet reads. */
-export function variablesOf(layout: LogLayout): CSSProperties & Record<`--${string}`, string> {
+export function variablesOf(
+  layout: LogLayout,
+  lineHeight: number,
+): CSSProperties & Record<`--${string}`, string> {
   return {
     '--font': rem(layout.font),
     '--rowhead': rem(layout.head),
@@ -206,5 +225,7 @@ export function variablesOf(layout: LogLayout): CSSProperties & Record<`--${stri
     '--cell-height': rem(layout.cellHeight),
     '--third-line': layout.rowHeight < rowHeights.withSerials ? 'none' : 'block',
     '--rowh': rem(layout.rowHeight),
+    '--line': rem(lineHeight),
+    '--words-font': rem(wordsFont(layout)),
   }
 }

@@ -1,8 +1,8 @@
 import type { Log } from '../../../core/raft/index'
+import type { Count } from '../../parts/server/Seats'
 import type { DrawnRole } from '../../parts/server/server-view'
 import type { LogCellProps } from './LogCell'
 import type { LogValuesProps } from './LogState'
-import type { Copies } from './copies'
 import type { Folds } from './log-folds'
 import type { CellText, LogContent, LogLayout } from './log-layout'
 
@@ -20,15 +20,17 @@ export interface LogsModel {
   readonly focus?: number | null
   /** The first index at which two logs differ, and the end of the log that wins. Both stay in view. */
   readonly conflict?: { readonly first: number; readonly newest: number } | null
+  /** The index that the step is about. The fold never hides it. */
+  readonly stepIndex?: number | undefined
   /** The index whose command is the last to give way. */
   readonly lookedAt?: number | null
   /** Before this index, a column of no-ops and sessions is thin, unless it is looked at. */
   readonly thinBefore?: number
   readonly folds?: Folds
-  /** A slide's logs are centred, and show every entry if they can. */
+  /** A slide's logs show every entry if they can. */
   readonly isSlide?: boolean
-  /** Whether the font gets smaller before a no-op or a session loses its text. */
-  readonly keepsQuietTexts?: boolean
+  /** Whether the table is only as wide as it has to be, and stands in the middle. */
+  readonly isCentred?: boolean
   /** Whether a click on a name selects its server. */
   readonly hasNameButtons?: boolean
   /** The leader whose matchIndex and nextIndex are marked. */
@@ -40,8 +42,6 @@ export interface LogsModel {
   readonly notesTitle?: string
   /** The length of the longest values, if they may take this many characters. */
   readonly valuesLengthIn?: (room: number) => number
-  /** Null keeps the line of copies empty. */
-  readonly copies?: Copies | null | undefined
 }
 
 /** One server's row. A log may be long, so its cells are made only for the columns in view. */
@@ -58,6 +58,10 @@ export interface RowModel {
   readonly matchIndex?: number | null
   readonly nextIndex?: number | null
   readonly aside?: Aside | null
+  readonly words?: RowWords | undefined
+  /** Whether a partition's line runs above the row, and whether its server is on an island. */
+  readonly isApart?: boolean
+  readonly isIsland?: boolean
   readonly notes?: readonly string[]
   readonly values?: Pick<LogValuesProps, 'slot' | 'before'>
   readonly piecesIn: (columns: readonly Column[]) => readonly Piece[]
@@ -65,14 +69,25 @@ export interface RowModel {
   readonly cellOf: (piece: Piece, width: number, layout: LogLayout) => Partial<LogCellProps>
 }
 
+/** What a row says after its log, the most important first. */
+export interface RowWords {
+  readonly counts: readonly Count[]
+  readonly phrases: readonly Phrase[]
+}
+
+export interface Phrase {
+  readonly text: string
+  readonly tone?: 'bad' | 'wait' | 'strong'
+}
+
 /** A column of the grid: the indexes that it stands for, or a sign that some are left out. */
 export type Column =
   | { readonly type: 'entries'; readonly first: number; readonly last: number }
-  | { readonly type: 'gap' | 'more' }
+  | { readonly type: 'fold' | 'gap' | 'more' }
 
 /** What a row has in one or more columns. */
 export interface Piece extends CellText {
-  readonly type: 'entry' | 'ghost' | 'snapshot' | 'empty' | 'gap' | 'more'
+  readonly type: 'entry' | 'ghost' | 'snapshot' | 'empty' | 'fold' | 'gap' | 'more'
   /** Its first column among those in view, and how many it covers. */
   readonly place: number
   readonly span: number
@@ -91,6 +106,16 @@ export interface Aside {
   readonly lines: readonly string[]
   /** Counts the entries without a ghost, such as `+3`, where the note has no room. */
   readonly more?: string
-  /** Set if the note says what has become of the step's entry. Then it is left out where room is short. */
-  readonly fate?: 'lost' | 'arrived'
+}
+
+/** The same rows without any column of entries or values. */
+export function withoutLogs(model: LogsModel): LogsModel {
+  return {
+    rows: model.rows.map((row) => ({ ...row, aside: null, matchIndex: null })),
+    content: { ...model.content, valuesLength: 0, notesLength: 0, hasSerials: false },
+    start: 1,
+    end: 0,
+    isSlide: model.isSlide ?? false,
+    hasNameButtons: model.hasNameButtons ?? false,
+  }
 }

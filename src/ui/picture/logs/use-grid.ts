@@ -4,8 +4,8 @@ import { useScaledSize, type Size } from '../../parts/use-size'
 import {
   asideWidth,
   columnAround,
-  columnsSeen,
   columnsWithTexts,
+  foldWidth,
   followedColumn,
   lastPage,
   placesFrom,
@@ -15,7 +15,7 @@ import {
   type Wish,
 } from './log-columns'
 import { foldsOf } from './log-folds'
-import { fitLogs, valueLetter, widthBeside, type LogLayout } from './log-layout'
+import { fitLogs, lineHeightIn, valueLetter, widthBeside, type LogLayout } from './log-layout'
 import type { Column, LogsModel, Piece, RowModel } from './logs-model'
 import { useColumnScroll, type ColumnScroll } from './use-column-scroll'
 
@@ -23,12 +23,13 @@ import { useColumnScroll, type ColumnScroll } from './use-column-scroll'
 export interface Grid {
   readonly model: LogsModel
   readonly layout: LogLayout
-  /** The width of the table, of each of its columns of entries, and of the column of ghosts. */
+  /** The width of the table, of each of its columns of entries, and of the column of ghosts and words. */
   readonly width: number
   readonly widths: readonly number[]
   readonly aside: number
   /** Whether there is room for the note beside a ghost. */
   readonly hasNotes: boolean
+  readonly lineHeight: number
   readonly scroll: ColumnScroll
   readonly columns: readonly Column[]
   readonly rows: readonly (RowModel & { readonly pieces: readonly Piece[] })[]
@@ -42,8 +43,10 @@ export interface Grid {
   readonly centre: (index: number) => void
 }
 
-/** More columns than this never show all their commands. */
-const maxWhole = 24
+/** How many columns are in view: at most, at least, and if the font can be chosen for it. */
+const maxSeen = 24
+const leastSeen = 2
+const wantedSeen = 4
 /** The size before the first layout, and the space beside the table. */
 const firstSize = { width: 360, height: 220 }
 const sideMargins = 16
@@ -56,11 +59,13 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
   const room = { width: measured.width - sideMargins, height: measured.height }
   const model = modelIn(room)
   const plan = planGrid(model, room)
-  const { span, aside, hasNotes, columnOf, indexOf } = plan
+  const { span, hasNotes, columnOf, indexOf } = plan
   const { start, end } = span
 
   const { conflict, focus } = model
   const pinned = conflict == null ? null : columnOf(conflict.first)
+  const kept =
+    pinned ?? (model.stepIndex === undefined ? null : Math.max(start, columnOf(model.stepIndex)))
   const followed =
     focus == null
       ? followedColumn(span, pinned, columnOf(conflict?.newest ?? model.end))
@@ -68,13 +73,15 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
   const step = plan.layout.narrow
   const scroll = useColumnScroll(scroller, { min: start, max: lastPage(span), followed, step })
   const view = scroll.isFollowing ? span : plan.spanFrom(scroll.first)
-  const places = placesFrom(view, scroll.first, scroll.isFollowing ? pinned : null)
+  const places = placesFrom(view, scroll.first, scroll.isFollowing ? kept : null)
   const { columns, rows, wishesIn } = plan.drawnIn(places)
   const widths = shareWidth(wishesIn(plan.layout), plan.forColumns, step)
   const spare = widths.reduce((left, width) => left - width, plan.forColumns)
   const layout = widenValues(plan.layout, model, spare)
-  const natural = widths.reduce((sum, width) => sum + width, widthBeside(layout) + aside)
-  const width = model.isSlide || layout.values === 0 ? natural : Math.max(natural, room.width)
+  const taken = widths.reduce((sum, width) => sum + width, widthBeside(layout))
+  // The words get what the entries leave.
+  const aside = model.isCentred === true ? plan.aside : Math.max(plan.aside, room.width - taken)
+  const lineHeight = lineHeightIn(model.content, room)
 
   const isInView = (index: number) => places.includes(columnOf(index))
   const show = (index: number) => {
@@ -91,7 +98,7 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
     lastSeen: columns.findLast((column) => column.type === 'entries')?.last ?? 0,
     end: indexOf(end + 1) - 1,
   }
-  const sizes = { layout, width, widths, aside, hasNotes }
+  const sizes = { layout, width: taken + aside, widths, aside, hasNotes, lineHeight }
   const grid: Grid = { ...sizes, ...seen, model, scroll, columns, rows, isInView, show, centre }
   return { box, scroller, grid }
 }
@@ -108,57 +115,78 @@ function widenValues(layout: LogLayout, { valuesLengthIn }: LogsModel, spare: nu
 
 /** All that doesn't depend on where the user has scrolled to: the rows, their columns, and the size of the font. */
 function planGrid(model: LogsModel, room: Size) {
-  const { rows: logs, content, isSlide = false } = model
   const { columnOf, indexOf } = model.folds ?? foldsOf([])
   const [start, end] = [columnOf(model.start), columnOf(model.end)]
-  const count = end - start + 1
   const drawnIn = (places: readonly Place[]) => {
     const columns = places.map((place): Column => {
       if (typeof place !== 'number') return { type: place }
       return { type: 'entries', first: indexOf(place), last: indexOf(place + 1) - 1 }
     })
-    const rows = logs.map((row) => ({ ...row, pieces: row.piecesIn(columns) }))
+    const rows = model.rows.map((row) => ({ ...row, pieces: row.piecesIn(columns) }))
     const pieces = rows.flatMap((row) => row.pieces)
     const wishesIn = (layout: LogLayout) => wishesOf(columns, pieces, layout, model)
     return { columns, rows, wishesIn }
   }
-
-  const whole =
-    count > maxWhole ? null : drawnIn(placesFrom({ start, end, seen: count }, start, null))
-  const sum = (layout: LogLayout, widthOf: (wish: Wish) => number) =>
-    whole?.wishesIn(layout).reduce((total, wish) => total + widthOf(wish), 0) ?? Infinity
-  const widthWithout = (layout: LogLayout, shrunk: readonly Wish['rank'][]) =>
-    sum(layout, ({ rank, width }) => (shrunk.includes(rank) ? layout.narrow : width))
-  // No-ops and sessions shrink before the font does. In a lesson, they do so only to make room for a ghost.
-  const givesWay: Wish['rank'][] = model.keepsQuietTexts ? [] : ['quiet']
-  const neededWidth = (each: LogLayout) =>
-    Math.max(
-      widthWithout(each, givesWay),
-      widthWithout(each, ['quiet']) + asideWidth(logs, each, false),
-    )
-  const commandsWidth = (each: LogLayout) =>
-    sum(each, ({ rank, width }) => (rank === 'thin' ? 0 : width)) + asideWidth(logs, each, false)
-  const layout = fitLogs(content, room, neededWidth, isSlide ? neededWidth : commandsWidth)
-  const forNotes = room.width - widthBeside(layout) - sum(layout, (wish) => wish.whole)
-  const hasNotes = asideWidth(logs, layout, true) <= forNotes
-  const aside = asideWidth(logs, layout, hasNotes)
+  const drawnFrom = (first: number) =>
+    drawnIn(Array.from({ length: Math.min(maxSeen, end - first + 1) }, (_, i) => first + i))
+  const newest = drawnFrom(Math.max(start, end - maxSeen + 1))
+  const isAll = end - start < maxSeen
+  const fit = model.isSlide === true && isAll ? fitWhole : fitNewest
+  const { layout, hasNotes } = fit(model, room, newest.wishesIn)
+  const aside = Math.max(model.content.wordsWidth ?? 0, asideWidth(model.rows, layout, hasNotes))
   const forColumns = room.width - widthBeside(layout) - aside
+  const wishes = newest.wishesIn(layout)
   // A slide has no strip to scroll with, so it gives up commands to show every entry.
-  const least = isSlide
-    ? sum(layout, ({ width }) => Math.min(width, layout.narrow))
-    : widthWithout(layout, givesWay)
-  // Compact cells were chosen so that every command keeps its text, so their widths decide how many are in view.
-  const compactWishes = layout.isCompact ? whole?.wishesIn(layout) : undefined
-  const atEnd = compactWishes
-    ? columnsWithTexts(forColumns, compactWishes.toReversed())
-    : columnsSeen(forColumns, layout)
-  const span = { start, end, seen: least <= forColumns ? count : atEnd }
-  const spanFrom = (first: number) => {
-    if (compactWishes === undefined || first >= lastPage(span)) return span
-    // One narrow column stands for all later ones.
-    const seen =
-      columnsWithTexts(forColumns - layout.narrow, compactWishes.slice(first - start)) + 1
-    return { ...span, seen: Math.min(span.seen, seen) }
-  }
+  const least = wishes.map(({ width }) =>
+    model.isSlide === true ? Math.min(width, layout.narrow) : width,
+  )
+  const fitsAll = isAll && sumOf(least) <= forColumns
+  const fold = foldWidth(model.end, layout)
+  const seenOf = (some: readonly Wish[], folds: number) =>
+    Math.max(leastSeen, columnsWithTexts(forColumns - folds * fold, some))
+  const span = { start, end, seen: fitsAll ? end - start + 1 : seenOf(wishes.toReversed(), 1) }
+  // One more column stands for all later ones.
+  const spanFrom = (first: number) =>
+    first >= lastPage(span)
+      ? span
+      : {
+          ...span,
+          seen: Math.min(
+            seenOf(drawnFrom(first).wishesIn(layout), first > start ? 2 : 1) + 1,
+            end - first,
+          ),
+        }
   return { layout, span, spanFrom, aside, hasNotes, forColumns, columnOf, indexOf, drawnIn }
+}
+
+type WishesIn = (layout: LogLayout) => readonly Wish[]
+
+/** A run's font stays while its logs grow. It leaves room for a few commands, and older ones are folded. */
+function fitNewest({ content, rows, end }: LogsModel, room: Size) {
+  const { wordsWidth = 0 } = content
+  const layout = fitLogs(
+    content,
+    room,
+    (each) => foldWidth(end, each) + wantedSeen * each.wide + wordsWidth,
+  )
+  return { layout, hasNotes: asideWidth(rows, layout, true) <= wordsWidth }
+}
+
+/** A slide's font gets smaller until all entries have their texts. No-ops and sessions give way only to a ghost. */
+function fitWhole({ content, rows }: LogsModel, room: Size, wishesIn: WishesIn) {
+  const { wordsWidth = 0 } = content
+  const layout = fitLogs(content, room, (each) => {
+    const wishes = wishesIn(each)
+    const withoutQuiet = wishes.map(({ rank, width }) => (rank === 'quiet' ? each.narrow : width))
+    return Math.max(
+      sumOf(wishes.map(({ width }) => width)) + wordsWidth,
+      sumOf(withoutQuiet) + asideWidth(rows, each, false),
+    )
+  })
+  const spare = room.width - widthBeside(layout) - sumOf(wishesIn(layout).map(({ whole }) => whole))
+  return { layout, hasNotes: asideWidth(rows, layout, true) <= Math.max(wordsWidth, spare) }
+}
+
+function sumOf(numbers: readonly number[]): number {
+  return numbers.reduce((sum, each) => sum + each, 0)
 }

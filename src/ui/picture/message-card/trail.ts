@@ -2,7 +2,7 @@ import type { MessageId } from '../../../core/server/messages'
 import type { InFlight, World } from '../../../core/world/world'
 import { pointAt, type Point } from '../layout/lane'
 import type { StageLayout } from '../layout/stage-layout'
-import { lostAt, partGone } from '../layout/detail'
+import { cutPart, lossOf, partGone } from '../layout/detail'
 
 /** For how long a place counts as the message's after it has passed, in real milliseconds. */
 export const trailMs = 500
@@ -25,10 +25,11 @@ export function findAimedAt(
   let best: { readonly id: MessageId | null; readonly cost: number } = { id: null, cost: Infinity }
   for (const flight of flights) {
     const path = lane(flight.from, flight.to)
+    const end = lossOf(flight, world) === 'cut' ? cutPart : Infinity
     for (let ageMs = 0; path !== null && ageMs <= trailMs; ageMs += 2) {
       const then = now - ageMs * world.perMille
       const part = partGone(flight, then)
-      if (then < flight.sentAt || then > flight.due || part >= lostAt(flight, world)) continue
+      if (then < flight.sentAt || then > flight.due || part >= end) continue
       const { x, y } = pointAt(path, part)
       const distance = Math.hypot(x - point.x, y - point.y)
       // Where trails cross or follow each other, the time decides.

@@ -12,6 +12,7 @@ export interface SlideContent {
   /** What the reader is to do: a question, or the moves of a puzzle. */
   readonly task?: ReactNode
   readonly view?: PictureView
+  readonly isRingAlone?: boolean
   /** What a lesson's step wants of the picture. */
   readonly spec?: PictureSpec
   readonly isMoving?: boolean
@@ -43,7 +44,7 @@ interface SlideProps extends SlideContent {
 /** The layout of lessons, puzzles, the introduction, Present and frames: a large picture, one text, and a way on. */
 export function Slide(props: SlideProps) {
   const { size, bar, page, text, task, view, still, banner, progress = 0, children } = props
-  const { spec = usualSpec, isMoving, futures, heading, timeline } = props
+  const { spec = usualSpec, isMoving, isRingAlone, futures, heading, timeline } = props
   const stores = useStores()
   const pictured = useMemo(
     () => (still == null ? stores : { ...still, viewStore: stores.viewStore }),
@@ -56,7 +57,10 @@ export function Slide(props: SlideProps) {
         <div className={styles.picture} data-covered={banner != null}>
           {/* A picture's animation is bound to the stores that it began with. */}
           <StoresContext key={keyOf(still, spec)} value={pictured}>
-            <SlidePicture {...{ spec, view, isMoving, futures }} isLive={still == null} />
+            <SlidePicture
+              {...{ spec, view, isMoving, isRingAlone, futures }}
+              isLive={still == null}
+            />
           </StoresContext>
           {banner != null && <p className={styles.banner}>{banner}</p>}
         </div>

@@ -1,8 +1,10 @@
 import { Fragment, type ReactNode } from 'react'
 
-import { lastIndex } from '../../../core/raft/index'
-import { logOf } from '../../../core/world/queries'
-import type { World } from '../../../core/world/world'
+import { ClientLines } from '../commands/ClientLines'
+import { ShownCommands } from '../commands/ShownCommands'
+import { FaultChip, FaultCount } from '../faults/FaultChip'
+import { useRowParts } from '../rows/use-row-parts'
+import { WorldFaults } from '../rows/WorldFaults'
 import { Logs } from '../logs/world/Logs'
 import { Region, lazy } from '../../parts/Region'
 import {
@@ -15,7 +17,7 @@ import {
 import { useStores } from '../../parts/stores'
 import { WorldColours } from '../../parts/TermColours'
 import { PictureKey } from '../stage/world/PictureKey'
-import { SlideStage } from '../stage/world/WorldStage'
+import { SlideStage, SlideStep } from '../stage/world/WorldStage'
 import styles from './SlidePicture.module.css'
 
 // A written lesson doesn't need the story of a run.
@@ -42,6 +44,8 @@ interface SlidePictureProps {
   readonly spec?: PictureSpec | undefined
   /** By default, as the spec says. */
   readonly view?: PictureView | undefined
+  /** Whether a view `ring` has no room for rows, or is to have none. */
+  readonly isRingAlone?: boolean | undefined
   /** Whether the stores follow a cluster, and are not those of a still. */
   readonly isLive?: boolean
   /** Whether the step's motion is being played. */
@@ -50,9 +54,9 @@ interface SlidePictureProps {
   readonly futures?: ReactNode
 }
 
-/** The servers and their logs, as large as their box allows: side by side, or in an upright box one above the other. */
+/** The ring and the rows, as large as their box allows: side by side, or in an upright box one above the other. */
 export function SlidePicture(props: SlidePictureProps) {
-  const { spec = usualSpec, view = viewOf(spec.parts), isLive = false, isMoving = false } = props
+  const { spec = usualSpec, view = viewOf(spec.parts), isLive = false } = props
   if (view === 'none') return null
   const alone = (className: string | undefined, name: string, drawing: ReactNode) => (
     <div className={className} data-slide>
@@ -70,39 +74,20 @@ export function SlidePicture(props: SlidePictureProps) {
     )
   if (supposition !== undefined)
     return alone(styles.box, 'The supposed leader', <SupposedLeader {...{ supposition, spec }} />)
-  const inset = insetOf(spec)
   const Marks = followsStory(spec) ? StepMarks : Fragment
   return (
     <WorldColours>
       <PictureContext value={spec}>
         <div className={styles.box} data-slide>
-          <div className={styles.picture} data-view={view} data-inset={inset}>
-            {view !== 'logs' && (
-              <div className={styles.ring} data-messages={isMoving || spec.parts.has('messages')}>
-                <Region name="The servers">
-                  <Marks>
-                    <SlideStage />
-                  </Marks>
-                </Region>
-              </div>
-            )}
-            {view !== 'ring' && (
-              <div className={styles.logs}>
-                <Region name="The logs">
-                  <SlideLogs showsTerms={view === 'logs' || inset === 'fields'} />
-                </Region>
-              </div>
-            )}
-            {inset !== undefined && (
-              <div className={styles.inset}>
-                <Region name={insetNames[inset]} isSmall>
-                  {inset === 'fields' && <SlideMessage isMoving={isMoving} />}
-                  {inset === 'history' && <SlideHistory isLive={isLive} />}
-                  {inset === 'futures' && props.futures}
-                </Region>
-              </div>
-            )}
-          </div>
+          <Region name="The picture">
+            <Marks>
+              <SlideStep>
+                <ShownCommands>
+                  <Drawings {...props} view={view} />
+                </ShownCommands>
+              </SlideStep>
+            </Marks>
+          </Region>
           <div className={styles.dock} data-dock />
           <div className={styles.key}>
             <PictureKey view={view} />
@@ -113,13 +98,61 @@ export function SlidePicture(props: SlidePictureProps) {
   )
 }
 
+const chips = { Chip: FaultChip, Summary: FaultCount }
+
+/** The ring, the rows and an inset. */
+function Drawings(props: SlidePictureProps & { readonly view: Exclude<PictureView, 'none'> }) {
+  const { view, isLive = false, isMoving = false } = props
+  const spec = usePicture()
+  const inset = insetOf(spec)
+  const hasRows = view !== 'ring' || props.isRingAlone !== true
+  const layout = view === 'ring' && hasRows ? 'both' : view
+  return (
+    <div className={styles.picture} data-view={layout} data-inset={inset}>
+      {view !== 'logs' && (
+        <div className={styles.ring} data-messages={isMoving || spec.parts.has('messages')}>
+          <Region name="The servers">
+            <SlideStage hasRows={hasRows} />
+          </Region>
+          {!hasRows && (
+            <div className={styles.beside}>
+              <WorldFaults {...chips} room={30} />
+              <ClientLines lines={spec.clientLines ?? 2} />
+            </div>
+          )}
+        </div>
+      )}
+      {hasRows && (
+        <div className={styles.logs}>
+          <Region name="The logs">
+            <SlideRows
+              hasLogs={view !== 'ring'}
+              showsTerms={view === 'logs' || inset === 'fields'}
+            />
+          </Region>
+        </div>
+      )}
+      {inset !== undefined && (
+        <div className={styles.inset}>
+          <Region name={insetNames[inset]} isSmall>
+            {inset === 'fields' && <SlideMessage isMoving={isMoving} />}
+            {inset === 'history' && <SlideHistory isLive={isLive} />}
+            {inset === 'futures' && props.futures}
+          </Region>
+        </div>
+      )}
+    </div>
+  )
+}
+
 /** A lesson tells the logs what to mark its changes against. Elsewhere the story of the run does. */
-function SlideLogs({ showsTerms }: { readonly showsTerms: boolean }) {
+function SlideRows({ hasLogs, showsTerms }: Readonly<Record<'hasLogs' | 'showsTerms', boolean>>) {
+  const told = useRowParts(chips, hasLogs)
   const spec = usePicture()
   const { before = spec.before } = useStores()
   if (before === undefined || followsStory(spec))
-    return <LogGrid size="slide" showsTerms={showsTerms} since={before} />
-  return <Logs size="slide" showsTerms={showsTerms} before={before} />
+    return <LogGrid size="slide" showsTerms={showsTerms} since={before} told={told} />
+  return <Logs size="slide" showsTerms={showsTerms} before={before} told={told} />
 }
 
 /** Whether a lesson's picture shows the votes, copies and lost messages of its recording's story. They could answer a question. */
@@ -127,14 +160,10 @@ function followsStory({ kind, hasQuestion }: PictureSpec): boolean {
   return kind === 'recordedLesson' && hasQuestion !== true
 }
 
-/** A picture can't be empty: without logs there is a ring. */
+/** A picture can't be empty: without logs there is a ring, whose rows show roles. */
 export function viewOf(parts: Parts): Exclude<PictureView, 'none'> {
   if (!parts.has('logs')) return 'ring'
   return parts.has('ring') ? 'both' : 'logs'
-}
-
-export function hasEntries(world: World | null): boolean {
-  return Object.values(world?.servers ?? {}).some((slot) => lastIndex(logOf(slot)) > 0)
 }
 
 const insetNames = {

@@ -21,8 +21,17 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
     isBoard: lesson.goal !== null && index === 0,
     supposition: step.supposition,
     before: null,
+    clientLines: has('recording') ? undefined : Math.min(2, clientsOf(lesson).size),
     hasWrites: has('write') || has('recording'),
     votersRoom: opensWithChange ? servers.map(({ id }) => id).join(' ').length : 0,
     bareTerm: isBare ? Math.max(0, ...declared.map(({ term }) => term)) : 0,
   }
+}
+
+function clientsOf({ scenario }: Lesson): ReadonlySet<string> {
+  return new Set(
+    scenario.lines.flatMap(({ statement }) =>
+      statement?.type === 'write' || statement?.type === 'read' ? statement.name : [],
+    ),
+  )
 }

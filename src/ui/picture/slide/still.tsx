@@ -15,7 +15,7 @@ export function stillOf(stores: Stores, selection: Selection | null): Stores {
     cluster: { ...stores.cluster, worldNow: () => at },
     clusterStore: createStore(() => shown),
     debugStore: createStore(() => stores.debugStore.getState()),
-    viewStore: createViewStore({ selection }),
+    viewStore: createViewStore({ selection, grain: stores.viewStore.getState().grain }),
   }
 }
 

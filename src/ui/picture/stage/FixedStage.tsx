@@ -1,29 +1,32 @@
 import type { ReactNode } from 'react'
 
 import { usePicture } from '../../parts/picture-context'
-import { FaultChip, FaultCount } from '../faults/FaultChip'
 import { useStage } from '../layout/stage-context'
 import { Flights, type FlightsProps } from '../links/Flights'
 import { Links } from '../links/Links'
+import { Partition } from '../links/Partition'
 import { Halves } from './Halves'
 import { FixedServers } from './server/ServerNode'
-import { StageNotes } from './StageNotes'
+import styles from './Stage.module.css'
 
 interface FixedStageProps extends FlightsProps {
-  /** The notes about clients' commands. */
-  readonly commands?: ReactNode
+  /** What stands at the rims of the servers: their clients' letters, or their captions. */
+  readonly children?: ReactNode
 }
 
 /** The layers of a stage on which nothing is dragged: in lessons, frames, the workshop and Check. It does without React Flow. */
-export function FixedStage({ commands, Card }: FixedStageProps) {
-  const { sides } = useStage()
+export function FixedStage({ Card, children }: FixedStageProps) {
+  const { divide } = useStage()
   const { parts } = usePicture()
   return (
     <>
-      {parts.has('links') && <Links />}
-      {parts.has('members') && <Halves />}
+      <div className={styles.below}>
+        <Partition divide={divide} />
+        {parts.has('links') && <Links />}
+        {parts.has('members') && <Halves />}
+      </div>
       <FixedServers />
-      <StageNotes sides={sides} Chip={FaultChip} Summary={FaultCount} commands={commands} />
+      {children}
       <Flights Card={Card} />
     </>
   )

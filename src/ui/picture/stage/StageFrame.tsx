@@ -1,8 +1,7 @@
-import { useEffect, useMemo, useState, type ReactNode } from 'react'
-import { createStore } from 'zustand/vanilla'
+import { useEffect, useMemo, type ReactNode } from 'react'
 
+import { divideOf } from '../layout/divide'
 import { createFrameLoop } from '../layout/frame-loop'
-import type { Box } from '../layout/place-notes'
 import type { RingStore } from '../layout/ring-model'
 import { StageContext } from '../layout/stage-context'
 import { layoutStage, type Moved } from '../layout/stage-layout'
@@ -15,23 +14,36 @@ interface StageFrameProps {
   readonly ring: RingStore
   readonly isOnSlide: boolean
   readonly moved?: Moved | undefined
+  /** Whether the ring leaves room for a word above and below it. */
+  readonly hasCaptions?: boolean | undefined
   readonly focusedLink?: string | null
   readonly children: ReactNode
 }
 
 /** Lays out a cluster in its box, for the children that draw it. */
 export function StageFrame(props: StageFrameProps) {
-  const { ring, isOnSlide, moved, focusedLink = null, children } = props
+  const { ring, isOnSlide, moved, hasCaptions, focusedLink = null, children } = props
   const servers = useFrameStore(ring, (model) => model.servers)
   const sides = useDataStore(ring, (model) => model.sides?.() ?? [])
   const [element, size] = useSize<HTMLDivElement>()
   const loop = useMemo(() => createFrameLoop(ring), [ring])
   useEffect(() => (element.current ? loop.start(element.current) : undefined), [loop, element])
-  const [notes] = useState(() => createStore<readonly Box[]>(() => []))
-  const layout = useMemo(() => size && layoutStage(servers, size, moved), [servers, size, moved])
+  const layout = useMemo(
+    () => size && layoutStage(servers, size, moved, hasCaptions),
+    [servers, size, moved, hasCaptions],
+  )
   const shared = useMemo(
-    () => layout && { ring, layout, sides, loop, notes, focusedLink, isOnSlide },
-    [ring, layout, sides, loop, notes, focusedLink, isOnSlide],
+    () =>
+      layout && {
+        ring,
+        layout,
+        sides,
+        divide: divideOf(sides, layout),
+        loop,
+        focusedLink,
+        isOnSlide,
+      },
+    [ring, layout, sides, loop, focusedLink, isOnSlide],
   )
   return (
     <div

@@ -10,9 +10,11 @@ import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { WorldColours } from '../../parts/TermColours'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { LogGrid } from '../../picture/logs/world/LogGrid'
+import { ShownCommands } from '../../picture/commands/ShownCommands'
+import { Rows } from '../../picture/rows/Rows'
 import { Stage } from '../../picture/stage/world/Stage'
 import { headlineOf } from '../../picture/stage/world/stage-words'
+import { StepMarks } from '../../picture/stage/world/StepMarks'
 import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
 import { Tools } from '../sandbox/Tools'
 import { DemoLesson, LinkTitle } from '../sharing/LinkTitle'
@@ -38,7 +40,11 @@ export function Screen() {
   return (
     <WorldColours>
       <ScreenTitle />
-      <Parts />
+      <StepMarks>
+        <ShownCommands>
+          <Parts />
+        </ShownCommands>
+      </StepMarks>
     </WorldColours>
   )
 }
@@ -94,7 +100,7 @@ function Parts() {
         {view !== 'compare' && (
           <div className={styles.logs}>
             <Region name="The logs">
-              <LogGrid />
+              <Rows />
             </Region>
           </div>
         )}

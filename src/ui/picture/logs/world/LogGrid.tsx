@@ -1,12 +1,9 @@
 import type { World } from '../../../../core/world/world'
 import { useSubject } from '../../../actions/playback/use-story'
 import { useStores } from '../../../parts/stores'
-import { useDataStore } from '../../../parts/use-data-store'
 import { useFrameStore } from '../../../parts/use-frame-store'
-import { carries } from '../../layout/detail'
 import { LogFoot } from '../LogFoot'
 import { Logs, type LogsProps } from './Logs'
-import type { FollowedEntry } from './entry-fate'
 import { selectionWords } from './entry-words'
 import { useWorldBefore } from './use-world-before'
 
@@ -23,18 +20,7 @@ export function LogGrid({ since, ...props }: LogGridProps) {
     props.size !== 'slide' && (
       <LogFoot grid={grid} words={world && selectionWords(world, selection)} />
     )
-  const followed = useFollowedEntry()
-  return <Logs {...props} before={since ?? beforeStep} followed={followed} foot={foot} />
-}
-
-function useFollowedEntry(): FollowedEntry | null {
   const { subject } = useSubject()
-  return useDataStore(useStores().clusterStore, ({ lost }) => {
-    if (subject?.type !== 'entry') return null
-    const { leader, index, from } = subject
-    const copies = lost.filter(
-      ({ flight, event }) => event >= from && carries(flight.message, leader, index),
-    )
-    return { leader, index, lostTo: [...new Set(copies.map(({ flight }) => flight.to))] }
-  })
+  const followed = subject?.type === 'entry' ? subject.index : undefined
+  return <Logs {...props} before={since ?? beforeStep} followed={followed} foot={foot} />
 }

@@ -8,10 +8,11 @@ import { hasModifier, keyOf } from '../../../parts/pressed-key'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { useMedia } from '../../../parts/use-media'
+import type { Size } from '../../../parts/use-size'
 import { LogTable } from '../LogTable'
-import type { FollowedEntry } from './entry-fate'
 import { moveInGrid } from './grid-keys'
 import { logsView, type LogsView } from '../log-view'
+import type { RowWords } from '../logs-model'
 import type { Grid } from '../use-grid'
 import { useLogsWorld } from './use-logs'
 import { worldLogs } from './world-logs'
@@ -25,13 +26,28 @@ export interface LogsProps {
   readonly only?: ServerId
   /** What differs from this earlier world is marked. Null marks nothing, and undefined means that it is loading. */
   readonly before: World | null | undefined
-  readonly followed?: FollowedEntry | null | undefined
+  /** The index of the entry that the step is about. */
+  readonly followed?: number | undefined
+  /** All that the rows tell besides their logs. */
+  readonly told?: RowParts | undefined
   /** The line below the logs. */
   readonly foot?: (grid: Grid, world: World | null) => ReactNode
 }
 
+export interface RowParts {
+  readonly words: Readonly<Record<string, RowWords>>
+  /** The lines of faults and of clients, and how many they are in so much room. */
+  readonly above?: (grid: Grid) => ReactNode
+  readonly below?: (grid: Grid) => ReactNode
+  readonly linesAround?: (room: Size) => number
+  /** Draws a server's role in the place of its log. */
+  readonly roleOf?: ((id: string) => ReactNode) | undefined
+}
+
 /** The logs of the cluster. The arrow keys move the selected entry. */
-export function Logs({ size, only, showsTerms = false, before, followed, foot }: LogsProps) {
+export function Logs(props: LogsProps) {
+  const { size, only, showsTerms = false, before, followed, foot } = props
+  const { words, linesAround, ...around } = props.told ?? {}
   const isSlide = size !== undefined
   const { world, isBusy } = useLogsWorld()
   const spec = usePicture()
@@ -53,9 +69,11 @@ export function Logs({ size, only, showsTerms = false, before, followed, foot }:
   const marked = useFrameStore(viewStore, (state) => state.marked)
   const selected = selection?.type === 'entry' ? selection.index : undefined
   const pictured = { world, before: since, view, spec, head, isTouch, selected, followed } as const
+  const isBare = props.told?.roleOf !== undefined
   return (
     <LogTable
-      modelIn={(room) => worldLogs(pictured, room)}
+      modelIn={(room) => worldLogs({ ...pictured, words, linesAround, isBare }, room)}
+      {...around}
       foot={(grid) => foot?.(grid, world)}
       selection={selection}
       marked={marked}

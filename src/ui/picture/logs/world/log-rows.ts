@@ -144,7 +144,11 @@ export function piecesOf(
     if (column.type !== 'entries') {
       const last = before?.last ?? 0
       pieces.push({ ...plain, type: column.type, first: last, last })
-    } else if (before !== undefined && before.type !== 'gap' && column.first <= before.last) {
+    } else if (
+      before !== undefined &&
+      !['fold', 'gap'].includes(before.type) &&
+      column.first <= before.last
+    ) {
       pieces[pieces.length - 1] = { ...before, span: before.span + 1 }
     } else if (column.first <= row.snapshotIndex) {
       const text = snapshotTexts(row.slot, spec.parts)[0]

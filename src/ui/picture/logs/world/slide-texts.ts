@@ -24,7 +24,6 @@ import { diskOf } from '../../../../core/world/disk-of'
 import { logOf } from '../../../../core/world/queries'
 import type { ServerSlot, World } from '../../../../core/world/world'
 import { showsSerials, type Parts, type PictureSpec } from '../../../parts/picture-context'
-import { isCampaign, voteText } from '../../../parts/server/vote-text'
 import type { LogContent } from '../log-layout'
 import { cellText, fitText, maxCommandLength, rangeText } from '../log-texts'
 import {
@@ -38,8 +37,6 @@ import {
 import type { LogsView } from '../log-view'
 
 const minNotesLength = 12
-/** In narrow logs a vote takes two lines, which leaves the width to the entries. */
-const wrappedVoteLength = 8
 
 /** What the logs have to show with these parts of the picture. `valuesRoom` is in characters. */
 export function logContent(
@@ -48,14 +45,12 @@ export function logContent(
   { kind, parts, hasWrites = false, votersRoom = 0 }: PictureSpec,
   head: LogContent['head'],
   valuesRoom: number,
-  hasLowRows = false,
 ): LogContent {
   const { valuesLength, votersLength, termLength } = textLengths(world, valuesRoom)
   const notes = notesColumn(world, parts)
   const lines = Object.values(world?.servers ?? {}).flatMap(notes.linesOf)
   const voters = parts.has('members') ? Math.max(votersLength, votersRoom) : 0
-  const isWrapped = notes.title === 'votes' && valuesRoom < minNotesLength && !hasLowRows
-  const others = isWrapped ? wrappedVoteLength : Math.max(minNotesLength, longest(lines))
+  const others = Math.max(minNotesLength, longest(lines))
   return {
     rows: view.servers.length,
     head,
@@ -65,7 +60,7 @@ export function logContent(
     leastValuesLength: kind === 'run' ? oneValueLength(world, valuesRoom) : valuesRoom,
     notesLength: notes.title === 'voters' ? voters : others,
     hasSerials: showsSerials(parts),
-    hasFoot: !view.isLocal || parts.has('copies'),
+    hasFoot: !view.isLocal,
   }
 }
 
@@ -74,23 +69,12 @@ export interface NotesColumn {
   readonly linesOf: (slot: ServerSlot) => readonly string[]
 }
 
-/** The column between the entries and the values. Without the ring, it shows an election. */
+/** The column between the entries and the values. */
 export function notesColumn(world: World | null, parts: Parts): NotesColumn {
   if (parts.has('sessions'))
     return { title: 'sessions', linesOf: (slot) => sessionTexts(world, slot) }
   if (parts.has('applied')) return { title: 'progress', linesOf: appliedTexts }
-  const hasTally = parts.has('tally')
-  if (parts.has('ring') || !parts.has('roles') || !(hasTally || isCampaign(world)))
-    return { title: 'voters', linesOf: voterTexts }
-  const nodes = Object.values(world?.servers ?? {}).flatMap(({ server }) => server?.raft ?? [])
-  const newest = Math.max(...nodes.map(({ currentTerm }) => currentTerm))
-  const roles = nodes.filter(({ currentTerm }) => currentTerm === newest).map(({ role }) => role)
-  const linesOf = ({ id, server }: ServerSlot) => {
-    if (server?.raft.currentTerm !== newest) return ['']
-    const hasRefused = roles.some((role) => role.type !== 'follower' && role.votes[id] === false)
-    return [voteText(world, id, hasTally) || (hasRefused ? 'refused' : '')]
-  }
-  return { title: 'votes', linesOf }
+  return { title: 'voters', linesOf: voterTexts }
 }
 
 /**

@@ -52,5 +52,5 @@ export function drawnParts(world: World): readonly unknown[] {
       progress.flatMap(({ matchIndex, nextIndex }) => [matchIndex, nextIndex]),
     ].flat()
   })
-  return [world.header, world.rules, world.committed.index, ...servers]
+  return [world.header, world.rules, world.links.cuts, world.committed.index, ...servers]
 }

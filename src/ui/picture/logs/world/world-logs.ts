@@ -1,16 +1,18 @@
 import { describeEntry } from '../../../../core/explain/operation-words'
 import { entryAt, lastIndex, logIndex, termAt, type Entry } from '../../../../core/raft/index'
+import { partitionOf } from '../../../../core/world/partition'
 import { currentTermOf } from '../../../../core/world/queries'
 import type { World } from '../../../../core/world/world'
 import { isLesson, type PictureSpec } from '../../../parts/picture-context'
 import { roleWords } from '../../../parts/server/server-view'
 import type { Size } from '../../../parts/use-size'
+import { isLinePartition } from '../../layout/sides'
+import { widthOfWords } from '../fit-words'
 import type { LogCellProps } from '../LogCell'
 import { copiesOf, type Copies } from '../copies'
 import { minColumns } from '../log-columns'
 import { foldsOf } from '../log-folds'
 import { fitCell, smallWidth, type LogContent, type LogLayout } from '../log-layout'
-import { fateOf, type FollowedEntry } from './entry-fate'
 import { ghostIndexes, piecesOf, rowsOf, type Row } from './log-rows'
 import { firstConflict } from '../log-story'
 import { rangeText } from '../log-texts'
@@ -24,7 +26,13 @@ import {
   type Disks,
   type LogsView,
 } from '../log-view'
-import type { LogsModel, Piece, RowModel } from '../logs-model'
+import {
+  withoutLogs,
+  type LogsModel,
+  type Piece,
+  type RowModel,
+  type RowWords,
+} from '../logs-model'
 import { logContent, notesColumn, snapshotTexts } from './slide-texts'
 import { textLengths } from '../state-texts'
 
@@ -38,22 +46,25 @@ interface Pictured {
   readonly isTouch: boolean
   /** The index of the selected entry. */
   readonly selected?: number | undefined
-  readonly followed?: FollowedEntry | null | undefined
+  /** The index of the entry that the step is about. */
+  readonly followed?: number | undefined
+  /** What each row says after its log. */
+  readonly words?: Readonly<Record<string, RowWords>> | undefined
+  /** How many lines stand above and below the table in so much room. */
+  readonly linesAround?: ((room: Size) => number) | undefined
+  /** Whether the rows show roles in the place of logs. */
+  readonly isBare?: boolean
 }
 
 /** In pixels. Narrower logs have no room for empty columns. */
 const tightWidth = 340
-/** The height of a row with two lines of small print. */
-const twoLinesHeight = 26
 
 /** The logs of a world, with as much detail as there is room for. */
 export function worldLogs(pictured: Pictured, room: Size): LogsModel {
-  const { world, before, view, spec, head, isTouch, selected, followed } = pictured
-  const hasLowRows = room.height < (view.servers.length + 1) * twoLinesHeight
+  const { world, before, view, spec, head, isTouch, selected, followed, words } = pictured
   const rows = rowsOf(world, before, view, spec, room.width < 700 ? 1 : 3)
   const notes = notesColumn(world, spec.parts)
-  const hasCopies = spec.parts.has('copies')
-  const copies = world !== null && hasCopies ? copiesOf(world, spec.look) : null
+  const copies = world !== null && spec.parts.has('copies') ? copiesOf(world, spec.look) : null
   const shared = { world, view, spec, copies, disks: disksOf(world) }
   const first = firstConflict(rows.map(({ log }) => log))
   // Voters compare the ends of their logs.
@@ -63,22 +74,30 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
   const least = isTight || rows.some(({ aside }) => aside !== null) ? 1 : minColumns
   const folds = foldsOf(rows)
   const leastEnd = folds.indexOf(folds.columnOf(view.start) + least - 1)
-  return {
-    rows: rows.map((row) => ({
+  const sides = sidesOfRows(world, view, spec)
+  const model: LogsModel = {
+    rows: rows.map((row, i) => ({
       ...rowModel({ ...shared, row }),
-      aside: row.aside ?? (world && followed ? fateOf(followed, row, world) : null),
+      ...sides[i],
+      aside: row.aside,
+      words: words?.[row.id],
       notes: notes.linesOf(row.slot),
     })),
-    content: logContent(world, view, spec, head, room.width < 700 ? 11 : 16, hasLowRows),
+    content: {
+      ...logContent(world, view, spec, head, room.width < 700 ? 11 : 16),
+      wordsWidth: wordsWidthOf(pictured, room),
+      linesAround: pictured.linesAround?.(room) ?? 0,
+    },
     start: view.start,
     end: Math.max(leastEnd, view.end, ...rows.map(({ log, lost }) => lastIndex(lost ?? log))),
     conflict: first === null ? null : { first, newest },
-    lookedAt: spec.look?.type === 'entry' ? spec.look.index : (selected ?? followed?.index ?? null),
+    lookedAt: spec.look?.type === 'entry' ? spec.look.index : (selected ?? followed ?? null),
     // A written lesson may speak of any entry. Where logs differ, the terms of all entries matter.
     thinBefore: spec.kind === 'writtenLesson' ? 0 : (first ?? Infinity),
     folds,
     isSlide: view.isLocal,
-    keepsQuietTexts: spec.kind !== 'run',
+    isCentred: view.isLocal && !spec.parts.has('ring'),
+    stepIndex: followed,
     // A row is too low for a finger. So on a touch screen the disc selects the server.
     hasNameButtons: !isTouch || !spec.parts.has('ring'),
     leader: view.marked,
@@ -86,8 +105,38 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
     ghostIndexes: ghostIndexes(rows),
     notesTitle: notes.title,
     valuesLengthIn: (length) => textLengths(world, length).valuesLength,
-    copies: hasCopies ? copies : undefined,
   }
+  return pictured.isBare === true ? withoutLogs(model) : model
+}
+
+/** A run keeps the same room for words at every step. A written lesson gives its logs what its words don't need. */
+function wordsWidthOf({ words, spec }: Pictured, { width }: Size): number {
+  if (words === undefined) return 0
+  const usual = Math.round(Math.max(106, 0.29 * width))
+  if (spec.kind !== 'writtenLesson') return usual
+  const needed = Object.values(words).map((each) => widthOfWords(each, Math.max(12, width / 32)))
+  return Math.min(usual, Math.max(0, ...needed))
+}
+
+/** A line runs between the rows of different sides. If the sides don't sit together, all but the largest are islands. */
+function sidesOfRows(
+  world: World | null,
+  { servers }: LogsView,
+  { parts }: PictureSpec,
+): readonly Pick<RowModel, 'isApart' | 'isIsland'>[] {
+  const sides = world === null || servers.length < 2 || !parts.has('ring') ? [] : partitionOf(world)
+  if (sides.length === 0) return []
+  const mainland = sides.toSorted((a, b) => a.length - b.length).at(-1)
+  const isLine = isLinePartition(sides, servers)
+  const ofRows = servers.map((id) => sides.find((side) => side.includes(id)))
+  return ofRows.map((side, i) => {
+    const above = ofRows[i - 1] ?? side
+    const areIslands = side !== mainland && above !== mainland
+    return {
+      isApart: above !== side && (isLine || areIslands),
+      isIsland: !isLine && side !== mainland,
+    }
+  })
 }
 
 interface RowContext extends Pick<Pictured, 'world' | 'view' | 'spec'> {

@@ -21,7 +21,6 @@ export function ServerDisc({ id, model, isSelected }: ServerDiscProps) {
   const term = usePicture().parts.has('terms') ? model.term : null
   const hasTimer = status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(role ?? '')
   const ring = disc / 2 + 0.42 * font
-  // Labels begin just outside of this.
   const outer = disc / 2 + Math.min(haloRoom, 0.68 * font)
   return (
     <Disc name={name} disc={disc} view={model} term={term}>
@@ -55,11 +54,12 @@ export function Disc({ name, disc, view, term, children }: DiscProps) {
   const tintOf = useTintOf()
   const { role, status } = view
   const radius = disc / 2
-  const hasTerm = term !== null && role !== 'down' && disc >= fullDisc
+  const note = name === '' ? '' : noteOf(role, term, disc)
+  const hasTerm = note !== ''
   const hasSign = role === 'leader' || role === 'down'
-  const nameSize = Math.max(14, disc * (hasTerm ? 0.25 : 0.3))
+  const nameSize = Math.max(14, disc * (hasTerm ? 0.27 : 0.3))
   const nameY = nameSize * 0.35 + disc * ((hasSign ? 0.08 : 0) - (hasTerm ? 0.09 : 0))
-  const termSize = Math.max(12, disc * 0.16)
+  const termSize = Math.max(12, disc * 0.18)
   const [signY, signScale] = name === '' ? [0, 2] : [hasTerm ? -0.27 : -0.21, 1]
   const sign = `translate(0 ${disc * signY}) scale(${(signScale * disc) / 68})`
   return (
@@ -86,12 +86,22 @@ export function Disc({ name, disc, view, term, children }: DiscProps) {
       </text>
       {hasTerm && (
         <text className={styles.term} y={nameY + termSize * 1.15} fontSize={termSize}>
-          {`term ${term}`}
+          {note}
         </text>
       )}
       {status === 'frozen' && <Frozen radius={radius} />}
     </svg>
   )
+}
+
+/** The smallest disc that has room for a second line. */
+const leastDisc = 40
+
+/** The line below the name. */
+function noteOf(role: DiscModel['role'], term: number | null, disc: number): string {
+  if (role === 'down') return disc >= fullDisc ? 'crashed' : ''
+  if (term === null || disc < leastDisc) return ''
+  return disc >= fullDisc ? `term ${term}` : `t${term}`
 }
 
 /** A learner is a square, because it counts in no majority. */
@@ -110,7 +120,7 @@ function Square({ half }: { readonly half: number }) {
 }
 
 /** An arc moves slowly, and repainting it is the most expensive part of a frame. */
-const arcIntervalMs = 200
+export const arcIntervalMs = 200
 
 interface TimerArcProps {
   readonly id: ServerId

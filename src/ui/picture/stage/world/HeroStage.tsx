@@ -1,12 +1,8 @@
 import { useMemo } from 'react'
 
-import { serverId } from '../../../../core/raft/index'
-import { Notes } from '../../layout/Notes'
 import { Links } from '../../links/Links'
-import { roleWord, serverView } from '../../../parts/server/server-view'
 import { useStores } from '../../../parts/stores'
-import { useFrameStore } from '../../../parts/use-frame-store'
-import { ServerLabel } from '../server/ServerLabel'
+import { Captions } from '../server/Captions'
 import { FixedServers } from '../server/ServerNode'
 import { StageFrame } from '../StageFrame'
 import { MiniLog } from './MiniLog'
@@ -17,31 +13,13 @@ import { worldRing } from './world-ring'
 export function HeroStage() {
   const stores = useStores()
   const ring = useMemo(() => worldRing(stores), [stores])
-  const servers = useFrameStore(ring, (model) => model.servers)
   return (
-    <StageFrame ring={ring} isOnSlide={false}>
+    <StageFrame ring={ring} isOnSlide={false} hasCaptions>
       <BusyLinks />
       <Links />
       <FixedServers />
-      <Notes>
-        {servers.map((id) => (
-          <Label key={id} id={id} />
-        ))}
-      </Notes>
+      <Captions after={(id) => <MiniLog server={id} />} />
       <HeroFlights />
     </StageFrame>
-  )
-}
-
-/** The role of a server, and its newest commands. */
-function Label({ id }: { readonly id: string }) {
-  const word = useFrameStore(useStores().clusterStore, ({ world }) => {
-    const view = serverView(world, serverId(id))
-    return view === null ? '' : roleWord(view)
-  })
-  return (
-    <ServerLabel id={id} word={word}>
-      <MiniLog server={id} />
-    </ServerLabel>
   )
 }

@@ -29,7 +29,9 @@ export function MiniLog({ server }: { readonly server: string }) {
     const entry = entryAt(log, logIndex(at))
     if (entry?.type !== 'command' || isSession(commandText(entry))) continue
     const text = fitText(commandText(entry), room)
-    cells.unshift(<EntryCell key={at} term={entry.term} text={text} isCommitted={at <= solid} />)
+    cells.unshift(
+      <EntryCell key={at} term={entry.term} text={text} form="inline" isCommitted={at <= solid} />,
+    )
   }
   return (
     <span className={styles.log} aria-hidden="true">

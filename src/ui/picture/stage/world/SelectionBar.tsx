@@ -1,4 +1,11 @@
-import { useLayoutEffect, useRef, useState, type ComponentProps, type RefObject } from 'react'
+import {
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ComponentProps,
+  type CSSProperties,
+  type RefObject,
+} from 'react'
 
 import { peerName } from '../../../../core/explain/words'
 import type { World } from '../../../../core/world/world'
@@ -13,7 +20,6 @@ import { useDataStore } from '../../../parts/use-data-store'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { useMedia } from '../../../parts/use-media'
 import { pointAt } from '../../layout/lane'
-import { Note } from '../../layout/Notes'
 import { useStage } from '../../layout/stage-context'
 import type { StageLayout } from '../../layout/stage-layout'
 import { logRestMs } from '../../logs/log-view'
@@ -50,12 +56,10 @@ function Buttons({ subject }: { readonly subject: Subject }) {
     ({ world }) => offersFor(world, subject),
     logRestMs,
   )
-  const line = subject.type === 'link' ? layout.line(subject.a, subject.b) : null
-  const server = subject.type === 'server' ? subject.server : subject.b
   const name = subject.type === 'server' ? subject.server : 'this link'
   const isSheet = useMedia('(width < 37.5rem), (height < 31.25rem)')
-  const room = owner === null || isSheet ? undefined : roomBeside(owner, layout)
-  const isNarrow = room !== undefined && room.maxWidth < twoColumns[isOpen ? 'all' : 'first']
+  const place = placeBeside(subject, layout)
+  const isNarrow = !isSheet && place.maxWidth < twoColumns[isOpen ? 'all' : 'first']
   // One column has no room for all actions.
   const offers = !isOpen ? first : isNarrow ? more : [...first, ...more]
   const tabIndex = owner === null ? undefined : -1
@@ -69,14 +73,12 @@ function Buttons({ subject }: { readonly subject: Subject }) {
     perform(offer)
   }
   if (first.length === 0) return null
-  const Box = isSheet ? Sheet : Note
+  const Box = isSheet ? Sheet : 'div'
   return (
     <Box
       ref={menu}
-      style={room}
-      at={line === null ? server : pointAt(line, 0.5)}
+      style={place}
       className={`${styles.selection} nopan nowheel`}
-      isMenu
       data-wide={!isNarrow && (isOpen || layout.size.height < tallStage)}
       role="group"
       aria-label="Selection"
@@ -107,9 +109,9 @@ function Buttons({ subject }: { readonly subject: Subject }) {
   )
 }
 
-type SheetProps = ComponentProps<typeof Note> & { readonly ref: RefObject<HTMLDivElement | null> }
+type SheetProps = ComponentProps<'div'> & { readonly ref: RefObject<HTMLDivElement | null> }
 
-/** Takes the place of a note. It is a popover, because the stage clips all else that is in it. */
+/** The menu of a phone. It is a popover, because the stage clips all else that is in it. */
 function Sheet({ ref, className, role, 'aria-label': label, children }: SheetProps) {
   useLayoutEffect(() => ref.current?.showPopover(), [ref])
   return (
@@ -124,11 +126,22 @@ function titleOf(subject: Subject): string {
   return `${peerName(subject.a)}–${peerName(subject.b)}`
 }
 
-/** The most room that a menu may take, so that it fits on the wider side of its server. */
-function roomBeside(server: string, { servers, size, disc }: StageLayout) {
-  const x = servers.get(server)?.x ?? 0
-  const maxWidth = Math.max(x, size.width - x) - disc / 2 - edge
-  return { maxWidth, maxHeight: size.height - edge }
+/** On the wider side of a server, or of a link's middle. A client's link has its menu at the server. */
+function placeBeside(subject: Subject, layout: StageLayout): CSSProperties & { maxWidth: number } {
+  const { servers, size, disc, font } = layout
+  const line = subject.type === 'link' ? layout.line(subject.a, subject.b) : null
+  const server = subject.type === 'server' ? subject.server : subject.b
+  const { x = 0, y = 0 } = (line === null ? servers.get(server) : pointAt(line, 0.5)) ?? {}
+  const gap = font + (line === null ? disc / 2 : 0)
+  const side = x < size.width / 2 + 1 ? { left: x + gap } : { right: size.width - x + gap }
+  return {
+    ...side,
+    top: y,
+    // The lower its place, the more of it stands above that. So it stays on the stage at any height.
+    translate: `0 ${(-100 * y) / size.height}%`,
+    maxWidth: Math.max(x, size.width - x) - gap - edge,
+    maxHeight: size.height - edge,
+  }
 }
 
 const firstActions = [

@@ -4,17 +4,17 @@ import { useMemo, type TouchEvent } from 'react'
 
 import { select } from '../../../../playground/store/selection-store'
 import { useStores } from '../../../parts/stores'
-import { CommandCards } from '../../commands/CommandCards'
-import { EndFaultChip, EndFaultMenu } from '../../faults/EndFaultChip'
+import { ClientLetters } from '../../commands/ClientLetters'
+import { divideOf } from '../../layout/divide'
 import { Flights } from '../../links/Flights'
 import { Halves } from '../Halves'
 import { Links } from '../../links/Links'
 import { SelectionBar } from './SelectionBar'
 import { ServerNode } from '../server/ServerNode'
 import styles from '../Stage.module.css'
-import { StageNotes } from '../StageNotes'
+import { Partition } from '../../links/Partition'
 import { StageTools } from './StageTools'
-import { HealedDivide, StepMarks } from './StepMarks'
+import { HealedDivide } from './StepMarks'
 import { BusyLinks, CardLoader } from './Traffic'
 import { useStage } from '../../layout/stage-context'
 import type { StageLayout } from '../../layout/stage-layout'
@@ -26,14 +26,12 @@ const nodeTypes = { server: ServerNode }
 /** Up to this many pixels, a press is a click and not a drag. */
 const clickDistance = 4
 
-/** The picture of the cluster in the sandbox: servers, links, faults, commands, and the messages in flight. */
-export function Stage() {
+/** The ring of the sandbox: servers, links, faults and messages. With `hasCaptions` it is as large as the first page's. */
+export function Stage({ hasCaptions = false }: { readonly hasCaptions?: boolean }) {
   return (
-    <StepMarks>
-      <WorldStage isOnSlide={false}>
-        <Flow />
-      </WorldStage>
-    </StepMarks>
+    <WorldStage isOnSlide={false} hasCaptions={hasCaptions}>
+      <Flow />
+    </WorldStage>
   )
 }
 
@@ -74,19 +72,14 @@ function Flow() {
     >
       <ViewportPortal>
         <div className={styles.below}>
+          <Partition divide={divideOf(sides, layout)} />
+          <HealedDivide />
           <BusyLinks />
           <Links />
           <Halves />
         </div>
-        <StageNotes
-          sides={sides}
-          Chip={EndFaultChip}
-          Summary={EndFaultMenu}
-          commands={<CommandCards />}
-        >
-          <HealedDivide />
-          <SelectionBar />
-        </StageNotes>
+        <ClientLetters />
+        <SelectionBar />
         <Flights Card={CardLoader} />
       </ViewportPortal>
       <StageTools />

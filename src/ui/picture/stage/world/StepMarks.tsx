@@ -5,12 +5,11 @@ import { useStoryInGrain, useSubject } from '../../../actions/playback/use-story
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { divideOf } from '../../layout/divide'
-import { Note } from '../../layout/Notes'
 import { StepContext, useStage } from '../../layout/stage-context'
 import linkStyles from '../../links/LinkLine.module.css'
 import { useWorldBefore } from '../../logs/world/use-world-before'
 
-/** Makes the stage in it mark what has changed in the current step of the story. */
+/** Makes the ring and the rows in it mark what has changed in the current step of the story. */
 export function StepMarks({ children }: { readonly children: ReactNode }) {
   const { steps, current } = useStoryInGrain()
   const from = steps[current]?.changesFrom ?? steps[current]?.from ?? 0
@@ -34,13 +33,8 @@ export function HealedDivide() {
   const divide = isWhole && before !== null ? divideOf(partitionOf(before), layout) : null
   if (divide === null) return null
   return (
-    <>
-      <svg className={`${linkStyles.layer} ${linkStyles.healed}`} aria-hidden="true">
-        <path className={linkStyles.divide} d={divide.path} />
-      </svg>
-      <Note at={divide.end} className={linkStyles.healedWord} isOptional>
-        healed
-      </Note>
-    </>
+    <svg className={`${linkStyles.layer} ${linkStyles.healed}`} aria-hidden="true">
+      <path className={linkStyles.divide} d={divide.path} />
+    </svg>
   )
 }

@@ -4,16 +4,22 @@ import { modeOf } from '../../../../route'
 import { usePicture } from '../../../parts/picture-context'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
-import { CommandCards } from '../../commands/CommandCards'
+import { ClientLetters } from '../../commands/ClientLetters'
 import { StepContext } from '../../layout/stage-context'
 import { FixedStage } from '../FixedStage'
+import { Captions } from '../server/Captions'
 import { StageFrame } from '../StageFrame'
 import { LinkList } from './LinkList'
 import { BusyLinks, CardLoader } from './Traffic'
 import { useWorldRing } from './use-world-ring'
 
+interface WorldStageProps extends PropsWithChildren {
+  readonly isOnSlide: boolean
+  readonly hasCaptions: boolean
+}
+
 /** The stage of the cluster in the stores. Its children draw it. */
-export function WorldStage({ isOnSlide, children }: PropsWithChildren<{ isOnSlide: boolean }>) {
+export function WorldStage({ isOnSlide, hasCaptions, children }: WorldStageProps) {
   const ring = useWorldRing(isOnSlide)
   const hasLinks = usePicture().parts.has('links')
   // A lesson has other servers than those that the user has placed.
@@ -22,17 +28,28 @@ export function WorldStage({ isOnSlide, children }: PropsWithChildren<{ isOnSlid
   )
   const [focusedLink, setFocusedLink] = useState<string | null>(null)
   return (
-    <StageFrame {...{ ring, isOnSlide, moved, focusedLink }}>
+    <StageFrame {...{ ring, isOnSlide, moved, hasCaptions, focusedLink }}>
       {children}
       {hasLinks && <LinkList onFocus={setFocusedLink} />}
     </StageFrame>
   )
 }
 
-/** The stage of lessons, slides and frames. */
-export function SlideStage() {
+/** The stage of lessons, slides and frames. Without rows beside it, each server has a caption. */
+export function SlideStage({ hasRows }: { readonly hasRows: boolean }) {
+  const { kind, parts } = usePicture()
+  return (
+    <WorldStage isOnSlide={kind !== 'framedSandbox'} hasCaptions={!hasRows}>
+      {parts.has('links') && <BusyLinks />}
+      <FixedStage Card={CardLoader}>{hasRows ? <ClientLetters /> : <Captions />}</FixedStage>
+    </WorldStage>
+  )
+}
+
+/** Gives the ring and the rows in it the step of their slide. */
+export function SlideStep({ children }: PropsWithChildren) {
   // A lesson names the world that its changes are marked against. In a frame, the story around the stage does.
-  const { before: ofStep, isAsking, kind, parts } = usePicture()
+  const { before: ofStep, isAsking } = usePicture()
   const { before = ofStep } = useStores()
   const ofStory = useContext(StepContext)
   const ofLesson = useMemo(
@@ -43,12 +60,5 @@ export function SlideStage() {
     }),
     [ofStory, before, isAsking],
   )
-  return (
-    <StepContext value={before === undefined ? ofStory : ofLesson}>
-      <WorldStage isOnSlide={kind !== 'framedSandbox'}>
-        {parts.has('links') && <BusyLinks />}
-        <FixedStage commands={<CommandCards />} Card={CardLoader} />
-      </WorldStage>
-    </StepContext>
-  )
+  return <StepContext value={before === undefined ? ofStory : ofLesson}>{children}</StepContext>
 }

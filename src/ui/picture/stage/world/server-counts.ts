@@ -1,12 +1,14 @@
 import {
   currentConfiguration,
+  hasQuorum,
   lastIndex,
   logIndex,
   termAt,
+  votersOf,
   type ServerId,
 } from '../../../../core/raft/index'
 import { pendingReads, pendingTries } from '../../../../core/world/pending-reads'
-import { leaderOf } from '../../../../core/world/queries'
+import { leaderOf, logOf } from '../../../../core/world/queries'
 import type { ServerSlot, World } from '../../../../core/world/world'
 import { isLesson, type PictureSpec } from '../../../parts/picture-context'
 import { countOf, type Count } from '../../../parts/server/Seats'
@@ -25,7 +27,7 @@ export function countsAt(
   if (slot === undefined) return []
   const { parts, look, isAsking } = spec
   const { subject } = step
-  const shown = parts.has('copies') && !parts.has('logs') ? copiesOf(world, look) : null
+  const shown = parts.has('copies') ? copiesOf(world, look) : null
   const isAboutRead = subject?.type === 'read' ? subject.leader === id : isLesson(spec) && !isAsking
   return [
     parts.has('roles') && votesAt(world, slot, spec, step),
@@ -33,8 +35,9 @@ export function countsAt(
     subject?.type === 'entry' &&
       subject.leader === id &&
       !isRetrySkipped(world, id, step) &&
-      copiesKnownTo(slot, subject.index),
-    shown?.server === id && { ...shown, text: `entry ${shown.index}: ${shown.text}` },
+      copiesKnownTo(slot, subject.index, world),
+    shown?.server === id &&
+      (parts.has('logs') ? shown : { ...shown, text: `entry ${shown.index}: ${shown.text}` }),
   ].filter((count) => count !== false && count !== null)
 }
 
@@ -86,8 +89,15 @@ function confirmationsAt(world: World, { id, server }: ServerSlot, step: Step): 
   )
 }
 
-/** A leader counts its own copy once it is on disk, and a follower's once that has confirmed it. */
-export function copiesKnownTo({ id, server }: ServerSlot, index: number): Count | null {
+/**
+ * A leader counts a follower's copy once that has confirmed it. Its own counts towards a commit once it is on disk, but is
+ * shown from the start if no other has been confirmed.
+ */
+export function copiesKnownTo(
+  { id, server }: ServerSlot,
+  index: number,
+  world: World,
+): Count | null {
   const raft = server?.raft
   if (raft?.role.type !== 'leader' || index > lastIndex(raft.log)) return null
   // Other voters have committed the entry, and the leader forgets the answers of those who have left.
@@ -100,13 +110,20 @@ export function copiesKnownTo({ id, server }: ServerSlot, index: number): Count 
   // Such an entry is committed by the copies of a later one (§5.4.2).
   const decisive = isInherited && !mustWait ? raft.commitIndex : index
   const isOnlyOpenEntry = index === lastIndex(raft.log) && index <= raft.commitIndex + 1
-  const what = isOnlyOpenEntry ? 'copies confirmed' : `confirm index ${decisive}`
-  return countOf(
-    currentConfiguration(raft),
-    (voter) => (voter === id ? raft.storedIndex : (progress[voter]?.matchIndex ?? 0)) >= decisive,
-    (counted) =>
-      mustWait
-        ? `${counted} confirmed, but it needs an entry of term ${raft.currentTerm}`
-        : `${counted} ${what}`,
+  const configuration = currentConfiguration(raft)
+  const isConfirmed = (voter: ServerId) =>
+    voter !== id && (progress[voter]?.matchIndex ?? 0) >= decisive
+  const isAlone =
+    !votersOf(configuration).some(isConfirmed) && !hasQuorum(configuration, (voter) => voter === id)
+  const isCounted = (voter: ServerId) =>
+    isConfirmed(voter) || (voter === id && (isAlone || raft.storedIndex >= decisive))
+  // The rows may show more copies than the leader knows of.
+  const knowsAll = Object.values(world.servers).every(
+    (each) => isCounted(each.id) || termAt(logOf(each), logIndex(index)) !== term,
+  )
+  const copies = knowsAll ? 'copies' : 'confirmed'
+  const what = isOnlyOpenEntry ? copies : `confirm index ${decisive}`
+  return countOf(configuration, isCounted, (counted) =>
+    mustWait ? `${counted} ${copies}, of an old term` : `${counted} ${what}`,
   )
 }

@@ -6,7 +6,6 @@ import {
   logOf,
   membersOf,
   placedOf,
-  serversOf,
   standingOf,
 } from '../../../../core/world/queries'
 import type { ServerSlot, World } from '../../../../core/world/world'
@@ -22,19 +21,14 @@ import { voteText } from '../../../parts/server/vote-text'
 import type { Step } from '../../layout/stage-context'
 import { countsAt, showsVotes } from './server-counts'
 
-/**
- * The word beside the disc. A slide names every role, unless there are many followers. Elsewhere the disc is enough
- * for a leader and a follower. A fault has its chip instead.
- */
-export function labelWord(world: World, id: ServerId, parts: Parts, isOnSlide: boolean): string {
+/** A server's role or membership in a word, unless its disc shows that well enough. */
+export function standingWord(world: World, id: ServerId, parts: Parts): string {
   const view = serverView(world, id)
   if (view?.status === 'starting') return 'starting'
-  if (view === null || view.role === 'down' || !parts.has('roles')) return ''
+  if (view === null || !parts.has('roles')) return ''
   if (view.role === 'outside' && isJoining(world, id)) return 'joining'
   if (view.role === 'follower' && isNewVoter(world, id)) return 'new voter'
-  if (view.role === 'follower' && serversOf(world).length > 5) return ''
-  const isPlain = view.role === 'follower' || view.role === 'leader'
-  return isPlain && !isOnSlide ? '' : roleWords[view.role]
+  return ['learner', 'outside', 'preCandidate'].includes(view.role) ? roleWords[view.role] : ''
 }
 
 /** Whether the cluster has added a server that does not have that entry yet. */
@@ -50,8 +44,8 @@ function slideWord(view: ServerView, parts: Parts): string {
   return parts.has('roles') || view.status !== 'up' ? roleWord(view) : ''
 }
 
-/** The small lines of a server's label. */
-export function slideNotes(world: World, id: ServerId, spec: PictureSpec, step: Step): string[] {
+/** The notes in a server's accessible name. */
+function slideNotes(world: World, id: ServerId, spec: PictureSpec, step: Step): string[] {
   const { parts } = spec
   const [slot, view] = [world.servers[id], serverView(world, id)]
   if (slot === undefined || view === null) return []
@@ -87,7 +81,7 @@ export function spokenOnSlide(world: World, id: ServerId, spec: PictureSpec, ste
   return words.filter(Boolean).join(', ')
 }
 
-function halvesText(world: World, id: ServerId): string {
+export function halvesText(world: World, id: ServerId): string {
   const configuration = configurationIn(world)
   if (!isJoint(configuration)) return ''
   return halvesOf(configuration)
@@ -96,7 +90,7 @@ function halvesText(world: World, id: ServerId): string {
 }
 
 /** A leader's lease, or the promise of a follower on which it rests (thesis §4.2.3). */
-function leaseText(slot: ServerSlot, now: number): string {
+export function leaseText(slot: ServerSlot, now: number): string {
   const raft = slot.server?.raft
   const ms = (left: number) => `${Math.ceil(left / 1000)}\u00a0ms`
   if (raft?.role.type === 'leader') {

@@ -1,13 +1,17 @@
 import { allRules, isUpToDate, logIndex, termAt, type ServerId } from '../../../../core/raft/index'
+import { get } from '../../../../core/lib/persistent-map'
+import { isServer } from '../../../../core/server/links'
+import { flightsOf } from '../../../../core/world/flight'
 import type { Message } from '../../../../core/server/messages'
 import { pendingTries } from '../../../../core/world/pending-reads'
 import type { InFlight, LostMessage, World } from '../../../../core/world/world'
 import type { Subject } from '../../../../playground/story/story-step'
 import { queueOf } from '../../../../runtime/cluster/paused'
 import { carries, isOfElection, isQuiet } from '../../layout/detail'
+import type { Step } from '../../layout/stage-context'
 
-/** More would cover the picture. */
-const maxLost = 4
+/** One for each follower of the largest cluster. */
+const maxLost = 8
 
 /**
  * The lost messages that stay in a step's picture, the latest of each link. A cut is drawn itself, so what it has lost
@@ -54,6 +58,50 @@ function isAbout(message: Message, subject: Subject, world: World): boolean {
   const raft = world.servers[subject.leader]?.server?.raft
   const isOfEarlierTerm = raft?.role.type === 'leader' && message.term < raft.currentTerm
   return !isOfEarlierTerm && carries(message, subject.leader, subject.index)
+}
+
+/**
+ * Whether the picture stands at a step whose sentence is not about this message, so that it is only a dot. `isDecided`
+ * tells that the step is a win or a commit.
+ */
+export function isBesideStep(
+  flight: InFlight,
+  step: Step,
+  world: World,
+  isDecided: boolean,
+): boolean {
+  const { isAtMoment, before, subject } = step
+  if (isAtMoment !== true) return false
+  // What follows belongs to later steps, except for the client's answer.
+  if (isDecided && isServer(flight.from) && isServer(flight.to)) return true
+  const isOld = ({ id }: InFlight) => before !== null && get(before.inFlight, id) !== undefined
+  if (isOld(flight)) return true
+  if (subject?.type !== 'election') return false
+  const sent = flightsOf(world).flatMap((each) => (isOld(each) ? [] : each.message))
+  return isBesideElection(flight.message, sent, subject, world)
+}
+
+/** `sent` has the messages of the step. */
+function isBesideElection(
+  message: Message,
+  sent: readonly Message[],
+  { candidacies }: Extract<Subject, { readonly type: 'election' }>,
+  world: World,
+): boolean {
+  if (!isOfElection(message)) return true
+  const rivals = candidacies.filter(({ term }) => term === message.term)
+  if (message.type === 'RequestVote') {
+    // The step tells of timeouts, and a candidate still writes its vote to disk.
+    const isWriting = ({ server }: (typeof rivals)[number]) => {
+      const slot = world.servers[server]
+      return slot?.server?.raft.currentTerm === message.term && slot.disk.currentTerm < message.term
+    }
+    return rivals.some(isWriting)
+  }
+  // A vote for one candidate says that the others get none.
+  const ballot = rivals.find(({ server }) => server === message.to)?.ballots[message.from]
+  const hasYes = sent.some((each) => each.type === 'RequestVoteResponse' && each.voteGranted)
+  return ballot?.type === 'voted' && hasYes
 }
 
 /** The plain word for a heartbeat or a reply that means something in this step, or else empty. */

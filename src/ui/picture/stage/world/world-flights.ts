@@ -1,6 +1,5 @@
 import { spokenFlight } from '../../../../core/explain/messages'
-import { isBookkeeping } from '../../../../core/server/links'
-import type { InFlight } from '../../../../core/world/world'
+import type { InFlight, World } from '../../../../core/world/world'
 import type { ClusterState } from '../../../../playground/store/cluster-store'
 import { select, type ViewStore } from '../../../../playground/store/selection-store'
 import type { Parts, PictureSpec } from '../../../parts/picture-context'
@@ -9,23 +8,20 @@ import {
   isCrossShown,
   isLateReply,
   isQuiet,
-  lostAt,
+  lossOf,
   partGone,
 } from '../../layout/detail'
-import { lowStage } from '../../layout/ring'
 import type { RingFlight, RingModel } from '../../layout/ring-model'
 import type { Step } from '../../layout/stage-context'
 import { envelopeOf, slideName, tagIn, tagOf } from '../../links/tag'
-import { lostInStep, wordInStep } from './step-messages'
-
-/** More messages than this would cover each other with their names. */
-const maxNamed = { usual: 5, onLowStage: 2 }
+import { majorityReplies } from './majority-replies'
+import { isBesideStep, lostInStep, wordInStep } from './step-messages'
 
 /** What the drawing of a message depends on, besides the message. */
 interface Look {
   readonly isDot: boolean
   readonly isNamed: boolean
-  readonly lostAt: number
+  readonly loss: NonNullable<RingFlight['loss']> | null
   /** What it means in the current step, in the place of its usual title. */
   readonly word?: string
 }
@@ -39,7 +35,7 @@ export interface Picture {
 type Traffic = (
   ring: RingModel,
   state: ClusterState,
-) => Pick<RingModel, 'flights' | 'lost' | 'struck'>
+) => Pick<RingModel, 'flights' | 'lost' | 'ended'>
 
 /**
  * Returns the function that adds the messages to each model of a stage. It keeps their drawings while they fly. In `quiet` it
@@ -58,6 +54,8 @@ export function createTraffic(
     drawings.set(flight, byLook.set(key, drawing))
     return drawing
   }
+  const lostDrawingOf = (flight: InFlight, world: World, isDot: boolean) =>
+    drawingOf(flight, { isDot, isNamed: false, loss: lossOf(flight, world) ?? 'dropped' })
   const subject = step.isAtMoment === true ? step.subject : undefined
   function struckIn({ world, lost }: ClusterState, perMille: number): readonly InFlight[] {
     // A question hides what has changed, but its text may speak of a lost message.
@@ -65,63 +63,66 @@ export function createTraffic(
     if (world === null || !hasStep || !spec.parts.has('messages')) return []
     // While time runs, a message first flies to where it is lost.
     const ended = lost.filter(
-      ({ flight, isRandom }) => !isRandom || perMille === 0 || partGone(flight, world.at) >= 0.5,
+      ({ flight, isRandom }) => !isRandom || perMille === 0 || partGone(flight, world.at) >= 0.6,
     )
     return lostInStep(ended, step.from, step.subject, world)
   }
-  return ({ perMille }, state) => ({
-    flights({ size }) {
-      const { world } = state
-      if (world === null) return []
-      const flights = drawnFlights(world, perMille)
-      const most = size.height < lowStage ? maxNamed.onLowStage : maxNamed.usual
-      // A lesson that was made from a run has the sandbox's plain words.
-      const hasNames = spec.parts.has('names') && spec.kind !== 'recordedLesson'
-      const isNamed = isOnSlide && hasNames && perMille === 0 && flights.length <= most
-      for (const id of quiet.keys()) if (!flights.some((each) => each.id === id)) quiet.delete(id)
-      return flights.map((flight) => {
-        if (!quiet.has(flight.id)) quiet.set(flight.id, isQuiet(flight, world))
-        // The mark of a late reply could contradict the outcome on the command's card.
-        const isDot = quiet.get(flight.id) === true || isLateReply(flight, world)
-        const word = subject === undefined ? '' : wordInStep(flight, subject, world)
-        const distracts = subject?.type === 'election' && isBookkeeping(flight.message)
-        const look = { isDot: word === '' && (isDot || distracts), isNamed, word }
-        return drawingOf(flight, { ...look, lostAt: lostAt(flight, world) })
-      })
-    },
-    lost() {
-      const { world, lost } = state
-      if (world === null || world.perMille > 100) return []
-      const struck = struckIn(state, perMille)
-      return lost
-        .flatMap(({ flight, isRandom }) => (isRandom && !struck.includes(flight) ? flight : []))
-        .filter((flight) => isCrossShown(flight, world.at))
-        .map((flight) =>
-          drawingOf(flight, { isDot: isQuiet(flight, null), isNamed: false, lostAt: 0.5 }),
-        )
-    },
-    struck: () =>
-      struckIn(state, perMille).map((flight) =>
-        drawingOf(flight, { isDot: false, isNamed: false, lostAt: Infinity }),
-      ),
-  })
+  const repliesIn = majorityReplies(step, spec)
+  // A lesson that was made from a run has the sandbox's plain words.
+  const hasNames = isOnSlide && spec.parts.has('names') && spec.kind !== 'recordedLesson'
+  return ({ perMille }, state) => {
+    const { world, lost } = state
+    if (world === null) return {}
+    const replies = () => (perMille === 0 ? repliesIn(world) : [])
+    return {
+      flights() {
+        const flights = drawnFlights(world, perMille)
+        for (const id of quiet.keys()) if (!flights.some((each) => each.id === id)) quiet.delete(id)
+        const drawn = flights.map((flight) => {
+          if (!quiet.has(flight.id)) quiet.set(flight.id, isQuiet(flight, world))
+          const word = subject === undefined ? '' : wordInStep(flight, subject, world)
+          // The mark of a late reply could contradict the outcome on the client's line.
+          const isPlain = quiet.get(flight.id) === true || isLateReply(flight, world)
+          const isDot =
+            (word === '' && isPlain) || isBesideStep(flight, step, world, replies().length > 0)
+          const isNamed = hasNames && perMille === 0
+          return drawingOf(flight, { isDot, isNamed, word, loss: lossOf(flight, world) })
+        })
+        // A talk's step shows only its own messages. In the sandbox, every one can be clicked.
+        const isTalk = isOnSlide || view.getState().route.isPresenting
+        const isPastStep = step.isAtMoment === true && state.present !== null
+        return isTalk && isPastStep ? drawn.filter(({ tags }) => tags.length > 0) : drawn
+      },
+      lost() {
+        if (world.perMille > 100) return []
+        const struck = struckIn(state, perMille)
+        return lost
+          .flatMap(({ flight, isRandom }) => (isRandom && !struck.includes(flight) ? flight : []))
+          .filter((flight) => isCrossShown(flight, world.at))
+          .map((flight) => lostDrawingOf(flight, world, isQuiet(flight, null)))
+      },
+      ended: () => [
+        ...replies(),
+        ...struckIn(state, perMille).map((flight) => lostDrawingOf(flight, world, false)),
+      ],
+    }
+  }
 }
 
 function ringFlight(flight: InFlight, look: Look, spec: PictureSpec, view: ViewStore): RingFlight {
   const { id, message, from, to } = flight
   const usual = tagIn(message, 'brief', spec)
-  const brief = look.isDot ? null : { ...usual, title: look.word || usual.title }
+  const brief = look.isDot ? [] : [{ ...usual, title: look.word || usual.title }]
   return {
     ...flight,
     ...envelopeOf(message),
     type: message.type,
-    tags: look.isNamed ? [tagIn(message, 'named', spec), brief] : [brief],
+    tags: look.isNamed ? [tagIn(message, 'named', spec), ...brief] : brief,
     spoken: spec.parts.has('terms')
       ? spokenFlight(flight)
       : `${unnumberedName(flight, spec.parts)}, ${from} to ${to}`,
     tip: slideName(message),
-    isNamed: look.isNamed,
-    lostAt: look.lostAt,
+    loss: look.loss,
     onPick: (isSelected) => select(view, isSelected ? null : { type: 'message', id }),
   }
 }

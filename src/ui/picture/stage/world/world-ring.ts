@@ -6,7 +6,7 @@ import { serversOf } from '../../../../core/world/queries'
 import type { World } from '../../../../core/world/world'
 import { windowsStore, type ClusterState } from '../../../../playground/store/cluster-store'
 import { toggleMenu } from '../../../../playground/store/selection-store'
-import { leaseLeft, serverView, spokenServer } from '../../../parts/server/server-view'
+import { leaseLeft, roleWord, serverView, spokenServer } from '../../../parts/server/server-view'
 import type { Stores } from '../../../parts/stores'
 import type { Arc, LinkState, RingModel, RingStore } from '../../layout/ring-model'
 
@@ -33,7 +33,7 @@ export function worldRing(stores: Stores, refine?: Refine): RingStore {
   }
 }
 
-function ringOf({ cluster, clusterStore, viewStore }: Stores): RingModel {
+function ringOf({ cluster, clusterStore, debugStore, viewStore }: Stores): RingModel {
   const state = clusterStore.getState()
   const { world } = state
   const { selection } = viewStore.getState()
@@ -41,12 +41,17 @@ function ringOf({ cluster, clusterStore, viewStore }: Stores): RingModel {
     servers: serversOf(world),
     now: () => cluster.worldNow(),
     perMille: shownPerMille(state),
+    isPlayed: () => debugStore.getState().moment?.now !== undefined,
     discOf(id) {
       const view = serverView(world, id)
       if (view === null) return null
       const { role, status, term } = view
       const spoken = spokenServer(id, view)
-      return { name: id, spoken, role, status, term, arc: 'timeout' }
+      return { name: id, spoken, role, status, term, arc: 'time' }
+    },
+    captionOf(id) {
+      const view = serverView(world, id)
+      return view === null ? '' : roleWord(view)
     },
     timeLeft: (id, arc, now) => timeLeft(world, id, now, arc),
     linkOf: ({ a, b }) => linkState(world, a, b),
@@ -68,8 +73,7 @@ function timeLeft(world: World | null, id: ServerId, now: number, kind: Arc): nu
   if (role.type === 'leader')
     return ((kind === 'lease' && leaseLeft(slot, now)) || 0) / options.electionTimeoutMin
   const left = role.electionDeadline - ownTime(slot.clock, micros(Math.round(now)))
-  const full = kind === 'time' ? options.electionTimeoutMax : role.electionTimeout
-  return Math.min(1, Math.max(0, left / full))
+  return Math.min(1, Math.max(0, left / options.electionTimeoutMax))
 }
 
 export function linkState(world: World | null, a: Peer, b: Peer): LinkState {

@@ -1,26 +1,4 @@
 import { withoutIllegalXml } from '../../../core/lib/xml-text'
-import { StoresContext, type Stores } from '../../parts/stores'
-import { SlidePicture } from './SlidePicture'
-import styles from './SlidePicture.module.css'
-import { drawAside, untilDrawn } from './still'
-
-/** The servers and their logs as an SVG file. */
-export async function pictureOf(still: Stores): Promise<string> {
-  const { element, remove } = drawAside(
-    styles.file,
-    <StoresContext value={still}>
-      <SlidePicture />
-    </StoresContext>,
-  )
-  // A browser's translator would have reached only some of the words when the file is made.
-  element.translate = false
-  try {
-    await untilDrawn(element)
-    return svgOf(element)
-  } finally {
-    remove()
-  }
-}
 
 /**
  * Draws a part of the page as an SVG file, just as it is laid out now. The file has shapes and text only, without
@@ -106,6 +84,7 @@ function drawBox(rect: DOMRect, style: CSSStyleDeclaration, zoom: number, into: 
 }
 
 function dashes({ borderTopStyle }: CSSStyleDeclaration, line: number): Attributes {
+  if (borderTopStyle === 'dotted') return { 'stroke-dasharray': `${line} ${line}` }
   return borderTopStyle === 'dashed' ? { 'stroke-dasharray': `${2 * line} ${1.5 * line}` } : {}
 }
 
@@ -123,7 +102,7 @@ function drawAfter(element: Element, { x, y }: DOMRect, into: SVGElement): void 
   drawBox(new DOMRect(x + left, y + top, width, height), style, zoom, into)
 }
 
-/** A text is centred where it is, since another program may have another font. */
+/** Each line is centred where it is, since another program may have another font. A sentence begins where it does. */
 function drawText(
   text: Text,
   element: Element,
@@ -132,15 +111,39 @@ function drawText(
 ): void {
   const size = parseFloat(style.fontSize) * zoomOf(element)
   if (text.data.trim() === '' || size === 0) return
+  const isSentence = element.hasAttribute('data-saved-sentence')
+  const anchor = { 'text-anchor': isSentence ? 'start' : 'middle' }
+  for (const { words, box } of linesOf(text)) {
+    const x = isSentence ? box.x : box.x + box.width / 2
+    const at = { x, y: box.y + box.height / 2 + 0.35 * size, ...anchor }
+    const written = shape('text', { ...at, ...paint('fill', style.color), ...fontOf(style, size) })
+    if (style.textDecorationLine !== 'none')
+      written.setAttribute('text-decoration', style.textDecorationLine)
+    written.textContent = words
+    into.append(written)
+  }
+}
+
+/** A text as the browser has broken it into lines. */
+function linesOf(text: Text): readonly { readonly words: string; readonly box: DOMRect }[] {
   const range = document.createRange()
-  range.selectNodeContents(text)
-  const { x, y, width, height } = range.getBoundingClientRect()
-  const at = { x: x + width / 2, y: y + height / 2 + 0.35 * size, 'text-anchor': 'middle' }
-  const written = shape('text', { ...at, ...paint('fill', style.color), ...fontOf(style, size) })
-  if (style.textDecorationLine !== 'none')
-    written.setAttribute('text-decoration', style.textDecorationLine)
-  written.textContent = text.data
-  into.append(written)
+  function boxOf(start: number, end: number): DOMRect {
+    range.setStart(text, start)
+    range.setEnd(text, end)
+    return range.getBoundingClientRect()
+  }
+  const lines: { start: number; end: number; top: number }[] = []
+  for (const { index: start, 0: word } of text.data.matchAll(/\S+/gu)) {
+    const end = start + word.length
+    const { top, height } = boxOf(start, end)
+    const last = lines.at(-1)
+    if (last !== undefined && top < last.top + height / 2) last.end = end
+    else lines.push({ start, end, top })
+  }
+  return lines.map(({ start, end }) => ({
+    words: text.data.slice(start, end),
+    box: boxOf(start, end),
+  }))
 }
 
 function fontOf({ fontFamily, fontWeight }: CSSStyleDeclaration, size: number): Attributes {

@@ -1,0 +1,49 @@
+import { peerName } from '../../../core/explain/words'
+import { clientId } from '../../../core/server/messages'
+import { select } from '../../../playground/store/selection-store'
+import { useStores } from '../../parts/stores'
+import { useStage } from '../layout/stage-context'
+import styles from './Clients.module.css'
+import { useShownCommands } from './ShownCommands'
+import { useIsWrong } from './use-is-wrong'
+
+/** More letters would reach the ring's links. */
+const maxPerServer = 3
+
+/** Each client's letter on the rim of the server that it asks. A click selects the link between them. */
+export function ClientLetters() {
+  const { viewStore } = useStores()
+  const { layout } = useStage()
+  const isWrong = useIsWrong()
+  const cards = useShownCommands() ?? []
+  // Of several commands, one that waits gives the letter its colour.
+  const inOrder = cards.toSorted(
+    (a, b) => Number(a.state === 'waiting') - Number(b.state === 'waiting'),
+  )
+  const letters = [
+    ...new Map(inOrder.map((card) => [`${card.server} ${card.client}`, card])),
+  ].toSorted(([a], [b]) => a.localeCompare(b))
+  return letters.map(([key, card]) => {
+    const { client, server } = card
+    const place = letters
+      .filter(([, other]) => other.server === server)
+      .findIndex(([each]) => each === key)
+    const at = server === null || place >= maxPerServer ? null : layout.dockOf(server, place)
+    if (server === null || at === null) return null
+    return (
+      // oxlint-disable-next-line jsx-a11y/click-events-have-key-events -- The client's panel has its links for keys.
+      <b
+        key={key}
+        className={`${styles.letter} ${styles.docked} nopan`}
+        style={{ left: at.x, top: at.y }}
+        translate="no"
+        aria-hidden="true"
+        data-owner={server}
+        data-state={isWrong(card) ? 'wrong' : card.state}
+        onClick={() => select(viewStore, { type: 'link', a: clientId(client), b: server })}
+      >
+        {peerName(client)}
+      </b>
+    )
+  })
+}

@@ -1,0 +1,79 @@
+import { useContext } from 'react'
+
+import { peerName } from '../../../core/explain/words'
+import { select } from '../../../playground/store/selection-store'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { StepContext } from '../layout/stage-context'
+import { logRestMs } from '../logs/log-view'
+import { cardsInLines } from './client-lines'
+import styles from './Clients.module.css'
+import type { CommandCard } from './command-card'
+import { useShownCommands } from './ShownCommands'
+import { useIsWrong } from './use-is-wrong'
+
+/** So many fixed lines below the rows, each with a client's command and its outcome. Those that wait without a line are counted. */
+export function ClientLines({ lines }: { readonly lines: number }) {
+  const cards = useShownCommands()
+  const { from } = useContext(StepContext)
+  const { clusterStore } = useStores()
+  const pageClients = useFrameStore(clusterStore, ({ world }) => Object.keys(world?.clients ?? {}))
+  const pending = useFrameStore(
+    clusterStore,
+    ({ world }) => Object.values(world?.clients ?? {}).flatMap((client) => client.pending).length,
+    logRestMs,
+  )
+  const shown = cardsInLines(cards ?? [], lines, from)
+  const isOpen = ({ endEvent }: CommandCard) => endEvent === null
+  const ofScenario = (cards ?? []).filter(
+    (card) => isOpen(card) && !pageClients.includes(card.client),
+  )
+  const more = pending + ofScenario.length - shown.filter(isOpen).length
+  return (
+    <div
+      className={styles.lines}
+      style={{ height: `calc(${lines} * var(--line, 1.5rem))` }}
+      data-reading={cards === null ? '' : undefined}
+    >
+      <div>
+        {shown.map((card) => (
+          <Line key={`${card.client} ${card.serial}`} card={card} />
+        ))}
+      </div>
+      {more > 0 && shown.length === lines && (
+        <span className={styles.more}>{`${more} more ${more === 1 ? 'waits' : 'wait'}`}</span>
+      )}
+    </div>
+  )
+}
+
+function Line({ card }: { readonly card: CommandCard }) {
+  const { client, serial, server, request, wrongWord } = card
+  const { viewStore } = useStores()
+  const isSelected = useFrameStore(viewStore, ({ selection }) => {
+    if (selection?.type !== 'client' || selection.client !== client) return false
+    return selection.serial === undefined || selection.serial === serial
+  })
+  const isWrong = useIsWrong()(card)
+  const outcome = isWrong ? `${card.outcome}, ${wrongWord}` : card.outcome
+  const isOld = (card.endEvent ?? Infinity) < useContext(StepContext).from
+  const name = peerName(client)
+  return (
+    <button
+      type="button"
+      className={styles.line}
+      aria-label={`Client ${name}, ${request}${server === null ? '' : ` at ${server}`}, ${outcome}`}
+      aria-pressed={isSelected}
+      data-client={name}
+      data-old={isOld}
+      data-state={isWrong ? 'wrong' : card.state}
+      onClick={() => select(viewStore, isSelected ? null : { type: 'client', client, serial })}
+    >
+      <b className={styles.letter} translate="no">
+        {name}
+      </b>
+      <code>{request}</code>
+      <span>{outcome}</span>
+    </button>
+  )
+}

@@ -1,0 +1,11 @@
+import type { World } from '../../../core/world/world'
+import { EndFaultChip, EndFaultMenu } from '../faults/EndFaultChip'
+import { LogGrid } from '../logs/world/LogGrid'
+import { useRowParts } from './use-row-parts'
+
+const chips = { Chip: EndFaultChip, Summary: EndFaultMenu }
+
+/** The rows of the sandbox: each server's log and words, with the faults above them and the clients below. */
+export function Rows({ since }: { readonly since?: World | null }) {
+  return <LogGrid since={since} told={useRowParts(chips)} />
+}

@@ -1,0 +1,61 @@
+import { useContext } from 'react'
+
+import { lastIndex, serverId } from '../../../core/raft/index'
+import { logOf, serversOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { windowsStore } from '../../../playground/store/cluster-store'
+import { usePicture } from '../../parts/picture-context'
+import { useStores } from '../../parts/stores'
+import { useDataStore } from '../../parts/use-data-store'
+import { useFrameStore } from '../../parts/use-frame-store'
+import type { Size } from '../../parts/use-size'
+import { ClientLines } from '../commands/ClientLines'
+import { useShownCommands } from '../commands/ShownCommands'
+import type { FaultChips } from '../faults/FaultLine'
+import { StepContext } from '../layout/stage-context'
+import type { RowParts } from '../logs/world/Logs'
+import { serverWords } from '../stage/world/server-words'
+import { WorldFaults } from './WorldFaults'
+import { WorldRole } from './WorldRole'
+
+/** A lesson's text may speak of each of its commands, up to so many. */
+const maxLessonLines = 4
+
+/** What the rows tell of the shown moment, besides their logs. Without `hasLogs`, or without entries, they show roles. */
+export function useRowParts(chips: FaultChips, hasLogs = true): RowParts {
+  const { clusterStore } = useStores()
+  const spec = usePicture()
+  const step = useContext(StepContext)
+  useFrameStore(windowsStore, ({ servers }) => servers)
+  const words = useDataStore(clusterStore, ({ world, lost }) =>
+    Object.fromEntries(
+      serversOf(world).flatMap((id) =>
+        world === null ? [] : [[id, serverWords(id, { world, spec, step, lost })]],
+      ),
+    ),
+  )
+  // A written lesson shows empty logs to say that they are empty.
+  const isEmpty = useFrameStore(
+    clusterStore,
+    ({ world }) => spec.kind !== 'writtenLesson' && !hasEntries(world),
+  )
+  const commands = useShownCommands()?.length ?? 0
+  const roleOf = hasLogs && !isEmpty ? undefined : (id: string) => <WorldRole id={serverId(id)} />
+  // A lesson that hides the ring also hides its faults and clients.
+  if (!spec.parts.has('ring')) return { words, roleOf }
+  const clientLines = ({ height }: Size) =>
+    spec.clientLines === undefined
+      ? 2 + Number(height >= 480)
+      : Math.max(spec.clientLines, Math.min(commands, maxLessonLines))
+  return {
+    words,
+    roleOf,
+    linesAround: (room) => 1 + clientLines(room),
+    above: ({ width, lineHeight }) => <WorldFaults {...chips} room={width / (0.3 * lineHeight)} />,
+    below: ({ model }) => <ClientLines lines={(model.content.linesAround ?? 1) - 1} />,
+  }
+}
+
+export function hasEntries(world: World | null): boolean {
+  return Object.values(world?.servers ?? {}).some((slot) => lastIndex(logOf(slot)) > 0)
+}

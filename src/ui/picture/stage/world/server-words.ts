@@ -1,0 +1,157 @@
+import { isUpToDate, allRules, type ServerId } from '../../../../core/raft/index'
+import { flightsOf } from '../../../../core/world/flight'
+import { currentTermOf } from '../../../../core/world/queries'
+import type { LostMessage, World } from '../../../../core/world/world'
+import { windowsStore } from '../../../../playground/store/cluster-store'
+import type { Ballot, Candidacy } from '../../../../playground/story/facts/fact'
+import { activeFaults } from '../../../actions/active-faults'
+import { isLeader } from '../../../actions/server-actions'
+import { isLesson, type PictureSpec } from '../../../parts/picture-context'
+import { roleWords, serverView } from '../../../parts/server/server-view'
+import { isCampaign, voteText } from '../../../parts/server/vote-text'
+import type { Step } from '../../layout/stage-context'
+import type { Phrase, RowWords } from '../../logs/logs-model'
+import { fateOf } from './entry-fate'
+import { countsAt, isRetrySkipped, showsVotes } from './server-counts'
+import { halvesText, leaseText, otherStandingText, standingWord } from './slide-labels'
+
+export interface Told {
+  readonly world: World
+  readonly spec: PictureSpec
+  readonly step: Step
+  readonly lost?: readonly LostMessage[]
+}
+
+/** All that a server's row says after its log, the most important first. What its disc says is not said again. */
+export function serverWords(id: ServerId, told: Told): RowWords {
+  const { world, spec, step, lost = [] } = told
+  const { parts } = spec
+  const [slot, { subject }] = [world.servers[id], step]
+  if (slot === undefined) return { counts: [], phrases: [] }
+  const counts = countsAt(world, id, spec, step)
+  const vote = counts.length === 0 ? voteOf(id, told) : null
+  // A lesson that hides the ring wants only its logs looked at, and an election's votes.
+  if (!parts.has('ring')) return { counts, phrases: vote === null ? [] : [vote] }
+  const change = parts.has('roles') ? serverChanges(step.before, world)[id] : undefined
+  const phrases = [
+    isRetrySkipped(world, id, step) && 'a retry: not executed again',
+    change && ({ text: change, tone: 'strong' } as const),
+    standingWord(world, id, parts),
+    vote,
+    subject?.type === 'entry' && fateOf(subject, id, world, lost),
+    parts.has('lease') && leaseText(slot, world.at),
+    noteOf(id, told),
+    ...hiddenFaults(id, world),
+    hasJustTimedOut(id, told) && 'after a timeout',
+    otherStandingText(world, id, parts),
+    parts.has('members') && halvesText(world, id),
+    windowsStore.getState().servers.includes(id) && 'own window',
+  ]
+  return {
+    counts,
+    phrases: phrases.flatMap(
+      (each) => (typeof each === 'string' ? each && { text: each } : each) || [],
+    ),
+  }
+}
+
+/** The one word beside a server, where the ring has no rows. */
+export function captionOf(id: ServerId, told: Told): string {
+  const { counts, phrases } = serverWords(id, told)
+  const [count] = counts
+  const texts = [count?.text, count?.counted, ...phrases.map(({ text }) => text)]
+  const role = serverView(told.world, id)?.role ?? 'down'
+  const roleText = told.spec.parts.has('roles') && role !== 'down' ? roleWords[role] : ''
+  return texts.find((text) => text !== undefined && text.length <= maxCaption) ?? roleText
+}
+
+const maxCaption = 16
+
+/** What a crashed server has on disk matters in a lesson. Elsewhere only what is unusual is said. */
+function noteOf(id: ServerId, { world, spec }: Told): string {
+  const view = serverView(world, id)
+  if (view === null || view.status !== 'down') return view?.note ?? ''
+  const isUsual = world.rules.rememberTerm && world.servers[id]?.fault === null
+  return spec.parts.has('terms') && (isLesson(spec) || !isUsual) ? view.note : ''
+}
+
+/** The faults of a server that its disc doesn't show, such as a slow disk. */
+function hiddenFaults(id: ServerId, world: World): readonly Phrase[] {
+  return activeFaults(world).flatMap(({ place, verb }) => {
+    const isOwn = place?.type === 'server' && place.server === id
+    return isOwn && verb !== 'Restart' && verb !== 'Thaw' ? { text: place.label, tone: 'bad' } : []
+  })
+}
+
+/** A voter's vote, or why it has refused. Outside a lesson, votes matter only during an election. */
+function voteOf(id: ServerId, { world, spec, step }: Told): Phrase | null {
+  const { subject } = step
+  const view = serverView(world, id)
+  const isElection = isLesson(spec) || isCampaign(world) || subject?.type === 'election'
+  if (view === null || view.tally !== '' || !spec.parts.has('roles') || !isElection) return null
+  const candidacies = subject?.type === 'election' ? subject.candidacies : []
+  const refusal = candidacies
+    .filter((each) => hasRefused(id, each, world))
+    .map(({ ballots }) => refusalText(ballots[id]))
+    .at(-1)
+  const vote = voteText(world, id, showsVotes(spec, step, view.term))
+  // A vote for another candidate is its own reason.
+  if (vote !== '') return { text: vote }
+  if (refusal !== undefined) return { text: refusal, tone: 'bad' }
+  const hasSaidNo = Object.values(world.servers).some(({ server }) => {
+    const role = server?.raft.role
+    return role?.type === 'candidate' && role.votes[id] === false
+  })
+  return hasSaidNo ? { text: 'refused', tone: 'bad' } : null
+}
+
+/** Whether a voter's no is on its way or has arrived. The story also knows of answers that come later. */
+function hasRefused(
+  voter: ServerId,
+  { server, term, isPreVote }: Candidacy,
+  world: World,
+): boolean {
+  const raft = world.servers[server]?.server?.raft
+  if (raft === undefined || raft.role.type === 'follower') return false
+  if (raft.currentTerm + Number(isPreVote) !== term) return false
+  const isNo = flightsOf(world).some(
+    ({ message, from, to }) =>
+      from === voter && to === server && 'voteGranted' in message && !message.voteGranted,
+  )
+  return isNo || raft.role.votes[voter] === false
+}
+
+function refusalText(ballot: Ballot | undefined): string {
+  if (ballot?.type === 'voted') return `no: voted for ${ballot.votedFor}`
+  if (ballot?.type === 'olderTerm') return 'no: its term is later'
+  if (ballot?.type === 'leaderHeard') return 'no: it has a leader'
+  // Without a rule, a log that is not newer may refuse too.
+  const isNewer = ballot?.type === 'logBehind' && !isUpToDate(ballot.theirs, ballot.mine, allRules)
+  return isNewer ? 'no: its log is newer' : 'refused'
+}
+
+/** Whether a timeout has made a server a candidate in the current step. Its timer has begun anew, so its disc cannot show that. */
+function hasJustTimedOut(id: ServerId, { world, step }: Told): boolean {
+  const { subject, before, isAtMoment } = step
+  const raft = world.servers[id]?.server?.raft
+  if (!isAtMoment || subject?.type !== 'election' || raft?.role.type !== 'candidate') return false
+  const was = before?.servers[id]
+  if (was === undefined || currentTermOf(was) === raft.currentTerm) return false
+  return subject.candidacies.some(
+    ({ server, term, isTimeout }) => server === id && term === raft.currentTerm && isTimeout,
+  )
+}
+
+type Change = 'restarted' | 'stepped down'
+
+/** What has happened to the running servers between two worlds that their discs alone don't show. */
+export function serverChanges(before: World | null, world: World | null): Record<string, Change> {
+  const changes: Record<string, Change> = {}
+  for (const slot of Object.values(world?.servers ?? {})) {
+    const was = before?.servers[slot.id]
+    if (was === undefined || slot.server === null) continue
+    if (was.incarnation > 0 && slot.incarnation > was.incarnation) changes[slot.id] = 'restarted'
+    else if (isLeader(was) && !isLeader(slot)) changes[slot.id] = 'stepped down'
+  }
+  return changes
+}
