@@ -22,7 +22,7 @@ function beginningOf(branch: Branch, branches: readonly Branch[]): Beginning {
   const { beginning, original, parent } = branch
   const left = branches.find(({ id }) => id === (original ?? parent?.branch))
   if (left === undefined) return beginning
-  const type = original === undefined ? 'fork' : 'replay'
+  const type = original === undefined ? beginning.type : 'replay'
   return { ...beginning, type, parent: { id: left.id, after: lastSharedStep(branch) } }
 }
 
@@ -41,7 +41,9 @@ function lastSharedStep({ beginning, timeline, base }: Branch): string | null {
 /** What was done to the cluster, without what the servers did by themselves. */
 function actsIn(timeline: Timeline): readonly string[] {
   const titles = new Map(storyOf(timeline).map(({ key, title }) => [key, title]))
-  return lastPlot(timeline.plot).episodes.flatMap((episode) => {
+  // A command that waits is told after later ones.
+  const episodes = lastPlot(timeline.plot).episodes.toSorted((a, b) => a.from - b.from)
+  return episodes.flatMap((episode) => {
     if (episode.act === null && episode.type !== 'sum') return []
     return episode.type === 'command' ? fullName(episode.command) : (titles.get(episode.key) ?? [])
   })

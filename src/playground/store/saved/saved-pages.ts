@@ -12,7 +12,7 @@ import {
   putBranch,
   type BranchKeeper,
 } from '../../debug/branches/kept-branches'
-import type { Debugger } from '../../debug/debugger'
+import type { Branch, Debugger } from '../../debug/debugger'
 import { recordForReload, type LeftRun } from '../../sharing/before-reload'
 import { addNotice, type NoticeStore } from '../cluster-store'
 import { onHidden } from './on-hidden'
@@ -30,11 +30,13 @@ export interface SavedPages {
   ): Promise<void>
   /** Null if it is not stored. */
   readWhatIf(id: string): Promise<SavedRun | null>
+  /** The other stored “what ifs” that forks connect with this one, oldest first. */
+  readRelatives(whatIf: SavedRun): Promise<readonly SavedRun[]>
   putFile(file: SavedRun): void
   readFile(id: string): Promise<SavedRun | null>
 }
 
-type SavedRun = Pick<LeftRun, 'id' | 'name' | 'isNamed' | 'at' | 'summary' | 'text'>
+export type SavedRun = Pick<LeftRun, 'id' | 'name' | 'isNamed' | 'at' | 'summary' | 'text'>
 
 /** `name` is the cluster's, with its site. Without a database, only the latest “what if” is kept, and only in this tab. */
 export function openSavedPages(name: string, notices: NoticeStore): SavedPages {
@@ -54,7 +56,8 @@ export function openSavedPages(name: string, notices: NoticeStore): SavedPages {
       let onRead = (): void => {}
       const isRead = new Promise<void>((resolve) => (onRead = resolve))
       const current = recordForReload(cluster, onRead)
-      const isKept = ({ id }: { id: string }) => isWhatIf(id) && !signal.aborted
+      const isKept = ({ id, origin, isNamed }: Branch) =>
+        (isWhatIf(id) || (origin === 'stored' && isNamed)) && !signal.aborted
       const keeper: Promise<BranchKeeper | null> = whatIfs.then(
         (store) => store && keepBranches(cluster, store, { isKept, onWritten }),
       )
@@ -83,6 +86,7 @@ export function openSavedPages(name: string, notices: NoticeStore): SavedPages {
         const copies = found.flatMap((run) => (run?.id === id ? [run] : []))
         return copies.toSorted((a, b) => b.at - a.at)[0] ?? null
       }),
+    readRelatives: (whatIf) => queue.run(async () => readRelatives(await whatIfs, whatIf)),
     putFile: (file) => void queue.run(async () => put(await files, { ...file, length: 0 })),
     readFile: (id) => queue.run(async () => read(await files, id)),
   }
@@ -104,6 +108,21 @@ function deletedWords(savedAt: number): string {
     timeStyle: 'short',
   })
   return `The browser keeps ${maxBranches} “what ifs”, so it no longer stores the one of ${time}.`
+}
+
+async function readRelatives(
+  store: BranchStore | null,
+  whatIf: SavedRun,
+): Promise<readonly SavedRun[]> {
+  const others = ((await store?.list()) ?? []).filter(({ id }) => id !== whatIf.id)
+  const rootOf = ({ id, summary }: Omit<KeptBranch, 'length'>): string => {
+    const parentId = summary?.beginning.parent?.id
+    const parent = [whatIf, ...others].find((each) => each.id === parentId)
+    return parent === undefined ? (parentId ?? id) : rootOf(parent)
+  }
+  const relatives = others.filter((other) => rootOf(other) === rootOf(whatIf)).toReversed()
+  const runs = await Promise.all(relatives.map(({ id }) => read(store, id)))
+  return runs.filter((run) => run !== null)
 }
 
 async function read(store: BranchStore | null, id: string): Promise<SavedRun | null> {

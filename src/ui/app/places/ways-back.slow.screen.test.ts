@@ -87,8 +87,26 @@ it('keeps the address of a linked scenario that forks', async () => {
   )
   const app = await visit(address)
   await becomes(() => scenarioRunStore.getState().run?.status, 'done')
-  expect(shown(app).origin).toBe('fork')
+  expect(shown(app)).toMatchObject({ origin: 'fork', beginning: { type: 'declared' } })
   expect(location.hash).toBe(address)
+})
+
+it('lists the branch that a “what if” has left after a reload, and no other demo’s', async () => {
+  const app = await visit('#/demo/election')
+  await takeOver(app, 5)
+  await follow(app, '#/demo/write')
+  await takeOver(app, 20)
+  const left = shown(app)
+  app.cluster.rename(left.id, 'keep me')
+  await app.cluster.goTo(20, left.id)
+  await app.cluster.request({ type: 'crash', server: s2, fault: null })
+  await arrivesAt(new RegExp(`try=${encodeURIComponent(shown(app).id)}`, 'u'))
+  const { name } = shown(app)
+
+  const later = await reload(app)
+  const names = () => listedBranches(later.cluster.state()).map((branch) => branch.name)
+  await becomes(names, [name, 'keep me'])
+  expect(branchOf(later.cluster, left.id).length).toBe(left.length)
 })
 
 it('says which “what if” has to go for a new one', async () => {

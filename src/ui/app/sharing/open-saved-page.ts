@@ -1,8 +1,11 @@
 import { RequestError } from '../../../core/lib/request-error'
+import { withFreeNames } from '../../../playground/debug/branches/free-names'
+import type { Debugger } from '../../../playground/debug/debugger'
 import { openRunText } from '../../../playground/sharing/share-run'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
-import { openSaved } from '../../../playground/store/saved/open-saved'
+import { addSaved, openSaved } from '../../../playground/store/saved/open-saved'
+import type { SavedRun } from '../../../playground/store/saved/saved-pages'
 import {
   fieldOf,
   pageOfRun,
@@ -18,7 +21,8 @@ import { showRun, takeOpenedFile } from '../../playground/sharing/show-run'
 /** Continues a stored “what if”, and returns its page. Without it, the page of the demo, lesson or link opens. */
 export async function openWhatIf(link: string, stores: Stores): Promise<Page> {
   const { cluster, viewStore, place } = stores
-  const saved = await (await place?.savedPages())?.readWhatIf(whatIfIn(link) ?? '')
+  const pages = await place?.savedPages()
+  const saved = await pages?.readWhatIf(whatIfIn(link) ?? '')
   if (saved == null) {
     const source = parseRoute(withoutWhatIf(link)) ?? { page: 'sandbox' }
     if (place?.shown() !== stores) return source
@@ -29,7 +33,19 @@ export async function openWhatIf(link: string, stores: Stores): Promise<Page> {
   }
   const branch = await openSaved(cluster, saved, saved.text)
   await cluster.continueBranch(branch)
+  // The page doesn't wait for them. One that can't be read still has its own address.
+  pages
+    ?.readRelatives(saved)
+    .then((relatives) => addRelatives(cluster, relatives))
+    .catch(() => undefined)
   return pageOfRun(withWhatIf(link, branch))
+}
+
+/** Lists the branches that the user has left on this page under Branches again. */
+async function addRelatives(cluster: Debugger, relatives: readonly SavedRun[]): Promise<void> {
+  const names = cluster.state().branches.map(({ name }) => name)
+  for (const relative of withFreeNames(names, relatives))
+    if (cluster.state().isClosed !== true) await addSaved(cluster, relative, relative.text)
 }
 
 /** Shows a file that the user has opened, now or before a reload, and returns its page. */

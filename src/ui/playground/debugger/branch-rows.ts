@@ -46,12 +46,13 @@ const beginningSentences: Readonly<Record<Beginning['type'], string>> = {
   copy: 'A copy of a “what if”.',
 }
 
-/** The parent has the name of its row. After a reload, a “what if” has no row for it. */
+/** The parent has the name of its row. It may have none, as a demo after a reload. */
 export function beginningWords({ type, parent }: Beginning, rows: readonly BranchRow[]): string {
   if (parent === undefined) return beginningSentences[type]
   const row = rows.find(({ id }) => id === parent.id)
   const name = row === undefined ? 'an earlier run' : `“${row.name}”`
   if (type === 'replay') return `A replay of ${name}, with one event left out or mended.`
+  if (type === 'declared') return `A scenario went back in ${name}, and tried another way.`
   const place = parent.after === null ? 'before its first step' : `after the step “${parent.after}”`
   return `Split off from ${name} ${place}.`
 }

@@ -1,3 +1,4 @@
+import type { World } from '../../../core/world/world'
 import { count } from '../../../core/explain/words'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { openRecording } from '../../../playground/debug/open-recording'
@@ -25,7 +26,7 @@ export function runScenarioHere(
   const current = startSteppedScenario({
     scenario: scenario.parsed,
     // A line may take many requests. If the user looks back meanwhile, they must not go to the past.
-    cluster: { ...cluster, request: cluster.requestLive },
+    cluster: { ...cluster, request: cluster.requestLive, load: (image) => load(cluster, image) },
     isFree: how === 'run',
     prepare: async () => {
       if (cluster.state().moment !== null) await cluster.backToPresent()
@@ -75,4 +76,10 @@ export function stateWords(run: Run | null, errors: number, name: string): strin
     case 'stopped':
       return `Stopped.${held} ${wrong}`.trim()
   }
+}
+
+/** A scenario's forks are its own, and not the user's. */
+async function load(cluster: Debugger, image: World): Promise<void> {
+  await cluster.load(image)
+  cluster.label(cluster.state().live, { beginning: { type: 'declared', at: Date.now() } })
 }
