@@ -1,4 +1,5 @@
 import { RequestError } from '../../../core/lib/request-error'
+import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { StoresContext, type Stores } from '../../parts/stores'
 import { StepMarks } from '../stage/world/StepMarks'
 import { SlidePicture } from './SlidePicture'
@@ -6,13 +7,19 @@ import styles from './SlidePicture.module.css'
 import { drawAside, untilDrawn } from './still'
 import { svgOf } from './svg-of'
 
+/** Messages have the plain words that they have on the screen. */
+const spec: PictureSpec = {
+  ...usualSpec,
+  parts: new Set([...usualSpec.parts].filter((part) => part !== 'names')),
+}
+
 /** The ring, the rows and their sentence as an SVG file. */
 export async function svgOfFrame(still: Stores, sentence: string): Promise<string> {
   const { element, remove } = drawAside(
     styles.file,
     <StoresContext value={still}>
       <StepMarks>
-        <SlidePicture />
+        <SlidePicture spec={spec} />
       </StepMarks>
       <p data-saved-sentence>{sentence}</p>
     </StoresContext>,

@@ -102,7 +102,10 @@ function drawAfter(element: Element, { x, y }: DOMRect, into: SVGElement): void 
   drawBox(new DOMRect(x + left, y + top, width, height), style, zoom, into)
 }
 
-/** Each line is centred where it is, since another program may have another font. A sentence begins where it does. */
+/**
+ * Another program may have another font, so each line has its length. Not all programs read that, so it is also centred
+ * where it is. Only the sentence is aligned to the left.
+ */
 function drawText(
   text: Text,
   element: Element,
@@ -114,8 +117,9 @@ function drawText(
   const isSentence = element.hasAttribute('data-saved-sentence')
   const anchor = { 'text-anchor': isSentence ? 'start' : 'middle' }
   for (const { words, box } of linesOf(text)) {
+    const length = { textLength: box.width, lengthAdjust: 'spacingAndGlyphs' }
     const x = isSentence ? box.x : box.x + box.width / 2
-    const at = { x, y: box.y + box.height / 2 + 0.35 * size, ...anchor }
+    const at = { x, y: box.y + box.height / 2 + 0.35 * size, ...anchor, ...length }
     const written = shape('text', { ...at, ...paint('fill', style.color), ...fontOf(style, size) })
     if (style.textDecorationLine !== 'none')
       written.setAttribute('text-decoration', style.textDecorationLine)
