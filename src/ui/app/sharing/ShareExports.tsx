@@ -10,6 +10,7 @@ import { saveFile } from '../../parts/files/save-file'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
+import { shownSlideStore } from '../../picture/slide/shown-slide'
 import { stillOf } from '../../picture/slide/still'
 import { pngOf, svgOfFrame } from '../../picture/slide/saved-frame'
 import styles from './ShareDialog.module.css'
@@ -96,6 +97,8 @@ function useWriters(shown: Shown, extent: Extent) {
   const steps = () => stores.cluster.events(first, last, shown.branch)
   const run = () => sharedFrom(stores, shown, extent)
   async function drawFrame(): Promise<string> {
+    const slide = shownSlideStore.getState()
+    if (slide !== null) return svgOfFrame(still, slide)
     if (stage !== 'space') {
       const { text } = sentenceOf(
         still.debugStore.getState(),
@@ -103,7 +106,7 @@ function useWriters(shown: Shown, extent: Extent) {
         false,
         grain,
       )
-      return svgOfFrame(still, text)
+      return svgOfFrame(still, { sentence: text })
     }
     const { spaceTimeSvg } = await import('../../picture/space-time/space-time-svg')
     return spaceTimeSvg(await steps())

@@ -1,26 +1,31 @@
+import { Fragment } from 'react'
+
 import { RequestError } from '../../../core/lib/request-error'
 import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { StoresContext, type Stores } from '../../parts/stores'
 import { StepMarks } from '../stage/world/StepMarks'
+import type { SlideFrame } from './shown-slide'
 import { SlidePicture } from './SlidePicture'
 import styles from './SlidePicture.module.css'
 import { drawAside, untilDrawn } from './still'
 import { svgOf } from './svg-of'
 
 /** Messages have the plain words that they have on the screen. */
-const spec: PictureSpec = {
+const specOfRun: PictureSpec = {
   ...usualSpec,
   parts: new Set([...usualSpec.parts].filter((part) => part !== 'names')),
 }
 
 /** The ring, the rows and their sentence as an SVG file. */
-export async function svgOfFrame(still: Stores, sentence: string): Promise<string> {
+export async function svgOfFrame(still: Stores, frame: SlideFrame): Promise<string> {
+  const { spec = specOfRun, view, sentence } = frame
+  const Marks = spec.kind === 'run' ? StepMarks : Fragment
   const { element, remove } = drawAside(
     styles.file,
-    <StoresContext value={still}>
-      <StepMarks>
-        <SlidePicture spec={spec} />
-      </StepMarks>
+    <StoresContext value={frame.still ?? still}>
+      <Marks>
+        <SlidePicture spec={spec} view={view} />
+      </Marks>
       <p data-saved-sentence>{sentence}</p>
     </StoresContext>,
   )
