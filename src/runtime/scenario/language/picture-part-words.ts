@@ -2,8 +2,8 @@ import type { PicturePart } from './picture-parts'
 
 /** What the language reference says of each part of a picture. */
 export const picturePartWords: Readonly<Record<PicturePart, string>> = {
-  ring: 'the servers; without them, the logs get the whole picture',
-  logs: 'the logs; without them, the servers get the whole picture',
+  ring: 'the servers, their faults and their clients; without them, the logs get the whole picture',
+  logs: 'the logs; without them, the rows show roles, timers and votes',
   roles: 'the crown, and the words and colours of the roles',
   terms: 'the terms of servers, messages and entries',
   timers: 'the election timers',

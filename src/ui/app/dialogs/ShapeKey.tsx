@@ -9,7 +9,7 @@ import { briefTitles, emptyTag } from '../../picture/links/tag'
 
 const roles: readonly (readonly [DrawnRole, string])[] = [
   ['leader', 'leader: solid, with a crown; the colour is the term'],
-  ['candidate', 'candidate: dashed, with its votes beside it'],
+  ['candidate', 'candidate: dashed, with its votes in its row'],
   ['preCandidate', 'pre-candidate: dotted, asks whether it could win an election'],
   ['follower', 'follower; the arc is its election timer'],
   ['learner', 'learner: a dashed square, has no vote'],
