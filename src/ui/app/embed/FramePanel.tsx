@@ -76,19 +76,7 @@ export function FramePanel(props: FramePanelProps) {
     isPlaying: player.isPlaying,
     toggle: () => (player.isPlaying ? player.pause() : player.play()),
   }
-  const playLabel = isPlaying ? 'Pause' : 'Play'
-  const play = (
-    <button
-      type="button"
-      className={`btn ${styles.play}`}
-      aria-label={playLabel}
-      title={playLabel}
-      data-pauses={button !== undefined}
-      onClick={toggle}
-    >
-      <Icon name={isPlaying ? 'pause' : 'play'} />
-    </button>
-  )
+  const play = <PlayButton isPlaying={isPlaying} toggle={toggle} isOwn={button !== undefined} />
   const timeline = options.hasControls && !isSmall ? content.timeline : null
   return (
     <Slide
@@ -113,6 +101,29 @@ export function FramePanel(props: FramePanelProps) {
         </>
       ) : null}
     </Slide>
+  )
+}
+
+interface PlayButtonProps {
+  readonly isPlaying: boolean
+  readonly toggle: () => void
+  /** Whether the button has an effect of its own, instead of the player's. */
+  readonly isOwn: boolean
+}
+
+function PlayButton({ isPlaying, toggle, isOwn }: PlayButtonProps) {
+  const label = isPlaying ? 'Pause' : 'Play'
+  return (
+    <button
+      type="button"
+      className={`btn ${styles.play}`}
+      aria-label={label}
+      title={label}
+      data-pauses={isOwn}
+      onClick={toggle}
+    >
+      <Icon name={isPlaying ? 'pause' : 'play'} />
+    </button>
   )
 }
 

@@ -31,7 +31,7 @@ export function ClientLetters() {
     const at = server === null || place >= maxPerServer ? null : layout.dockOf(server, place)
     if (server === null || at === null) return null
     return (
-      // oxlint-disable-next-line jsx-a11y/click-events-have-key-events -- The client's panel has its links for keys.
+      // oxlint-disable-next-line jsx-a11y/click-events-have-key-events -- A shortcut for the mouse. Keys reach the client by its line.
       <b
         key={key}
         className={`${styles.letter} ${styles.docked} nopan`}

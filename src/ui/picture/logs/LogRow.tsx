@@ -30,7 +30,7 @@ interface LogRowProps {
  */
 export function LogRow(props: LogRowProps) {
   const { row, grid, selected } = props
-  const { id, pieces } = row
+  const { id } = row
   const { layout, model } = grid
   const tintOf = useTintOf()
   const hasTerms = usePicture().parts.has('terms')
@@ -59,25 +59,7 @@ export function LogRow(props: LogRowProps) {
           />
         )}
       </th>
-      {pieces.map((piece, i) =>
-        piece.type === 'fold' ? (
-          <td
-            key={piece.place}
-            role="gridcell"
-            className={styles.fold}
-            title="Show the older entries"
-            data-fold
-          >
-            <span>{foldText(row.lastIndex, grid.firstSeen)}</span>
-          </td>
-        ) : piece.type === 'gap' || piece.type === 'more' ? (
-          <td key={piece.place} role="gridcell" className={styles.elided}>
-            {elidedText(piece, row.lastIndex)}
-          </td>
-        ) : (
-          <LogCell key={piece.place} {...cellProps(props, piece, pieces[i - 1])} />
-        ),
-      )}
+      <Cells {...props} />
       {props.role !== undefined && <td role="gridcell">{props.role}</td>}
       {grid.aside > 0 && (
         <td role="gridcell" className={styles.aside} data-aside={id}>
@@ -105,6 +87,31 @@ export function LogRow(props: LogRowProps) {
       )}
     </tr>
   )
+}
+
+function Cells(props: LogRowProps) {
+  const { row, grid } = props
+  return row.pieces.map((piece, i) => {
+    if (piece.type === 'fold')
+      return (
+        <td
+          key={piece.place}
+          role="gridcell"
+          className={styles.fold}
+          title="Show the older entries"
+          data-fold
+        >
+          <span>{foldText(row.lastIndex, grid.firstSeen)}</span>
+        </td>
+      )
+    if (piece.type === 'gap' || piece.type === 'more')
+      return (
+        <td key={piece.place} role="gridcell" className={styles.elided}>
+          {elidedText(piece, row.lastIndex)}
+        </td>
+      )
+    return <LogCell key={piece.place} {...cellProps(props, piece, row.pieces[i - 1])} />
+  })
 }
 
 function RowName({ row, grid }: LogRowProps) {

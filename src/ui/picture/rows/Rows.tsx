@@ -5,7 +5,12 @@ import { useRowParts } from './use-row-parts'
 
 const chips = { Chip: EndFaultChip, Summary: EndFaultMenu }
 
+interface RowsProps {
+  readonly since?: World | null
+  readonly showsCommitIndex?: boolean
+}
+
 /** The rows of the sandbox: each server's log and words, with the faults above them and the clients below. */
-export function Rows({ since }: { readonly since?: World | null }) {
-  return <LogGrid since={since} told={useRowParts(chips)} />
+export function Rows({ since, showsCommitIndex = false }: RowsProps) {
+  return <LogGrid since={since} told={useRowParts(chips, { showsCommitIndex })} />
 }

@@ -21,8 +21,15 @@ import { WorldRole } from './WorldRole'
 /** A lesson's text may speak of each of its commands, up to so many. */
 const maxLessonLines = 4
 
-/** What the rows tell of the shown moment, besides their logs. Without `hasLogs`, or without entries, they show roles. */
-export function useRowParts(chips: FaultChips, hasLogs = true): RowParts {
+interface RowOptions {
+  /** Without logs, or without entries, the rows show roles. */
+  readonly hasLogs?: boolean
+  readonly showsCommitIndex?: boolean
+}
+
+/** What the rows tell of the shown moment, besides their logs. */
+export function useRowParts(chips: FaultChips, options: RowOptions = {}): RowParts {
+  const { hasLogs = true, showsCommitIndex = false } = options
   const { clusterStore } = useStores()
   const spec = usePicture()
   const step = useContext(StepContext)
@@ -30,7 +37,9 @@ export function useRowParts(chips: FaultChips, hasLogs = true): RowParts {
   const words = useDataStore(clusterStore, ({ world, lost }) =>
     Object.fromEntries(
       serversOf(world).flatMap((id) =>
-        world === null ? [] : [[id, serverWords(id, { world, spec, step, lost })]],
+        world === null
+          ? []
+          : [[id, serverWords(id, { world, spec, step, lost, showsCommitIndex })]],
       ),
     ),
   )

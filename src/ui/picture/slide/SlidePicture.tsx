@@ -147,7 +147,7 @@ function Drawings(props: SlidePictureProps & { readonly view: Exclude<PictureVie
 
 /** A lesson tells the logs what to mark its changes against. Elsewhere the story of the run does. */
 function SlideRows({ hasLogs, showsTerms }: Readonly<Record<'hasLogs' | 'showsTerms', boolean>>) {
-  const told = useRowParts(chips, hasLogs)
+  const told = useRowParts(chips, { hasLogs })
   const spec = usePicture()
   const { before = spec.before } = useStores()
   if (before === undefined || followsStory(spec))

@@ -20,6 +20,7 @@ export interface Told {
   readonly spec: PictureSpec
   readonly step: Step
   readonly lost?: readonly LostMessage[]
+  readonly showsCommitIndex?: boolean
 }
 
 /** All that a server's row says after its log, the most important first. What its disc says is not said again. */
@@ -34,6 +35,7 @@ export function serverWords(id: ServerId, told: Told): RowWords {
   if (!parts.has('ring')) return { counts, phrases: vote === null ? [] : [vote] }
   const change = parts.has('roles') ? serverChanges(step.before, world)[id] : undefined
   const phrases = [
+    told.showsCommitIndex === true && slot.server && `commitIndex ${slot.server.raft.commitIndex}`,
     isRetrySkipped(world, id, step) && 'a retry: not executed again',
     change && ({ text: change, tone: 'strong' } as const),
     standingWord(world, id, parts),
