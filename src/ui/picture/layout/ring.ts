@@ -49,7 +49,10 @@ export function layoutRing(count: number, size: Size, hasCaptions = false): Ring
     x: size.width / 2 + rx * (Math.cos(angle) - (left + right) / 2),
     y: size.height / 2 + ry * (Math.sin(angle) - (top + bottom) / 2),
   }))
-  return { disc: Math.max(24, Math.min(wanted, 0.64 * neighbourDistance(places))), places }
+  const apart = neighbourDistance(places)
+  // Captions make a low ring tight, but a finger must still hit its discs.
+  const least = hasCaptions ? Math.min(45, 0.8 * apart) : 0
+  return { disc: Math.max(24, least, Math.min(wanted, 0.64 * apart)), places }
 }
 
 /** The angles clockwise from the top. Two servers are side by side. */
