@@ -360,7 +360,8 @@ function handOverGivenUpWords(episode: EpisodeOf<'handOverGivenUp'>): StepWords 
 
 function stepDownWords(resignation: Resignation): StepWords {
   const title = `${resignation.server} steps down`
-  return { kind: 'stepDown', title, sentence: resignationSentence(resignation) }
+  const sentence = resignationSentence(resignation)
+  return { kind: 'stepDown', title, sentence, shortSentence: reasonSentence(resignation) }
 }
 
 export function resignationSentence(resignation: Resignation): string {

@@ -32,6 +32,8 @@ export interface StoryStep {
   readonly title: string
   /** What happened and why. */
   readonly sentence: string
+  /** Stands for `sentence` before or after the sentence of another step at the same moment, which tells the effect. */
+  readonly shortSentence?: string
   /** The event whose decision explains the step, if that is not `event`. */
   readonly whyEvent?: number
   /** Whether a violation or a wrong answer depends on what happens at its moment. */

@@ -214,7 +214,8 @@ function violationSteps(
 
 /** Steps with the same moment are one. It has the last one's kind, the cause first in its title, and as many sentences as fit. */
 function joined(steps: readonly StoryStep[]): StoryStep {
-  return steps.reduce((before, step, i) => {
+  const parts = steps.length === 1 ? steps : steps.map(shortened)
+  return parts.reduce((before, step, i) => {
     const both = [`${before.sentence} ${step.sentence}`]
     // If both sentences are too long, a title can stand for the first.
     if (['stepDown', 'repair', 'outcome', 'members'].includes(before.kind))
@@ -239,4 +240,8 @@ function joined(steps: readonly StoryStep[]): StoryStep {
       sentence: both.find(({ length }) => length <= longestJoined) ?? step.sentence,
     }
   })
+}
+
+function shortened(step: StoryStep): StoryStep {
+  return { ...step, sentence: step.shortSentence ?? step.sentence }
 }
