@@ -60,7 +60,7 @@ it('a heal opens into the moments by which the logs are repaired', async () => {
     [
       "The network heals. No link is cut any more.",
       "S3 sends its entries to S1 and S2, which have a different entry at index 2.",
-      "S1 hears of term 2 from S3, and steps down.",
+      "S1 hears of term 2 from S3, and steps down. At once, the end of its log is replaced.",
       "S1 and S2 replace x=2 with the leader’s entries. It was never committed, so no promise is broken.",
       "S1 and S2 tell S3 that their logs now match the leader’s up to index 2.",
     ]

@@ -306,6 +306,10 @@ const claims: readonly Claim[] = [
     ({ world }, id, term) => (raftOf(world, id)?.currentTerm ?? 0) >= Number(term),
   ],
   [
+    /(S\d) (?:hears of|steps down, because)[^.]*\. At once, the end of its log is replaced/u,
+    (facts, id) => decisionsAtStepDown(facts, id).some(({ type }) => type === 'truncated'),
+  ],
+  [
     /(\d+) of (\d+) (?:servers|voters) still runs?(, which is a majority|, but no majority can|\. Of these)?/u,
     ({ world }, running, all, majority) => {
       const voters = votersOf(configurationIn(world))
@@ -545,6 +549,17 @@ function hasGivenUp({ past }: Facts, from: string, to: string): boolean {
     .flatMap(({ applied }) => applied.decisions)
     .findLast(({ type }) => type === 'transferStarted' || type === 'transferGivenUp')
   return last?.type !== 'transferStarted' || last.to !== to
+}
+
+/** All that a server decided at the latest event at which it stepped down. */
+function decisionsAtStepDown({ past }: Facts, id: string) {
+  const found = past
+    .filter(({ record }) => record.type === 'step' && record.server === id)
+    .map(({ applied }) => applied.decisions)
+    .findLast((decisions) =>
+      decisions.some((each) => each.type === 'becameFollower' && each.wasRole === 'leader'),
+    )
+  return found ?? []
 }
 
 /** The voters in each log that has all committed entries. Other logs may have members that are out of date. */
