@@ -19,6 +19,8 @@ export function traceLogs(
   const last = Math.max(prevLogIndex ?? -1, ...servers.map(({ log }) => log?.through ?? -1))
   // A finding may be about one entry in the middle of a long request.
   const finding = step.mark === 'forbidden' ? run.verdict.finding : null
+  const firstSent = prevLogIndex === null ? null : prevLogIndex + 1
+  const lookedAt = finding?.index ?? firstSent
   return {
     rows: run.servers.map((id, i) => rowOf(id, names[i] ?? id, servers[i] ?? unobserved, scale)),
     content: {
@@ -34,8 +36,9 @@ export function traceLogs(
     start: run.firstIndex,
     // Without `state` lines, one more column shows that any log may be longer.
     end: Math.max(run.firstIndex + minColumns - 1, isStated(step) ? last : last + 1),
-    focus: finding?.index ?? prevLogIndex,
-    lookedAt: finding?.index ?? (prevLogIndex === null ? null : prevLogIndex + 1),
+    // Where few columns fit, the focus is the last entry in view.
+    focus: lookedAt === prevLogIndex ? firstSent : lookedAt,
+    lookedAt,
   }
 }
 

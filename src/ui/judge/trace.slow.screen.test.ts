@@ -184,7 +184,12 @@ describe('the sample, in which n1 votes twice', () => {
       'n2 term 1',
       'n3 term 1',
     ])
-    expect(textsOf('[aria-label=Servers] [data-label]')).toEqual(['leader', 'follower', 'follower'])
+    expect(servers()).toEqual([
+      'n1, leader, term 1',
+      'n2, follower, term 1',
+      'n3, follower, term 1',
+    ])
+    expect(textsOf('[data-words]')).toEqual(['leader', '', ''])
     expect(cells()).toMatchInlineSnapshot(`
       [
         "n1, index 1, term 1, x=1, from line 12, announced as committed | committed",
@@ -421,10 +426,10 @@ describe('a file', () => {
     trace.elect('a', 'b', 1)
     const entries = Array.from({ length: 40 }, () => 1)
     trace.accept(trace.append('a', 'b', 1, [0, 0], entries))
-    trace.append('a', 'b', 1, [20, 1], [], 19)
+    trace.append('a', 'b', 1, [20, 1], [], 20)
     const app = await openTrace(trace.text())
     await seesLine(11)
-    expect(attributesOf('td[data-state=committed]', 'id').at(-1)).toBe('log-a-19')
+    expect(attributesOf('td[data-state=committed]', 'id').at(-1)).toBe('log-a-20')
     const strip = '[aria-label="Visible part of the logs"]'
     const ranges = [...attributesOf(strip, 'aria-valuetext')]
     find(strip).focus()
@@ -436,12 +441,12 @@ describe('a file', () => {
     ranges.push(...attributesOf(strip, 'aria-valuetext'))
     expect(ranges).toMatchInlineSnapshot(`
       [
-        "index 15 to 28 of 41",
-        "index 27 to 41 of 41",
-        "index 13 to 26 of 41",
-        "index 1 to 14 of 41",
-        "index 27 to 41 of 41",
-        "index 15 to 28 of 41",
+        "index 20 to 22 of 41",
+        "index 23 to 25 of 41",
+        "index 20 to 22 of 41",
+        "index 1 to 4 of 41",
+        "index 38 to 41 of 41",
+        "index 20 to 22 of 41",
       ]
     `)
     await seesLine(11)
