@@ -234,10 +234,9 @@ describe('a repair', () => {
         "S1 sends AppendEntriesReply to S3 line 112 term: 2, success: true",
       ]
     `)
-    expect(attributesOf('td[data-server=S1]', 'aria-label').slice(0, 3)).toEqual([
+    expect(attributesOf('td[data-server=S1]', 'aria-label')).toEqual([
       'S1, index 1, term 2, x=80, from move 13, announced as committed',
       'S1, index 2, no entry',
-      'S1, index 3, no entry',
     ])
     expect(controls(/^Go to \d/u)).toEqual([])
   })

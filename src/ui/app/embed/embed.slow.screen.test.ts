@@ -239,11 +239,13 @@ describe('a run in a frame', () => {
   })
 
   it.each([
-    { query: '?embed', title: 'RequestVote' },
-    { query: '?embed&look=sandbox', title: 'vote?' },
-  ])('calls a message "$title" with $query', async ({ query, title }) => {
+    // A long word is said once for a server's messages.
+    { query: '?embed', titles: ['RequestVote'] },
+    { query: '?embed&look=sandbox', titles: ['vote?', 'vote?'] },
+  ])('calls two requests $titles with $query', async ({ query, titles }) => {
     await openFrame(`${query}#/debug`, { scenario: 'cluster S1 S2 S3\ntimeout S2' })
-    await seesTexts('[data-message] b', [title, title])
+    await seesTexts('[data-message] b', titles)
+    expect(all('[data-arrow=head][data-from=S2]')).toHaveLength(2)
   })
 
   it('is only read, also if it looks like the sandbox', async () => {

@@ -49,19 +49,9 @@ const box = { width: 900, height: 600 }
 Object.defineProperties(HTMLElement.prototype, {
   clientWidth: { configurable: true, value: box.width },
   clientHeight: { configurable: true, value: box.height },
-  offsetWidth: unlessOnStage(box.width),
-  offsetHeight: unlessOnStage(box.height),
+  offsetWidth: { configurable: true, value: box.width },
+  offsetHeight: { configurable: true, value: box.height },
 })
-
-/** Labels and messages take no room. Else each would fill the stage, and messages would give up their names. */
-function unlessOnStage(length: number): PropertyDescriptor {
-  return {
-    configurable: true,
-    get(this: HTMLElement) {
-      return this.closest('[data-note], [data-message]') === null ? length : 0
-    },
-  }
-}
 
 Element.prototype.getBoundingClientRect = () => new DOMRect(0, 0, box.width, box.height)
 

@@ -281,14 +281,19 @@ right "Lead" "It needs votes."`)
   })
 
   it.each([
-    ['cluster S1 S2 S3', 'ring'],
-    ['cluster S1 S2 S3\nnode S1 term=1 log=1\nready', 'both'],
-    ['cluster S1 S2 S3\nhide ring', 'logs'],
-  ])('draws empty logs only if they are all that it shows: %j', async (opening, view) => {
-    await openLesson(scenarioLink(`${opening}\nsay "Look."`))
-    await says('Look.')
-    await waitFor(() => expect(pictureView()).toBe(view))
-  })
+    ['cluster S1 S2 S3', 'both', ['follower', 'follower', 'follower']],
+    ['cluster S1 S2 S3\nnode S1 term=1 log=1\nready', 'both', []],
+    ['cluster S1 S2 S3\nhide ring', 'logs', []],
+  ])(
+    'has roles in the place of empty logs, unless those are all that it shows: %j',
+    async (opening, view, roles) => {
+      await openLesson(scenarioLink(`${opening}\nsay "Look."`))
+      await says('Look.')
+      await waitFor(() => expect(pictureView()).toBe(view))
+      expect(textsOf('td b[data-shape]')).toEqual(roles)
+      expect(all('td[data-server]').length > 0).toBe(roles.length === 0)
+    },
+  )
 
   it('hands its servers over in a “what if”, and leaves the sandbox as it was', async () => {
     const app = await openLesson(link, Infinity)

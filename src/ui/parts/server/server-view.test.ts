@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest'
 
-import { serverId, type ServerId } from '../../../core/raft/index'
+import { micros, serverId, type ServerId } from '../../../core/raft/index'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { ServerSlot } from '../../../core/world/world'
 import { serverView, spokenServer } from './server-view'
 import { isCampaign } from './vote-text'
 
-function viewOf(name: string, change: Partial<ServerSlot> = {}) {
-  const world = sampleWorld()
+function viewOf(name: string, change: Partial<ServerSlot> = {}, world = sampleWorld()) {
   const id: ServerId = serverId(name)
   const slot = world.servers[id]
   if (slot === undefined) throw new Error(`no ${name}`)
@@ -33,8 +32,11 @@ describe('what the stage shows of a server', () => {
     expect(viewOf('S4').note).toBe('term 3 on disk')
   })
 
-  it('a frozen server has messages waiting', () => {
-    expect(viewOf('S5', { status: 'frozen' }).note).toBe('0 messages waiting')
+  it('a frozen server counts its waiting messages, once there are some', () => {
+    const world = sampleWorld()
+    const later = { ...world, at: micros(world.at + 7000) }
+    expect(viewOf('S5', { status: 'frozen' }).note).toBe('')
+    expect(viewOf('S5', { status: 'frozen' }, later).note).toBe('2 messages waiting')
     expect(spokenServer('S5', viewOf('S5', { status: 'frozen' }))).toContain('frozen, follower')
   })
 

@@ -7,7 +7,9 @@ import type { Selection } from '../../../playground/store/selection-store'
 import { drawn } from '../../app/testing/clock'
 import { openApp, sees } from '../../app/testing/open-app'
 import { Header } from '../../controls/header/Header'
-import { LogGrid } from '../../picture/logs/world/LogGrid'
+import { ShownCommands } from '../../picture/commands/ShownCommands'
+import { Rows } from '../../picture/rows/Rows'
+import { StepMarks } from '../../picture/stage/world/StepMarks'
 import { useSteadyWorld } from '../inspector/use-steady-world'
 import { Tools } from '../sandbox/Tools'
 import { DebugColumn } from './DebugColumn'
@@ -18,6 +20,8 @@ const scenario = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput A x=1 @S1\nsettle\nh
 const restMs = 2000
 
 const header = () => createElement(Header, { hasCluster: true, canPresent: true })
+const rows = () =>
+  createElement(StepMarks, null, createElement(ShownCommands, null, createElement(Rows)))
 const panels = () => createElement(Panels, { className: undefined })
 
 /** Stands for the panels of a server and a link, apart from their timers and counts of messages. */
@@ -43,7 +47,7 @@ const entry: Selection = { type: 'entry', server: s2, index: logIndex(1) }
 const cases: readonly Case[] = [
   { name: 'the header', Part: header, text: 'Safe so far' },
   { name: 'the tools', Part: Tools, text: 'Partition' },
-  { name: 'the logs', Part: LogGrid, text: 'x=1' },
+  { name: 'the rows', Part: rows, text: 'x=1' },
   { name: 'the story', Part: panels, text: 'S1 wins' },
   {
     name: 'the breakpoints',
