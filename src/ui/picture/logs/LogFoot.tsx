@@ -47,7 +47,7 @@ function LogOverview({ grid }: Pick<LogFootProps, 'grid'>) {
   const { end, firstSeen, lastSeen, centre, scroll } = grid
   const { start, reference } = grid.model
   const columns = end - start + 1
-  const page = Math.max(1, grid.columns.length - 1)
+  const page = Math.max(1, grid.columns.filter(({ type }) => type === 'entries').length)
   const cut = reference ? firstIndex(reference) - start : 0
   const runs = (reference ? termRuns(reference) : [])
     .filter(({ last }) => last >= start)

@@ -69,6 +69,7 @@ export function LogTable({
       }}
       data-size={model.isSlide ? 'slide' : undefined}
       data-form={layout.form}
+      data-compact={layout.isCompact}
       data-low={layout.rowHeight < lowRowHeight}
       data-names={model.content.head}
       aria-label="Logs"
@@ -125,8 +126,7 @@ function Table({
       onClick={({ target, detail, currentTarget }) => {
         // After a click with a pointer, the arrow keys step through the run as before.
         if (detail > 0) currentTarget.blur()
-        if (target instanceof Element && target.closest('[data-fold]') !== null)
-          grid.scroll.scrollTo(grid.scroll.first - Math.max(1, grid.columns.length - 2))
+        if (target instanceof Element && target.closest('[data-fold]') !== null) grid.openFold()
         const picked = pick(target)
         if (picked !== null) onPick(picked)
       }}

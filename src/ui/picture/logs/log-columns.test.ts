@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 
 import {
   columnAround,
-  columnsSeen,
+  columnsWithTexts,
   followedColumn,
   placesFrom,
   shareWidth,
@@ -15,13 +15,14 @@ import type { LogsModel, Piece } from './logs-model'
 const span = { start: 3, end: 30, seen: 8 }
 
 it.each([
-  [50, 40, 3],
-  [200, 40, 8],
-  [240, 40, 8],
-  [500, 40, 21],
-  [200, 80, 4],
-])('%i pixels, with commands of %i, hold %i columns', (room, wide, columns) => {
-  expect(columnsSeen(room, { wide, narrow: 20 } as LogLayout)).toBe(columns)
+  [30, 0],
+  [100, 2],
+  [139, 2],
+  [140, 3],
+  [500, 4],
+])('%i pixels hold %i columns with their texts', (room, columns) => {
+  const wishes = [40, 60, 40, 20].map((width): Wish => ({ rank: 'command', width, whole: 90 }))
+  expect(columnsWithTexts(room, wishes)).toBe(columns)
 })
 
 it.each([
@@ -38,12 +39,17 @@ it.each([
 )
 
 it.each([
-  [23, null, '23 24 25 26 27 28 29 30'],
-  [22, null, '22 23 24 25 26 27 28 more'],
-  [23, 23, '23 24 25 26 27 28 29 30'],
-  [23, 5, '5 6 gap 26 27 28 29 30'],
-  [28, null, '28 29 30'],
-])('from index %i, with %s pinned, the columns are %s', (first, pinned, places) => {
+  [3, [], '3 4 5 6 7 8 9 more'],
+  [23, [], 'fold 23 24 25 26 27 28 29 30'],
+  [22, [], 'fold 22 23 24 25 26 27 28 more'],
+  [23, [23], 'fold 23 24 25 26 27 28 29 30'],
+  [23, [5], '5 6 gap 25 26 27 28 29 30'],
+  [23, [5, 15], '5 6 gap 15 gap 26 27 28 29 30'],
+  [23, [23, 5], '5 6 gap 23 gap 26 27 28 29 30'],
+  [23, [5, 30], '5 6 gap 25 26 27 28 29 30'],
+  [22, [5], '5 6 gap 24 25 26 27 28 more'],
+  [28, [], 'fold 28 29 30'],
+])('from index %i, with %j pinned, the columns are %s', (first, pinned, places) => {
   expect(placesFrom(span, first, pinned).join(' ')).toBe(places)
 })
 

@@ -39,14 +39,29 @@ export function columnAround(span: Span, focus: number): number {
 /** The number of a column. fold: stands for those before the first one. gap: for those between its neighbours. more: for all after the last one. */
 export type Place = number | 'fold' | 'gap' | 'more'
 
-/** The columns from `first` on. If `pinned` is before them, it is shown too, and a gap after it. Otherwise older ones are folded. */
-export function placesFrom(span: Span, first: number, pinned: number | null): readonly Place[] {
+/**
+ * The columns from `first` on, with older ones folded. Those that are `pinned` are always shown. If one is before `first`,
+ * they take the room of the oldest others, and gaps stand for what is left out.
+ */
+export function placesFrom(span: Span, first: number, pinned: readonly number[]): readonly Place[] {
   const length = Math.min(span.seen, span.end - first + 1)
-  const places: Place[] = Array.from({ length }, (_, i) => first + i)
-  if (first < lastPage(span)) places[length - 1] = 'more'
-  if (pinned === null || pinned >= first) return first > span.start ? ['fold', ...places] : places
-  const kept = Array.from({ length: Math.max(1, Math.floor(length / 4)) }, (_, i) => pinned + i)
-  return [...kept, 'gap', ...places.slice(kept.length)]
+  const more: readonly Place[] = first < lastPage(span) ? ['more'] : []
+  const inView = columnsFrom(first, length - more.length)
+  const oldest = Math.min(...pinned)
+  if (oldest >= first)
+    return first > span.start ? ['fold', ...inView, ...more] : [...inView, ...more]
+  const kept = new Set([...pinned, ...columnsFrom(oldest, Math.floor(length / 4))])
+  const shown = [...new Set([...kept, ...inView.toReversed()])]
+    .slice(0, Math.max(kept.size, inView.length))
+    .toSorted((a, b) => a - b)
+  const withGaps = shown.flatMap((column, i): Place[] =>
+    i === 0 || shown[i - 1] === column - 1 ? [column] : ['gap', column],
+  )
+  return [...withGaps, ...more]
+}
+
+function columnsFrom(first: number, length: number): readonly number[] {
+  return Array.from({ length }, (_, i) => first + i)
 }
 
 /** The width in which a column shows its texts, and how much that matters. */

@@ -41,6 +41,8 @@ export interface Grid {
   /** Scrolls just far enough to show an index. */
   readonly show: (index: number) => void
   readonly centre: (index: number) => void
+  /** Scrolls back until the newest folded entry is the last in view. */
+  readonly openFold: () => void
 }
 
 /** How many columns are in view: at most, at least, and if the font can be chosen for it. */
@@ -50,6 +52,8 @@ const wantedSeen = 4
 /** The size before the first layout, and the space beside the table. */
 const firstSize = { width: 360, height: 220 }
 const sideMargins = 16
+/** A vote has room in two lines of this width. */
+const leastWordsWidth = 70
 
 /** Chooses the columns that are drawn, and their widths. The logs fill the element `box`, and scroll in `scroller`. */
 export function useGrid(modelIn: (room: Size) => LogsModel) {
@@ -63,17 +67,17 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
   const { start, end } = span
 
   const { conflict, focus } = model
-  const pinned = conflict == null ? null : columnOf(conflict.first)
-  const kept =
-    pinned ?? (model.stepIndex === undefined ? null : Math.max(start, columnOf(model.stepIndex)))
+  const conflicting = conflict == null ? null : columnOf(conflict.first)
+  const pinned = [conflict?.first, model.stepIndex].flatMap((index) =>
+    index === undefined ? [] : Math.min(end, Math.max(start, columnOf(index))),
+  )
+  const newest = Math.max(columnOf(conflict?.newest ?? model.end), ...pinned)
   const followed =
-    focus == null
-      ? followedColumn(span, pinned, columnOf(conflict?.newest ?? model.end))
-      : columnAround(span, columnOf(focus))
+    focus == null ? followedColumn(span, conflicting, newest) : columnAround(span, columnOf(focus))
   const step = plan.layout.narrow
   const scroll = useColumnScroll(scroller, { min: start, max: lastPage(span), followed, step })
   const view = scroll.isFollowing ? span : plan.spanFrom(scroll.first)
-  const places = placesFrom(view, scroll.first, scroll.isFollowing ? kept : null)
+  const places = placesFrom(view, scroll.first, scroll.isFollowing ? pinned : [])
   const { columns, rows, wishesIn } = plan.drawnIn(places)
   const widths = shareWidth(wishesIn(plan.layout), plan.forColumns, step)
   const spare = widths.reduce((left, width) => left - width, plan.forColumns)
@@ -84,14 +88,18 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
   const lineHeight = lineHeightIn(model.content, room)
 
   const isInView = (index: number) => places.includes(columnOf(index))
+  const scrollToEndAt = (column: number) => {
+    let first = Math.max(start, column - maxSeen)
+    while (first < column && !placesFrom(plan.spanFrom(first), first, []).includes(column)) first++
+    scroll.scrollTo(first)
+  }
   const show = (index: number) => {
     if (isInView(index)) return
     const column = columnOf(index)
-    let first = column < scroll.first ? column : Math.max(start, column - span.seen)
-    while (first < column && !placesFrom(plan.spanFrom(first), first, null).includes(column))
-      first++
-    scroll.scrollTo(first)
+    if (column < scroll.first) scroll.scrollTo(column)
+    else scrollToEndAt(column)
   }
+  const openFold = () => scrollToEndAt(scroll.first - 1)
   const centre = (index: number) => scroll.scrollTo(columnOf(index) - Math.floor(span.seen / 2))
   const seen = {
     firstSeen: indexOf(scroll.first),
@@ -99,7 +107,8 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
     end: indexOf(end + 1) - 1,
   }
   const sizes = { layout, width: taken + aside, widths, aside, hasNotes, lineHeight }
-  const grid: Grid = { ...sizes, ...seen, model, scroll, columns, rows, isInView, show, centre }
+  const moves = { show, centre, openFold }
+  const grid: Grid = { ...sizes, ...seen, ...moves, model, scroll, columns, rows, isInView }
   return { box, scroller, grid }
 }
 
@@ -133,13 +142,18 @@ function planGrid(model: LogsModel, room: Size) {
   const isAll = end - start < maxSeen
   const fit = model.isSlide === true && isAll ? fitWhole : fitNewest
   const { layout, hasNotes } = fit(model, room, newest.wishesIn)
-  const aside = Math.max(model.content.wordsWidth ?? 0, asideWidth(model.rows, layout, hasNotes))
-  const forColumns = room.width - widthBeside(layout) - aside
   const wishes = newest.wishesIn(layout)
   // A slide has no strip to scroll with, so it gives up commands to show every entry.
   const least = wishes.map(({ width }) =>
     model.isSlide === true ? Math.min(width, layout.narrow) : width,
   )
+  const { wordsWidth = 0 } = model.content
+  const besideAll = room.width - widthBeside(layout) - sumOf(least)
+  // Its words take more lines, if that is enough.
+  const areWrapped = fit === fitWhole && besideAll >= leastWordsWidth
+  const forWords = areWrapped ? Math.min(wordsWidth, besideAll) : wordsWidth
+  const aside = Math.max(forWords, asideWidth(model.rows, layout, hasNotes))
+  const forColumns = room.width - widthBeside(layout) - aside
   const fitsAll = isAll && sumOf(least) <= forColumns
   const fold = foldWidth(model.end, layout)
   const seenOf = (some: readonly Wish[], folds: number) =>
@@ -167,7 +181,8 @@ function fitNewest({ content, rows, end }: LogsModel, room: Size) {
   const layout = fitLogs(
     content,
     room,
-    (each) => foldWidth(end, each) + wantedSeen * each.wide + wordsWidth,
+    // The column of voters comes and goes, and the font does not give way to it.
+    (each) => foldWidth(end, each) + wantedSeen * each.wide + Math.max(0, wordsWidth - each.notes),
   )
   return { layout, hasNotes: asideWidth(rows, layout, true) <= wordsWidth }
 }
