@@ -83,8 +83,9 @@ export function createTraffic(
           const word = subject === undefined ? '' : wordInStep(flight, subject, world)
           // The mark of a late reply could contradict the outcome on the client's line.
           const isPlain = quiet.get(flight.id) === true || isLateReply(flight, world)
-          const isDot =
-            (word === '' && isPlain) || isBesideStep(flight, step, world, replies().length > 0)
+          // While time runs, a step's moment passes, and a message must not change its shape for it.
+          const isBeside = perMille === 0 && isBesideStep(flight, step, world, replies().length > 0)
+          const isDot = (word === '' && isPlain) || isBeside
           const isNamed = hasNames && perMille === 0
           return drawingOf(flight, { isDot, isNamed, word, loss: lossOf(flight, world) })
         })
