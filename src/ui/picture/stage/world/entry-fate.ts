@@ -2,7 +2,7 @@ import { canSend } from '../../../../core/explain/contact'
 import { logIndex, termAt, type ServerId } from '../../../../core/raft/index'
 import { diskOf } from '../../../../core/world/disk-of'
 import { flightsOf } from '../../../../core/world/flight'
-import type { LostMessage, World } from '../../../../core/world/world'
+import type { LostMessage, ServerSlot, World } from '../../../../core/world/world'
 import type { Subject } from '../../../../playground/story/story-step'
 import { carries } from '../../layout/detail'
 import { rowView } from '../../logs/log-view'
@@ -23,9 +23,11 @@ export function fateOf(
   if (leader?.role.type !== 'leader' || slot === undefined || row.status === 'down') return null
   const term = termAt(leader.log, index)
   if (term === null || index <= row.snapshotIndex) return null
+  const isOnDisk = (each: ServerSlot) => termAt(diskOf(each).log, index) === term
   if (id === leader.id) {
-    const isAwaited = Object.values(leader.role.progress).some((each) => each.matchIndex >= index)
-    return isAwaited && leader.storedIndex < index ? { text: 'not on its own disk yet' } : null
+    // Replies wait for the leader's disk, which matters once a follower's has been quicker.
+    const isLate = !isOnDisk(slot) && Object.values(world.servers).some(isOnDisk)
+    return isLate ? { text: 'not on its own disk yet' } : null
   }
   const isCopy = ({ message }: LostMessage['flight']) =>
     message.to === id && carries(message, leader.id, index)
@@ -38,5 +40,5 @@ export function fateOf(
     return isOnItsWay ? { text: 'sent again' } : { text: 'its copy is lost', tone: 'bad' }
   }
   if (index <= row.commitIndex) return wasLost ? { text: 'was sent again' } : null
-  return { text: termAt(diskOf(slot).log, index) === term ? 'stored' : 'received' }
+  return { text: isOnDisk(slot) ? 'stored' : 'received' }
 }
