@@ -77,9 +77,9 @@ it('keeps two cards in their order when the first command is answered', async ()
   ])
 })
 
-it('places the cards of one client at one server together', async () => {
+it('gives each command of one client a line, and the client one letter at their server', async () => {
   const { cluster } = await openWithCommands(undefined)
   cluster.request({ type: 'get', key: 'z', server: s1, mode: null, as: null }).catch(() => {})
   await seesTexts('[data-client] code', ['put z=3', 'get z'])
-  expect((await one('[data-client]')).closest('[data-note]')?.textContent).toContain('get z')
+  expect(attributesOf('[data-owner]', 'data-owner')).toEqual(['S1'])
 })

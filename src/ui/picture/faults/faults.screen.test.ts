@@ -4,19 +4,19 @@ import { expect, it } from 'vitest'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { openApp } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, one } from '../../app/testing/read-page'
-import { threeInStep } from '../testing/pictures'
-import { Stage } from '../stage/world/Stage'
+import { inSandbox, threeInStep } from '../testing/pictures'
+import { Rows } from '../rows/Rows'
 import { endFault } from '../../actions/fault-actions'
 
 it('each fault has a chip that ends it', async () => {
   const scenario = `${threeInStep}cut S1>S2\nfreeze S3\ndisk S2 full`
-  const app = await openApp('#/sandbox', { scenario, only: createElement(Stage) })
+  const app = await openApp('#/sandbox', { scenario, only: inSandbox(createElement(Rows)) })
   await one('[data-fault]')
   expect(attributesOf('[data-fault]', 'aria-label')).toMatchInlineSnapshot(`
     [
+      "S1 → S2 cut: heal",
       "S2 disk full: reset",
       "S3 frozen: thaw",
-      "S1 → S2 cut: heal",
     ]
   `)
   for (const left of [2, 1, 0]) {
@@ -26,9 +26,9 @@ it('each fault has a chip that ends it', async () => {
   }
   expect(app.requests.map((request) => JSON.stringify(request))).toMatchInlineSnapshot(`
     [
+      "{"type":"heal","from":null,"to":null}",
       "{"type":"disk","server":"S2","delayMs":0,"isFull":false}",
       "{"type":"thaw","server":"S3"}",
-      "{"type":"heal","from":null,"to":null}",
     ]
   `)
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { divideOf } from './divide'
-import { distance } from './lane'
+import { distance, nearestOn } from './lane'
 import { layoutStage } from './stage-layout'
 
 const serversUpTo = (count: number) =>
@@ -13,19 +13,19 @@ const laptop = { width: 640, height: 520 }
 describe.each([laptop, { width: 422, height: 229 }, { width: 390, height: 342 }])(
   'on a stage of $width × $height',
   (size) => {
-    it.each([2, 3, 5])('one line cuts off any minority of neighbours among %i servers', (count) => {
+    it.each([
+      [1, 2],
+      [1, 3],
+      [2, 5],
+    ])('one line cuts off any %i of %i servers that sit together', (cut, count) => {
       const servers = serversUpTo(count)
       const layout = layoutStage(servers, size)
       for (const first of servers.keys()) {
-        for (let cut = 1; cut <= count / 2; cut++) {
-          const turned = [...servers.slice(first), ...servers.slice(0, first)]
-          const sides = [turned.slice(0, cut), turned.slice(cut)]
-          const gaps = divideOf(sides, layout)?.points.flatMap((point) =>
-            [...layout.servers.values()].map((server) => distance(server, point)),
-          )
-          expect(gaps?.length, sides.join(' | ')).toBeGreaterThan(0)
-          expect(Math.min(...(gaps ?? [])), sides.join(' | ')).toBeGreaterThan(layout.disc / 2)
-        }
+        const turned = [...servers.slice(first), ...servers.slice(0, first)]
+        const sides = [turned.slice(0, cut), turned.slice(cut)]
+        const [from, to] = divideOf(sides, layout)?.line ?? expect.fail(sides.join(' | '))
+        const gaps = [...layout.servers.values()].map((at) => distance(at, nearestOn(from, to, at)))
+        expect(Math.min(...gaps), sides.join(' | ')).toBeGreaterThan(layout.disc / 2)
       }
     })
   },
@@ -33,6 +33,7 @@ describe.each([laptop, { width: 422, height: 229 }, { width: 390, height: 342 }]
 
 it.each([
   { why: 'three sides', sides: sidesOf('S1', 'S2', 'S3 S4 S5'), outlines: 2 },
+  { why: 'sides of one and four', sides: sidesOf('S1', 'S2 S3 S4 S5'), outlines: 1 },
   { why: 'mixed sides', sides: sidesOf('S1 S3', 'S2 S4 S5'), outlines: 1 },
 ])('$why get a line around each but the largest', ({ sides, outlines }) => {
   const divide = divideOf(sides, layoutStage(serversUpTo(5), laptop))

@@ -9,7 +9,7 @@ const counts = [1, 2, 3, 4, 5, 6, 7, 8, 9]
 it('five servers stand on a ring as high as the stage, with S1 on top', () => {
   const { disc, places } = layoutRing(5, laptop)
   const [s1, s2, s3, , s5] = places
-  expect(Math.round(disc)).toBe(99)
+  expect(Math.round(disc)).toBe(117)
   expect(s1?.x).toBeCloseTo(320)
   expect(s2?.y).toBeCloseTo(s5?.y ?? 0)
   expect((s3?.y ?? 0) - (s1?.y ?? 0) + disc).toBeGreaterThan(0.9 * laptop.height)

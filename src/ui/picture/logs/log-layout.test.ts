@@ -5,7 +5,7 @@ import { fitLogs, widthBeside, type LogLayout } from './log-layout'
 const texts = { valuesLength: 4, notesLength: 0, termLength: 1, head: 'name' } as const
 
 it.each([
-  { rows: 1, columns: 4, width: 620, height: 440, form: 'stacked', font: 20 },
+  { rows: 1, columns: 4, width: 620, height: 440, form: 'stacked', font: 21 },
   { rows: 5, columns: 5, width: 620, height: 314, form: 'stacked', font: 16 },
   { rows: 9, columns: 5, width: 620, height: 340, form: 'stacked', font: 12 },
   { rows: 3, columns: 9, width: 620, height: 440, form: 'stacked', font: 13 },
@@ -21,8 +21,3 @@ it.each([
     expect(rows * layout.rowHeight).toBeLessThan(box.height)
   },
 )
-
-it('long logs keep a large font, since a smaller one would not show them whole either', () => {
-  const box = { width: 620, height: 314 }
-  expect(fitLogs({ ...texts, rows: 5 }, box, () => Infinity).font).toBe(16)
-})

@@ -16,6 +16,7 @@ import { MessageBody } from '../message-card/MessageBody'
 import { compareLogs } from '../message-card/comparison'
 import { lookedAt } from '../message-card/looked-at'
 import { legendOf, marksIn } from '../stage/world/PictureKey'
+import { serverWords } from '../stage/world/server-words'
 import { spokenOnSlide } from '../stage/world/slide-labels'
 import { specOf } from './picture-spec'
 
@@ -144,13 +145,16 @@ describe('the logs', () => {
   })
 
   it('show the votes and refusals of the newest term only', async () => {
-    const { world, spec, slot } = await pictureOf(
+    const { world, spec } = await pictureOf(
       `${led}; put A x=2 @S1; drop AE; timeout S2; deliver RV S2>S1; deliver RVR`,
       'hide ring',
     )
-    const { linesOf } = notesColumn(world, spec.parts)
-    const votes = ['S1', 'S2', 'S3'].flatMap((id) => linesOf(slot(id)))
-    expect(votes).toEqual(['refused', '1 of 3 votes', ''])
+    const votes = ['S1', 'S2', 'S3'].map((id) => {
+      const step = { from: 0, before: null }
+      const { counts, phrases } = serverWords(serverId(id), { world, spec, step })
+      return [...counts, ...phrases].map(({ text }) => text)
+    })
+    expect(votes).toEqual([['refused'], ['1 of 3 votes'], []])
   })
 
   it('show what a snapshot holds, not the newer values', async () => {

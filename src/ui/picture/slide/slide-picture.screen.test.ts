@@ -44,9 +44,9 @@ it('draws a message’s card without the ring, and gives no answer away', async 
 
 it.each([
   ['', 'both', undefined],
-  ['hide logs', 'ring', undefined],
+  ['hide logs', 'both', undefined],
   ['hide ring', 'logs', undefined],
-  ['hide ring logs', 'ring', undefined],
+  ['hide ring logs', 'both', undefined],
   ['show fields', 'both', undefined],
   ['show fields history; look AE S1>S2', 'both', 'fields'],
   ['show fields history; look S1', 'both', 'history'],
@@ -55,7 +55,16 @@ it.each([
   const picture = document.querySelector<HTMLElement>('[data-slide] [data-view]')
   expect([picture?.dataset['view'], picture?.dataset['inset']]).toEqual([view, inset])
   expect(picture?.querySelector('[data-server][data-role]') !== null).toBe(view !== 'logs')
-  expect(picture?.querySelector('[data-head]') !== null).toBe(view !== 'ring')
+  expect(textsOf('[data-head]')).toHaveLength(3)
+})
+
+it.each([
+  ['', ['term 1 x=1'], []],
+  ['hide logs', [], ['leader', 'follower', 'follower']],
+])('with “%s” the rows have the entries %j and the roles %j', async (lines, entries, roles) => {
+  const picture = await draw(`say "Look."; ${lines}`)
+  expect(textsOf('td[data-entry]', picture)).toEqual(entries)
+  expect(textsOf('td [data-shape]', picture)).toEqual(roles)
 })
 
 it.each([
@@ -71,7 +80,7 @@ it.each([
 
 it('marks a server that the step has restarted, and turns an earlier answer grey', async () => {
   const picture = await draw('settle; crash S2; say "Down."; restart S2; say "Up."', 1)
-  expect(picture.querySelector('[data-label=S2] b')?.textContent).toBe('restarted')
+  expect(textsOf('[data-words=S2] [data-tone=strong]', picture)).toEqual(['restarted,'])
   expect(picture.querySelector<HTMLElement>('[data-client=A]')?.dataset['old']).toBe('true')
 })
 
@@ -97,9 +106,9 @@ it('writes an old entry’s own term inside a message of a later term', async ()
 })
 
 it.each([
-  ['figure-8', 's5-wins', '[data-label=S3]', /voted for\sS5/u],
-  ['two-saves', 'two-leaders', '[data-label=S3]', /voted for\sS5/u],
-  ['remove-server', 'removal-unfinished', '[data-label=S1]', /^not a member$/u],
+  ['figure-8', 's5-wins', '[data-words=S3]', /voted for\sS5/u],
+  ['two-saves', 'two-leaders', '[data-words=S3]', /voted for\sS5/u],
+  ['remove-server', 'removal-unfinished', '[data-words=S1]', /^not a member$/u],
   ['answer-by-index', 'done', '[data-client=A]', /done, but lost/u],
   ['lost-vote', 'write-lost', '[data-client=A]', /done, but lost/u],
 ])('draws what the sentence of %s/%s is about', async (name, step, selector, text) => {
@@ -126,13 +135,13 @@ it.each([
 
 it('calls only the added server a new voter, even if it alone holds the change', async () => {
   const picture = await drawStep(courseText('membership-2015') ?? '', 'add-s5')
-  expect(textOf(find('[data-label=S5]', picture))).toContain('new voter')
+  expect(textOf(find('[data-words=S5]', picture))).toContain('new voter')
   expect(textOf(picture).match(/new voter/gu)).toHaveLength(1)
 })
 
 it('shows no term on a disk that keeps none', async () => {
   const picture = await draw('opt rememberTerm=false; crash S3; say "Look."')
-  expect(textOf(find('[data-label=S3]', picture))).toContain('term forgotten')
+  expect(textOf(find('[data-words=S3]', picture))).toContain('term forgotten')
 })
 
 it('draws no entry as committed where commitment is hidden', async () => {

@@ -98,7 +98,7 @@ it.each<[string, readonly Box[], readonly string[]]>([
     'a text around its middle',
     [{ text: 'x=1', style: { fontFamily: 'monospace', textDecorationLine: 'line-through' } }],
     [
-      'text x=30 y=42 text-anchor=middle fill=#000000 font-family=Menlo, Consolas, monospace font-weight=400 font-size=20 text-decoration=line-through x=1',
+      'text x=30 y=42 text-anchor=middle textLength=40 lengthAdjust=spacingAndGlyphs fill=#000000 font-family=Menlo, Consolas, monospace font-weight=400 font-size=20 text-decoration=line-through x=1',
     ],
   ],
   [

@@ -3,6 +3,10 @@ import { createElement, type ReactNode } from 'react'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { openApp, type OpenedApp } from '../../app/testing/open-app'
 import { PictureContext, usualSpec, type PictureSpec } from '../../parts/picture-context'
+import { ShownCommands } from '../commands/ShownCommands'
+import { Rows } from '../rows/Rows'
+import { Stage } from '../stage/world/Stage'
+import { StepMarks } from '../stage/world/StepMarks'
 
 type Part = PictureSpec['parts'] extends ReadonlySet<infer Name> ? Name : never
 
@@ -17,11 +21,22 @@ export function openPicture(scenario: string, only: ReactNode): Promise<OpenedAp
   return openApp('#/sandbox', { scenario, only, header: emptyHeader })
 }
 
-/** Draws the children as a lesson's step does that shows and hides these parts. */
-export function inLesson(picture: LessonPicture, ...children: readonly ReactNode[]): ReactNode {
-  const { show = [], hide = [], ...rest } = picture
+/** Gives the children the current step and its commands, as the sandbox's screen does. */
+export function inSandbox(...children: readonly ReactNode[]): ReactNode {
+  return createElement(StepMarks, null, createElement(ShownCommands, null, ...children))
+}
+
+export const ringAndRows = inSandbox(createElement(Stage), createElement(Rows))
+
+/** The picture of a lesson's step that shows and hides these parts. */
+export function lessonSpec({ show = [], hide = [], ...rest }: LessonPicture): PictureSpec {
   const parts = new Set([...usualSpec.parts, ...show].filter((part) => !hide.includes(part)))
-  return createElement(PictureContext, { value: { ...usualSpec, ...rest, parts } }, ...children)
+  return { ...usualSpec, ...rest, parts }
+}
+
+/** Draws the children as such a step does. */
+export function inLesson(picture: LessonPicture, ...children: readonly ReactNode[]): ReactNode {
+  return createElement(PictureContext, { value: lessonSpec(picture) }, ...children)
 }
 
 /** S1 leads term 1, and every server knows that x=1 is committed. */

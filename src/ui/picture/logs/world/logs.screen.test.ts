@@ -15,7 +15,8 @@ import {
   seesTexts,
   textsOf,
 } from '../../../app/testing/read-page'
-import { inLesson, threeInStep } from '../../testing/pictures'
+import { SlidePicture } from '../../slide/SlidePicture'
+import { inLesson, lessonSpec, threeInStep } from '../../testing/pictures'
 import { EntryCell } from '../EntryCell'
 import { LogCells } from '../LogCells'
 import { LogGrid } from './LogGrid'
@@ -159,9 +160,9 @@ describe('the logs of the playground', () => {
     )
     expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
       [
-        "index 1 2 3–5 6 notes values",
+        "index 1 2 3–5 notes values",
         "S1 term 1 x=1 term 1 n+1 (4 tries) x=1",
-        "S2 term 1 x=1 term 1 n+1 stored not yet applied",
+        "S2 term 1 x=1 term 1 n+1 not yet applied",
         "S3 term 1 x=1 x=1",
       ]
     `)
@@ -226,7 +227,7 @@ describe('the logs of the playground', () => {
     expect(textsOf('thead tr')[0]).toContain('was 2')
   })
 
-  it('keep eight commands beside a ghost, in half of a laptop’s width', async () => {
+  it('fold older commands to make room for a ghost, in half of a laptop’s width', async () => {
     const usual = document.createElement('div').clientWidth
     onTestFinished(() => setWidth(usual))
     setWidth(580)
@@ -240,8 +241,9 @@ hb S1
 settle`)
     const story = storyOf(shownBranch(debugStore.getState()).timeline)
     await cluster.goTo(story.find(({ kind }) => kind === 'replacement')?.event ?? 0)
-    await seesTexts('[data-aside=S3] [data-mark=gone]', ['t2 z=9'])
-    expect(textsOf('td[data-server=S1] b').join(' ')).toBe('x=1 y=2 z=3 x=4 y=5 z=6 x=7 y=8')
+    await seesTexts('[data-aside=S3] [data-mark=gone]', ['term 2 z=9'])
+    expect(textsOf('td[data-server=S1] b').join(' ')).toBe('z=6 x=7 y=8')
+    expect(textsOf('thead td')).toEqual(['1–5'])
   })
 
   it.each([428, 434, 440])(
@@ -289,7 +291,7 @@ node S2 term=1 vote=S1 log=${log} commit=100
 node S3 term=1 log=1,1
 ready`)
     const range = () => attributesOf('[role=slider]', 'aria-valuetext')[0]
-    expect(textOf(await one('tbody tr:last-child'))).toMatchInlineSnapshot(`"S3 ← 2 entries"`)
+    expect(textOf(await one('tbody tr:last-child'))).toMatchInlineSnapshot(`"S3 to 2"`)
     const ranges = [range()]
     const slider = await one('[role=slider]')
     slider.focus()
@@ -300,17 +302,17 @@ ready`)
     }
     expect(ranges).toMatchInlineSnapshot(`
       [
-        "index 86 to 100 of 100",
-        "index 1 to 14 of 100",
-        "index 2 to 15 of 100",
-        "index 16 to 29 of 100",
-        "index 15 to 28 of 100",
+        "index 82 to 100 of 100",
+        "index 1 to 20 of 100",
+        "index 2 to 19 of 100",
+        "index 20 to 36 of 100",
+        "index 19 to 35 of 100",
       ]
     `)
     expect(textsOf('tbody td').filter((text) => /^[+→]/u.test(text))).toMatchInlineSnapshot(`
       [
-        "+72",
-        "+72",
+        "+65",
+        "+65",
       ]
     `)
     await app.press('Follow')
@@ -319,7 +321,7 @@ ready`)
 })
 
 describe('the index axis', () => {
-  const indexes = 'thead th[aria-colindex] span'
+  const indexes = 'thead th[data-conflict] span'
   const withLog = (length: number, more = '') => {
     const log = Array.from({ length }, () => 1).join(',')
     const nodes = ['S1', 'S2'].map((id) => `node ${id} term=1 log=${log} commit=${length} ${more}`)
@@ -338,11 +340,12 @@ describe('the index axis', () => {
     const usual = document.createElement('div').clientWidth
     onTestFinished(() => setWidth(usual))
     setWidth(390)
-    await openLogs(withLog(200), inLesson({ kind: 'writtenLesson' }, createElement(LogGrid)))
+    const slide = createElement(LogGrid, { size: 'slide' })
+    await openLogs(withLog(200, 'snapshot=190'), inLesson({ kind: 'writtenLesson' }, slide))
     const named = textsOf(indexes).map(Number)
     expect(named.slice(-7)).toEqual([194, 195, 196, 197, 198, 199, 200])
     // The newest columns are wide.
-    expect(textsOf(`${indexes}:not(.vh)`).map(Number)).toEqual([195, 197, 198, 199, 200])
+    expect(textsOf(`${indexes}:not(.vh)`)).toEqual(['≤190', '195', '199', '200'])
   })
 
   it('has one column for the entries that all servers have compacted', async () => {
@@ -356,7 +359,8 @@ describe('the logs of a lesson', () => {
 
   it('show only what each server knows itself, and count the copies of an entry', async () => {
     const look = { type: 'entry', server: s1, index: logIndex(3) } as const
-    await openLogs(diverged, inLesson({ show: ['copies', 'snapshot'], look }, slide))
+    const spec = lessonSpec({ show: ['copies', 'snapshot'], look })
+    await openLogs(diverged, createElement(SlidePicture, { spec }))
     expect(entries('S2')).toMatchInlineSnapshot(`
       [
         "S2, index 1, term 1, put x=1, applied | applied",
@@ -366,7 +370,7 @@ describe('the logs of a lesson', () => {
     `)
     expect(textsOf('tbody tr')).toMatchInlineSnapshot(`
       [
-        "S1 term 1 x=1 term 3 x=2 term 3 y=3 term 3 y=4 x=2",
+        "S1 term 1 x=1 term 3 x=2 term 3 y=3 term 3 y=4 3 of 5 copies x=2",
         "S2 term 1 x=1 term 3 x=2 term 3 y=3 x=1",
         "S3 term 1 x=1 term 2 z=9 x=1",
         "S4 snapshot to index 1, term 1 x=1 term 3 x=2 term 3 y=3 x=2",
@@ -374,18 +378,7 @@ describe('the logs of a lesson', () => {
       ]
     `)
     expect(attributesOf('[data-counted=true]', 'id')).toEqual(['log-S1-3', 'log-S2-3', 'log-S4-3'])
-    expect(textsOf('tfoot b')).toEqual(['3 of 5 copies'])
-    expect(attributesOf('tfoot svg', 'data-seats')).toEqual(['3/3'])
-  })
-
-  it.each([
-    [1, 'start'],
-    [3, null],
-    [4, 'end'],
-  ])('keep the number of copies of index %i inside, at the edge %s', async (index, edge) => {
-    const look = { type: 'entry', server: s1, index: logIndex(index) } as const
-    await openLogs(diverged, inLesson({ show: ['copies'], look }, slide))
-    expect(all('tfoot b').map((copies) => copies.getAttribute('data-edge'))).toEqual([edge])
+    expect(attributesOf('[data-words=S1] svg', 'data-seats')).toEqual(['3/3'])
   })
 
   it.each([
@@ -437,7 +430,7 @@ describe('the logs of a lesson', () => {
     await openLogs(`${threeInStep}incr c.a n @S1\nsettle`, inLesson({ show: ['sessions'] }, slide))
     expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
       [
-        "index 1 2 3 4 sessions values",
+        "index 1 2 notes sessions values",
         "S1 term 1 x=1 term 1 n+1 c #1 c #1 → 1 n=1 x=1",
         "S2 term 1 x=1 term 1 n+1 c #1 none x=1",
         "S3 term 1 x=1 term 1 n+1 c #1 none x=1",
@@ -449,7 +442,7 @@ describe('the logs of a lesson', () => {
     await openLogs(`${threeInStep}conf S1 S1,S2\ndeliver AE S1>S2`, inLesson({}, slide))
     expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
       [
-        "index 1 2 3 4 voters values",
+        "index 1 2 notes voters values",
         "S1 term 1 x=1 term 1 S3 leaves S1 S2 x=1",
         "S2 term 1 x=1 term 1 S3 leaves S1 S2 x=1",
         "S3 term 1 x=1 S1 S2 S3 x=1",

@@ -77,16 +77,14 @@ it.each<[string, boolean, Entry | undefined]>([
 
 it.each<[PicturePart[], string]>([
   [['sessions', 'roles'], 'sessions'],
-  [['roles', 'tally'], 'votes'],
-  [['roles', 'tally', 'ring'], 'voters'],
-  [['tally'], 'voters'],
+  [['roles', 'tally'], 'voters'],
 ])('with the parts %j, the notes are about %s', (parts, title) => {
   expect(notesColumn(sampleWorld(), new Set(parts)).title).toBe(title)
 })
 
 it.each<[PicturePart[], Partial<LogContent>]>([
   [[], { valuesLength: 0, notesLength: 0, termLength: 0, hasSerials: false, hasFoot: false }],
-  [['values', 'terms', 'copies'], { valuesLength: 11, termLength: 1, hasFoot: true }],
+  [['values', 'terms', 'copies'], { valuesLength: 11, termLength: 1, hasFoot: false }],
   [['sessions'], { notesLength: 12, hasSerials: true }],
 ])('with the parts %j, the logs keep room for what they show', (parts, content) => {
   const world = sampleWorld()

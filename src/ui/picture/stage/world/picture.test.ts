@@ -12,8 +12,8 @@ import { openStores } from '../../../parts/stores'
 import { usualSpec } from '../../../parts/picture-context'
 import { scenarioCommands } from '../../commands/client-requests'
 import { cardOf } from '../../commands/command-card'
-import { serverChanges } from './use-world-ring'
-import { isNewVoter, labelWord } from './slide-labels'
+import { serverChanges } from './server-words'
+import { isNewVoter, standingWord } from './slide-labels'
 
 /** The page's stores after S1 was elected and these lines have run. */
 async function after(lines: string) {
@@ -141,7 +141,7 @@ it.each([
   ['add S4 as=learner; settle', 'S4', 'learner'],
 ])('after "%s", %s is labelled "%s"', async (lines, id, word) => {
   const { world } = await after(`put A x=1 @S1; settle; ${lines}`)
-  expect(labelWord(world!, serverId(id), usualSpec.parts, false)).toBe(word)
+  expect(standingWord(world!, serverId(id), usualSpec.parts)).toBe(word)
 })
 
 it('a leader’s tally includes the votes after the majority', async () => {

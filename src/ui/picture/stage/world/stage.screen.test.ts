@@ -15,15 +15,16 @@ import {
   seesTexts,
   textsOf,
 } from '../../../app/testing/read-page'
-import { inLesson, staleRead, threeInStep } from '../../testing/pictures'
+import { SlidePicture } from '../../slide/SlidePicture'
+import { lessonSpec, ringAndRows, staleRead, threeInStep } from '../../testing/pictures'
 import { HeroStage } from './HeroStage'
 import { PictureKey } from './PictureKey'
-import { SlideStage } from './WorldStage'
-import { Stage } from './Stage'
 
-const stage = createElement(Fragment, null, createElement(Stage), createElement(PictureKey))
-const slide = [createElement(SlideStage), createElement(PictureKey, { view: 'both' })]
+const stage = createElement(Fragment, null, ringAndRows, createElement(PictureKey))
+const slideOf = (picture: Parameters<typeof lessonSpec>[0], isRingAlone = false) =>
+  createElement(SlidePicture, { spec: lessonSpec(picture), isRingAlone })
 
+const words = () => textsOf('[data-words]')
 const labels = () => textsOf('[data-label]')
 const pressed = () => attributesOf('button[data-server][aria-pressed=true]', 'data-server')
 const legend = () => textsOf('[aria-label=Legend] li')
@@ -53,20 +54,22 @@ describe('the stage', () => {
         "S5, follower, term 3, log ends at 11, commit 8 | follower",
       ]
     `)
-    expect(labels()).toMatchInlineSnapshot(`
+    expect(words()).toMatchInlineSnapshot(`
       [
         "won with 3 of 5 votes",
-        "candidate 1 of 5 votes",
-        "crashed term 3 on disk",
+        "refused",
+        "1 of 5 votes",
+        "",
+        "",
       ]
     `)
     expect(attributesOf('[data-shape]:has([class*=crown])', 'data-shape')).toEqual(['leader'])
-    expect(textsOf('[data-shape]')).toMatchInlineSnapshot(`
+    expect(textsOf('button[data-server] [data-shape]')).toMatchInlineSnapshot(`
       [
         "S1 term 3",
         "S2 term 4",
         "S3 term 4",
-        "S4",
+        "S4 crashed",
         "S5 term 3",
       ]
     `)
@@ -152,10 +155,10 @@ describe('the stage', () => {
 
   it('says which way a link is cut, and shows faults where they act', async () => {
     const scenario = `${threeInStep}cut S1>S3 S3>S2\ndisk S2 full\nfreeze S3`
-    const { cluster } = await openStage({ scenario })
+    const { cluster, press } = await openStage({ scenario })
     const rule = { lossPercent: 20, duplicatePercent: 0, delayMinMs: 10, delayMaxMs: 20 }
     await cluster.request({ type: 'link', which: { type: 'one', from: s1, to: s2 }, rule })
-    await one('[aria-label^="S1 → S2"]')
+    await press('5 faults')
     expect(textsOf('[aria-label=Links] button')).toMatchInlineSnapshot(`
       [
         "Link S1–S2, 20 % dropped, to S2",
@@ -164,19 +167,20 @@ describe('the stage', () => {
       ]
     `)
     expect(attributesOf('[data-link^=S]', 'data-cut')).toEqual(['lossy', 'there', 'back'])
-    expect(textsOf('[data-fault]')).toMatchInlineSnapshot(`
+    expect(textsOf('[role=menuitem]')).toMatchInlineSnapshot(`
       [
-        "disk full",
-        "frozen",
-        "S1 → S3 cut",
-        "S3 → S2 cut",
-        "S1 → S2: 20 % dropped",
+        "S1 → S3 cut Heal",
+        "S3 → S2 cut Heal",
+        "S1 → S2: 20 % dropped Heal",
+        "S2 disk full Reset",
+        "S3 frozen Thaw",
       ]
     `)
-    expect(labels()).toMatchInlineSnapshot(`
+    expect(words()).toMatchInlineSnapshot(`
       [
+        "",
         "disk full",
-        "frozen 0 messages waiting",
+        "",
       ]
     `)
   })
@@ -196,7 +200,6 @@ describe('the stage', () => {
     await one('[data-client][data-state=wrong]')
     expect(clients()).toMatchInlineSnapshot(`
       [
-        "Client A, put x=2 at S1, done, index 2 | done",
         "Client B, get x (local) at S3, x=1, stale | wrong",
         "Client C, put x=3 at S1, waits for S1 | waiting",
         "Client D, put x=4 at S2, ask S1 | failed",
@@ -304,18 +307,9 @@ describe('the stage of a lesson', () => {
   const writing = `${threeInStep}put A x=2 @S1\ndeliver AE S1>S2`
 
   it('names its messages, and has a legend for the rest', async () => {
-    await openStage(
-      { scenario: writing },
-      inLesson({ show: ['copies', 'indexes'], hide: ['logs'] }, ...slide),
-    )
+    await openStage({ scenario: writing }, slideOf({ show: ['copies', 'indexes'] }))
     await one(flights)
-    expect(labels()).toMatchInlineSnapshot(`
-      [
-        "leader entry 2: 2 of 3 copies",
-        "follower",
-        "follower",
-      ]
-    `)
+    await becomes(words, ['2 of 3 copies', '', ''])
     expect(textsOf(flights)).toMatchInlineSnapshot(`
       [
         "AppendEntries term 1 x=2",
@@ -333,9 +327,15 @@ describe('the stage of a lesson', () => {
     `)
   })
 
+  it('has a word beside each server, where it has no rows', async () => {
+    await openStage({ scenario: writing }, slideOf({ show: ['copies'], hide: ['logs'] }, true))
+    expect(labels()).toEqual(['2 of 3', 'follower', 'follower'])
+    expect(words()).toEqual([])
+  })
+
   it('leaves out what has not been taught', async () => {
     const hide = ['roles', 'terms', 'timers', 'commit', 'links'] as const
-    await openStage({ scenario: `${writing}\ncrash S2` }, inLesson({ hide }, ...slide))
+    await openStage({ scenario: `${writing}\ncrash S2` }, slideOf({ hide }))
     await one(flights)
     expect(rowsOf('button[data-server]', 'aria-label', 'data-role')).toMatchInlineSnapshot(`
       [
@@ -351,20 +351,14 @@ describe('the stage of a lesson', () => {
       ]
     `)
     expect(all('[data-timer], [data-link], [aria-label=Links], button[data-fault]')).toEqual([])
-    expect(textsOf('[data-shape], [data-fault]')).toEqual(['S1', 'S2', 'S3', 'crashed'])
+    expect(textsOf('button[data-server] [data-shape]')).toEqual(['S1', 'S2 crashed', 'S3'])
     expect(legend()).toEqual([])
   })
 
   it('shows a lease and the promise behind it', async () => {
     const scenario = `${threeInStep.replace('\n', '\nopt sticky=true reads=lease\n')}hb S1\nsettle\nwait 40`
-    await openStage({ scenario }, inLesson({ show: ['lease'] }, ...slide))
-    expect(labels()).toMatchInlineSnapshot(`
-      [
-        "leader lease 110 ms",
-        "follower no vote for 110 ms",
-        "follower no vote for 110 ms",
-      ]
-    `)
+    await openStage({ scenario }, slideOf({ show: ['lease'] }))
+    await becomes(words, ['lease 110 ms', 'no vote for 110 ms', 'no vote for 110 ms'])
     expect(attributesOf('[data-arc]', 'data-arc')).toEqual(['lease', 'time', 'time'])
     await becomes(() => attributesOf('[data-arc]', 'stroke-dasharray').includes('0 1'), false)
     expect(attributesOf('[data-arc]', 'stroke-dasharray')).toMatchInlineSnapshot(`
@@ -382,12 +376,12 @@ it('the stage of the first page shows the last two entries of each server', asyn
   await openStage({ scenario }, createElement(HeroStage))
   expect(labels()).toMatchInlineSnapshot(`
     [
-      "leader term 1 x=2 term 1 y=3",
-      "follower term 1 x=1 term 1 x=2",
-      "follower term 1 x=1 term 1 x=2",
+      "leader x=2 y=3",
+      "follower x=1 x=2",
+      "follower x=1 x=2",
     ]
   `)
-  expect(attributesOf('[data-committed]', 'data-committed')).toMatchInlineSnapshot(`
+  expect(attributesOf('[data-label] [data-committed]', 'data-committed')).toMatchInlineSnapshot(`
     [
       "true",
       "false",
@@ -395,10 +389,9 @@ it('the stage of the first page shows the last two entries of each server', asyn
       "false",
       "true",
       "false",
-      "false",
-      "false",
     ]
   `)
+  expect(textsOf(flights)).toEqual(['y=3', 'y=3'])
 })
 
 it('the stage of the first page shows no log until it has a command', async () => {
@@ -410,6 +403,6 @@ it('the stage of the first page shows no log until it has a command', async () =
   // The page's client opens its session first.
   await waitFor(async () => {
     await cluster.request({ type: 'step' })
-    expect(labels()[0]).toBe('leader term 1 x=1')
+    expect(labels()[0]).toBe('leader x=1')
   })
 })

@@ -1,4 +1,3 @@
-import { createElement, Fragment } from 'react'
 import { describe, expect, it } from 'vitest'
 
 import { logIndex } from '../../../../core/raft/index'
@@ -13,14 +12,13 @@ import {
   attributesOf,
   becomes,
   one,
+  rowsOf,
   seesTexts,
   shownTexts,
   textsOf,
 } from '../../../app/testing/read-page'
-import { LogGrid } from '../../logs/world/LogGrid'
-import { Stage } from './Stage'
+import { ringAndRows } from '../../testing/pictures'
 
-const only = createElement(Fragment, null, createElement(Stage), createElement(LogGrid))
 const elected = `cluster S1 S2 S3 S4 S5
 opt noop=true reads=readindex
 ready
@@ -29,11 +27,14 @@ deliver RV
 deliver RVR
 `
 const flights = '[aria-label="Messages in flight"] li'
-const seats = () => attributesOf('[data-label] [data-seats]', 'data-seats').join()
+const counts = '[data-words] b'
+const arrows = () => rowsOf('[data-arrow]', 'data-from', 'data-to', 'data-arrow')
+const lostArrows = () => rowsOf('[data-arrow=cross]', 'data-from', 'data-to')
+const seats = () => attributesOf('[data-words] [data-seats]', 'data-seats').join()
 
 /** Runs a scenario, and returns the function that goes to a substep by its title. */
 async function openInDetail(scenario: string) {
-  const app = await openApp('#/sandbox', { scenario, only })
+  const app = await openApp('#/sandbox', { scenario, only: ringAndRows })
   await one('button[data-server]')
   app.viewStore.setState({ grain: 'substep' })
   async function goTo(title: string, { isDetailed = true } = {}): Promise<void> {
@@ -67,7 +68,7 @@ settle`)
     await becomes(seats, '1/3')
     await seesTexts(flights, ['vote?', 'vote?', 'vote?', 'vote?'])
     await goTo('S1 has a majority')
-    expect(await shownTexts('[data-label]', 5)).toMatchInlineSnapshot(`
+    expect(await shownTexts('[data-words]', 5)).toMatchInlineSnapshot(`
       [
         "won with 3 of 5 votes",
         "voted for S1",
@@ -77,22 +78,24 @@ settle`)
       ]
     `)
     expect(seats()).toBe('3/3')
-    // The new leader's no-ops are only dots.
-    expect(textsOf(flights).filter(Boolean)).toEqual(['vote', 'vote'])
+    // The new leader's no-ops and the later votes are only dots.
+    expect(textsOf(flights).filter(Boolean)).toEqual([])
+    expect(textsOf('[aria-label^=Arrived]')).toEqual(['vote', 'vote'])
+    expect(arrows()).toEqual(['S2 | S1 | head', 'S3 | S1 | head'])
   })
 
   it('says that a timeout has begun it, but not after a handover', async () => {
     const { goTo } = await openInDetail(`${elected}settle\ntransfer S1>S2\nsettle`)
     await goTo('S1 begins term 1')
-    expect(await shownTexts('[data-label=S1]', 1, '1 of 5')).toMatchInlineSnapshot(`
+    expect(await shownTexts('[data-words=S1]', 1, '1 of 5')).toMatchInlineSnapshot(`
       [
-        "candidate 1 of 5 votes after a timeout",
+        "1 of 5 votes after a timeout",
       ]
     `)
     await goTo('S2 begins term 2')
-    expect(await shownTexts('[data-label=S2]', 1, '1 of 5')).toMatchInlineSnapshot(`
+    expect(await shownTexts('[data-words=S2]', 1, '1 of 5')).toMatchInlineSnapshot(`
       [
-        "candidate 1 of 5 votes",
+        "1 of 5 votes",
       ]
     `)
   })
@@ -121,14 +124,16 @@ it('a lesson that was made from a run has the seats of its election', async () =
   const { text } = await lessonOf(await linkedRun('partition-demo'), () => {}, true)
   await openApp(`${scenarioLink(text)}&step=12`)
   await becomes(seats, '1/3')
-  expect(textsOf(flights).filter(Boolean)).toEqual(['vote?', 'vote?', 'vote?', 'vote?'])
+  // The requests that are cut off have only their crosses.
+  expect(textsOf(flights).filter(Boolean)).toEqual(['vote?', 'vote?'])
+  expect(attributesOf('[data-arrow]', 'data-arrow')).toEqual(['cross', 'cross', 'head', 'head'])
   // S2's vote is of term 1.
-  expect(textsOf('[data-label=S2]')).toEqual(['follower'])
+  expect(textsOf('[data-words=S2]')).toEqual([''])
 })
 
 it('a lesson draws its lost messages while it asks a question', async () => {
   await openApp('#/learn/commit/first-copy')
-  await seesTexts('[data-lost]', ['x=3 lost', 'x=3 lost'])
+  await seesTexts('[data-lost]', ['x=3', 'x=3'])
 })
 
 it('the leader’s count says that an entry of an old term must wait', async () => {
@@ -137,9 +142,9 @@ it('the leader’s count says that an entry of an old term must wait', async () 
     `${elected.replace('noop=true', 'noop=false')}settle\n${inherited}\nhb S2\nsettle`,
   )
   await goTo('S2 may not commit x=1 yet')
-  expect(await shownTexts('[data-label=S2]', 1, '3 of 5')).toMatchInlineSnapshot(`
+  expect(await shownTexts('[data-words=S2]', 1, '3 of 5')).toMatchInlineSnapshot(`
     [
-      "3 of 5 confirmed, but it needs an entry of term 2",
+      "3 of 5 confirmed, of an old term",
     ]
   `)
 })
@@ -153,9 +158,9 @@ it('a write that a crash has kept off its leader’s disk is not called replaced
   `)
 })
 
-it('the leader’s label says that a retry is not executed again', async () => {
+it('the leader’s row says that a retry is not executed again', async () => {
   await openInDetail(`${elected}settle\nincr c.a n @S1\nsettle\nincr c.b n @S1 seq=1\nsettle`)
-  expect(await shownTexts('[data-label=S1]', 1)).toMatchInlineSnapshot(`
+  expect(await shownTexts('[data-words=S1]', 1)).toMatchInlineSnapshot(`
     [
       "a retry: not executed again",
     ]
@@ -172,27 +177,21 @@ deliver AER S2>S1
 
   it('keeps a lost copy, and says beside each row what has become of the entry', async () => {
     const { cluster } = await openInDetail(`${lostCopy}deliver AER S3>S1`)
-    await seesTexts('[data-aside]', [
-      '',
-      'stored, confirmed',
-      'stored, confirmed',
-      '',
-      'sent, lost',
-    ])
-    await seesTexts('[data-lost]', ['x=1 lost'])
-    expect(await shownTexts('[data-label]', 1, '3 of 5')).toMatchInlineSnapshot(`
+    await seesTexts('[data-words]', ['3 of 5 copies', 'stored', 'stored', '', 'its copy is lost'])
+    await seesTexts('[data-lost]', ['x=1'])
+    expect(await shownTexts(counts, 1, '3 of 5')).toMatchInlineSnapshot(`
       [
-        "3 of 5 copies confirmed",
+        "3 of 5 copies",
       ]
     `)
-    await becomes(() => attributesOf('[data-trail=lost][d]', 'data-trail').length, 1)
+    await becomes(lostArrows, ['S1 | S5'])
     await cluster.request({ type: 'crash', server: s1, fault: null })
     await seesTexts('[data-lost]', [])
   })
 
   it('does not call a second copy lost while it is on its way', async () => {
     await openInDetail(`${lostCopy}deliver AER S3>S1\nhb S1\ndeliver AE S1>S2`)
-    await becomes(() => textsOf('[data-aside]').at(-1), 'sent again')
+    await becomes(() => textsOf('[data-words]').at(-1), 'sent again')
     await seesTexts('[data-lost]', [])
   })
 
@@ -204,11 +203,11 @@ settle
 hb S1
 settle`)
     await goTo('3 messages are dropped')
-    await seesTexts('[data-lost]', ['x=1 lost', 'x=1 lost', 'x=1 lost'])
+    await seesTexts('[data-lost]', ['x=1', 'x=1', 'x=1'])
     await goTo('put x=1 is committed', { isDetailed: false })
-    expect(await shownTexts('[data-label]', 1, '3 of 5')).toMatchInlineSnapshot(`
+    expect(await shownTexts(counts, 1, '3 of 5')).toMatchInlineSnapshot(`
       [
-        "3 of 5 copies confirmed",
+        "3 of 5 confirmed",
       ]
     `)
     await seesTexts('[data-lost]', [])
@@ -230,8 +229,8 @@ deliver RVR
 drop AE
 put A x=1 @S1
 hb S1
-deliver AE S1>S2 nth=1
-drop AE S1>S3`)
+drop AE S1>S3
+deliver AE S1>S2 nth=1`)
     await becomes(() => textsOf(flights).at(-1), word)
   })
 
@@ -248,8 +247,8 @@ settle
 hb S3
 settle`)
     await goTo('The followers learn of the commit')
-    await seesTexts('[data-lost]', ['no-op y=9 lost', 'no-op y=9 lost'])
-    expect(textsOf('[data-aside]')).not.toContain('sent again')
+    await becomes(lostArrows, ['S3 | S1', 'S3 | S2'])
+    expect(textsOf('[data-words]')).not.toContain('sent again')
   })
 
   it('does not show what its leader has lost in an earlier term', async () => {
@@ -260,7 +259,7 @@ crash S1
 restart S1
 timeout S1
 settle`)
-    expect(await shownTexts('[data-label]', 1, '5 of 5')).toMatchInlineSnapshot(`
+    expect(await shownTexts(counts, 1, '5 of 5')).toMatchInlineSnapshot(`
       [
         "5 of 5 confirm index 3",
       ]
@@ -270,7 +269,7 @@ settle`)
 
   it('names the index that the leader counts if its log has several to choose from', async () => {
     await openInDetail(`${elected}settle\nput A x=1 @S1\nput B y=2 @S1`)
-    expect(await shownTexts('[data-label]', 1, '1 of 5')).toMatchInlineSnapshot(`
+    expect(await shownTexts(counts, 1, '1 of 5')).toMatchInlineSnapshot(`
       [
         "1 of 5 confirm index 3",
       ]
@@ -281,30 +280,21 @@ settle`)
     const waiting = 'part S1,S2|S3,S4,S5\nput A x=1 @S1\nsettle'
     const { goTo } = await openInDetail(`${elected}settle\n${waiting}\nheal`)
     await goTo('put x=1 goes to S1, and waits')
-    expect(await shownTexts('[data-label=S1]', 1, '2 of 5')).toMatchInlineSnapshot(`
+    expect(await shownTexts('[data-words=S1]', 1, '2 of 5')).toMatchInlineSnapshot(`
       [
-        "2 of 5 copies confirmed",
+        "2 of 5 copies",
       ]
     `)
-    await seesTexts('[data-lost]', ['x=1 lost', 'x=1 lost', 'x=1 lost'])
+    await becomes(lostArrows, ['S1 | S3', 'S1 | S4', 'S1 | S5'])
   })
 
-  it('says why the leader does not count its own copy yet', async () => {
-    await openInDetail(`${elected}settle\nopt disk=hand\nput A x=1 @S1`)
-    expect(await shownTexts('[data-label]', 1, '0 of 5')).toMatchInlineSnapshot(`
-      [
-        "0 of 5 copies confirmed",
-      ]
-    `)
-    expect(await shownTexts('[data-aside]', 5)).toMatchInlineSnapshot(`
-      [
-        "not on disk yet",
-        "",
-        "",
-        "",
-        "",
-      ]
-    `)
+  it('says that the leader’s disk is behind a follower’s', async () => {
+    await openInDetail(`${elected}settle
+opt disk=hand
+put A x=1 @S1
+deliver AE S1>S2
+complete S2`)
+    await seesTexts('[data-words=S1]', ['1 of 5 confirmed not on its own disk yet'])
   })
 
   it('draws the no-op thin, until it is selected', async () => {
@@ -319,11 +309,10 @@ describe('the picture of a read', () => {
   it('names the heartbeats that confirm the leader, and counts the answers', async () => {
     const { goTo } = await openInDetail(`${elected}settle\nget A x @S1\nsettle`)
     await goTo('S1 checks that it leads')
-    await seesTexts(
-      flights,
-      Array.from({ length: 4 }, () => 'still leader?'),
-    )
-    expect(await shownTexts('[data-label]', 1, '1 of 5')).toMatchInlineSnapshot(`
+    await becomes(() => attributesOf('[data-arrow=head]', 'data-to'), ['S2', 'S3', 'S4', 'S5'])
+    // A long word is written once for all of them.
+    expect(textsOf(flights).filter(Boolean)).toEqual(['still leader?'])
+    expect(await shownTexts(counts, 1, '1 of 5')).toMatchInlineSnapshot(`
       [
         "1 of 5 confirm that S1 leads",
       ]
@@ -339,13 +328,13 @@ drop AE S1>S5
 drop AE S1>S4
 settle`)
     await goTo('get y goes to S1', { isDetailed: false })
-    expect(await shownTexts('[data-label]', 1, '1 of 5')).toMatchInlineSnapshot(`
+    expect(await shownTexts(counts, 1, '1 of 5')).toMatchInlineSnapshot(`
       [
         "1 of 5 confirm S1 for get y",
       ]
     `)
     await goTo('get x returns nothing')
-    expect(await shownTexts('[data-label]', 1, '3 of 5')).toMatchInlineSnapshot(`
+    expect(await shownTexts(counts, 1, '3 of 5')).toMatchInlineSnapshot(`
       [
         "3 of 5 confirm S1 for get x",
       ]
@@ -359,12 +348,13 @@ deliver AE S1>S2
 deliver AER
 get B x @S1`)
     await goTo('get x (no. 2) goes to S1', { isDetailed: false })
-    expect(await shownTexts('[data-label]', 1, '1 of 5')).toMatchInlineSnapshot(`
+    expect(await shownTexts(counts, 1, '1 of 5')).toMatchInlineSnapshot(`
       [
         "1 of 5 confirm S1 for get x (no. 2)",
       ]
     `)
-    expect(textsOf(flights).filter((text) => text === 'still leader?')).toHaveLength(4)
+    expect(textsOf(flights)).toContain('still leader?')
+    expect(arrows().filter((arrow) => arrow.startsWith('S1'))).toHaveLength(4)
   })
 
   it.each([
@@ -376,7 +366,7 @@ get B x @S1`)
     )
     viewStore.setState({ grain: 'step' })
     await goTo('get x returns nothing', { isDetailed: false })
-    expect(await shownTexts('[data-label]', 1, count)).toMatchSnapshot()
+    expect(await shownTexts(counts, 1, count)).toMatchSnapshot()
   })
 
   it('has no seats for a read that waits at another leader', async () => {
@@ -389,14 +379,14 @@ settle
 get B x @S2
 settle`)
     await goTo('S2 checks that it leads')
-    expect(await shownTexts('[data-label]', 1, '1 of 5')).toMatchInlineSnapshot(`
+    expect(await shownTexts(counts, 1, '1 of 5')).toMatchInlineSnapshot(`
       [
         "1 of 5 confirm that S2 leads",
       ]
     `)
   })
 
-  it('says on its card that a new leader holds it, and blames no crashed server', async () => {
+  it('says on its line that a new leader holds it, and blames no crashed server', async () => {
     await openInDetail(`${elected.replace('noop=true', 'noop=false')}crash S5\nget A x @S1`)
     expect(await shownTexts('[data-client]', 1)).toMatchInlineSnapshot(`
       [
@@ -411,10 +401,10 @@ it('by event, the count of copies is that of the write that is under way', async
   const { goTo, viewStore } = await openInDetail(`${elected}${writes}`)
   viewStore.setState({ grain: 'event' })
   await goTo('The followers store x=2')
-  await becomes(() => textsOf('[data-label]').join().includes('1 of 5'), true)
-  expect(textsOf('[data-label]')).toMatchInlineSnapshot(`
+  await becomes(() => textsOf(counts).join().includes('1 of 5'), true)
+  expect(textsOf(counts)).toMatchInlineSnapshot(`
     [
-      "1 of 5 copies confirmed",
+      "1 of 5 confirmed",
     ]
   `)
 })
@@ -425,5 +415,5 @@ it('shows all messages that a step drops, although a substep comes between them'
   await becomes(() => shownStoryOf(cluster.state(), false).steps.length, story.length)
   viewStore.setState({ grain: 'substep' })
   await cluster.goTo(story.find(({ title }) => title === '3 messages are dropped')?.event ?? 0)
-  await seesTexts('[data-lost]', ['x=2 lost', 'x=2 lost', 'x=2 lost'])
+  await seesTexts('[data-lost]', ['x=2', 'x=2', 'x=2'])
 })
