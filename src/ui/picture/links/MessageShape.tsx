@@ -51,7 +51,7 @@ export function TaggedShape({ term, isReply, tag, heading }: TaggedShapeProps) {
           <path transform={`rotate(${heading.toFixed()})`} d="M8 0-3-6v12z" />
         </svg>
       )}
-      <span className={styles.content}>
+      <span className={styles.content} data-refusal={tag.isYes === false}>
         {tag.isYes !== null && <Icon name={tag.isYes ? 'ok' : 'bad'} />}
         {tag.title !== '' && (
           <span>
@@ -62,7 +62,7 @@ export function TaggedShape({ term, isReply, tag, heading }: TaggedShapeProps) {
         {tag.cells.map((cell, i) =>
           isOfOneTerm ? (
             <code key={i} translate="no">
-              {cell.text}
+              {i < tag.cells.length - 1 ? `${cell.text},` : cell.text}
             </code>
           ) : (
             <EntryCell

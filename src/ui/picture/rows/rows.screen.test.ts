@@ -28,13 +28,14 @@ describe('rows without entries', () => {
 })
 
 it.each([
-  ['its log is newer', 'node S2 term=1 log=1:x~1\nready\ntimeout S1', 'no: its log is newer'],
-  ['its term is later', 'node S2 term=5\nready\ntimeout S1', 'no: its term is later'],
+  ['its log is newer', 'node S2 term=1 log=1:x~1\nready\ntimeout S1', 'no: has a newer log'],
+  ['its term is later', 'node S2 term=5\nready\ntimeout S1', 'no: has a later term'],
+  ['it voted before', 'node S2 term=1 vote=S3\nready\ntimeout S1', 'no: voted for S3'],
   ['it has voted', 'ready\ntimeout S3\ndeliver RV S3>S2\ntimeout S1', 'voted for S3'],
   [
     'it has a leader',
     'opt prevote=true sticky=true\nready\ntimeout S3\nsettle\nhb S3\nsettle\ntimeout S1',
-    'no: it has a leader',
+    'no: has a leader',
   ],
 ])('the row of a voter that refuses because %s says so', async (_, lines, reason) => {
   const request = lines.includes('prevote') ? 'PV' : 'RV'

@@ -35,9 +35,9 @@ export function fateOf(
   if (termAt(row.log, index) !== term) {
     const isSent = flightsOf(world).some(isCopy)
     const isOnItsWay = isSent && canSend(world, leader.id, id)
-    if (isOnItsWay && row.status === 'frozen') return { text: 'its copy waits', tone: 'wait' }
+    if (isOnItsWay && row.status === 'frozen') return { text: 'message waits', tone: 'wait' }
     if (!wasLost && (isOnItsWay || !isSent)) return null
-    return isOnItsWay ? { text: 'sent again' } : { text: 'its copy is lost', tone: 'bad' }
+    return isOnItsWay ? { text: 'sent again' } : { text: 'message lost', tone: 'bad' }
   }
   if (index <= row.commitIndex) return wasLost ? { text: 'was sent again' } : null
   return { text: isOnDisk(slot) ? 'stored' : 'received' }

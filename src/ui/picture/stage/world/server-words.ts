@@ -85,24 +85,29 @@ function hiddenFaults(id: ServerId, world: World): readonly Phrase[] {
   })
 }
 
-/** A voter's vote, or why it has refused. Outside a lesson, votes matter only during an election. */
+/** A voter's vote, or why it has refused. Outside a lesson, or without its ring, votes matter only during an election. */
 function voteOf(id: ServerId, { world, spec, step }: Told): Phrase | null {
   const { subject } = step
   const view = serverView(world, id)
-  const isElection = isLesson(spec) || isCampaign(world) || subject?.type === 'election'
+  const showsOldVotes = isLesson(spec) && (spec.parts.has('ring') || spec.parts.has('tally'))
+  const isElection = showsOldVotes || isCampaign(world) || subject?.type === 'election'
   if (view === null || view.tally !== '' || !spec.parts.has('roles') || !isElection) return null
   const candidacies = subject?.type === 'election' ? subject.candidacies : []
-  const refusal = candidacies
-    .filter((each) => hasRefused(id, each, world))
-    .map(({ ballots }) => refusalText(ballots[id]))
-    .at(-1)
+  const refused = candidacies.findLast((each) => hasRefused(id, each, world))
   const vote = voteText(world, id, showsVotes(spec, step, view.term))
-  // A vote for another candidate is its own reason.
+  // Where candidates compete, each vote refuses the others.
+  const isForRival = candidacies.some(
+    ({ server, term }) => server === view.votedFor && term === view.term,
+  )
+  if (refused !== undefined && (vote === '' || !isForRival))
+    return { text: refusalText(refused.ballots[id]), tone: 'bad' }
   if (vote !== '') return { text: vote }
-  if (refusal !== undefined) return { text: refusal, tone: 'bad' }
   const hasSaidNo = Object.values(world.servers).some(({ server }) => {
-    const role = server?.raft.role
-    return role?.type === 'candidate' && role.votes[id] === false
+    const { role, currentTerm } = server?.raft ?? {}
+    // A lesson that shows a winner's tally also shows who refused it.
+    const isTallied =
+      role?.type === 'leader' && spec.parts.has('tally') && currentTerm === view.term
+    return (role?.type === 'candidate' || isTallied) && role.votes[id] === false
   })
   return hasSaidNo ? { text: 'refused', tone: 'bad' } : null
 }
@@ -125,11 +130,11 @@ function hasRefused(
 
 function refusalText(ballot: Ballot | undefined): string {
   if (ballot?.type === 'voted') return `no: voted for ${ballot.votedFor}`
-  if (ballot?.type === 'olderTerm') return 'no: its term is later'
-  if (ballot?.type === 'leaderHeard') return 'no: it has a leader'
+  if (ballot?.type === 'olderTerm') return 'no: has a later term'
+  if (ballot?.type === 'leaderHeard') return 'no: has a leader'
   // Without a rule, a log that is not newer may refuse too.
   const isNewer = ballot?.type === 'logBehind' && !isUpToDate(ballot.theirs, ballot.mine, allRules)
-  return isNewer ? 'no: its log is newer' : 'refused'
+  return isNewer ? 'no: has a newer log' : 'refused'
 }
 
 /** Whether a timeout has made a server a candidate in the current step. Its timer has begun anew, so its disc cannot show that. */

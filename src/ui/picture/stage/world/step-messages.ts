@@ -127,6 +127,7 @@ export function wordInStep(flight: InFlight, subject: Subject, world: World): st
     const ballot = own?.ballots[from]
     if (ballot?.type === 'logBehind' && !isUpToDate(ballot.theirs, ballot.mine, allRules))
       return 'my log is newer'
+    if (ballot?.type === 'voted') return `voted for ${ballot.votedFor}`
   }
   if (message.type !== 'AppendEntriesResponse' || !message.success) return ''
   if (isForRead(message.to, message.round)) return 'yes'

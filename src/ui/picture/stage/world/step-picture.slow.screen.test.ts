@@ -177,7 +177,7 @@ deliver AER S2>S1
 
   it('keeps a lost copy, and says beside each row what has become of the entry', async () => {
     const { cluster } = await openInDetail(`${lostCopy}deliver AER S3>S1`)
-    await seesTexts('[data-words]', ['3 of 5 copies', 'stored', 'stored', '', 'its copy is lost'])
+    await seesTexts('[data-words]', ['3 of 5 copies', 'stored', 'stored', '', 'message lost'])
     await seesTexts('[data-lost]', ['x=1'])
     expect(await shownTexts(counts, 1, '3 of 5')).toMatchInlineSnapshot(`
       [
