@@ -16,12 +16,22 @@ export function useFrameStore<S, T>(
   restMs = 0,
 ): T {
   const select = useShallow(selector)
-  const read = () => select(store.getState())
+  const read = cachedReader(store, select)
   const subscribe = useCallback(
     (listener: () => void) => onFrame(store, restMs, listener),
     [store, restMs],
   )
   return useSyncExternalStore(subscribe, read, read)
+}
+
+/** React asks again after each render whether the store has changed. For the same state, the selector need not run. */
+function cachedReader<S, T>(store: ReadableStore<S>, select: (state: S) => T): () => T {
+  let last: { readonly state: S; readonly value: T } | null = null
+  return () => {
+    const state = store.getState()
+    if (last === null || last.state !== state) last = { state, value: select(state) }
+    return last.value
+  }
 }
 
 interface Frames {

@@ -140,7 +140,16 @@ export function Sentence({ text, note, isRunning }: SentenceProps) {
   useSpokenSentence(text, { isRunning })
   const [box, size] = useSize<HTMLDivElement>()
   useLayoutEffect(() => {
-    if (box.current !== null) shrinkToFit(box.current)
+    const element = box.current
+    if (element === null) return undefined
+    element.style.fontSize = ''
+    // An observer is first called after the frame's own layout, and before it is painted. So none is forced.
+    const observer = new ResizeObserver(() => {
+      observer.disconnect()
+      shrinkToFit(element)
+    })
+    observer.observe(element)
+    return () => observer.disconnect()
   }, [box, size, text, note])
   return (
     <div ref={box} className={styles.sentence}>
@@ -153,7 +162,6 @@ export function Sentence({ text, note, isRunning }: SentenceProps) {
 }
 
 function shrinkToFit(box: HTMLElement): void {
-  box.style.fontSize = ''
   let size = Number.parseFloat(getComputedStyle(box).fontSize) / textScale()
   while (box.scrollHeight > box.clientHeight + 1 && size > leastFontSize) {
     size = Math.max(leastFontSize, size - 2)
