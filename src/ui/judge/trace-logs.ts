@@ -31,6 +31,7 @@ export function traceLogs(
       valuesLength: 0,
       notesLength: 0,
       hasFoot: true,
+      wantedColumns: 12,
       wordsWidth: Math.round(Math.max(96, 0.22 * width)),
     },
     start: run.firstIndex,

@@ -441,12 +441,12 @@ describe('a file', () => {
     ranges.push(...attributesOf(strip, 'aria-valuetext'))
     expect(ranges).toMatchInlineSnapshot(`
       [
-        "index 20 to 22 of 41",
-        "index 23 to 25 of 41",
-        "index 20 to 22 of 41",
-        "index 1 to 4 of 41",
-        "index 38 to 41 of 41",
-        "index 20 to 22 of 41",
+        "index 17 to 27 of 41",
+        "index 28 to 38 of 41",
+        "index 17 to 27 of 41",
+        "index 1 to 12 of 41",
+        "index 30 to 41 of 41",
+        "index 17 to 27 of 41",
       ]
     `)
     await seesLine(11)

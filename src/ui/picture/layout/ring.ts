@@ -38,7 +38,8 @@ export function layoutRing(count: number, size: Size, hasCaptions = false): Ring
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)]
   // A client's letter stands beside its server.
   const beside = (count === 3 ? 2.6 : 1.6) * font
-  const above = hasCaptions ? 2.3 * font : Math.max(haloRoom + 2, 0.9 * font)
+  const margin = size.height < lowStage ? haloRoom : Math.max(haloRoom + 2, 0.9 * font)
+  const above = hasCaptions ? 2.3 * font : margin
   const fitsX = Math.max(0, size.width - wanted - 2 * beside) / (right - left || 1)
   const fitsY = Math.max(0, size.height - wanted - 2 * above) / (bottom - top || 1)
   // A round ring looks best, but a small one has to use the room that there is.

@@ -24,6 +24,8 @@ export interface LogContent {
   readonly hasFoot?: boolean
   /** The room that the words after the logs keep, in pixels. */
   readonly wordsWidth?: number
+  /** How many columns the font leaves room for, if more than a few. */
+  readonly wantedColumns?: number
   /** How many lines of text stand above and below the table, for faults and clients. */
   readonly linesAround?: number
 }
@@ -81,13 +83,15 @@ export function fitLogs(
   const usual = Array.from({ length: largest - minFont + 1 }, (_, i) => inFont(largest - i))
   const fits = (layout: LogLayout) => widthBeside(layout) + columnsWidth(layout) <= width
   const valuesLength = Math.min(content.valuesLength, content.leastValuesLength ?? Infinity)
-  const tightest = compact(inFont(minFont, { ...content, valuesLength }))
-  return [...usual, compact(inFont(minFont))].find(fits) ?? tightest
+  const tightest = compact(inFont(minFont, { ...content, valuesLength }), content)
+  return [...usual, compact(inFont(minFont), content)].find(fits) ?? tightest
 }
 
-function compact(layout: LogLayout): LogLayout {
-  const { narrow, gap, margin } = layout
-  return { ...layout, isCompact: true, wide: narrow + 2 * gap, margin: margin - 2 }
+function compact(layout: LogLayout, content: LogContent): LogLayout {
+  const { narrow, gap, margin, form, font } = layout
+  // A server's term stands below its disc, where the row is high enough.
+  const head = content.head === 'term' && form === 'stacked' ? 4 * font : layout.head
+  return { ...layout, isCompact: true, head, wide: narrow + 2 * gap, margin: margin - 2 }
 }
 
 /** The logs in this font, with rows that are at most `room` pixels high if they can be. */

@@ -177,12 +177,13 @@ type WishesIn = (layout: LogLayout) => readonly Wish[]
 
 /** A run's font stays while its logs grow. It leaves room for a few commands, and older ones are folded. */
 function fitNewest({ content, rows, end }: LogsModel, room: Size) {
-  const { wordsWidth = 0 } = content
+  const { wordsWidth = 0, wantedColumns = wantedSeen } = content
   const layout = fitLogs(
     content,
     room,
     // The column of voters comes and goes, and the font does not give way to it.
-    (each) => foldWidth(end, each) + wantedSeen * each.wide + Math.max(0, wordsWidth - each.notes),
+    (each) =>
+      foldWidth(end, each) + wantedColumns * each.wide + Math.max(0, wordsWidth - each.notes),
   )
   return { layout, hasNotes: asideWidth(rows, layout, true) <= wordsWidth }
 }
