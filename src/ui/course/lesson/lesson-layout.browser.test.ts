@@ -92,6 +92,8 @@ describe('a small window', () => {
     await openPage('#/learn/figure-7/s2-wins', phone)
     await says(figure7.say(figure7.position('s2-wins')))
     await inView(some, entry('S5', 1), entry('S5', 12))
+    await shows('[data-words=S3]', /^voted for\sS2$/u)
+    await shows('[data-words=S5]', 'refused')
   })
 
   it('has all servers and logs in view with the sentences about them', async () => {
