@@ -141,7 +141,11 @@ const Row = memo(function Row({ step, place, event, isTabStop, isSubstep, childr
   const row = useRef<HTMLLIElement>(null)
   useLayoutEffect(() => {
     const pane = row.current?.closest(`.${styles.pane}`)
-    if (isOpen && pane != null) reveal(pane, row.current)
+    if (!isOpen || pane == null) return undefined
+    // The pane grows for the votes, and would then go back to its current row.
+    const observer = new ResizeObserver(() => reveal(pane, row.current))
+    observer.observe(pane)
+    return () => observer.disconnect()
   }, [isOpen])
   return (
     <li
