@@ -58,7 +58,7 @@ function messages(): readonly Element[] {
 
 /** The names of the messages that cover a server's words. */
 function messagesOnWords(): readonly unknown[] {
-  const words = [...first(ring).querySelectorAll('[data-note], text')]
+  const words = [...first(ring).querySelectorAll('[data-label], text')]
     .filter((word) => word.checkVisibility({ visibilityProperty: true }))
     .map((word) => word.getBoundingClientRect())
   const overlap = (a: DOMRect, b: DOMRect) =>

@@ -15,8 +15,8 @@ it.each([
   const canvas = document.createElement('canvas').getContext('2d')!
   for (let mask = 1; mask < 2 ** (stage.count - 1); mask++) {
     const sides = [0, 1].map((bit) => servers.filter((_, i) => ((mask >> i) & 1) === bit))
-    const { path, points } = divideOf(sides, layout)!
-    if (points.length > 0) continue
+    const { path, line } = divideOf(sides, layout)!
+    if (line !== null) continue
     const [smaller = []] = sides.toSorted((a, b) => a.length - b.length)
     const outline = new Path2D(path)
     const wrong = servers.filter((id) => {

@@ -2,22 +2,16 @@ import { expect } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { defaultLinkRule, type LinkRule } from '../../../core/server/links'
+import { serversOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
-import { plainHeader } from '../../../core/world/testing/header'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { openStores, type Stores } from '../../parts/stores'
+import type { Stores } from '../../parts/stores'
 
 const S = (number: number) => serverId(`S${number}`)
 
-/** Gives five or more servers two waiting writes and then eleven faults. Calls `onFault` after each. */
-export async function pileUpFaults(
-  count: number,
-  onFault: (stores: Stores, faults: number) => void = () => {},
-): Promise<Stores> {
-  const servers = Array.from({ length: count }, (_, i) => S(i + 1))
-  const stores = openStores(openSimulatedCluster({ ...plainHeader, servers }), {})
-  const { cluster, clusterStore } = stores
+/** Gives a paused cluster of five or more servers two waiting writes and then eleven faults. */
+export async function pileUpFaults({ cluster, clusterStore }: Stores): Promise<void> {
   const world = () => clusterStore.getState().world!
+  const servers = serversOf(world())
   await cluster.request({ type: 'timeout', server: S(1), timer: 'election' })
   while (world().committed.index === 0) await cluster.request({ type: 'step' })
   for (const value of ['1', '2']) {
@@ -40,11 +34,7 @@ export async function pileUpFaults(
     { type: 'skewClock', server: S(2), rate: 0.5 },
     linkFault(3, 5, { lossPercent: 10, duplicatePercent: 30, delayMaxMs: 200 }),
   ]
-  for (const [i, fault] of faults.entries()) {
-    await cluster.request(fault)
-    onFault(stores, i + 1)
-  }
-  return stores
+  for (const fault of faults) await cluster.request(fault)
 }
 
 function linkFault(from: number, to: number, rule: Partial<LinkRule>): Request {

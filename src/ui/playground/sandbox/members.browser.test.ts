@@ -1,6 +1,7 @@
 import { createElement } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { page } from 'vitest/browser'
 
 import { ruleNames } from '../../../core/raft/rule-table'
 import { patiently } from '../../../core/lib/testing/patiently'
@@ -16,6 +17,7 @@ let root: Root
 const asked: Request[] = []
 
 beforeEach(async () => {
+  await page.viewport(1280, 720)
   const still = createStillCluster(sampleChange())
   const cluster = {
     ...still,
@@ -84,8 +86,7 @@ describe('a change of members', () => {
       'outside',
       'outside',
     ])
-    const labels = all('[data-label=S5], [data-label=S6]').map(({ textContent }) => textContent)
-    expect(labels).toEqual([
+    expect(text('[data-words=S5], [data-words=S6]')).toEqual([
       expect.stringContaining('voter in S1’s log'),
       expect.stringContaining('learner in S1’s log'),
     ])
