@@ -41,7 +41,7 @@ function draw(element: Element, parent: SVGElement, clip: DOMRect): void {
     const inside = style.overflowX === 'visible' ? clip : rect
     for (const child of [...element.childNodes].toSorted((a, b) => layerOf(a) - layerOf(b))) {
       if (child instanceof Element) draw(child, into, inside)
-      else if (child instanceof Text && isSeen) drawText(child, element, style, into)
+      else if (child instanceof Text && isSeen) drawText(child, element, into, inside)
     }
     if (isSeen) drawAfter(element, rect, into)
   }
@@ -106,17 +106,13 @@ function drawAfter(element: Element, { x, y }: DOMRect, into: SVGElement): void 
  * Another program may have another font, so each line has its length. Not all programs read that, so it is also centred
  * where it is. Only the sentence is aligned to the left.
  */
-function drawText(
-  text: Text,
-  element: Element,
-  style: CSSStyleDeclaration,
-  into: SVGElement,
-): void {
+function drawText(text: Text, element: Element, into: SVGElement, clip: DOMRect): void {
+  const style = getComputedStyle(element)
   const size = parseFloat(style.fontSize) * zoomOf(element)
   if (text.data.trim() === '' || size === 0) return
   const isSentence = element.hasAttribute('data-saved-sentence')
   const anchor = { 'text-anchor': isSentence ? 'start' : 'middle' }
-  for (const { words, box } of linesOf(text)) {
+  for (const { words, box } of linesOf(text, clip)) {
     const length = { textLength: box.width, lengthAdjust: 'spacingAndGlyphs' }
     const x = isSentence ? box.x : box.x + box.width / 2
     const at = { x, y: box.y + box.height / 2 + 0.35 * size, ...anchor, ...length }
@@ -128,26 +124,33 @@ function drawText(
   }
 }
 
-/** A text as the browser has broken it into lines. */
-function linesOf(text: Text): readonly { readonly words: string; readonly box: DOMRect }[] {
+interface Line {
+  readonly words: string
+  readonly box: DOMRect
+}
+
+/** A text as the browser has broken it into lines, also within a word. What `clip` cuts off gives way to an ellipsis. */
+function linesOf(text: Text, clip: DOMRect): readonly Line[] {
   const range = document.createRange()
   function boxOf(start: number, end: number): DOMRect {
     range.setStart(text, start)
     range.setEnd(text, end)
     return range.getBoundingClientRect()
   }
-  const lines: { start: number; end: number; top: number }[] = []
-  for (const { index: start, 0: word } of text.data.matchAll(/\S+/gu)) {
-    const end = start + word.length
-    const { top, height } = boxOf(start, end)
+  const lines: { start: number; end: number; top: number; isCut: boolean }[] = []
+  for (const { index: start, 0: letter } of text.data.matchAll(/\S\p{M}*/gu)) {
+    const end = start + letter.length
+    const { top, height, right } = boxOf(start, end)
     const last = lines.at(-1)
-    if (last !== undefined && top < last.top + height / 2) last.end = end
-    else lines.push({ start, end, top })
+    if (last === undefined || top >= last.top + height / 2)
+      lines.push({ start, end, top, isCut: false })
+    else if (right > clip.right + 1) last.isCut = true
+    else last.end = end
   }
-  return lines.map(({ start, end }) => ({
-    words: text.data.slice(start, end),
-    box: boxOf(start, end),
-  }))
+  return lines.map(({ start, end, isCut }) => {
+    const words = text.data.slice(start, end)
+    return { words: isCut ? words.replace(/.$/u, '…') : words, box: boxOf(start, end) }
+  })
 }
 
 function fontOf({ fontFamily, fontWeight }: CSSStyleDeclaration, size: number): Attributes {
@@ -171,8 +174,8 @@ function drawSvg(svg: SVGSVGElement, rect: DOMRect, into: SVGElement): void {
       if (/^(class|style|pathLength|data-)/.test(name)) copied.removeAttribute(name)
     const ink = inkOf(original, style)
     for (const [name, value] of Object.entries(ink)) copied.setAttribute(name, String(value))
-    // Only there to be clicked.
-    if (ink['fill'] === 'none' && ink['stroke'] === 'none') copied.remove()
+    const isOnlyForClicks = ink['fill'] === 'none' && ink['stroke'] === 'none'
+    if (isOnlyForClicks || style.visibility !== 'visible') copied.remove()
   })
   into.append(...copy.childNodes)
 }
