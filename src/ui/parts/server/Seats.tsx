@@ -14,7 +14,7 @@ interface SeatRow {
 export interface Count {
   readonly rows: readonly SeatRow[]
   readonly text: string
-  /** The numbers alone, such as `3 of 5`. */
+  /** The short form, such as `3 of 5`. */
   readonly counted: string
 }
 

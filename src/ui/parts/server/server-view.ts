@@ -46,7 +46,7 @@ export interface ServerView {
   readonly votedFor: ServerId | null
   /** The votes for a candidate or a leader, such as `3 of 5`; else empty. */
   readonly tally: string
-  /** One line below the label about anything unusual. */
+  /** A few words about anything unusual. */
   readonly note: string
 }
 

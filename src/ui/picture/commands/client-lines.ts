@@ -2,7 +2,7 @@ import type { CommandCard } from './command-card'
 
 /**
  * The commands that get a line: those that have ended in the step that began at the event `from`, then those that wait,
- * then the newest others. They stand in the order of their clients, so that a client keeps its line.
+ * then the newest others. They stand in the order of their clients, so that an answer moves no line.
  */
 export function cardsInLines(
   cards: readonly CommandCard[],

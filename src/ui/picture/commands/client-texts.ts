@@ -2,7 +2,7 @@ import type { ClientResult } from '../../../core/client/client'
 import { quoted, shortOperation } from '../../../core/explain/words'
 import type { Operation } from '../../../core/kv/operation'
 
-/** The first line of a command's card. A lesson about sessions gives the serial number. */
+/** A command as its client's line says it. A lesson about sessions gives the serial number. */
 export function requestText(operation: Operation | null, serial: number | null = null): string {
   if (operation === null) return 'session'
   if (serial !== null) return `#${serial} ${shortOperation(operation)}`

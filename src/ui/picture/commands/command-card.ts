@@ -22,7 +22,7 @@ export interface CommandState {
   readonly ordinal?: number
   /** What keeps its server from answering, in brief. */
   readonly obstacle: string | null
-  /** The server that its card stands beside. */
+  /** The server that it goes to. */
   readonly server: ServerId | null
   /** Null while the client waits. */
   readonly result: ClientResult | null
@@ -89,7 +89,6 @@ function outcomeOf(
   if (command.isRetryRefused === true) return { state: 'failed', outcome: 'unknown; retry refused' }
   if (result === null || result.type === 'unknown') {
     // The reason would answer an open question, or speak of leaders before the lesson has.
-    // It stays away after the answer, because a card that grows moves its neighbours.
     const isExplained = !isAsking && !hasQuestion && parts.has('roles')
     const reason = isExplained ? obstacleOf(command, world) : null
     if (isExplained && reason === null && isCommittedFromEarlierTerm(command, world))

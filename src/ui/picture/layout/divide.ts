@@ -9,6 +9,8 @@ export interface Divide {
   readonly path: string
   /** The ends of a straight line. Null if the path goes around islands. */
   readonly line: readonly [Point, Point] | null
+  /** The servers on islands. */
+  readonly fenced: readonly string[]
 }
 
 /**
@@ -16,9 +18,8 @@ export interface Divide {
  * island. Its line is narrow between its servers, so that it passes those of other sides. Null without a partition.
  */
 export function divideOf(sides: readonly Side[], layout: StageLayout): Divide | null {
-  const hulls = sides
-    .toSorted((a, b) => a.length - b.length)
-    .map((side) => hullOf(pointsOf(side, layout)))
+  const bySize = sides.toSorted((a, b) => a.length - b.length)
+  const hulls = bySize.map((side) => hullOf(pointsOf(side, layout)))
   const [one, other] = hulls
   if (one === undefined || other === undefined) return null
   const straight = isLinePartition(sides, [...layout.servers.keys()])
@@ -27,7 +28,7 @@ export function divideOf(sides: readonly Side[], layout: StageLayout): Divide | 
   if (straight !== null) return straight
   const room = sideRoom(sides, layout)
   const outlines = hulls.slice(0, -1).map((hull) => outlineAround(hull, room, layout.disc / 6))
-  return { path: outlines.join(''), line: null }
+  return { path: outlines.join(''), line: null, fenced: bySize.slice(0, -1).flat() }
 }
 
 /** The line halfway between the nearest points of two hulls, or null if it would touch a disc. */
@@ -55,5 +56,5 @@ function lineBetween(
   })
   const [first, last] = [Math.min(...reaches) - disc / 2, Math.max(...reaches) + disc / 2]
   const line = [endAt(first), endAt(last)] as const
-  return { path: `M${pairOf(line[0])}L${pairOf(line[1])}`, line }
+  return { path: `M${pairOf(line[0])}L${pairOf(line[1])}`, line, fenced: [] }
 }

@@ -35,7 +35,7 @@ export interface Step {
   readonly isAtMoment?: boolean
 }
 
-/** The default is for a stage without a story: it marks no server, and turns no card grey. */
+/** The default is for a stage without a story: it marks no server, and turns no client's line grey. */
 export const StepContext = createContext<Step>({ from: 0, before: null })
 
 export function useStage(): StageShared {

@@ -32,13 +32,14 @@ export interface Standing {
 type Box = Point & Size
 
 /** The part of its lane that a message goes. */
-export function reachOf({ loss }: RingMessage, lane: Lane, divide: Divide | null): number {
+export function reachOf({ from, loss }: RingMessage, lane: Lane, divide: Divide | null): number {
   if (loss == null) return 1
   if (loss === 'dropped') return 0.6
   if (loss === 'down') return 0.95
   if (divide === null) return cutPart
-  // Without a straight line, it ends at the island's fence.
-  return divide.line === null ? 0.95 : (crossingOf(lane, divide.line) ?? cutPart)
+  if (divide.line !== null) return crossingOf(lane, divide.line) ?? cutPart
+  // It ends at the first fence: its sender's, or else its receiver's.
+  return divide.fenced.includes(from) ? 0.12 : 0.95
 }
 
 /** By the ids of the messages. */
@@ -204,6 +205,9 @@ function dotPart(
 ): number {
   const queue = all.filter(({ from, to }) => from === message.from && to === message.to)
   const behind = queue.length - 1 - queue.indexOf(message)
-  const lead = (behind * Math.max(24, 1.4 * font)) / distance(way.from, way.to)
-  return Math.min(1, (message.isReply ? 0.55 : 0.25) + lead)
+  // A long queue starts further back, and then moves closer together.
+  const wanted = Math.max(24, 1.4 * font) / distance(way.from, way.to)
+  const gap = Math.min(wanted, 1 / Math.max(1, queue.length - 1))
+  const last = Math.min(message.isReply ? 0.55 : 0.25, 1 - gap * (queue.length - 1))
+  return last + behind * gap
 }

@@ -29,6 +29,8 @@ export interface LogCellProps extends Omit<EntryCellProps, 'children'> {
 export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { id, index, state, text, subtitle, leader, matchIndex, nextIndex, label } = props
   const hasEntry = props.mark === 'gone' || (state !== 'snapshot' && state !== null)
+  // The header says what a snapshot in one low cell covers.
+  const hasRoom = props.form !== 'flat' || (props.span ?? 1) > 1
   const small = subtitle ? <small>{subtitle}</small> : null
   return (
     <td
@@ -49,7 +51,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       {state === 'snapshot' && (
         <span className={styles.snapshot} data-mark={props.mark}>
           <small>{text}</small>
-          {subtitle && <b translate="no">{subtitle}</b>}
+          {subtitle && hasRoom && <b translate="no">{subtitle}</b>}
         </span>
       )}
       {hasEntry && <EntryCell {...props}>{small}</EntryCell>}

@@ -28,3 +28,9 @@ it.each([
 it('all words fit on one line of the width that they ask for', () => {
   expect(fitWords(words, { width: widthOfWords(words, font), height: font, font })).toEqual(words)
 })
+
+it('gives a phrase its short form where the text has no room', () => {
+  const phrases = [{ text: 'no: has a newer log', short: 'no: newer log' }]
+  const fitted = fitWords({ counts: [], phrases }, { width: 96, height: 19, font: 12 })
+  expect(fitted.phrases.map(({ text }) => text)).toEqual(['no: newer log'])
+})

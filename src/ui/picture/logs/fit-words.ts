@@ -1,6 +1,6 @@
 import type { Count } from '../../parts/server/Seats'
 import { lengthOf } from './log-texts'
-import type { RowWords } from './logs-model'
+import type { Phrase, RowWords } from './logs-model'
 
 /** The room for a row's words, in pixels. */
 export interface WordsRoom {
@@ -14,8 +14,8 @@ const letter = 0.53
 const line = 1.08
 
 /**
- * As many of a row's words as have room, the most important first. A count that is too long gives only its numbers. The
- * rest is in the name of the server's disc, and in its panel.
+ * As many of a row's words as have room, the most important first. A count or a phrase that is too long gives its
+ * short form.
  */
 export function fitWords({ counts, phrases }: RowWords, room: WordsRoom): RowWords {
   const perLine = room.width / (letter * room.font)
@@ -34,7 +34,13 @@ export function fitWords({ counts, phrases }: RowWords, room: WordsRoom): RowWor
     const text = [count.text, count.counted].find((each) => take(1.08 * lengthOf(each)))
     return { ...count, text: text ?? '' }
   })
-  return { counts: fitted, phrases: phrases.filter(({ text }) => take(lengthOf(text))) }
+  const said = phrases.flatMap((phrase): Phrase | [] => {
+    const text = [phrase.text, phrase.short].find(
+      (each) => each !== undefined && take(lengthOf(each)),
+    )
+    return text === undefined ? [] : { ...phrase, text }
+  })
+  return { counts: fitted, phrases: said }
 }
 
 /** The width in which all of a row's words have room on one line. */

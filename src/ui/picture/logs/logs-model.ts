@@ -77,6 +77,8 @@ export interface RowWords {
 
 export interface Phrase {
   readonly text: string
+  /** Stands where the text has no room. */
+  readonly short?: string | undefined
   readonly tone?: 'bad' | 'wait' | 'strong'
 }
 

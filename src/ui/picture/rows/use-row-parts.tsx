@@ -51,7 +51,7 @@ export function useRowParts(chips: FaultChips, options: RowOptions = {}): RowPar
   const commands = useShownCommands()?.length ?? 0
   const roleOf = hasLogs && !isEmpty ? undefined : (id: string) => <WorldRole id={serverId(id)} />
   // A lesson that hides the ring also hides its faults and clients.
-  if (!spec.parts.has('ring')) return { words, roleOf }
+  if (!spec.parts.has('ring') && spec.parts.has('logs')) return { words, roleOf }
   const clientLines = ({ height }: Size) =>
     spec.clientLines === undefined
       ? 2 + Number(height >= 480)

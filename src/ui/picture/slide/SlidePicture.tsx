@@ -108,7 +108,12 @@ function Drawings(props: SlidePictureProps & { readonly view: Exclude<PictureVie
   const hasRows = view !== 'ring' || props.isRingAlone !== true
   const layout = view === 'ring' && hasRows ? 'both' : view
   return (
-    <div className={styles.picture} data-view={layout} data-inset={inset}>
+    <div
+      className={styles.picture}
+      data-view={layout}
+      data-logs={view !== 'ring'}
+      data-inset={inset}
+    >
       {view !== 'logs' && (
         <div className={styles.ring} data-messages={isMoving || spec.parts.has('messages')}>
           <Region name="The servers">

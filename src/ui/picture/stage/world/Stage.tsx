@@ -53,6 +53,8 @@ function Flow() {
       nodeDragThreshold={clickDistance}
       nodeClickDistance={clickDistance}
       paneClickDistance={clickDistance}
+      // Three servers take both lower corners.
+      attributionPosition={layout.servers.size === 3 ? 'top-left' : 'bottom-right'}
       minZoom={1}
       maxZoom={4}
       translateExtent={[

@@ -1,3 +1,4 @@
+import { canSend } from '../../../../core/explain/contact'
 import { weakMemoize } from '../../../../core/lib/memoize'
 import { serverId, type ServerId } from '../../../../core/raft/index'
 import { leadersOf } from '../../../../core/world/queries'
@@ -25,9 +26,12 @@ function repliesTo(leader: ServerId, world: World, { subject, before }: Step): R
   const [raft, was] = [world, before].map((each) => each?.servers[leader]?.server?.raft)
   if (raft?.role.type !== 'leader' || before === null) return []
   const { currentTerm: term, commitIndex, role } = raft
+  // An arrow through a partition, or out of a crashed server, would show what cannot happen now.
+  const isInContact = (voter: ServerId) =>
+    world.servers[voter]?.status === 'up' && canSend(world, voter, leader)
   const replies = (voters: readonly ServerId[], title: string) =>
     voters
-      .filter((voter) => voter !== leader)
+      .filter((voter) => voter !== leader && isInContact(voter))
       .map((voter) => ({
         id: `${title} ${voter} ${leader}`,
         from: voter,

@@ -123,7 +123,12 @@ export function copiesKnownTo(
   )
   const copies = knowsAll ? 'copies' : 'confirmed'
   const what = isOnlyOpenEntry ? copies : `confirm index ${decisive}`
-  return countOf(configuration, isCounted, (counted) =>
-    mustWait ? `${counted} ${copies}, of an old term` : `${counted} ${what}`,
+  if (!mustWait) return countOf(configuration, isCounted, (counted) => `${counted} ${what}`)
+  const count = countOf(
+    configuration,
+    isCounted,
+    (counted) => `${counted} ${copies}, of an old term`,
   )
+  // The numbers alone would say that a majority is enough.
+  return { ...count, counted: `${count.counted}, old` }
 }

@@ -32,7 +32,8 @@ export function serverWords(id: ServerId, told: Told): RowWords {
   const counts = countsAt(world, id, spec, step)
   const vote = counts.length === 0 ? voteOf(id, told) : null
   // A lesson that hides the ring wants only its logs looked at, and an election's votes.
-  if (!parts.has('ring')) return { counts, phrases: vote === null ? [] : [vote] }
+  if (!parts.has('ring') && parts.has('logs'))
+    return { counts, phrases: vote === null ? [] : [vote] }
   const change = parts.has('roles') ? serverChanges(step.before, world)[id] : undefined
   const phrases = [
     told.showsCommitIndex === true && slot.server && `commitIndex ${slot.server.raft.commitIndex}`,
@@ -61,7 +62,11 @@ export function serverWords(id: ServerId, told: Told): RowWords {
 export function captionOf(id: ServerId, told: Told): string {
   const { counts, phrases } = serverWords(id, told)
   const [count] = counts
-  const texts = [count?.text, count?.counted, ...phrases.map(({ text }) => text)]
+  const texts = [
+    count?.text,
+    count?.counted,
+    ...phrases.flatMap(({ text, short }) => [text, short]),
+  ]
   const role = serverView(told.world, id)?.role ?? 'down'
   const roleText = told.spec.parts.has('roles') && role !== 'down' ? roleWords[role] : ''
   return texts.find((text) => text !== undefined && text.length <= maxCaption) ?? roleText
@@ -100,7 +105,7 @@ function voteOf(id: ServerId, { world, spec, step }: Told): Phrase | null {
     ({ server, term }) => server === view.votedFor && term === view.term,
   )
   if (refused !== undefined && (vote === '' || !isForRival))
-    return { text: refusalText(refused.ballots[id]), tone: 'bad' }
+    return { ...refusalOf(refused.ballots[id]), tone: 'bad' }
   if (vote !== '') return { text: vote }
   const hasSaidNo = Object.values(world.servers).some(({ server }) => {
     const { role, currentTerm } = server?.raft ?? {}
@@ -121,20 +126,23 @@ function hasRefused(
   const raft = world.servers[server]?.server?.raft
   if (raft === undefined || raft.role.type === 'follower') return false
   if (raft.currentTerm + Number(isPreVote) !== term) return false
-  const isNo = flightsOf(world).some(
-    ({ message, from, to }) =>
-      from === voter && to === server && 'voteGranted' in message && !message.voteGranted,
-  )
+  const type = isPreVote ? 'PreVoteResponse' : 'RequestVoteResponse'
+  const isNo = flightsOf(world).some(({ message, from, to }) => {
+    if (from !== voter || to !== server || message.type !== type) return false
+    // A no of an earlier round may still be on its way.
+    return !message.voteGranted && (isPreVote || message.term >= term)
+  })
   return isNo || raft.role.votes[voter] === false
 }
 
-function refusalText(ballot: Ballot | undefined): string {
-  if (ballot?.type === 'voted') return `no: voted for ${ballot.votedFor}`
-  if (ballot?.type === 'olderTerm') return 'no: has a later term'
-  if (ballot?.type === 'leaderHeard') return 'no: has a leader'
+function refusalOf(ballot: Ballot | undefined): Phrase {
+  if (ballot?.type === 'voted')
+    return { text: `no: voted for ${ballot.votedFor}`, short: 'no: has voted' }
+  if (ballot?.type === 'olderTerm') return { text: 'no: has a later term', short: 'no: later term' }
+  if (ballot?.type === 'leaderHeard') return { text: 'no: has a leader', short: 'refused' }
   // Without a rule, a log that is not newer may refuse too.
   const isNewer = ballot?.type === 'logBehind' && !isUpToDate(ballot.theirs, ballot.mine, allRules)
-  return isNewer ? 'no: has a newer log' : 'refused'
+  return isNewer ? { text: 'no: has a newer log', short: 'no: newer log' } : { text: 'refused' }
 }
 
 /** Whether a timeout has made a server a candidate in the current step. Its timer has begun anew, so its disc cannot show that. */

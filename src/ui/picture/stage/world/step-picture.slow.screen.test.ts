@@ -84,6 +84,18 @@ settle`)
     expect(arrows()).toEqual(['S2 | S1 | head', 'S3 | S1 | head'])
   })
 
+  it('draws no vote out of a server that has crashed since it voted', async () => {
+    const { goTo } = await openInDetail(`cluster S1 S2 S3 S4 S5
+ready
+timeout S1
+deliver RV
+deliver RVR S2>S1
+crash S2
+deliver RVR S3>S1`)
+    await goTo('S1 has a majority')
+    await seesTexts('[aria-label^=Arrived]', ['vote'])
+  })
+
   it('says that a timeout has begun it, but not after a handover', async () => {
     const { goTo } = await openInDetail(`${elected}settle\ntransfer S1>S2\nsettle`)
     await goTo('S1 begins term 1')
