@@ -27,7 +27,7 @@ export interface ActiveFault {
 }
 
 /** A fault of a server has a `label` that is enough beside that server. */
-export type FaultPlace =
+type FaultPlace =
   | { readonly type: 'partition' }
   | { readonly type: 'server'; readonly server: ServerId; readonly label: string }
   | { readonly type: 'link'; readonly from: Peer; readonly to: Peer }

@@ -140,16 +140,7 @@ export function Sentence({ text, note, isRunning }: SentenceProps) {
   useSpokenSentence(text, { isRunning })
   const [box, size] = useSize<HTMLDivElement>()
   useLayoutEffect(() => {
-    const element = box.current
-    if (element === null) return undefined
-    element.style.fontSize = ''
-    // An observer is first called after the frame's own layout, and before it is painted. So none is forced.
-    const observer = new ResizeObserver(() => {
-      observer.disconnect()
-      shrinkToFit(element)
-    })
-    observer.observe(element)
-    return () => observer.disconnect()
+    return box.current === null ? undefined : fitBeforePaint(box.current)
   }, [box, size, text, note])
   return (
     <div ref={box} className={styles.sentence}>
@@ -159,6 +150,17 @@ export function Sentence({ text, note, isRunning }: SentenceProps) {
       </p>
     </div>
   )
+}
+
+/** An observer is first called after the frame's own layout, so none is forced. Returns a function that cancels it. */
+function fitBeforePaint(box: HTMLElement): () => void {
+  box.style.fontSize = ''
+  const observer = new ResizeObserver(() => {
+    observer.disconnect()
+    shrinkToFit(box)
+  })
+  observer.observe(box)
+  return () => observer.disconnect()
 }
 
 function shrinkToFit(box: HTMLElement): void {

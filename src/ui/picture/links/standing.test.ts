@@ -129,14 +129,14 @@ describe('among five servers', () => {
   ])('a message ends at the fence of its %s', (_, from, to) => {
     const divide = divideOf([[s1], servers.slice(1)], layout)
     const [cut] = standingMessages([messageOf(from, to, entry, 'cut')], layout, divide).values()
-    expect(distance(cut.way.to, layout.servers.get(s1))).toBeLessThan(layout.disc)
+    expect(distance(cut!.way.to, layout.servers.get(s1)!)).toBeLessThan(layout.disc)
   })
 
   it('each dot of a queue between neighbours has a place of its own', () => {
     const reply = { ...messageOf(serverId('S2'), s1, null), isReply: true }
     const queue = [1, 2, 3, 4, 5].map((id) => ({ ...reply, id: String(id) }))
     const places = [...standingMessages(queue, layout, null).values()].map(({ at }) => at)
-    const gaps = places.slice(1).map((at, i) => distance(at, places[i]))
+    const gaps = places.slice(1).map((at, i) => distance(at, places[i]!))
     expect(Math.min(...gaps)).toBeGreaterThan(0.75 * layout.font)
   })
 })

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { svgOf } from './svg-of'
 
 /** The lines of text in the file of a box that is eight letters wide. */
-function linesOf(text, style = {}) {
+function linesOf(text: string, style = {}) {
   const box = document.body.appendChild(document.createElement('p'))
   onTestFinished(() => box.remove())
   Object.assign(box.style, { width: '8.2ch', font: '20px monospace', ...style })
